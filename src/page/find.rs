@@ -142,7 +142,7 @@ mod tests {
     fn protocols_are_found_by_the_names_that_people_bring() {
         let names = [
             ("2PC", "commit/two-phase"),
-            ("xa", "commit/two-phase"),
+            ("xa", "commit/xa"),
             ("Redisson", "lock/redisson"),
             ("RLock", "lock/redisson"),
             ("shedlock", "lock/scheduled"),
@@ -150,7 +150,7 @@ mod tests {
             ("Curator", "lock/zookeeper-sequential"),
             ("Seata", "commit/tcc"),
             ("temporal", "commit/saga"),
-            ("Kafka", "queue/celery"),
+            ("Kafka", "queue/kafka"),
             ("SQS", "queue/celery"),
             ("Sidekiq", "queue/redis-list"),
             ("redlock", "lock/redlock"),
@@ -277,7 +277,11 @@ mod tests {
     #[test]
     fn a_sentence_finds_its_lesson_in_other_words() {
         let sentences = [
-            ("kafka consumer processed the same message again", "slow-is-not-dead"),
+            ("kafka consumer processed the same message again", "the-batch-that-took-too-long"),
+            ("max.poll.interval.ms", "the-batch-that-took-too-long"),
+            ("再均衡", "the-batch-that-took-too-long"),
+            ("pg_prepared_xacts", "the-transaction-nobody-ended"),
+            ("XA RECOVER", "the-transaction-nobody-ended"),
             ("同一条消息又被处理了一遍", "slow-is-not-dead"),
             ("user sees old data after saving", "the-balance-that-came-back"),
             ("保存之后页面上还是旧的", "the-balance-that-came-back"),

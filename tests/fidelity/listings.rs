@@ -6,6 +6,7 @@ pub(crate) mod races;
 pub(crate) mod statements;
 pub(crate) mod stories;
 pub(crate) mod wait;
+pub(crate) mod xa;
 
 use std::process::Command;
 

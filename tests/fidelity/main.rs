@@ -85,6 +85,7 @@ fn main() -> ExitCode {
             listings::stories::reconciliation_reports_what_it_cannot_match,
             listings::stories::a_late_copy_of_a_refused_step_books_nothing,
             listings::wait::wait_confirms_a_lock_only_on_the_same_connection,
+            listings::xa::only_a_job_that_skips_running_transactions_ends_every_transfer_whole,
         },
         needing! { [memcached]:
             memcached::random_requests_are_answered_as_memcached_answers,

@@ -114,10 +114,11 @@ test("the usual keys, a click and a swipe turn the slides, while machines stay c
   const click = () => page.mouse.click(1260, 20);
   for (const [on, back] of [[key("Space"), key("ArrowLeft")], [key("ArrowDown"), key("ArrowUp")], [click, key("Backspace")], [swipe(1250, 540), swipe(540, 1250)]]) {
     await on();
-    await page.locator(".question").waitFor();
+    await page.locator(".lesson-try").waitFor();
     await back();
-    await page.getByText("Your turn:").waitFor();
+    await page.locator(".goal").waitFor();
   }
+  await key("Space")();
   await page.locator(".s-card").first().click();
   await page.locator(".stage-menu").waitFor();
   await key("Escape")();

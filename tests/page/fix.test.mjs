@@ -30,11 +30,11 @@ async function comesIntoSight(part) {
 
 for (const [name, screen] of Object.entries({ "a small laptop": LAPTOP, "a phone": PHONE })) {
   test(`journey: on ${name}, a longer pause breaks the longer lease, the key holds, and a reload loses nothing`, async () => {
-    const { page, close } = await open(`${LESSON}/damage`, screen);
+    const { page, close } = await open(`${LESSON}/damage/goal`, screen);
     const press = (target) => (screen.touch ? target.tap() : target.click());
     const back = button(page, "Back to the fixes");
-    await press(button(page, "Next"));
-    await page.locator(".recap").waitFor();
+    await press(button(page, "Show me"));
+    await page.locator(".solution").waitFor();
     await button(page, "Next").press("Enter");
     await comesIntoSight(page.locator("#fix-goal"));
     assert(page.url().endsWith(`${LESSON}/fix`));
@@ -64,9 +64,7 @@ for (const [name, screen] of Object.entries({ "a small laptop": LAPTOP, "a phone
 }
 
 test("keys pick, watch again and return, and the answer outlasts another place and language", async () => {
-  const { page, close } = await open(`${LESSON}/damage`);
-  await page.keyboard.press("n");
-  await page.locator(".recap").waitFor();
+  const { page, close } = await open(`${LESSON}/damage/solution`);
   await page.keyboard.press("n");
   await focusIs(page.locator(".fix-it"));
   await page.keyboard.press(await title(page, LEASE).getAttribute("aria-keyshortcuts"));

@@ -172,10 +172,11 @@ test("when the cure begins, the text says at once what is different", async () =
     await turnTo(page, beat);
     await page.getByRole("button", { name: "Play", exact: true }).waitFor();
   }
-  await page.keyboard.press("n");
-  await page.locator(".recap").waitFor();
-  await page.keyboard.press("n");
-  await page.locator(".fix-it").waitFor();
+  for (const screen of [".recap", ".goal", ".solution", ".fix-it"]) {
+    await page.keyboard.press("n");
+    await page.locator(screen).waitFor();
+    await expect(page.getByRole("button", { name: "Pause", exact: true })).toHaveCount(0);
+  }
   await page.getByLabel("Speed").selectOption("0.5×");
   await next(page).click();
   await page.locator(".lesson-change").getByText("The same faults again, now with the cure.").waitFor();

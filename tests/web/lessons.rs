@@ -8,11 +8,36 @@ async fn a_lesson_is_taken_from_its_cover_to_its_tick_on_the_map() {
     page.read_until(button("*One right after the check")).await;
     page.press(button("*One right after the check")).await;
     page.says("Right");
+    page.says("That case, in a run of its own");
+    page.has(verdict("Order 42 charged once"));
+    page.press(button("Next")).await;
     page.has(verdict("Order 42 charged twice"));
     page.read_until(button("Next lesson*")).await;
     page.has(verdict("Order 42 charged once"));
     page.press(link("Learn")).await;
     page.has(part(".map-row:has(.done)").named("*The lock that expired*"));
+}
+
+#[wasm_bindgen_test]
+async fn a_goal_is_missed_and_then_won_by_any_thick_mark_of_its_hint() {
+    let page = Page::open("#learn/in-doubt-for-ever/votes/goal").await;
+    page.says("You have one crash. Leave both banks waiting.");
+    page.press(button("Stage")).await;
+    page.cause("transfers*", "Crash*").await;
+    page.says("Too late.");
+    page.press(button("Hint: weak spots")).await;
+    page.press(part(".spot").named("*transfers*bank-south*")).await;
+    page.says("You did it.");
+    page.has(part(".goal-moments").named("*transfers crashes*"));
+}
+
+#[wasm_bindgen_test]
+async fn a_bank_in_doubt_knows_nothing_of_the_others_until_it_has_answered() {
+    let page = Page::open("#learn/how-two-phase-commit-works/in-doubt").await;
+    page.read_until(part(".question")).await;
+    assert_eq!(part(".s-veiled").all().len(), 3);
+    page.keys(&["1"]).await;
+    page.lacks(part(".s-veiled"));
 }
 
 #[wasm_bindgen_test]

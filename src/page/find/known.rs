@@ -40,7 +40,7 @@ pub(super) const ALL: &[Known] = &[
     ),
     known(
         &["XA", "JTA", "Atomikos", "Narayana", "MSDTC"],
-        "commit/two-phase",
+        "commit/xa",
         "XA is the interface through which databases take part in two-phase commit.",
         "XA 是数据库参与两阶段提交的接口。",
     ),
@@ -89,11 +89,10 @@ pub(super) const ALL: &[Known] = &[
         "这里没有 {} 本身。它和 Paxos Commit 一样，把事务的结果保存在多数副本上。",
     ),
     known(
-        &["Kafka", "Pulsar"],
-        "queue/celery",
-        "{} is not here itself. The question is the same for acknowledgements: commit the offset before the work, or \
-         after it?",
-        "这里没有 {} 本身。但问题与消息确认相同：先提交 offset 再处理，还是处理完再提交？",
+        &["Pulsar", "Kinesis"],
+        "queue/kafka",
+        "{} is not here itself. The question is the same as in Kafka: store the position before the work, or after it?",
+        "这里没有 {} 本身。但问题与 Kafka 相同：先记下位点再处理，还是处理完再记？",
     ),
     known(
         &["SQS", "RabbitMQ", "Google Pub/Sub"],

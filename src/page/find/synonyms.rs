@@ -36,7 +36,7 @@ pub(super) const ALL: &[(&str, &str)] = &[
     ("expiry", "expired, ran out, 过期, 到期"),
     (
         "job",
-        "task, message, consumer, cron, email, Kafka, MQ, RabbitMQ, RocketMQ, SQS, 任务, 消息, 消费, 邮件",
+        "task, message, consumer, cron, email, MQ, RabbitMQ, RocketMQ, SQS, 任务, 消息, 消费, 邮件",
     ),
     ("charged", "paid, pay, payment, billed, debited, deducted, refund, 扣, 付款, 支付, 退款"),
     (

@@ -89,6 +89,14 @@ pub(super) const ALL: &[(&str, &[&str])] = &[
         ],
     ),
     (
+        "prepared transaction, prepare transaction, pg_prepared_xacts, xa recover, xa prepare, orphaned transaction, 预备事务, 悬挂事务, 残留事务",
+        &["the-transaction-nobody-ended"],
+    ),
+    (
+        "kafka, consumer group, max.poll.interval.ms, max.poll.records, enable.auto.commit, commitfailedexception, rebalance, offset, 消费者组, 再均衡, 重平衡, 位点, 偏移量",
+        &["the-batch-that-took-too-long"],
+    ),
+    (
         "write skew, snapshot isolation, 写偏斜, 写偏序, 快照隔离",
         &["two-accounts-one-limit", "the-sum-that-was-checked-twice"],
     ),

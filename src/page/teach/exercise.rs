@@ -131,7 +131,7 @@ impl State {
         let name = tally.choices.get(group)?;
         let exercise = self.exercise()?;
         let story = Both::of(|lang| {
-            fill(SOLUTION.say(lang), &[name.say(lang), &exercise.reason(lang, &name.en, &timeline)])
+            fill(SOLUTION.say(lang), &[name.say(lang), &exercise.reason(lang, &name.en)])
         });
         self.teach.exercises.named = self.exercise();
         self.play_solution(timeline, story, None);

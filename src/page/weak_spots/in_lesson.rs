@@ -24,11 +24,12 @@ pub(crate) fn LessonMaps(PlayProps { run }: &PlayProps) -> Html {
     let screen = run.lecture().map(|lecture| (lecture.lesson().id, lecture.part_name()));
     let maps = use_memo((screen, lang), |_| {
         let plans = run.lecture().map_or(Vec::new(), |lecture| lecture.maps().to_vec()).into_iter();
-        let painted = plans.map(|plan| ShownMap {
-            run: run.clone(),
-            lang,
-            map: Rc::new(SpotPainter::new(plan.clone(), lang).finish()),
-            plan: Rc::new(plan),
+        let painted = plans.map(|plan| {
+            let mut map = SpotPainter::new(plan.clone(), lang).finish();
+            if let Some(goal) = run.lecture().as_ref().and_then(|lecture| lecture.goal()) {
+                map.rows[0].marks.retain(|mark| !mark.outcome.hurts() || goal.is_won_at(mark.spot));
+            }
+            ShownMap { run: run.clone(), lang, map: Rc::new(map), plan: Rc::new(plan) }
         });
         painted.collect::<Vec<_>>()
     });

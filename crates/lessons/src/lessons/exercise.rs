@@ -148,16 +148,13 @@ impl Exercise {
         Some((run, [say(Lang::En), say(Lang::Zh)]))
     }
 
-    /// Explains a class's solution by its English name and its run: with a fix's reason, or with what its faults have done.
-    pub fn reason(self, lang: Lang, name: &str, run: &Timeline) -> String {
+    /// Explains a class's solution by its English name: with a fix's reason, or with the mistake that it has hit.
+    pub fn reason(self, lang: Lang, name: &str) -> String {
         if let Some(fix) = self.fixes().iter().find(|fix| fix.title.say(Lang::En) == name) {
             return fix.because.say(lang).into();
         }
-        let Some(mut unharmed) = find(self.review).map(|review| review.script.clone()) else {
-            return String::new();
-        };
-        unharmed.rules.retain(|rule| rule.instruction.is_harmless());
-        super::state::difference(lang, run, &unharmed.play().timeline)
+        let damage = find(self.review).and_then(|review| review.script.task.parts.get(2));
+        damage.map_or("", |part| super::state::slide(part, lang)).into()
     }
 
     /// Describes the system, and on the last line the task.

@@ -41,7 +41,6 @@ pub use interlude::Interlude;
 use interlude::OpenInterlude;
 use own_try::OwnTry;
 pub use own_try::TryReport;
-pub(super) use own_try::difference;
 use pages::{Page, pages};
 pub(super) use texts::slide;
 

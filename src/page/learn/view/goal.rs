@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::terms::narrated;
 use super::your_turn::{AGAIN, PLAYING};
 use crate::engine::Timeline;
-use crate::key_moments::KeyMoment;
+use crate::key_moments::{KeyKind, KeyMoment};
 use crate::lessons::{Goal, LessonState};
 use crate::page::learn::LearnMessage;
 use crate::page::menu::goal::how_to_place;
@@ -19,8 +19,10 @@ use crate::sorted;
 use crate::words::{Lang, Text};
 
 const HINT: Text = Text::new("Hint: weak spots", "提示：薄弱点");
+const IN_WORDS: Text = Text::new("Hint", "提示");
 const NO_HINT: Text = Text::new("Hide the hint", "收起提示");
-const ON_MAP: Text = Text::new("Thick marks hurt. Tap one.", "粗标记处会出问题，点一个试试。");
+const ON_MAP: Text =
+    Text::new("Thick marks reach the goal. Tap one.", "粗标记处能达成目标，点一个试试。");
 const IN_TURNS: Text =
     Text::new("Press “Run” on the server that goes next.", "想让哪台服务器先走，就点它的“执行”。");
 /// The band has room for so many key moments. The timeline names the others.
@@ -29,7 +31,7 @@ const MOST_MOMENTS: usize = 4;
 pub(super) fn goal(state: &State, lecture: &LessonState, goal: &Goal, act: &Callback<Act>) -> Html {
     let (lang, run, has_map) = (state.lang, lecture.timeline(), !lecture.maps().is_empty());
     let [premise, reason] = lecture.goal_premise_and_reason(lang).unwrap_or_default();
-    let hint = goal.has_hint().then(|| html! { <Hint is_shown={has_map} /> });
+    let hint = goal.has_map().then(|| html! { <Hint is_shown={has_map} /> });
     let again = |is_next: bool| {
         html! {
             <button type="button" class={if is_next { "" } else { "link" }} data-next={is_next.then_some("")} onclick={on_click(act, Act::LessonHere)}>{ AGAIN.say(lang) }</button>
@@ -61,15 +63,21 @@ pub(super) fn goal(state: &State, lecture: &LessonState, goal: &Goal, act: &Call
                     <p>{ narrated(lecture, lang, premise) }</p>
                     <p class="lesson-key"><b>{ icon(Icon::Bolt) }{ narrated(lecture, lang, lecture.key(lang, false)) }</b></p>
                     <p class="goal-tools"><span class="gloss">{ how.say(lang) }</span>{ hint }</p>
+                    if !goal.has_map() {
+                        <details key={lecture.lesson().id} class="goal-hint"><summary>{ IN_WORDS.say(lang) }</summary>{ narrated(lecture, lang, reason) }</details>
+                    }
                 </div>
             }
         }
     }
 }
 
-/// Tells a run by its weightiest moments, each of which takes the playhead there.
+/// Tells a run by its weightiest moments up to its damage, each of which takes the playhead there.
 fn key_moments(lang: Lang, run: &Timeline, end: usize, act: &Callback<Act>) -> Html {
-    let all = KeyMoment::up_to(run, end);
+    let mut all = KeyMoment::up_to(run, end);
+    if let Some(damage) = all.iter().rposition(|moment| moment.kind == KeyKind::Damage) {
+        all.truncate(damage + 1);
+    }
     let weight = |nth: &usize| {
         all[*nth].kind as usize
             + 3 * all[nth + 1..].iter().filter(|later| later.kind == all[*nth].kind).count()

@@ -100,9 +100,8 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
                 <p class="beat"><span key={beat}>{ coloured(lecture.timeline().world(), beat) }</span></p>
             }
             { review::steps(state, lecture) }
-            if let Some(system) = premise { <p class="gloss premise">{ prose(system.text.say(lang)) }</p> }
             if lecture.tells_of_retired_answers() { <p class="gloss changed">{ RETIRED.say(lang) }</p> }
-            { step_told(&facts, is_stepping) }
+            if lecture.viewpoint().is_none() { { step_told(&facts, is_stepping) } }
             <div aria-live="polite">
                 if let Some(verdict) = verdict { { revealed(lecture, lang, &verdict) } }
                 if let Some(change) = lecture.change(lang).filter(|_| tells && !only_asks && !is_rule) { <p class="lesson-change">{ prose(&change) }</p> }
@@ -120,6 +119,7 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
             if has_left && !is_cover && !is_trying { { aside(state, lecture, act) } }
             { review::task(lang, lecture, is_stepping) }
             { receipt(state) }
+            if let Some(system) = premise { <p class="gloss premise">{ prose(system.text.say(lang)) }</p> }
             if let Some(asked) = asked { { question(state, lecture, &asked, act) } }
             if !presents { { course(state, lecture) } }
             if state.screen.place == Place::Teach && !presents { { notes(state, lecture, act) } }

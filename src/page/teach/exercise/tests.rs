@@ -148,7 +148,7 @@ fn a_countdown_goes_on_through_a_reload_and_a_look_back_and_takes_a_minute_more(
 }
 
 #[test]
-fn the_clicker_names_the_solutions_and_then_plays_the_commonest_with_its_result() {
+fn the_clicker_names_the_solutions_and_then_plays_the_commonest_with_its_reason() {
     let mut page = at_the_end_of("the-lock-that-expired");
     turn(&mut page, true);
     hear_solutions(&mut page);
@@ -157,7 +157,8 @@ fn the_clicker_names_the_solutions_and_then_plays_the_commonest_with_its_result(
     turn(&mut page, true);
     let story = &page.teach.exercises.watched.as_ref().unwrap().story.en;
     assert!(
-        story.starts_with("From the class: pause worker-a.") && story.contains("Result:"),
+        story.starts_with("From the class: pause worker-a.")
+            && story.contains("both workers show token 1"),
         "{story}"
     );
 }

@@ -10,6 +10,7 @@ use crate::page::teach::TeachMessage;
 use crate::page::teach::exercise::Standing;
 use crate::page::teach::results::GROUP;
 use crate::page::view::context::use_send;
+use crate::page::view::prose::prose;
 use crate::words::Text;
 use crate::words::text::fill;
 
@@ -47,7 +48,7 @@ pub(crate) fn solution(state: &State) -> Option<Html> {
     let back = Message::Act(Act::Clicker { onward: false });
     Some(html! {
         <div class="story exercise-solution">
-            <p id="lesson-title" class="lesson-key">{ watched.story.say(lang) }</p>
+            <p id="lesson-title" class="lesson-key">{ prose(watched.story.say(lang)) }</p>
             { button(if state.shows_variation() { RETURN } else { BACK }.say(lang).into(), Some(back)) }
         </div>
     })

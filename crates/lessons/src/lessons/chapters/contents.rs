@@ -204,6 +204,11 @@ pub static CHAPTERS: &[Chapter] = &[
                 "A job that is put back runs twice",
                 "重新入队的任务执行了两次",
             ),
+            further(
+                "the-batch-that-took-too-long",
+                "A Kafka consumer misses its poll",
+                "Kafka 消费者没有按时 poll",
+            ),
             further("one-transaction", "A job table with SKIP LOCKED", "用 SKIP LOCKED 实现任务表"),
             further(
                 "an-hour-ahead",
@@ -281,6 +286,11 @@ pub static CHAPTERS: &[Chapter] = &[
                 "the-forgotten-promise",
                 "A 2PC vote that was not on disk",
                 "2PC 的投票没有落盘",
+            ),
+            further(
+                "the-transaction-nobody-ended",
+                "XA without a recovery job",
+                "XA 事务没有恢复任务",
             ),
             further(
                 "three-phases-and-a-partition",

@@ -55,8 +55,14 @@ impl Goal {
         matches!(self.fault.action, Action::Command(_)) && self.solution.world().interleaves()
     }
 
-    pub fn has_hint(&self) -> bool {
+    pub fn has_map(&self) -> bool {
         self.hint.is_some()
+    }
+
+    /// Tells whether a mark of its map wins. Another may do harm that is not the goal's.
+    pub fn is_won_at(&self, spot: Spot) -> bool {
+        let run = self.hint.as_ref().and_then(|plan| plan.baseline.struck(plan.fault, spot));
+        run.is_some_and(|run| self.is_met_by(&run))
     }
 
     /// Returns the run in which the learner decides.

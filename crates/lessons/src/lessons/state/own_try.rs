@@ -90,11 +90,6 @@ impl Effects {
     }
 }
 
-/// Tells what has happened in a run that does not in an `untouched` one, and its result.
-pub(crate) fn difference(lang: Lang, run: &Timeline, untouched: &Timeline) -> String {
-    Effects::of(run, run.position(), untouched).told(lang, None, run)
-}
-
 /// The result of a learner's own try, in words.
 #[derive(Debug)]
 pub struct TryReport {

@@ -1,6 +1,6 @@
 //! The database of a bank that can promise: one account with its lock, and a log.
 //!
-//! Two-phase commit, three-phase commit and Paxos Commit share it. Their banks differ in who decides, and in
+//! Two-phase commit, XA, three-phase commit and Paxos Commit share it. Their banks differ in who decides, and in
 //! what they do while they are in doubt.
 
 use std::fmt;

@@ -37,6 +37,7 @@ pub mod verify_update;
 mod weaknesses;
 pub mod wire;
 mod words;
+mod xa;
 
 use crate::kernel::{Delivery, Link, NodeId, Span};
 use crate::ledger::{Account, Booked, Cents, Law, Payment, PaymentId, Settlement};
@@ -66,6 +67,7 @@ protocols! {
     card = ("card", "Card payment with an outbox", "银行卡支付与本地消息表");
     outbox = ("outbox", "Local transaction and outbox", "本地事务与消息表");
     percolator = ("percolator", "Percolator", "Percolator 事务");
+    xa = ("xa", "2PC in databases (XA)", "数据库的两阶段提交（XA）");
 }
 
 pub(super) static DESCRIPTORS: &[&[Descriptor]] = &[

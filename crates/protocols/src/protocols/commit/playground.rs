@@ -80,6 +80,11 @@ const GUARANTEES: &[Guarantee] = &[
         "各银行要么都提交，要么都不提交；但协调者宕机可能造成阻塞。",
     ),
     Guarantee::of(
+        "xa",
+        "All banks commit or none. Locks stay until the coordinator’s recovery job runs.",
+        "各银行要么都提交，要么都不提交；遗留的锁要等协调者的恢复任务来释放。",
+    ),
+    Guarantee::of(
         "three-phase",
         "A dead coordinator alone blocks nobody, but a partition can split the transfer.",
         "仅协调者宕机不会阻塞；但网络分区可能让转账只做一半。",

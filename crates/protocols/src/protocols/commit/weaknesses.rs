@@ -2,7 +2,9 @@
 
 use crate::kernel::Span;
 use crate::protocols::card::Machine::{Bank, Coordinator, Shop, Worker};
-use crate::protocols::weakness::SpotFault::{Crash, CrashForGood, LostMessage, SecondRequest};
+use crate::protocols::weakness::SpotFault::{
+    Crash, CrashForGood, LostMessage, Pause, SecondRequest,
+};
 use crate::protocols::weakness::{Remedy, Weakness, weakness};
 
 const THREE_PHASES: Remedy = Remedy::run("two-phase", "three-phase")
@@ -32,6 +34,16 @@ pub(super) const WEAKNESSES: &[Weakness] = &[
         &["two-phase"],
         (Crash(Span::s(40)), Bank),
         &[Remedy::set("prepare-log", "lazy", "forced")],
+    ),
+    weakness(
+        &["xa"],
+        (Crash(Span::s(1)), Coordinator),
+        &[Remedy::set("recovery", "none", "skips-running")],
+    ),
+    weakness(
+        &["xa"],
+        (Pause(Span::s(6)), Bank),
+        &[Remedy::set("recovery", "ends-all", "skips-running")],
     ),
     weakness(
         &["tcc"],

@@ -15,6 +15,7 @@ mod cards;
 pub mod claims;
 pub mod event;
 pub mod jobs;
+mod kafka;
 mod keepalive;
 mod laws;
 pub(super) mod playground;
@@ -54,10 +55,16 @@ protocols! {
     broker = ("celery", "Acknowledgements, as in Celery", "Celery 式确认机制"),
         ("sharing", "Sharing the load", "分摊负载");
     bullmq = ("bullmq", "Locked jobs, as in BullMQ", "BullMQ 式任务锁");
+    kafka = ("kafka", "Kafka consumer group", "Kafka 消费组");
 }
 
-pub(super) static DESCRIPTORS: &[&[Descriptor]] =
-    &[redis::DESCRIPTORS, claims::DESCRIPTORS, broker::DESCRIPTORS, bullmq::DESCRIPTORS];
+pub(super) static DESCRIPTORS: &[&[Descriptor]] = &[
+    redis::DESCRIPTORS,
+    claims::DESCRIPTORS,
+    broker::DESCRIPTORS,
+    bullmq::DESCRIPTORS,
+    kafka::DESCRIPTORS,
+];
 
 pub static ARENA: Arena = Arena {
     id: "queue",

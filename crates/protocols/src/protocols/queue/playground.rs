@@ -85,4 +85,9 @@ const GUARANTEES: &[Guarantee] = &[
         "With a key, no double credit. A job that stalls twice is given up.",
         "有幂等键就不会重复入账；任务停滞两次就会被放弃。",
     ),
+    Guarantee::of(
+        "kafka",
+        "No record is lost. A batch may run twice, but its keys credit it once.",
+        "消息不会丢；一批消息可能重复处理，但幂等键保证只入账一次。",
+    ),
 ];

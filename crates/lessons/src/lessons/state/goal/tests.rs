@@ -34,6 +34,8 @@ const ATTEMPTS: &[(&str, &str, &str, Text)] = &[
     ("the-replica-did-not-know", "10 redis-1", "10 redis-2", ELSEWHERE),
     ("the-job-that-ran-twice", "1 worker-a", "7 worker-a", LATE),
     ("the-task-that-died-with-its-worker", "12 worker-b", "8 worker-a", LATE),
+    ("the-batch-that-took-too-long", "9 worker-a", "4 worker-a", EARLY),
+    ("the-transaction-nobody-ended", "3 transfers", "8 transfers", LATE),
     ("slow-is-not-dead", "9 worker-b", "12 worker-b", LATE),
     ("in-doubt-for-ever", "2 transfers", "1 transfers", EARLY),
     ("the-forgotten-promise", "3 bank-north", "4 transfers", ELSEWHERE),
@@ -152,9 +154,9 @@ fn core_lock_and_commit_lessons_with_damage_have_a_goal_fix_it_and_a_challenge()
 
 #[test]
 fn a_map_is_the_hint_only_if_one_of_its_marks_wins() {
-    assert!(at_goal("in-doubt-for-ever").goal().unwrap().has_hint());
+    assert!(at_goal("in-doubt-for-ever").goal().unwrap().has_map());
     // A slow wire delays the Cancel as much as the Try.
-    assert!(!at_goal("the-try-that-came-late").goal().unwrap().has_hint());
+    assert!(!at_goal("the-try-that-came-late").goal().unwrap().has_map());
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! The database: the order, and either ShedLock's row or the table of ticks. Each statement commits by itself.
 
 use super::ENDS;
+use super::TickGuard;
 use super::clock::{Clocked, Time};
 use super::wire::{Query, Rows, Statement};
 use crate::kernel::{Clock, NodeId, Rule, Span};
@@ -17,8 +18,7 @@ use crate::text::Text;
 const TICK: Text = Text::new("tick 10:00", "调度 10:00");
 
 pub(super) struct Database {
-    /// Whether it has the table of ticks.
-    pub(super) has_key: bool,
+    pub(super) guard: TickGuard,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -80,7 +80,7 @@ impl Actor for Database {
         let order = has_order.then(|| {
             Row::new(phrase!("order 42", "订单 42"), phrase!("due at 10:00", "10:00 扣款"))
         });
-        let lock = locked_by.map(|_| match self.has_key {
+        let lock = locked_by.map(|_| match self.guard == TickGuard::Key {
             true => Row::new(TICK, phrase!("taken", "已被占用")),
             false => Row::new(phrase!("locked until", "锁定至"), lock_until.to_string()),
         });
@@ -89,7 +89,9 @@ impl Actor for Database {
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
         let Tables { locked_by, lock_until, .. } = node.disk.data;
-        let guard = if self.has_key {
+        let guard = if self.guard == TickGuard::None {
+            Item::fact(phrase!("lock", "锁"), phrase!("none", "没有"))
+        } else if self.guard == TickGuard::Key {
             let taken = |by| Slip::new(TICK, phrase!("taken", "已被占用"), Stamp::Done).by(by);
             locked_by.map_or(Item::Space, |by| taken(by).into())
         } else {
@@ -114,7 +116,9 @@ impl Actor for Database {
 impl Database {
     /// Returns the worker that has the lock, by the database's clock.
     fn holder(&self, disk: &Clocked<Tables>) -> Option<NodeId> {
-        disk.data.locked_by.filter(|_| self.has_key || disk.now() < disk.data.lock_until)
+        disk.data
+            .locked_by
+            .filter(|_| self.guard == TickGuard::Key || disk.now() < disk.data.lock_until)
     }
 }
 

@@ -11,6 +11,7 @@
 //! - To unlock sets it to the later of now and the start + `lockAtLeastFor`, where `locked_by` is the worker.
 //!
 //! # The mistakes
+//! - `guard: none`. A plain schedule runs on every server.
 //! - `hold: until-done`, ShedLock's default. A quick job has unlocked before a server with a slow clock fires.
 //! - `clock: own`, also its default. A server whose clock was set ahead takes a lock that is held.
 //!
@@ -128,12 +129,24 @@ verbs! {
 
 const DATABASE: NodeId = NodeId(0);
 
+/// The thing that keeps a second server from running the tick.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum TickGuard {
+    Lock,
+    Key,
+    None,
+}
+
 fn open(settings: &Settings) -> Simulation {
     let workers = (1..=settings.count_of(&WORKERS) as u8).map(NodeId);
-    let has_key = settings.is_at(&GUARD, "tick-key");
+    let guard = match settings.choice_of(&GUARD) {
+        "tick-key" => TickGuard::Key,
+        "none" => TickGuard::None,
+        _ => TickGuard::Lock,
+    };
     let worker = |id: NodeId| {
         let worker = Worker {
-            has_key,
+            guard,
             tells_time: settings.is_at(&CLOCK, "own"),
             at_least: if settings.is_at(&HOLD, "at-least") {
                 settings.time_of(&AT_LEAST)
@@ -146,7 +159,7 @@ fn open(settings: &Settings) -> Simulation {
         };
         Member::new(format!("worker-{}", worker_letter(id)), Role::Worker, worker)
     };
-    let mut members = vec![Member::new("database", Role::Server, Database { has_key })];
+    let mut members = vec![Member::new("database", Role::Server, Database { guard })];
     members.extend(workers.map(worker));
     members.push(Member::new("bank", Role::Bank, Bank { keeps_key: false }));
     let commands = vec![(DATABASE, Message::new(Submit(ERRAND.noun, ORDER)))];

@@ -35,6 +35,14 @@ pub(super) const GUARD: Switch = Switch {
                 "键里带着计划执行的时间，而且从不释放。这时锁的各项设置都不再起作用。",
             ),
         ),
+        mistake(
+            "none",
+            Text::new("None", "没有"),
+            Text::new(
+                "Every server runs every tick. That goes well only while there is one server.",
+                "每台服务器都会执行每一次调度。只有一台服务器时才不出问题。",
+            ),
+        ),
     ],
 };
 

@@ -2,7 +2,7 @@
 
 use super::clock::{Clocked, TICK};
 use super::wire::{Now, Query, Rows, Statement};
-use super::{DATABASE, FIRES, SKIPS};
+use super::{DATABASE, FIRES, SKIPS, TickGuard};
 use crate::kernel::{NodeId, Rule, Span};
 use crate::ledger::{Claim, Claimed, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
@@ -20,8 +20,7 @@ const MOST_CHARGES: u8 = 3;
 const CLOCK: Text = Text::new("clock", "时钟");
 
 pub(super) struct Worker {
-    /// Whether it claims the tick by a unique key, instead of a lock.
-    pub(super) has_key: bool,
+    pub(super) guard: TickGuard,
     /// Whether its statements use its own time, instead of the database's.
     pub(super) tells_time: bool,
     pub(super) at_least: Span,
@@ -151,10 +150,12 @@ impl Actor for Worker {
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
-        if node.memory.is_some_and(|phase| !matches!(phase, Phase::Idle | Phase::Locking)) {
+        if self.guard != TickGuard::None
+            && node.memory.is_some_and(|phase| !matches!(phase, Phase::Idle | Phase::Locking))
+        {
             let claim = |kind| Claim { lane: node.id, kind, whose: node.id };
             score.claims.push(claim(Claimed::Believed));
-            let is_held = self.has_key || node.has_time_left(&Timer::LockEnds);
+            let is_held = self.guard == TickGuard::Key || node.has_time_left(&Timer::LockEnds);
             score.claims.extend(is_held.then(|| claim(Claimed::Held)));
         }
     }
@@ -201,7 +202,11 @@ impl Worker {
         cx.write(|disk| disk.data += 1);
         cx.sync();
         cx.happens(FIRES.of([]));
-        if self.has_key {
+        if self.guard == TickGuard::None {
+            *phase = Phase::Reading;
+            return ask(Statement::Orders, cx);
+        }
+        if self.guard == TickGuard::Key {
             return ask(Statement::AddTick, cx);
         }
         ask(Statement::Lock { now: self.now(cx), at_most: self.at_most }, cx);
@@ -232,7 +237,7 @@ impl Worker {
     /// Ends the job, and unlocks. A tick's key stays for ever.
     fn finish(&self, phase: &mut Phase, cx: &mut Context) {
         stop(phase, cx);
-        if !self.has_key {
+        if self.guard == TickGuard::Lock {
             let unlock = Statement::Unlock { now: self.now(cx), at_least: self.at_least };
             cx.send(DATABASE, Query(job(cx), unlock));
             cx.happens(event::RELEASES.of([ORDER.into()]));

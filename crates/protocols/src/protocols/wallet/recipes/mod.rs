@@ -52,7 +52,7 @@ const CHECKED: Books =
     Books { premise: Some((Text::new("CHECK", "CHECK"), "balance >= 0")), ..PAYOUTS };
 const KEYED: Books = Books {
     accounts: &[ALICE, Sum { is_itemised: true, ..SHOPS }],
-    premise: Some((Text::new("unique key", "唯一键"), "payouts.id")),
+    premise: Some((Text::new("unique key", "唯一键"), "request")),
     ..PAYOUTS
 };
 const UNKEYED: Books =

@@ -1,0 +1,107 @@
+//! A bank's database. It only answers: it has no timer, and sends nothing by itself.
+
+use super::wire::XaMessage;
+use crate::kernel::{NodeId, Rule};
+use crate::ledger::{Account, Cents, Score};
+use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::Card;
+use crate::protocols::commit::database::{
+    AccountLock, Bank, Database, Decision, Transaction, end, let_in, on_audit,
+};
+use crate::protocols::commit::{Workload, event};
+use crate::protocols::{Glance, Never};
+use crate::rule;
+
+pub(super) struct ResourceManager {
+    pub(super) workload: Workload,
+    pub(super) customer: Account,
+}
+
+type Context<'a, 'w> = Cx<'a, 'w, ResourceManager>;
+
+impl Actor for ResourceManager {
+    type Memory = Bank;
+    type Disk = Database;
+    type Timer = Never;
+
+    fn new_disk(&self) -> Database {
+        Database::new(&self.customer)
+    }
+
+    fn boot(&self, cx: &mut Context) -> Bank {
+        Bank { account: AccountLock::recover(cx.disk()), ..Bank::default() }
+    }
+
+    fn on_message(
+        &self,
+        bank: &mut Bank,
+        from: NodeId,
+        message: &Message,
+        cx: &mut Context,
+    ) -> Rule {
+        match message.get().copied() {
+            Some(XaMessage::Prepare(..)) if !bank.account.is_free() => {
+                bank.account.wait_for_lock(from, message)
+            }
+            Some(XaMessage::Prepare(txn, amount)) => {
+                rule!(prepare_transaction(bank, from, (txn, amount), cx))
+            }
+            Some(XaMessage::End(txn, decision)) => {
+                rule!(self.end_prepared(bank, from, (txn, decision), cx))
+            }
+            Some(XaMessage::List(findings)) => rule!(list_prepared(from, findings, cx)),
+            _ => on_audit(self, bank, from, message, cx),
+        }
+    }
+
+    fn glance(&self, node: &Seen<'_, Self>) -> Glance {
+        node.disk.glance(node.memory.map(|bank| &bank.account), &self.customer)
+    }
+
+    fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
+        node.disk.report(node.id, self.workload, &self.customer, score);
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        node.disk.card(node.memory.map(|bank| &bank.account), self.workload, &self.customer)
+    }
+}
+
+/// Puts the change and its lock on disk, unless the balance would be negative.
+fn prepare_transaction(
+    bank: &mut Bank,
+    from: NodeId,
+    (txn, amount): (Transaction, Cents),
+    cx: &mut Context,
+) {
+    let is_prepared = bank.account.promise(txn, amount, true, cx);
+    if !is_prepared {
+        end(txn, Decision::Abort, true, cx);
+        cx.happens(event::REFUSES.of([txn.transfer.into()]));
+    }
+    cx.send(from, XaMessage::Prepared(txn, is_prepared));
+}
+
+/// Tells any session what is prepared. With one account, that is at most one transaction.
+fn list_prepared(from: NodeId, findings: Option<super::recovery::Findings>, cx: &mut Context) {
+    cx.send(from, XaMessage::Listed(findings, cx.disk().in_doubt()));
+}
+
+impl ResourceManager {
+    /// Ends a transaction by name. One that has ended already is an error, whichever way it went.
+    fn end_prepared(
+        &self,
+        bank: &mut Bank,
+        from: NodeId,
+        (txn, decision): (Transaction, Decision),
+        cx: &mut Context,
+    ) {
+        // A branch that still waits for the account is cancelled.
+        bank.account.retain_waiting(|_, message| !matches!(message.get(), Some(XaMessage::Prepare(waiting, _)) if *waiting == txn));
+        let exists = bank.account.in_doubt() == Some(txn);
+        let waiting =
+            if exists { bank.account.finish(txn, decision, true, cx) } else { Vec::new() };
+        cx.send(from, XaMessage::Ended(txn, exists));
+        let_in(self, bank, waiting, cx);
+    }
+}

@@ -1,0 +1,85 @@
+//! The coordinator's statements, and a database's replies.
+
+use super::recovery::Findings;
+use crate::kernel::Dated;
+use crate::ledger::Cents;
+use crate::protocols::commit::database::{Decision, Transaction};
+use crate::protocols::commit::words::ASK_FOR_VOTE;
+use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) enum XaMessage {
+    Prepare(Transaction, Cents),
+    Prepared(Transaction, bool),
+    End(Transaction, Decision),
+    /// Whether there was such a transaction to end.
+    Ended(Transaction, bool),
+    /// The job's second query carries what it has found, and gets that back. A real one knows its reply by the connection.
+    List(Option<Findings>),
+    Listed(Option<Findings>, Option<Transaction>),
+}
+
+impl Dated for XaMessage {}
+
+fn verb(decision: Decision) -> &'static str {
+    if decision == Decision::Commit { "COMMIT" } else { "ROLLBACK" }
+}
+
+impl Worded for XaMessage {
+    fn words(&self) -> MessageWords {
+        match *self {
+            Self::Prepare(txn, amount) => MessageWords::new(
+                format!("UPDATE {amount}; PREPARE TRANSACTION '{txn}'"),
+                ASK_FOR_VOTE,
+            ),
+            Self::Prepared(txn, true) => {
+                says!("PREPARED '{txn}'", "votes yes to {}", "向 {} 投赞成票")
+            }
+            Self::Prepared(txn, false) => {
+                says!("ERROR 23514 '{txn}'", "votes no to {}", "向 {} 投反对票")
+            }
+            Self::End(txn, decision) => {
+                MessageWords::new(format!("{} PREPARED '{txn}'", verb(decision)), decision.told())
+            }
+            Self::Ended(txn, true) => {
+                says!("OK '{txn}'", "confirms the decision to {}", "向 {} 确认收到决定")
+            }
+            Self::Ended(txn, false) => says!(
+                "ERROR 42704 '{txn}'",
+                "tells {} that it has no such transaction",
+                "告诉 {} 没有这个事务"
+            ),
+            Self::List(_) => says!(
+                "SELECT gid FROM pg_prepared_xacts",
+                "asks {} for its prepared transactions",
+                "查询 {} 的 prepared 事务"
+            ),
+            Self::Listed(_, Some(txn)) => says!(
+                "('{txn}')",
+                "tells {} that one transaction is prepared",
+                "告诉 {} 有一个 prepared 事务"
+            ),
+            Self::Listed(_, None) => {
+                says!("(0 rows)", "tells {} that nothing is prepared", "告诉 {} 没有 prepared 事务")
+            }
+        }
+    }
+
+    fn short(&self) -> Phrase {
+        match *self {
+            Self::Prepare(..) => "PREPARE".into(),
+            Self::Prepared(_, true) => "YES".into(),
+            Self::Prepared(_, false) => "NO".into(),
+            Self::End(_, decision) => verb(decision).into(),
+            Self::Ended(_, true) => "OK".into(),
+            Self::Ended(_, false) => phrase!("not found", "不存在"),
+            Self::List(_) => phrase!("prepared?", "有未决的？"),
+            Self::Listed(_, Some(txn)) => phrase!("I have {}", "有 {}", txn),
+            Self::Listed(_, None) => phrase!("none", "没有"),
+        }
+    }
+
+    fn as_vote(&self) -> Option<bool> {
+        matches!(self, Self::Prepared(_, true)).then_some(true)
+    }
+}

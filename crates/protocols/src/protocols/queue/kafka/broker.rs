@@ -1,0 +1,266 @@
+//! The broker: the partition's log, and the coordinator of its group.
+
+use super::wire::{KafkaMessage, Membership, RecordOffset};
+use super::words::{ASSIGNS, COMMITS, EXPIRES, REFUSES};
+use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::ledger::{PaymentId, Score};
+use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Item, Slip, Stamp};
+use crate::protocols::queue::worker::Token;
+use crate::protocols::queue::{AMOUNT, Workload, in_hand, short};
+use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
+use crate::protocols::{Glance, Row};
+use crate::rule;
+use crate::text::Text;
+
+const OWNER: Text = Text::new("owner", "分区归属");
+/// A card has room for so many records, around the committed offset.
+const SHOWN_RECORDS: usize = 3;
+
+pub(super) struct KafkaBroker {
+    pub(super) workload: Workload,
+    pub(super) session: Span,
+    /// The consumers' limit for one poll.
+    pub(super) batch: usize,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) struct PartitionState {
+    log: Vec<PaymentId>,
+    /// The next record that the group has to read.
+    committed: RecordOffset,
+    generation: u8,
+    /// In the order of their names. Between rebalances, the first owns the partition.
+    members: Vec<Token>,
+    /// The members that a rebalance still waits for.
+    awaited: Vec<Token>,
+}
+
+impl Dated for PartitionState {}
+
+impl PartitionState {
+    fn has(&self, claim: Membership) -> bool {
+        claim.generation == Some(self.generation) && self.members.contains(&claim.member)
+    }
+
+    fn owner(&self) -> Phrase {
+        match self.members.first() {
+            Some(owner) if self.awaited.is_empty() => owner.into(),
+            Some(_) => phrase!("rebalancing", "再均衡中"),
+            None => phrase!("nobody", "无"),
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) struct SessionEnds(Token);
+
+impl Timed for SessionEnds {
+    fn words(&self) -> TimerWords {
+        let fired = Text::new("{it} has missed the heartbeats of {}", "{it}一直没收到 {} 的心跳");
+        let mut words =
+            TimerWords::new("session-", Text::new("session of {}", "{} 的会话"), fired).of(self.0);
+        words.name += &format!("-{}", self.0.start);
+        words
+    }
+}
+
+/// The fetch that waits for records.
+type ParkedFetch = Option<(NodeId, RecordOffset)>;
+type Context<'a, 'w> = Cx<'a, 'w, KafkaBroker>;
+
+impl Actor for KafkaBroker {
+    type Memory = ParkedFetch;
+    type Disk = PartitionState;
+    type Timer = SessionEnds;
+
+    fn new_disk(&self) -> PartitionState {
+        PartitionState {
+            members: self.workload.workers().map(|worker| Token { worker, start: 1 }).collect(),
+            ..PartitionState::default()
+        }
+    }
+
+    /// Gives every member a fresh session. A run begins with the owner waiting at the empty log.
+    fn boot(&self, cx: &mut Context) -> ParkedFetch {
+        for member in cx.disk().members.clone() {
+            cx.set_timer(SessionEnds(member), self.session);
+        }
+        let owner = cx.disk().members.first()?.worker;
+        cx.disk().log.is_empty().then_some((owner, 0))
+    }
+
+    fn on_message(
+        &self,
+        parked: &mut ParkedFetch,
+        from: NodeId,
+        message: &Message,
+        cx: &mut Context,
+    ) -> Rule {
+        match message.get() {
+            Some(KafkaMessage::Produce(top_ups)) => rule!(self.append(parked, from, top_ups, cx)),
+            Some(&KafkaMessage::Fetch(offset)) => rule!(self.fetch(parked, from, offset, cx)),
+            Some(&KafkaMessage::Commit(claim, offset)) => rule!(store_offset(claim, offset, cx)),
+            Some(&KafkaMessage::Heartbeat(claim)) => rule!(self.on_heartbeat(claim, cx)),
+            Some(&KafkaMessage::Join(member)) => rule!(self.on_join(member, cx)),
+            Some(KafkaMessage::Leave(member)) if cx.disk().members.contains(member) => {
+                rule!(remove_member(*member, cx))
+            }
+            _ => Rule("ignore"),
+        }
+    }
+
+    fn on_timer(
+        &self,
+        _: &mut ParkedFetch,
+        SessionEnds(member): SessionEnds,
+        cx: &mut Context,
+    ) -> Rule {
+        rule!(remove_member(member, cx))
+    }
+
+    fn glance(&self, node: &Seen<'_, Self>) -> Glance {
+        Glance::of(
+            [],
+            [
+                Row::new(Text::new("records", "消息条数"), node.disk.log.len()),
+                Row::new(Text::new("committed offset", "已提交位点"), node.disk.committed),
+                Row::new(Text::new("members", "成员数"), node.disk.members.len()),
+                Row::new(OWNER, node.disk.owner()),
+            ],
+        )
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let (log, committed) = (&node.disk.log, node.disk.committed as usize);
+        let first = committed.saturating_sub(1).min(log.len().saturating_sub(SHOWN_RECORDS));
+        let slip = |(offset, top_up): (usize, &PaymentId)| {
+            Slip::new(
+                phrase!("offset {}", "位点 {}", offset),
+                short::task(*top_up),
+                if offset < committed { Stamp::Done } else { Stamp::Open },
+            )
+            .into()
+        };
+        let mut disk: Vec<Item> =
+            log.iter().enumerate().skip(first).take(SHOWN_RECORDS).map(slip).collect();
+        disk.insert(
+            committed - first,
+            Item::Position(phrase!("committed: {}", "已提交：{}", committed)),
+        );
+        Card::of(node.memory.map(|_| Item::fact(OWNER, node.disk.owner())), disk)
+            .role(phrase!("one partition", "单个分区"))
+    }
+
+    fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
+        for top_up in &node.disk.log[node.disk.committed as usize..] {
+            score.books.payment(*top_up, AMOUNT).bookings.push(in_hand(node.id));
+        }
+    }
+}
+
+impl KafkaBroker {
+    /// Adds records to the log, and answers the fetch that has waited for them.
+    fn append(
+        &self,
+        parked: &mut ParkedFetch,
+        from: NodeId,
+        top_ups: &[PaymentId],
+        cx: &mut Context,
+    ) {
+        cx.write(|state| state.log.extend(top_ups));
+        cx.sync();
+        cx.send(from, KafkaMessage::Produced);
+        if let Some((consumer, offset)) = parked.take() {
+            self.fetch(parked, consumer, offset, cx);
+        }
+    }
+
+    /// Reads from an offset. Nobody checks whether the reader owns the partition.
+    fn fetch(
+        &self,
+        parked: &mut ParkedFetch,
+        from: NodeId,
+        offset: RecordOffset,
+        cx: &mut Context,
+    ) {
+        let records: Vec<_> =
+            cx.disk().log.iter().copied().skip(offset as usize).take(self.batch).collect();
+        if records.is_empty() {
+            *parked = Some((from, offset));
+        } else {
+            cx.send(from, KafkaMessage::Records(offset, records));
+        }
+    }
+
+    /// Renews a member's session, and tells it of a rebalance.
+    fn on_heartbeat(&self, claim: Membership, cx: &mut Context) {
+        let is_member = cx.disk().has(claim);
+        if is_member {
+            cx.set_timer(SessionEnds(claim.member), self.session);
+        }
+        if !is_member || !cx.disk().awaited.is_empty() {
+            cx.send(claim.member.worker, KafkaMessage::Rejoin(claim, is_member));
+        }
+    }
+
+    /// Counts a member in. One that only repeats its request gets the same assignment again.
+    fn on_join(&self, member: Token, cx: &mut Context) {
+        cx.set_timer(SessionEnds(member), self.session);
+        let mut state = cx.disk().clone();
+        match state.members.binary_search(&member) {
+            Ok(_) if state.awaited.is_empty() => return send_assignment(member, cx),
+            Ok(_) => {}
+            Err(place) => state.members.insert(place, member),
+        }
+        rebalance(state, member, cx);
+    }
+}
+
+/// Accepts an offset only from a member of the present generation.
+fn store_offset(claim: Membership, offset: RecordOffset, cx: &mut Context) {
+    let is_accepted = cx.disk().has(claim);
+    if is_accepted {
+        cx.write(|state| state.committed = offset);
+        cx.sync();
+        cx.happens(COMMITS.of([offset.into()]));
+    } else {
+        cx.happens(REFUSES.of([claim.member.worker.into()]));
+    }
+    cx.send(claim.member.worker, KafkaMessage::Committed(claim, offset, is_accepted));
+}
+
+/// Removes a member that has left, or has fallen silent.
+fn remove_member(member: Token, cx: &mut Context) {
+    cx.cancel_timer(SessionEnds(member));
+    cx.happens(EXPIRES.of([member.worker.into()]));
+    let mut state = cx.disk().clone();
+    state.members.retain(|other| *other != member);
+    rebalance(state, member, cx);
+}
+
+/// Begins a rebalance or goes on with it, now that one member is `settled`. The last one ends it.
+fn rebalance(mut state: PartitionState, settled: Token, cx: &mut Context) {
+    if state.awaited.is_empty() {
+        state.awaited.clone_from(&state.members);
+    }
+    state.awaited.retain(|member| *member != settled);
+    if !state.awaited.is_empty() {
+        return cx.save(state);
+    }
+    state.generation = state.generation.wrapping_add(1);
+    cx.save(state.clone());
+    if let Some(owner) = state.members.first() {
+        cx.happens(ASSIGNS.of([owner.worker.into(), state.committed.into()]));
+    }
+    state.members.into_iter().for_each(|member| send_assignment(member, cx));
+}
+
+fn send_assignment(member: Token, cx: &mut Context) {
+    let state = cx.disk();
+    let offset = (state.members.first() == Some(&member)).then_some(state.committed);
+    cx.send(
+        member.worker,
+        KafkaMessage::Assigned(Membership { member, generation: Some(state.generation) }, offset),
+    );
+}

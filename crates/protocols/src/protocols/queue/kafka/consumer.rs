@@ -1,0 +1,294 @@
+//! A consumer: the application's loop of poll, work and commit, and the client's thread beside it.
+
+use super::wire::{KafkaMessage, Membership, RecordOffset};
+use super::words::LEAVES;
+use crate::kernel::{NodeId, Rule, Span};
+use crate::ledger::PaymentId;
+use crate::protocols::actor::Message;
+use crate::protocols::card::Item;
+use crate::protocols::queue::worker::{self, Feed, Heard, IGNORED, Token};
+use crate::protocols::queue::{FIRST_WORKER, QUEUE, cards};
+use crate::protocols::wording::{Timed, TimerWords, phrase};
+use crate::text::Text;
+
+const AUTO_COMMIT_INTERVAL: Span = Span::s(5);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum CommitMode {
+    AfterWork,
+    BeforeWork,
+    Auto,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct KafkaConsumer {
+    pub(super) commit: CommitMode,
+    pub(super) session: Span,
+    pub(super) poll_interval: Span,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct ConsumerState {
+    membership: Membership,
+    phase: PollPhase,
+    must_join: bool,
+    /// The next record to hand out, while it believes that it owns the partition.
+    position: Option<RecordOffset>,
+    /// The records of the last poll that it has not begun.
+    batch: Vec<PaymentId>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+enum PollPhase {
+    Joining,
+    Polling,
+    Working,
+    Committing,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) enum ConsumerTimer {
+    PollInterval,
+    AutoCommit,
+    Heartbeat,
+}
+
+impl Timed for ConsumerTimer {
+    fn words(&self) -> TimerWords {
+        match self {
+            Self::PollInterval => TimerWords::new(
+                "poll-interval",
+                Text::new("poll interval", "最大拉取间隔"),
+                Text::new("{it} has taken too long for its batch", "{it}处理这一批用时太久"),
+            ),
+            Self::AutoCommit => TimerWords::new(
+                "auto-commit",
+                Text::new("automatic commit", "自动提交"),
+                Text::new("{it} commits in the background", "{it}在后台自动提交"),
+            ),
+            Self::Heartbeat => TimerWords::new(
+                "heartbeat",
+                Text::new("heartbeat", "心跳"),
+                Text::new("{it} is due for a heartbeat", "{it}该发心跳了"),
+            ),
+        }
+    }
+}
+
+type Context<'a, 'w> = worker::Context<'a, 'w, KafkaConsumer>;
+
+impl Feed for KafkaConsumer {
+    type Client = ConsumerState;
+    type Timer = ConsumerTimer;
+    type Clock = ();
+
+    fn start(&self, cx: &mut Context) -> ConsumerState {
+        self.plan_heartbeat(cx);
+        ConsumerState {
+            membership: Membership { member: Token::of(cx), generation: Some(0) },
+            phase: PollPhase::Polling,
+            must_join: false,
+            position: (cx.me().0 == FIRST_WORKER).then_some(0),
+            batch: Vec::new(),
+        }
+    }
+
+    /// Joins as a new member. The old one stays in the group until its session ends.
+    fn restart(&self, cx: &mut Context) -> ConsumerState {
+        let mut state = ConsumerState { must_join: true, ..self.start(cx) };
+        state.poll(cx);
+        state
+    }
+
+    fn on_message(
+        &self,
+        state: &mut ConsumerState,
+        _: NodeId,
+        message: &Message,
+        cx: &mut Context,
+    ) -> (Rule, Heard) {
+        let heard = |task: Option<PaymentId>| task.map_or(Heard::Nothing, Heard::Task);
+        let is_mine = |claim: Membership| claim.member == state.membership.member;
+        match (message.get(), state.phase) {
+            (Some(KafkaMessage::Records(offset, top_ups)), PollPhase::Polling)
+                if state.position == Some(*offset) =>
+            {
+                (Rule("on_records"), heard(self.on_records(state, top_ups, cx)))
+            }
+            (Some(&KafkaMessage::Committed(claim, offset, is_accepted)), PollPhase::Committing)
+                if is_mine(claim) && state.position == Some(offset) =>
+            {
+                (Rule("on_committed"), heard(state.on_committed(is_accepted, cx)))
+            }
+            (Some(&KafkaMessage::Assigned(claim, offset)), PollPhase::Joining)
+                if is_mine(claim) =>
+            {
+                state.on_assigned(claim, offset, cx);
+                (Rule("on_assigned"), Heard::Nothing)
+            }
+            (Some(&KafkaMessage::Rejoin(claim, _)), _) if claim == state.membership => {
+                self.on_rebalance(state, cx);
+                (Rule("on_rebalance"), Heard::Nothing)
+            }
+            _ => IGNORED,
+        }
+    }
+
+    fn finish(
+        &self,
+        state: &mut ConsumerState,
+        _: PaymentId,
+        cx: &mut Context,
+    ) -> Option<PaymentId> {
+        if state.batch.is_empty() && self.commit == CommitMode::AfterWork {
+            state.begin(PollPhase::Committing, cx);
+            return None;
+        }
+        state.next_record(cx)
+    }
+
+    fn on_timer(
+        &self,
+        state: &mut ConsumerState,
+        timer: ConsumerTimer,
+        cx: &mut Context,
+    ) -> (Rule, Heard) {
+        let rule = match timer {
+            ConsumerTimer::PollInterval => crate::rule!(state.leave(cx)),
+            ConsumerTimer::AutoCommit => crate::rule!(state.commit(cx)),
+            ConsumerTimer::Heartbeat => crate::rule!(self.heartbeat(state, cx)),
+        };
+        (rule, Heard::Nothing)
+    }
+
+    fn reserved(&self, state: &ConsumerState) -> Vec<PaymentId> {
+        state.batch.clone()
+    }
+
+    fn items(&self, state: &ConsumerState) -> Vec<Item> {
+        let position = match (state.position, state.membership.generation) {
+            (Some(position), Some(_)) => position.into(),
+            (Some(position), None) => phrase!("{}, but is out", "{}，已退组", position),
+            (None, _) => phrase!("no partition", "没有分区"),
+        };
+        let batch = (!state.batch.is_empty())
+            .then(|| cards::tasks(cards::WAITING, state.batch.iter().copied()));
+        [Item::fact(phrase!("position", "消费位置"), position)].into_iter().chain(batch).collect()
+    }
+}
+
+impl KafkaConsumer {
+    fn plan_heartbeat(&self, cx: &mut Context) {
+        cx.set_timer(ConsumerTimer::Heartbeat, Span::us(self.session.as_us() / 3));
+    }
+
+    /// Keeps the session alive, however long the work takes, and repeats the request that is open.
+    fn heartbeat(&self, state: &ConsumerState, cx: &mut Context) {
+        if state.membership.generation.is_some() {
+            cx.send(QUEUE, KafkaMessage::Heartbeat(state.membership));
+        }
+        state.request(cx);
+        self.plan_heartbeat(cx);
+    }
+
+    /// Hands a batch to the application. The position passes all of it at once.
+    fn on_records(
+        &self,
+        state: &mut ConsumerState,
+        top_ups: &[PaymentId],
+        cx: &mut Context,
+    ) -> Option<PaymentId> {
+        state.position = state.position.map(|position| position + top_ups.len() as RecordOffset);
+        state.batch = top_ups.to_vec();
+        cx.set_timer(ConsumerTimer::PollInterval, self.poll_interval);
+        if self.commit == CommitMode::BeforeWork {
+            state.begin(PollPhase::Committing, cx);
+            return None;
+        }
+        if self.commit == CommitMode::Auto && !cx.is_set(ConsumerTimer::AutoCommit) {
+            cx.set_timer(ConsumerTimer::AutoCommit, AUTO_COMMIT_INTERVAL);
+        }
+        state.next_record(cx)
+    }
+
+    /// Notes that the next poll has to join. Nothing interrupts the work.
+    fn on_rebalance(&self, state: &mut ConsumerState, cx: &mut Context) {
+        state.must_join = true;
+        if state.phase == PollPhase::Polling {
+            state.poll(cx);
+        }
+    }
+}
+
+impl ConsumerState {
+    fn begin(&mut self, phase: PollPhase, cx: &mut Context) {
+        self.phase = phase;
+        self.request(cx);
+    }
+
+    /// Sends the request whose reply the phase waits for.
+    fn request(&self, cx: &mut Context) {
+        match (self.phase, self.position) {
+            (PollPhase::Joining, _) => cx.send(QUEUE, KafkaMessage::Join(self.membership.member)),
+            (PollPhase::Polling, Some(position)) => cx.send(QUEUE, KafkaMessage::Fetch(position)),
+            (PollPhase::Committing, _) => self.commit(cx),
+            (PollPhase::Polling | PollPhase::Working, _) => {}
+        }
+    }
+
+    /// Commits the position, which says nothing of what is done.
+    fn commit(&self, cx: &mut Context) {
+        if let Some(position) = self.position {
+            cx.send(QUEUE, KafkaMessage::Commit(self.membership, position));
+        }
+    }
+
+    /// Fetches, or gives the partition up and joins. An automatic commit that is due comes before that.
+    fn poll(&mut self, cx: &mut Context) {
+        cx.cancel_timer(ConsumerTimer::PollInterval);
+        if !self.must_join {
+            return self.begin(PollPhase::Polling, cx);
+        }
+        if cx.is_set(ConsumerTimer::AutoCommit) {
+            cx.cancel_timer(ConsumerTimer::AutoCommit);
+            self.commit(cx);
+        }
+        (self.position, self.membership.generation) = (None, None);
+        self.begin(PollPhase::Joining, cx);
+    }
+
+    fn next_record(&mut self, cx: &mut Context) -> Option<PaymentId> {
+        if self.batch.is_empty() {
+            self.poll(cx);
+            return None;
+        }
+        self.phase = PollPhase::Working;
+        Some(self.batch.remove(0))
+    }
+
+    /// Goes on after a commit. If that was refused, the batch belongs to the next owner.
+    fn on_committed(&mut self, is_accepted: bool, cx: &mut Context) -> Option<PaymentId> {
+        if !is_accepted {
+            (self.must_join, self.batch) = (true, Vec::new());
+        }
+        self.next_record(cx)
+    }
+
+    /// Starts at the group's offset, if it has got the partition.
+    fn on_assigned(
+        &mut self,
+        membership: Membership,
+        offset: Option<RecordOffset>,
+        cx: &mut Context,
+    ) {
+        (self.membership, self.position, self.must_join) = (membership, offset, false);
+        self.poll(cx);
+    }
+
+    /// Leaves the group, while the application works on and knows nothing of it.
+    fn leave(&mut self, cx: &mut Context) {
+        (self.membership.generation, self.must_join) = (None, true);
+        cx.happens(LEAVES.of([]));
+        cx.send(QUEUE, KafkaMessage::Leave(self.membership.member));
+    }
+}
