@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use faultline::engine::Script;
 
-use crate::common::command::{faultline, stderr};
+use crate::common::command::{faultline, stderr, stdout};
 
 fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
@@ -50,18 +50,22 @@ fn blocks() -> Vec<Block> {
     blocks
 }
 
+/// Splits a command as a shell would, up to its comment or redirection.
+fn words_of(line: &str) -> impl Iterator<Item = &str> {
+    // Every second piece stands in quotes, and is one word.
+    let words = line.split('"').enumerate().flat_map(|(nth, piece)| match nth % 2 {
+        0 => piece.split_whitespace().collect(),
+        _ => vec![piece],
+    });
+    words.take_while(|word| !["#", ">"].contains(word))
+}
+
 /// Lists the calls of `program`: their arguments, and the exit code that the manual promises.
 fn calls_of(program: &str) -> BTreeSet<(Vec<String>, i32)> {
     let mut calls = BTreeSet::new();
     for line in blocks().iter().filter(|it| it.language == "sh").flat_map(|it| it.text.lines()) {
         let code = line.split_once("# exit ").map_or(0, |(_, code)| code[..1].parse().unwrap());
-        // Every second piece stands in quotes, and is one word.
-        let pieces = line.split('"').enumerate();
-        let words = pieces.flat_map(|(nth, piece)| match nth % 2 {
-            0 => piece.split_whitespace().collect(),
-            _ => vec![piece],
-        });
-        let mut words = words.take_while(|word| !["#", ">"].contains(word));
+        let mut words = words_of(line);
         if words.next() == Some(program) {
             calls.insert((words.map(String::from).collect(), code));
         }
@@ -70,15 +74,44 @@ fn calls_of(program: &str) -> BTreeSet<(Vec<String>, i32)> {
     calls
 }
 
+/// Makes a folder with the manual's named blocks, and `examples/`.
+fn folder_with_files(name: &str) -> PathBuf {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    let _ = fs::remove_dir_all(&folder);
+    fs::create_dir_all(folder.join("examples")).unwrap();
+    for file in blocks().iter().filter(|block| block.name.contains('.')) {
+        fs::write(folder.join(&file.name), &file.text).unwrap();
+        let example = Path::new("examples").join(&file.name);
+        if let Ok(text) = fs::read_to_string(root().join(&example)) {
+            assert_eq!(text, file.text, "the manual shows another {}", file.name);
+            fs::write(folder.join(example), text).unwrap();
+        }
+    }
+    folder
+}
+
+#[test]
+#[ignore = "thorough"]
+fn every_result_that_the_manual_shows_is_printed() {
+    let folder = folder_with_files("manual-results");
+    let results: Vec<_> =
+        blocks().into_iter().filter(|block| block.language == "console").collect();
+    assert!(!results.is_empty());
+    for Block { text, .. } in results {
+        let (command, shown) = text.split_once('\n').expect("a command and its result");
+        let arguments = words_of(command.strip_prefix("$ faultline ").expect("our command"));
+        let output = stdout(&faultline(&[]).args(arguments).current_dir(&folder).output().unwrap());
+        let mut printed = output.lines().map(str::trim_end);
+        for line in shown.lines().filter(|line| line.trim() != "…") {
+            assert!(printed.any(|next| next == line), "{command} lacks\n{line}\nin\n{output}");
+        }
+    }
+}
+
 #[test]
 #[ignore = "thorough"]
 fn every_command_exits_as_the_manual_says() {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("manual");
-    let _ = fs::remove_dir_all(&folder);
-    fs::create_dir_all(&folder).unwrap();
-    for file in blocks().iter().filter(|block| block.name.contains('.')) {
-        fs::write(folder.join(&file.name), &file.text).unwrap();
-    }
+    let folder = folder_with_files("manual");
     let mut wrong = Vec::new();
     for (mut arguments, code) in calls_of("faultline") {
         // Servers never end, and have their own tests. Wrong arguments before `--help` still fail.

@@ -40,10 +40,11 @@ fn modules(arena: &str) -> Vec<String> {
 
 #[test]
 fn the_manual_shows_the_smallest_lock_and_where_the_other_arenas_begin() {
-    let blocks = quoted();
-    let list = read("crates/protocols/src/protocols/lock/mod.rs");
-    assert!(list.lines().any(|line| line.trim() == blocks[0].trim()), "{}", blocks[0]);
-    assert_eq!(blocks[1..], [read("crates/protocols/src/protocols/lock/none.rs")]);
+    let first_page = read("src/lib.rs").replace("//! ", "").replace("//!", "");
+    assert!(
+        matches!(&quoted()[..], [lock] if first_page.contains(lock)),
+        "the library shows another lock"
+    );
     let manual = read("docs/writing-a-protocol.md");
     let linked = |arena: &str| {
         let files = manual.split("](../").filter_map(|link| Some(link.split_once(')')?.0));

@@ -13,4 +13,5 @@ mod raft_membership;
 mod redis_locks;
 mod twice;
 mod two_phase;
+mod xa;
 mod zookeeper_locks;

@@ -604,7 +604,7 @@ pub const CASES: &[Case] = &[
         protocol: "xa",
         settings: &[],
         bounds: || so_often(2, Fault::Drop),
-        laws: LAWS,
+        laws: &LAWS,
         finds: Finds::Nothing,
         counts: (0, 0),
     },

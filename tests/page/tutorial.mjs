@@ -1,0 +1,53 @@
+// The steps of docs/tutorial.md, each with the result that it promises.
+import { expect } from "./harness.mjs";
+import { headlineIs, stepIs } from "./visitor.mjs";
+
+/** Follows the tutorial from a first visit. Calls `picture(page, name)` wherever it has one. */
+export async function followTutorial(site, picture = async () => {}) {
+  const how = { first: true, reducedMotion: "reduce", width: 1280, height: 800 };
+  const { page, close } = await site.open(how);
+  const press = (name) => page.getByRole("button", { name, exact: true }).first().click();
+
+  await page.getByRole("link", { name: "Playground" }).click();
+  await page.locator("a[href='#playground/lock/redis']").first().click();
+  await press("off");
+  await press("To the end");
+  await headlineIs(page, "Order 42 charged once");
+  await picture(page, "run");
+
+  await page.locator(".scrubber input").fill("6");
+  await page.locator(".stage-place").getByRole("button", { name: /^worker-a[:,]/ }).first().click();
+  await picture(page, "break");
+  await page.locator(".stage-menu").getByRole("button", { name: /^Pause.*40 s/ }).click();
+  await press("To the end");
+  await headlineIs(page, "Order 42 charged twice");
+
+  await press("Timeline");
+  await picture(page, "timeline");
+  await page.keyboard.press("Home");
+  await page.keyboard.press("ArrowRight");
+  await stepIs(page, 1);
+  await page.keyboard.press("End");
+
+  await press("Why?");
+  await expect(page.locator(".lab")).toContainText("worker-a");
+  await picture(page, "why");
+  await page.keyboard.press("Escape");
+
+  await press("Weak spots");
+  await expect(page.locator(".spots-fix b")).toHaveText(["still 2.0 s", "1.8 ms: smaller, but open", "none found", "none found"]);
+  await picture(page, "weak-spots");
+  await page.keyboard.press("Escape");
+
+  await press("on");
+  await press("To the end");
+  await headlineIs(page, "Order 42 charged once");
+  await picture(page, "fix");
+
+  await press("Share");
+  await picture(page, "share");
+  const colleague = await site.open({ ...how, path: new URL(await page.locator("#share-link").inputValue()).hash });
+  await headlineIs(colleague.page, "Order 42 charged once");
+  await colleague.close();
+  await close();
+}
