@@ -48,6 +48,9 @@ struct SwitchListing {
     default: &'static str,
     /// The value that is a well-known mistake.
     mistake: Option<&'static str>,
+    /// That one, and any further mistakes.
+    #[serde(skip)]
+    mistakes: Vec<&'static str>,
 }
 
 /// A time or a count, with its bounds as scripts write them.
@@ -79,7 +82,9 @@ impl SwitchListing {
     fn of(switch: &Switch) -> SwitchListing {
         let values: Vec<&str> = switch.values.iter().map(|value| value.name).collect();
         let mistake = switch.mistake().map(|value| value.name);
-        SwitchListing { name: switch.name, default: values[0], values, mistake }
+        let mistakes =
+            switch.values.iter().filter(|value| value.is_mistake).map(|value| value.name).collect();
+        SwitchListing { name: switch.name, default: values[0], values, mistake, mistakes }
     }
 }
 
@@ -150,7 +155,7 @@ fn write_protocol(out: &mut impl Write, listing: &ProtocolListing) -> io::Result
 }
 
 fn mark(value: &str, switch: &SwitchListing) -> String {
-    match (value == switch.default, switch.mistake == Some(value)) {
+    match (value == switch.default, switch.mistakes.contains(&value)) {
         (true, true) => format!("{value} (default, the mistake)"),
         (true, false) => format!("{value} (default)"),
         (false, true) => format!("{value} (the mistake)"),

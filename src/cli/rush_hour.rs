@@ -40,7 +40,7 @@ pub(super) struct Rush {
     /// Delay one message in ten by up to this time [default: 0]
     #[arg(long, value_name = "SECONDS")]
     delay: Option<String>,
-    /// Add so many pauses of random machines, each of 1 to 60 s [default: 0]
+    /// Add this many pauses of random machines, each of 1 to 60 s [default: 0]
     #[arg(long, value_name = "N")]
     pauses: Option<String>,
     /// Draw other customers [default: 1]

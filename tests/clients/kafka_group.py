@@ -25,7 +25,7 @@ class GroupStory:
     name: str
     commit: str = "after-work"
     effect: str = "keyed"
-    batch: int = 500
+    batch: int = 10
     poll_s: int = 30
     work_s: int = 1
     slower: int = 1

@@ -81,7 +81,7 @@ test("a wire is slowed on the stage, by a length that names what it outlasts", a
   await headlineIs(page, "Order 42 charged twice");
   await page.locator(".tries .done").getByText("delay one charge").waitFor();
   await page.locator(".tries summary").evaluate((summary) => (summary.parentElement.open = true));
-  await button(page, /^As in the lesson.*This task changes settings \(Bank time-out: 10 s/).waitFor();
+  await button(page, /^As in the lesson.*This task changes settings \(.*Bank time-out: 10 s/).waitFor();
   await close();
 });
 

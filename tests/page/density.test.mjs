@@ -92,10 +92,12 @@ async function measureAll(t, { isBilingual, ...how }) {
   const screens = [];
   for (const lesson of LESSONS) screens.push(...(await page.evaluate(measureLesson, [...lesson, isBilingual])));
   await close();
-  // A part's first screen stands for it.
-  const parts = screens.filter((screen, nth) => !screen.isFixIt && screens.findIndex(({ at }) => at === screen.at) === nth);
-  const median = (name) => parts.map((screen) => screen[name]).sort((a, b) => a - b)[parts.length >> 1];
-  const [words, answered, controls, label] = ["words", "answered", "controls", "label"].map(median);
+  // An address's first screen stands for it. Those between the parts mostly show a whole timeline, and have a figure of their own.
+  const firsts = screens.filter((screen, nth) => !screen.isFixIt && screens.findIndex(({ at }) => at === screen.at) === nth);
+  const [parts, interludes] = [false, true].map((isBetween) => firsts.filter(({ at }) => at.split("/").length > 3 === isBetween));
+  const median = (name, among = parts) => among.map((screen) => screen[name]).sort((a, b) => a - b)[among.length >> 1];
+  if (interludes.length > 0) t.diagnostic(`${interludes.length} screens between parts: ${median("words", interludes)} words`);
+  const [words, answered, controls, label] = ["words", "answered", "controls", "label"].map((name) => median(name));
   t.diagnostic(`${parts.length} parts: ${words} words, ${answered} with answers, ${controls} controls, labels of ${label} px`);
   assert(parts.length > 400);
   assert.deepEqual(screens.flatMap(({ at, flaws }) => flaws.map((flaw) => `${at} ${flaw}`)), []);

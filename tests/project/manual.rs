@@ -146,7 +146,8 @@ fn every_make_target_and_example_exists() {
 fn every_script_plays_and_every_statement_parses() {
     let parse = |text: &str| Script::parse(text).unwrap_or_else(|why| panic!("{text}\n{why}"));
     let mut played = 0;
-    for Block { name, text, .. } in blocks() {
+    for Block { name, text, .. } in blocks().into_iter().filter(|block| block.language != "console")
+    {
         if name == "statements" {
             parse(&format!("run lock/redis\n{text}"));
         } else if name.ends_with(".script") || text.lines().any(|line| line.starts_with("run ")) {

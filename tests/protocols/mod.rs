@@ -7,6 +7,7 @@ mod deadlock_locks;
 mod etcd_locks;
 mod failover;
 mod golden;
+mod kafka;
 mod late_replies;
 mod maekawa;
 mod raft_membership;

@@ -58,6 +58,7 @@ pub(super) fn lessons(query: &Query) -> Vec<&'static Arc<Lesson>> {
     let ranks = [
         by_text(&|lesson| lesson.titles.contains(&query.text)),
         introductions(query),
+        only_lessons_of_protocols(query),
         by_topic(&|name| Query::new(name).is_in(&meaning)),
         by_text(&|lesson| query.is_in(&lesson.heading)),
         by_text(&|lesson| query.is_in(&lesson.subject)),
@@ -102,6 +103,16 @@ fn introductions(query: &Query) -> Vec<&'static str> {
     let named =
         topics::INTRODUCTIONS.iter().filter(|(names, _)| names.split(", ").any(is_asked_for));
     named.map(|(_, id)| *id).collect()
+}
+
+/// Lists the lessons that alone cover a protocol which the query names. That says more than any symptom beside it.
+fn only_lessons_of_protocols(query: &Query) -> Vec<&'static str> {
+    let named = catalog::entries().filter(|(entry, _)| query.mentions(entry.id));
+    named
+        .map(|(entry, _)| by_topic(&|name| name == entry.id))
+        .filter(|ids| ids.len() == 1)
+        .flatten()
+        .collect()
 }
 
 fn by_text(matches: &dyn Fn(&Indexed) -> bool) -> Vec<&'static str> {

@@ -97,6 +97,10 @@ pub(super) const ALL: &[(&str, &[&str])] = &[
         &["the-batch-that-took-too-long"],
     ),
     (
+        "cron job two servers, scheduled job two servers, 定时任务 两台服务器, 定时任务 多实例",
+        &["the-job-that-ran-twice"],
+    ),
+    (
         "write skew, snapshot isolation, 写偏斜, 写偏序, 快照隔离",
         &["two-accounts-one-limit", "the-sum-that-was-checked-twice"],
     ),

@@ -591,6 +591,15 @@ pub const CASES: &[Case] = &[
         counts: (0, 0),
     },
     Case {
+        title: "however rarely it runs",
+        protocol: "xa",
+        settings: &[("recovery", "ends-all"), ("recover-every", "60s")],
+        bounds: || Bounds::timed(1),
+        laws: ATOMIC,
+        finds: Finds::ARunWith(1),
+        counts: (0, 0),
+    },
+    Case {
         title: "a job that skips them splits none",
         protocol: "xa",
         settings: &[],

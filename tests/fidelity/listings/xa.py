@@ -6,7 +6,7 @@ Usage: xa.py NORTH_PORT SOUTH_PORT CODE STORY. In the story "recovers", only the
 import os
 import sys
 from collections.abc import Callable
-from contextlib import suppress
+from contextlib import closing, suppress
 from functools import cached_property
 from types import SimpleNamespace
 from typing import Any
@@ -24,6 +24,12 @@ class Bank:
     @cached_property
     def connection(self) -> Any:
         return psycopg.connect(f"host=127.0.0.1 port={self.name} user=postgres dbname={self.database}", autocommit=True)
+
+    def connect(self) -> "Bank":
+        return Bank(self.name, self.amount)
+
+    def close(self) -> None:
+        self.connection.close()
 
     def run(self, sql: str, *values: object) -> Any:
         if STORY == "dies between two commits" and self.name == SOUTH and sql.startswith("COMMIT PREPARED"):
@@ -54,6 +60,7 @@ def on_all(prepare: Callable[..., None], *arguments: object, **_: object) -> boo
 own = Bank(NORTH, 0)
 names: dict[str, Any] = {
     "ME": "transfers-1",
+    "closing": closing,
     "uuid4": uuid4,
     "running": set(),
     "banks": [Bank(NORTH, -100), Bank(SOUTH, 100)],
@@ -71,6 +78,8 @@ exec(CODE, names)
 if STORY == "recovers":
     # A bank that always fails must not keep the job from the others.
     names["banks"].insert(0, Bank(NORTH, 0, "missing"))
+    names["db"].insert("records", NORTH, "transfers-2:1")
     run_job()
+    assert "transfers-2:1" in names["db"].gids("records", NORTH), "the job has deleted another process's record"
 else:
     names["transfer"](SimpleNamespace(id=7))

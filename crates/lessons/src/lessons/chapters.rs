@@ -148,7 +148,7 @@ mod tests {
         let place =
             |id| position(id).map(|at| (at.chapter.number(), at.number, at.count, at.is_core));
         assert_eq!(place("the-lock-that-expired"), Some((3, 4, 7, true)));
-        assert_eq!(place("an-hour-ahead"), Some((4, 2, 2, false)));
+        assert_eq!(place("an-hour-ahead"), Some((4, 3, 3, false)));
         assert_eq!(place("the-owner-died"), None);
     }
 }

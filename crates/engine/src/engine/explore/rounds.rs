@@ -218,6 +218,13 @@ impl Rounds {
     /// A request at any moment multiplies the worlds, so it is tried with one fault at most.
     fn next_round(&mut self) -> Option<Outcome> {
         let Round { faults, task, .. } = &self.round;
+        // If even the run without faults has no end, nothing is known of how runs end.
+        let of_the_end = self.question.laws.iter().filter(|law| law.is_of_the_end).count();
+        let is_all_that_is_left = self.most_faults == 0 || of_the_end == self.question.laws.len();
+        if *faults == 0 && of_the_end > 0 && is_all_that_is_left && self.round.cut_off().endless > 0
+        {
+            return Some(Outcome::Unfinished(Why::Depth));
+        }
         let world = &task.start.world;
         let is_open = (0..).take(world.protocol().commands.len()).any(|nth| !world.was_given(nth));
         let is_due = self.question.bounds.any_time && *faults == self.most_faults.min(1);

@@ -80,11 +80,6 @@ const GUARANTEES: &[Guarantee] = &[
         "各银行要么都提交，要么都不提交；但协调者宕机可能造成阻塞。",
     ),
     Guarantee::of(
-        "xa",
-        "All banks commit or none. Locks stay until the coordinator’s recovery job runs.",
-        "各银行要么都提交，要么都不提交；遗留的锁要等协调者的恢复任务来释放。",
-    ),
-    Guarantee::of(
         "three-phase",
         "A dead coordinator alone blocks nobody, but a partition can split the transfer.",
         "仅协调者宕机不会阻塞；但网络分区可能让转账只做一半。",
@@ -128,5 +123,10 @@ const GUARANTEES: &[Guarantee] = &[
         "percolator",
         "All rows commit or none, and no reader sees half a transfer, even after a crash.",
         "即使客户端崩溃，各行也是要么都提交、要么都不提交，读不到中间状态。",
+    ),
+    Guarantee::of(
+        "xa",
+        "All banks commit or none. Locks stay until the coordinator’s recovery job runs.",
+        "各银行要么都提交，要么都不提交；遗留的锁要等协调者的恢复任务来释放。",
     ),
 ];

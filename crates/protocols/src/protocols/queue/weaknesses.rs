@@ -29,7 +29,7 @@ pub(super) const WEAKNESSES: &[Weakness] = &[
         (Crash(Span::s(1)), Worker),
         &[Remedy::set("acknowledge", "early", "late")],
     ),
-    weakness(&["kafka"], (Crash(Span::s(1)), Worker), &[KEY, Remedy::set("batch", "500", "1")]),
+    weakness(&["kafka"], (Crash(Span::s(1)), Worker), &[KEY, Remedy::set("batch", "10", "1")]),
     weakness(
         &["sharing"],
         (CrashForGood, Worker),

@@ -10,6 +10,7 @@ use crate::engine::instruction::Instruction;
 use crate::engine::timeline::Timeline;
 use crate::kernel::{Action, Fate, NodeId};
 use crate::ledger::Law;
+use crate::protocols::ARENAS;
 use crate::sorted;
 
 /// Optional steps are only added up to this many.
@@ -52,6 +53,10 @@ impl Teller<'_> {
         if told.len() < 3 || self.law.is_of_the_end || self.works_by_absence() {
             self.fill(&mut told, self.first_events());
         }
+        self.fill(
+            &mut told,
+            self.first_events().into_iter().filter(|(step, _)| self.is_peculiar(*step)),
+        );
         self.stand_still(&mut told);
         let steps: Vec<u32> = told.keys().copied().collect();
         let link = |(step, part): (&u32, &Part)| {
@@ -185,6 +190,14 @@ impl Teller<'_> {
     fn works_by_absence(&self) -> bool {
         let past = self.causes.past(&self.decisive, |_, _| true);
         self.needed.iter().any(|step| !past.contains(step))
+    }
+
+    /// Tells whether a step has an event that its protocol adds to the arena's. No law sees those, so none is decisive.
+    fn is_peculiar(&self, step: u32) -> bool {
+        let own = self.timeline.setup().entry.arena;
+        let Some(shared) = ARENAS.iter().find(|arena| arena.id == own.id) else { return false };
+        let events = self.timeline.index().events_between(step as usize, step as usize);
+        events.iter().any(|(_, event)| !shared.verbs.contains(&event.verb))
     }
 
     /// What each node did for the first time.

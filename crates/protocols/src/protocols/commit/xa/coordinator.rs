@@ -78,7 +78,7 @@ impl Actor for TransactionManager {
         cx.write(|tables| tables.epoch = tables.epoch.wrapping_add(1));
         cx.sync();
         if let Some(job) = self.job {
-            cx.set_timer(ManagerTimer::Recovery, job.every);
+            cx.set_timer(ManagerTimer::Recovery, job.first_wait());
         }
         ManagerMemory::default()
     }

@@ -26,6 +26,11 @@ pub(super) struct Findings {
 }
 
 impl RecoveryJob {
+    /// Returns the time from a start to the first round. However rare rounds are, one may meet a running transfer.
+    pub(super) fn first_wait(self) -> Span {
+        self.every.min(Span::s(5))
+    }
+
     /// Asks every bank. One that has not answered in the last round was skipped.
     pub(super) fn begin_round(self, memory: &mut ManagerMemory, cx: &mut Context) {
         memory.found.clear();

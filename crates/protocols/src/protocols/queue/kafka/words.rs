@@ -51,9 +51,9 @@ pub(super) const BATCH: Quantity = Quantity {
     title: Text::new("Records in a poll", "每次拉取条数"),
     gloss: Text::new(
         "The most records that one poll hands out: max.poll.records.",
-        "一次 poll 最多返回多少条消息，即 max.poll.records。",
+        "一次 poll 最多返回多少条消息，即“max.poll.records”。",
     ),
-    range: Range::Count { default: 500, least: 1, most: 500 },
+    range: Range::Count { default: 10, least: 1, most: 500 },
 };
 
 pub(super) const POLL_INTERVAL: Quantity = Quantity {
@@ -61,7 +61,7 @@ pub(super) const POLL_INTERVAL: Quantity = Quantity {
     title: Text::new("Poll interval", "最大拉取间隔"),
     gloss: Text::new(
         "A worker that takes longer for a batch leaves the group: max.poll.interval.ms.",
-        "处理一批消息超过这个时间，worker 就会退出消费组，即 max.poll.interval.ms。",
+        "处理一批消息超过这个时间，worker 就会退出消费组，即“max.poll.interval.ms”。",
     ),
     range: Range::Time { default: Span::s(300), least: Span::s(1), most: Span::s(600) },
 };
