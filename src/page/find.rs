@@ -286,7 +286,7 @@ mod tests {
             ("user sees old data after saving", "the-balance-that-came-back"),
             ("保存之后页面上还是旧的", "the-balance-that-came-back"),
             ("cache and database do not match", "the-balance-that-came-back"),
-            ("our cron job runs on two servers", "slow-is-not-dead"),
+            ("our cron job runs on two servers", "the-job-that-ran-twice"),
             ("定时任务在两台机器上都跑了", "slow-is-not-dead"),
             ("改了价格但是用户看到的还是原来的", "the-balance-that-came-back"),
             ("两个事务互相等待", "two-rows-opposite-order"),

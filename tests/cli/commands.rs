@@ -309,6 +309,8 @@ fn the_help_and_a_refusal_name_the_same_languages() {
 fn a_right_cure_is_no_error_however_it_is_named() {
     for script in sweep(faultline::scripts::BUILT_IN) {
         let cures = script.text.lines().filter_map(|line| line.strip_prefix("cure "));
+        // What follows another protocol sets that one.
+        let cures = cures.take_while(|cure| !cure.starts_with("run "));
         for setting in cures.filter_map(|cure| cure.trim_start_matches("or ").strip_prefix("set "))
         {
             let output = run(&["run", script.id, "--set", &setting.replace(' ', "=")]);

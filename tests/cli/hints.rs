@@ -18,7 +18,7 @@ fn a_refusal_is_short_and_names_the_cause_and_the_next_step() {
         ("explore gbk.py", "line 2 is not UTF-8"),
         ("run 2pc", "`faultline explore commit/two-phase`, or give one of its scripts: "),
         ("why lock/redis", "the protocol lock/redis?"),
-        ("run sqs", "the protocol queue/celery?"),
+        ("run rabbitmq", "the protocol queue/celery?"),
         ("explore 2pc", "Did you mean 'commit/two-phase'?"),
         ("explore xyzzy", "there is no protocol 'xyzzy'. `faultline list`"),
         ("explore my.script", "faultline explore --from my.script"),

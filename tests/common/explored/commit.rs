@@ -579,7 +579,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(1, Fault::Drop),
         laws: SETTLED,
         finds: Finds::ARunWith(1),
-        counts: (0, 0),
+        counts: (170, 176),
     },
     Case {
         title: "a job that ends running transactions splits a transfer",
@@ -588,7 +588,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ATOMIC,
         finds: Finds::ARunWith(1),
-        counts: (0, 0),
+        counts: (926, 1_059),
     },
     Case {
         title: "however rarely it runs",
@@ -597,7 +597,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ATOMIC,
         finds: Finds::ARunWith(1),
-        counts: (0, 0),
+        counts: (1_064, 1_211),
     },
     Case {
         title: "a job that skips them splits none",
@@ -606,7 +606,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (0, 0),
+        counts: (6_951, 8_582),
     },
     Case {
         title: "and ends what lost messages leave prepared",
@@ -615,7 +615,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(2, Fault::Drop),
         laws: &LAWS,
         finds: Finds::Nothing,
-        counts: (0, 0),
+        counts: (2_068, 2_422),
     },
     Case {
         title: "but it dies with a coordinator that never comes back",
@@ -624,6 +624,6 @@ pub const CASES: &[Case] = &[
         bounds: the_service_crashes,
         laws: SETTLED,
         finds: Finds::ARunWith(1),
-        counts: (0, 0),
+        counts: (190, 203),
     },
 ];

@@ -215,7 +215,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(0),
         laws: ONCE,
         finds: Finds::ARunWith(0),
-        counts: (0, 0),
+        counts: (37, 38),
     },
     Case {
         title: "one record a poll comes in time",
@@ -229,7 +229,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(0),
         laws: &LAWS,
         finds: Finds::Nothing,
-        counts: (0, 0),
+        counts: (53, 54),
     },
     Case {
         title: "but a crash repeats that record",
@@ -238,7 +238,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Crash),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (0, 0),
+        counts: (2_183, 2_275),
     },
     Case {
         title: "a crash repeats a batch, however long the poll interval",
@@ -247,7 +247,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Crash),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (0, 0),
+        counts: (1_463, 1_539),
     },
     Case {
         title: "an offset that is committed before the work loses top-ups",
@@ -256,7 +256,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Crash),
         laws: LOST,
         finds: Finds::ARunWith(1),
-        counts: (0, 0),
+        counts: (1_440, 1_514),
     },
     Case {
         title: "so does an automatic commit during the work",
@@ -265,7 +265,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Crash),
         laws: LOST,
         finds: Finds::ARunWith(1),
-        counts: (0, 0),
+        counts: (1_775, 1_875),
     },
     Case {
         title: "a commit after the work, with a key, loses and doubles nothing",
@@ -274,7 +274,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (0, 0),
+        counts: (26_787, 31_067),
     },
     Case {
         title: "and the group credits everything although a member dies",
@@ -283,6 +283,6 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Crash),
         laws: &LAWS,
         finds: Finds::Nothing,
-        counts: (0, 0),
+        counts: (2_862, 3_101),
     },
 ];

@@ -107,6 +107,7 @@ fn every_lesson_with_a_goal_opens_healthy_unless_its_requests_do_the_damage() {
         "bob-has-spent-it",
         "one-click-too-many",
         "the-job-that-ran-twice",
+        "the-batch-that-took-too-long",
     ];
     for lesson in sweep(lessons::LESSONS.iter()) {
         let Some(fix_it) = lesson.fix_it() else { continue };

@@ -86,7 +86,7 @@ fn is_data(text: &str) -> bool {
         || mark
         || file
         || SQL.iter().any(|start| text.starts_with(start))
-        || ["redis-", "replica-"].iter().any(|start| text.starts_with(start))
+        || ["redis-", "replica-", "worker-"].iter().any(|start| text.starts_with(start))
         || text.contains(":order:")
         || ["(", "/locks/", "lock/", "0x"].iter().any(|start| text.starts_with(start))
 }
