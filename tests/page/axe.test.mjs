@@ -111,8 +111,13 @@ const views = {
     await page.locator(".question button").first().click();
     await page.locator(".revealed").waitFor();
   },
+  "a goal with its hint": async (page) => {
+    await page.evaluate(() => (location.hash = "learn/in-doubt-for-ever/votes/goal"));
+    await page.locator("[name=hint]").click();
+    await page.locator(".lesson-maps").waitFor();
+  },
   "the end of the lesson": async (page) => {
-    await press(page, "n", 13);
+    await page.evaluate(() => (location.hash = "learn/the-lock-that-expired/advice"));
     await page.locator(".comparison").waitFor();
   },
   "the lessons for a symptom": async (page) => {

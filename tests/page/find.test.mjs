@@ -27,11 +27,11 @@ test("the pictures take no room of their own, and follow the language", async ()
 
 test("a product leads to the nearest protocol, with an honest word", async () => {
   const { page, close } = await site.open(MAP);
-  await page.getByRole("searchbox").fill("kafka");
-  await page.getByText(/Kafka is not here itself/).waitFor();
+  await page.getByRole("searchbox").fill("pulsar");
+  await page.getByText(/Pulsar is not here itself/).waitFor();
   await assertAccessible(page, "what was found");
-  await page.getByRole("link", { name: /Acknowledgements, as in Celery/ }).click();
-  await page.getByRole("heading", { name: "Acknowledgements, as in Celery" }).waitFor();
+  await page.getByRole("link", { name: /Kafka consumer group/ }).click();
+  await page.getByRole("heading", { name: "Kafka consumer group" }).waitFor();
   await close();
 });
 
@@ -46,9 +46,9 @@ test("two names lead to the table that compares them", async () => {
 
 test("the Playground's finder narrows its protocols by product or symptom, and outlasts a reload", async () => {
   const { page, close } = await site.open({ ...MAP, path: "#playground" });
-  await page.getByRole("searchbox").pressSequentially("kafka");
-  await page.getByText(/Kafka is not here itself/).waitFor();
-  await expect(page.locator(".protocols b")).toHaveText(["Acknowledgements, as in Celery"], { useInnerText: true });
+  await page.getByRole("searchbox").pressSequentially("pulsar");
+  await page.getByText(/Pulsar is not here itself/).waitFor();
+  await expect(page.locator(".protocols b")).toHaveText(["Kafka consumer group"], { useInnerText: true });
   await assertAccessible(page, "the protocols that were found");
   await page.getByRole("searchbox").fill("we had two leaders today");
   await page.reload();

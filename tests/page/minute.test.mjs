@@ -175,7 +175,7 @@ test("when the cure begins, the text says at once what is different", async () =
   for (const screen of [".recap", ".goal", ".solution", ".fix-it"]) {
     await page.keyboard.press("n");
     await page.locator(screen).waitFor();
-    await expect(page.getByRole("button", { name: "Pause", exact: true })).toHaveCount(0);
+    await page.getByRole("button", { name: /^Play( again)?$/ }).waitFor();
   }
   await page.getByLabel("Speed").selectOption("0.5×");
   await next(page).click();

@@ -4,7 +4,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { chromium } from "playwright-core";
-import { assertAccessible, chromiumArgs, chromiumPath, dist, expect, start } from "./harness.mjs";
+import { assertAccessible, chromiumArgs, chromiumPath, dist, expect, root, start } from "./harness.mjs";
 import { sheet } from "./visitor.mjs";
 
 let site, browser;
@@ -23,7 +23,7 @@ function served(link) {
 }
 
 test("from the index, every link of every page leads to a file, or to a lesson that exists", async () => {
-  const scripts = readdirSync(join(dist, "../crates/lessons/src/scripts")).map((name) => name.replace(/^\d+-|\.script$/g, ""));
+  const scripts = readdirSync(join(root, "crates/lessons/src/scripts")).map((name) => name.replace(/^\d+-|\.script$/g, ""));
   const reached = new Set([`${site.url}learn/`]);
   for (const address of reached) {
     assert(address.startsWith(site.url), `${address} is outside the site`);

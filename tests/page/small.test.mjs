@@ -127,9 +127,9 @@ test("Enter and a digit lead through a lesson", async () => {
 });
 
 for (const [lesson, partBefore, target, tool, reducedMotion = "reduce"] of [
-  ["setnx-then-the-lights-went-out", "two-commands", /^worker-a/, /^Crash/, "no-preference"],
-  ["did-the-charge-go-through", "order", /^Envelope.*charged/, "Lose"],
-  ["double-spend", "payments", /^Let app-b run/],
+  ["setnx-then-the-lights-went-out", "fix", /^worker-a/, /^Crash/, "no-preference"],
+  ["did-the-charge-go-through", "fix", /^Envelope.*charged/, "Lose"],
+  ["double-spend", "fix", /^Let app-. run/],
 ]) {
   test(`"Your turn" puts the focus on what it names, and then back on the lesson: ${lesson}`, async () => {
     const { page, close } = await open({ ...LAPTOP, reducedMotion, path: `#learn/${lesson}/${partBefore}` });

@@ -10,6 +10,7 @@ export async function followTutorial(site, picture = async () => {}) {
 
   await page.getByRole("link", { name: "Playground" }).click();
   await page.locator("a[href='#playground/lock/redis']").first().click();
+  await press("Both");
   await press("off");
   await press("To the end");
   await headlineIs(page, "Order 42 charged once");
@@ -43,6 +44,9 @@ export async function followTutorial(site, picture = async () => {}) {
   await press("To the end");
   await headlineIs(page, "Order 42 charged once");
   await picture(page, "fix");
+  await press("Find a way to break it");
+  await page.getByRole("heading", { name: "It holds, but it can block" }).waitFor();
+  await page.keyboard.press("Escape");
 
   await press("Share");
   await picture(page, "share");

@@ -28,7 +28,7 @@ const PROTOCOLS = {
   "queue/jobs-table": { mistake: ["effect", "outside-transaction"], set: [["top-ups", "1"]], law: "a_top_up_is_credited_once" },
   "agree/raft": { mistake: ["reads", "leader-alone"], law: "a_balance_read_is_current" },
   "cache/cached-decision": { mistake: ["decide-on", "cache"], law: "no_account_is_overdrawn" },
-  "checkout/webhooks": { mistake: ["duplicates", "unchecked"], law: "an_order_is_shipped_once" },
+  "checkout/webhooks": { mistake: ["duplicates", "unchecked"], set: [["paid-order", "shipped-again"]], law: "an_order_is_shipped_once" },
 };
 
 const still = { reducedMotion: "reduce" };

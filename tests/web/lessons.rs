@@ -86,7 +86,7 @@ async fn a_fault_on_the_way_leads_aside_and_next_leads_back() {
 
 #[wasm_bindgen_test]
 async fn how_tells_the_gesture_that_a_move_asks_for() {
-    let page = Page::open("#learn/setnx-then-the-lights-went-out/crash").await;
+    let page = Page::open("#learn/setnx-then-the-lights-went-out/cure").await;
     page.press(button("How?")).await;
     page.says("Press the card of worker-a, and choose “Crash”.");
 }
