@@ -15,7 +15,8 @@ PLAN = json.loads(sys.argv[1])
 
 
 def tell(verb: str, key: int | None = None) -> None:
-    print(json.dumps([verb, key]), flush=True)
+    # Both workers append to one file, so a line must be one write.
+    os.write(sys.stdout.fileno(), f"{json.dumps([verb, key])}\n".encode())
 
 
 def is_worker_a() -> bool:

@@ -93,14 +93,14 @@ async fn how_tells_the_gesture_that_a_move_asks_for() {
 
 #[wasm_bindgen_test]
 async fn the_question_about_the_cure_stands_over_the_cured_run_also_after_a_reload() {
-    let page = Page::open("#learn/the-sleeping-client/damage").await;
-    page.has(verdict("Order 42 charged twice"));
+    let page = Page::open("#learn/one-transaction/damage").await;
+    page.has(verdict("*credited twice*"));
     page.press(button("Next")).await;
     page.says("The whole run, from cause to damage.");
     page.press(button("Next")).await;
     for _ in 0..2 {
-        page.says("Again from 500.00, with the same pause.");
-        page.has(on_stage("bank*500.00*"));
+        page.says("Again worker-b crashes");
+        page.has(on_stage("*bob 0.00*"));
         page.lacks(verdict("*twice*"));
         page.reload().await;
     }
