@@ -100,7 +100,7 @@ async fn the_question_about_the_cure_stands_over_the_cured_run_also_after_a_relo
     page.press(button("Next")).await;
     for _ in 0..2 {
         page.says("Again worker-b crashes");
-        page.has(on_stage("*bob 0.00*"));
+        page.has(on_stage("bank*bob, 100.00*"));
         page.lacks(verdict("*twice*"));
         page.reload().await;
     }
