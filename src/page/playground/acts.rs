@@ -185,8 +185,9 @@ impl State {
         // Without the shown run, its protocol would reopen with an older one.
         let is_rival = |run: &&Run| Route::of_run(run.place, run) == self.route();
         let is_alone = self.runs.iter().filter(is_rival).count() == 1;
-        let was_stepped =
-            self.playback.is_paused && self.run().look().position() > run.look().position();
+        let is_past_opening =
+            |shown: &Timeline| shown.position() > super::opening(shown.setup().entry).position();
+        let was_stepped = self.playback.is_paused && is_past_opening(&self.run().look());
         if self.shows_own_run()
             && !was_stepped
             && self.run().guide.task.is_none()
