@@ -18,7 +18,7 @@ enum TransferEnd {
 }
 
 const JOBS: [&str; 3] = ["none", "ends-all", "skips-running"];
-/// What the coordinator does, the model's fault for that, and the end under each job.
+/// The stories of `xa.py`, each with the model's fault and the transfer's end under each job.
 const STORIES: [(&str, &str, [TransferEnd; 3]); 3] = [
     (
         "dies before its decision",
