@@ -36,7 +36,7 @@ fn in_both(name: &str, sql: &str, verdict: &str, words: &str) {
 
 #[test]
 fn a_voucher_is_used_twice_unless_it_has_expired() {
-    let sql = include_str!("../data/sql/clock/expiry.sql");
+    let sql = include_str!("../data/sql/transcripts/expiry.sql");
     assert_eq!(with_file("explore", "expiry.sql", sql, &[]).status.code(), Some(1));
     for (expires, verdict, words) in [
         ("NOW() + INTERVAL '30' SECOND", "broken", "within 2 seconds"),

@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::sql::{MYSQL, RECIPES, cells, verdicts, with_file};
 use crate::common::command::{json, run_script, stderr, stdout};
 
-const LOST_UPDATE: &str = include_str!("../data/sql/serial/lost-update.sql");
+const LOST_UPDATE: &str = include_str!("../data/sql/transcripts/lost-update.sql");
 const NEVER_TYPO: &str = include_str!("../data/sql/serial/never-typo.sql");
 const VERSION_CHECK: &str = include_str!("../data/sql/serial/version-check.sql");
 const TRANSFER: &str = include_str!("../data/sql/serial/transfer.sql");

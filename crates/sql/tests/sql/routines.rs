@@ -7,7 +7,7 @@ use super::search::verdict;
 use super::{A, Console};
 
 const TABLES: &str = include_str!("../../../../tests/data/sql/routines/tables.sql");
-const WITHDRAW: &str = include_str!("../../../../tests/data/sql/function.sql");
+const WITHDRAW: &str = include_str!("../../../../tests/data/sql/transcripts/function.sql");
 
 /// Lists an engine's cases: the title, and the whole file.
 pub(super) fn cases(engine: Engine) -> Vec<(&'static str, String)> {
