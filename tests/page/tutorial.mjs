@@ -32,6 +32,7 @@ export async function followTutorial(site, picture = async () => {}) {
 
   await press("Why?");
   await expect(page.locator(".lab")).toContainText("worker-a");
+  await expect(page.locator(".diagram-arrow:not(.diagram-faded)", { hasText: "unpaid" }).first()).toBeVisible();
   await picture(page, "why");
   await page.keyboard.press("Escape");
 

@@ -193,7 +193,8 @@ impl FigureProps {
             arrow.colour,
             weight,
             arrow.does_harm.then_some("diagram-wrong"),
-            self.faded(arrow.step)
+            // The sentence about a step names what it sends, too.
+            self.faded(arrow.step).and(self.faded(arrow.sent))
         );
         TimelineTarget::Arrow(arrow.number).area(class, &arrow.name, drawn)
     }
