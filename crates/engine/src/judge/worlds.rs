@@ -244,16 +244,14 @@ impl Worlds<'_> {
         self.ask_with(&[(CARD.name, "declined")], PAID_IF_SAID, &|bounds| {
             Some(early(bounds, &[Fault::Drop, Fault::Crash]).unwrap_or_else(|| faultless(bounds)))
         });
-        let source = self.from.setup().settings.program().map_or("", |it| it.source());
+        let program = self.from.setup().settings.program();
+        let source = program.map_or("", |it| it.source());
         let numbers =
             source.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse().ok());
         let mut statuses: BTreeSet<u16> =
             numbers.filter(|it| (400..600).contains(it)).chain([403, 409]).collect();
-        // `ok` and `raise_for_status()` treat all failures alike.
-        if source.contains("status_code")
-            || source.contains("http_status")
-            || source.contains(".code")
-        {
+        // `ok` and `raise_for_status()` treat all failures alike. With a real Python, any module may read the status.
+        if source.contains("status_code") || program.is_some_and(|it| it.versions().is_some()) {
             statuses.extend(STATUSES.into_iter().flatten());
         }
         for status in statuses.iter().filter(|it| self.met.uses_http && !TRIED.contains(it)) {
