@@ -82,3 +82,13 @@ fn all_refusals_come_at_once_without_their_consequences() {
         .collect();
     assert_eq!(lines, ["1", "2", "5", "6", "12"], "{said}");
 }
+
+#[test]
+fn a_variable_from_a_refused_column_adds_no_refusal() {
+    let sql = "CREATE TABLE a (id INT PRIMARY KEY, n FLOAT);
+        -- transaction: withdraw()
+        SELECT n INTO :had FROM a WHERE id = 1;
+        IF :had < 80 THEN RETURN; END IF;";
+    let said = stderr(&with_file("explore", "float-variable.sql", sql, &[]));
+    assert!(said.contains("`FLOAT` is not modelled") && !said.contains("Line 4"), "{said}");
+}

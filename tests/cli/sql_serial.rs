@@ -187,3 +187,27 @@ fn three_transactions_are_too_many_to_run_twice_each() {
     let said = stdout(&output) + &stderr(&output);
     assert!(output.status.code() == Some(2) && said.contains("takes 6 calls"), "{said}");
 }
+
+#[test]
+fn the_order_of_changes_that_are_not_computed_is_no_verdict() {
+    let set = |value: &str| format!("UPDATE a SET n = {value} WHERE id = 1;");
+    let additions = format!("{}\n{}", set("n - 80"), set("n + 5"));
+    let lost = "SELECT k INTO :k FROM a WHERE id = 1; UPDATE a SET k = :k + 1 WHERE id = 1;";
+    for (body, verdict) in [
+        (additions.clone(), "cannot_tell"),
+        (set("n * 2") + &set("n + 1"), "cannot_tell"),
+        (set("n + 1").repeat(2), "safe"),
+        (format!("BEGIN; {additions} COMMIT;"), "safe"),
+        (format!("{additions}\n-- never: negative\nSELECT id FROM a WHERE k < 0;"), "safe"),
+        (format!("{additions} {lost}"), "broken"),
+    ] {
+        let sql = format!(
+            "CREATE TABLE a (id INT PRIMARY KEY, n FLOAT, k INT); INSERT INTO a VALUES (1, 100, 0);
+            -- transaction: change()
+            {body}"
+        );
+        let output =
+            with_file("explore", "serial-float.sql", &sql, &["--set=engine=mysql", "--json"]);
+        assert_eq!(verdicts(&output), [verdict; 3], "{body}");
+    }
+}

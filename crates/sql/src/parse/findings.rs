@@ -12,6 +12,14 @@ pub(super) struct Findings {
     pub spoiled: Vec<String>,
 }
 
+/// Lists the variables after the `INTO` of a query.
+fn filled_by(statement: &[Lexeme]) -> impl Iterator<Item = &str> {
+    let query = statement.iter().skip_while(|it| !it.is("SELECT") && !it.is("RETURNING"));
+    let targets = query.skip_while(|it| !it.is("INTO")).skip(1);
+    let targets = targets.take_while(|it| !it.is("FROM") && !it.is("FOR") && !it.is(";"));
+    targets.filter(|it| !it.is(",")).map(|it| it.text.as_str())
+}
+
 impl Findings {
     /// Returns what was read, or notes its refusal.
     pub(super) fn take<T>(&mut self, read: Read<T>, line: u32) -> Option<T> {
@@ -31,10 +39,18 @@ impl Findings {
 
     /// Adds the refusals of `statements` that stand on their own.
     pub(super) fn add_unless_following(&mut self, later: Findings, statements: &[&[Lexeme]]) {
+        // A variable that is filled from a refused column has no true type either.
+        let spoiled = statements.iter().filter(|statement| self.follows(statement));
+        let filled: Vec<&str> = spoiled.flat_map(|statement| filled_by(statement)).collect();
         for refusal in later.refusals {
             let is_there =
                 |statement: &[Lexeme]| statement.iter().any(|lexeme| lexeme.line == refusal.line);
-            if !statements.iter().any(|statement| is_there(statement) && self.follows(statement)) {
+            let follows = |statement: &[Lexeme]| {
+                self.follows(statement)
+                    || refusal.cause == Cause::MixedTypes
+                        && statement.iter().any(|it| filled.contains(&it.text.as_str()))
+            };
+            if !statements.iter().any(|statement| is_there(statement) && follows(statement)) {
                 self.refusals.push(refusal);
             }
         }
@@ -46,7 +62,7 @@ impl Findings {
         let mut distinct: Vec<Refusal> = Vec::new();
         for refusal in self.refusals {
             let text = refusal.say(Lang::En);
-            let is_one_cause = refusal.cause != Cause::Other;
+            let is_one_cause = matches!(refusal.cause, Cause::MissingTable | Cause::SchemaTooLarge);
             if !distinct.iter().any(|known| {
                 (is_one_cause || known.line == refusal.line) && known.say(Lang::En) == text
             }) {

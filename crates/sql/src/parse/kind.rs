@@ -1,6 +1,6 @@
 //! The types of expressions, and the conversions between them that both engines agree on.
 
-use super::tree::{Datum, Decimal, Engine, Expr, Type};
+use super::tree::{Cause, Datum, Decimal, Engine, Expr, Type};
 use super::{Read, refuse, unmodelled};
 
 /// The type of an expression. Of two numbers, the later kind is the wider.
@@ -69,7 +69,7 @@ impl Kind {
                 "{} and {} do not mix here, and conversions are not modelled. Use one type on both sides.",
                 "这里不能混用 {} 和 {}，模型不支持类型转换。请让两边的类型一致。",
                 &[self.name(), other.name()],
-            ),
+            ).map_err(|refusal| refusal.because(Cause::MixedTypes)),
         }
     }
 }

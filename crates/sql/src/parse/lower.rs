@@ -1,12 +1,13 @@
 //! The context of lowering: the tables, columns and variables that a name can mean.
 
 use std::cell::Cell;
+use std::collections::BTreeSet;
 
 use sqlparser::ast;
 
 use super::kind::{Kind, Typed, literal};
 use super::lexer::{Class, Lexeme, after, spelled};
-use super::stores::StandIn;
+use super::stores::{ColumnLine, StandIn};
 use super::tree::{Action, Cause, Command, Datum, Engine, Expr, Refusal, Schema, Timing};
 use super::write::with_index_parts;
 use super::{Read, control, only_in, refuse, table_lock, tokens, typo, unmodelled};
@@ -26,6 +27,8 @@ pub(super) enum Clash {
 
 #[derive(Default)]
 pub(super) struct Names {
+    /// The lines that have different expressions for one column.
+    pub shared_lines: BTreeSet<ColumnLine>,
     pub clash: Clash,
     pub arguments: Vec<(String, Datum)>,
     pub variables: Vec<(String, Kind)>,

@@ -107,12 +107,15 @@ pub(super) fn program(
             .map(|name| name.text.clone())
             .collect(),
         variables: vec![(ROW_COUNT_NAME.to_owned(), Kind::Int)],
+        shared_lines: super::stores::shared_lines(schema, body),
         ..Names::default()
     };
     let mut builder = Builder { schema, names, steps: Vec::new(), open_ifs: Vec::new() };
     let (mut rest, mut findings) = (body, Findings::default());
     while let Some(first) = rest.first() {
-        if builder.steps.len() + findings.refusals.len() >= MAX_STEPS {
+        let only_closes =
+            first.is(";") || after(rest, "END IF").is_some() && !builder.open_ifs.is_empty();
+        if !only_closes && builder.steps.len() + findings.refusals.len() >= MAX_STEPS {
             findings.refusals.push(too_long().at(first.line));
             break;
         }

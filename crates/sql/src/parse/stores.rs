@@ -1,12 +1,14 @@
 //! Finds the values that a statement stores, without parsing them. Those for unread columns need not be modelled.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use sqlparser::ast;
 
 use super::ddl::{group, is_harmless, items, outside, written};
 use super::kind::{Kind, assigned};
-use super::lexer::{Class, Lexeme, after, blank, is_any, word};
+use super::lexer::{Class, Lexeme, after, blank, is_any, spelled, statements, word};
 use super::lower::{Lower, find_table, lowercase};
-use super::tree::{Datum, Expr, Op, Recipe, Refusal};
+use super::tree::{Datum, Expr, Op, Recipe, Refusal, Schema};
 use super::uncomputed::{self, SetupNames, TypeFamily};
 use super::{Read, tokens};
 
@@ -17,6 +19,8 @@ const STAND_IN: &str = "\0";
 #[derive(Clone)]
 pub(super) struct StandIn {
     line: u32,
+    /// Its text, if the line alone does not tell it from another value of its column.
+    expression: Option<String>,
     /// The place of its first lexeme in the statement.
     start: usize,
     operands: Vec<ast::Expr>,
@@ -81,15 +85,34 @@ pub(super) fn stores<'l>(
     all
 }
 
+fn stores_in<'l>(schema: &Schema, statement: &'l [Lexeme]) -> Vec<Store<'l>> {
+    stores(statement, |name| {
+        let table = find_table(&mut schema.tables.iter().map(|it| it.name.as_str()), name)?;
+        Some((table, schema.tables[table].columns.iter().map(|it| it.name.clone()).collect()))
+    })
+}
+
+/// A line of a transaction, with a table and one of its columns.
+pub(super) type ColumnLine = (u32, usize, String);
+
+/// Finds the lines that have different expressions for one column.
+pub(super) fn shared_lines(schema: &Schema, body: &[Lexeme]) -> BTreeSet<ColumnLine> {
+    let (mut first, mut shared) = (BTreeMap::new(), BTreeSet::new());
+    for store in statements(body).into_iter().flat_map(|statement| stores_in(schema, statement)) {
+        let Some(start) = store.value.first() else { continue };
+        let (place, text) = ((start.line, store.table, store.column), spelled(store.value));
+        if *first.entry(place.clone()).or_insert_with(|| text.clone()) != text {
+            shared.insert(place);
+        }
+    }
+    shared
+}
+
 impl Lower<'_> {
     /// Replaces the values that are not modelled and go into unread columns. Every lexeme keeps its place.
     pub(super) fn with_stand_ins(&mut self, statement: &[Lexeme]) -> Read<Vec<Lexeme>> {
         let (tables, mut replaced) = (&self.schema.tables, statement.to_vec());
-        let find = |name: &str| {
-            let table = find_table(&mut tables.iter().map(|it| it.name.as_str()), name)?;
-            Some((table, tables[table].columns.iter().map(|it| it.name.clone()).collect()))
-        };
-        for store in stores(statement, find) {
+        for store in stores_in(self.schema, statement) {
             let columns = &tables[store.table].columns;
             let column = columns.iter().position(|it| it.is_unread && it.name == store.column);
             let start = store.value.first().and_then(|it| statement.element_offset(it));
@@ -98,11 +121,14 @@ impl Lower<'_> {
                 && self.needs_stand_in(&store, column)
             {
                 let (line, engine) = (store.value[0].line, self.schema.engine);
+                let is_shared =
+                    self.names.shared_lines.contains(&(line, store.table, store.column));
+                let expression = is_shared.then(|| spelled(store.value));
                 let operands = uncomputed::operands(store.value, engine, &SetupNames::default())?;
                 blank(&mut replaced[start..][..store.value.len()]);
                 replaced[start].class = Class::Variable;
                 replaced[start].text = format!("{STAND_IN}{}", self.stand_ins.len());
-                self.stand_ins.push(StandIn { line, start, operands });
+                self.stand_ins.push(StandIn { line, expression, start, operands });
             }
         }
         Ok(replaced)
@@ -145,6 +171,7 @@ impl Lower<'_> {
             return Ok(None);
         };
         let mut inputs = vec![Expr::Value(Datum::whole(value.line.into()))];
+        inputs.extend(value.expression.map(|text| Expr::Value(Datum::Text(text))));
         let earlier = self.bare_variables.len();
         for operand in &value.operands {
             match self.expr(operand) {
@@ -172,15 +199,7 @@ impl Lower<'_> {
 
 /// Names the columns that get a stand-in, for the answer.
 pub(super) fn note_stand_ins(recipe: &mut Recipe) {
-    let mut names = Vec::new();
-    for (value, place) in recipe.commands().flat_map(|command| command.action.expressions()) {
-        if let (Expr::Apply(Op::StandIn, _), Some((table, column))) = (value, place) {
-            let table = &recipe.schema.tables[table];
-            names.push(format!("{}.{}", table.name, table.columns[column].name));
-        }
-    }
-    names.sort();
-    names.dedup();
+    let names = recipe.uncomputed_columns();
     recipe.passed_over.extend((!names.is_empty()).then(|| {
         Refusal::new(
             "Passed over, as nothing reads them: the values for {}. They are taken to fit their columns, and appear as their line and inputs.",

@@ -9,7 +9,7 @@ mod pattern;
 
 use std::sync::{Arc, OnceLock};
 
-use super::tree::{Datum, Recipe};
+use super::tree::{Datum, Recipe, Refusal};
 use super::{Answer, Next, Server, Session};
 use pattern::Pattern;
 
@@ -23,6 +23,8 @@ pub struct SerialOrders {
     start: Server,
     /// `None` if some order meets SQL that is not simulated.
     results: OnceLock<Option<Vec<SerialResult>>>,
+    /// The answer where values that are not computed would decide. `None` if the recipe has none.
+    doubt: Option<Refusal>,
 }
 
 #[derive(Debug)]
@@ -49,16 +51,42 @@ pub struct Anomaly {
 impl SerialOrders {
     /// Takes the server after the setup, which must be [noting writers](Server::noting_writers).
     pub fn new(recipe: Arc<Recipe>, start: Server) -> SerialOrders {
-        SerialOrders { recipe, start, results: OnceLock::new() }
+        let columns = recipe.uncomputed_columns();
+        let doubt = (!columns.is_empty()).then(|| {
+            Refusal::new(
+                "The changes of {} can come in an order that no serial run has. Their values are not computed, so the model cannot tell whether that matters. For numbers, use an exact type, such as DECIMAL(12, 2). Or add a “never” query about other columns.",
+                "对 {} 的修改可能以任何串行执行都没有的顺序发生。模型不计算这些值，无法判断这是否有影响。如果是数字，请改用精确类型，例如 DECIMAL(12, 2)；也可以针对其他列加一条 never 查询。",
+                &[&columns.join(", ")],
+            )
+        });
+        SerialOrders { recipe, start, results: OnceLock::new(), doubt }
     }
 
     /// Compares a server on which no call is under way with every serial order.
     pub fn anomaly(&self, end: &Server) -> Option<Anomaly> {
+        self.difference(
+            end,
+            if self.doubt.is_some() { Pattern::may_match } else { Pattern::matches },
+        )
+    }
+
+    /// Says why the comparison cannot be decided, if only the order of changes that are not computed differs.
+    /// `has_ended` tells whether no call is under way. It is only asked if the recipe has such changes.
+    #[doc(hidden)]
+    pub fn doubt(&self, end: &Server, has_ended: &dyn Fn() -> bool) -> Option<&Refusal> {
+        self.doubt.as_ref().filter(|_| {
+            has_ended()
+                && self.difference(end, Pattern::matches).is_some()
+                && self.anomaly(end).is_none()
+        })
+    }
+
+    fn difference(&self, end: &Server, matches: fn(&Pattern, &[Row]) -> bool) -> Option<Anomaly> {
         let writers = Some(end.writers()).filter(|writers| *writers != 0)?;
         let results = self.results.get_or_init(|| self.results_from(&self.start)).as_ref()?;
         let rows = end.committed_rows();
         let is_same =
-            |serial: &SerialResult| serial.writers == writers && serial.rows.matches(&rows);
+            |serial: &SerialResult| serial.writers == writers && matches(&serial.rows, &rows);
         if results.iter().any(is_same) {
             return None;
         }

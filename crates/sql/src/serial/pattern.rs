@@ -62,6 +62,17 @@ impl Pattern {
             && pair(&self.strictest_first(), &mut listed(rows), &mut Vec::new(), &mut tries_left)
     }
 
+    /// Tells whether the rows match if the order of the changes that are not computed makes no difference.
+    pub(super) fn may_match(&self, rows: &[Row]) -> bool {
+        let loose =
+            |(table, values): &Row| (*table, values.iter().map(Datum::in_any_order).collect());
+        let own = self
+            .0
+            .iter()
+            .map(|own| MarkedRow { row: loose(&own.row), origins: own.origins.clone() });
+        Pattern(own.collect()).matches(&rows.iter().map(loose).collect::<Vec<Row>>())
+    }
+
     /// Lists the rows that the pattern lacks, and those that only it has.
     pub(super) fn differences<'r>(&'r self, rows: &'r [Row]) -> [Vec<&'r Row>; 2] {
         let plain = self.unpaired(rows, false);

@@ -10,8 +10,6 @@ use crate::tree::{Collation, Datum, Decimal, Engine, Expr, Op, Order, Refusal, S
 
 const MAX_TEXT_BYTES: usize = 4096;
 const MAX_SCALE: u8 = 30;
-/// The beginning of the text for a value that is not modelled. It fits any column.
-const STAND_IN: &str = "‹line ";
 
 fn too_large() -> Stop {
     Stop::Refuse(Refusal::new(
@@ -58,13 +56,12 @@ pub(super) fn check_case(case: &Op, text: &str) -> Attempt<()> {
     )))
 }
 
-/// Writes a value that is not modelled. Equal inputs give equal texts; times and UUIDs may differ anyway.
-fn stand_in(line: &Datum, inputs: &[Datum]) -> Datum {
+/// Writes a value that is not modelled, without its times and UUIDs: those may differ anyway.
+fn stand_in(inputs: &[Datum]) -> Datum {
     let known =
         inputs.iter().filter(|it| it.relative().is_none() && !matches!(it, Datum::Uuid(..)));
-    let inputs: String =
-        known.map(|input| format!(", {}", plain_text(input).unwrap_or_default())).collect();
-    Datum::Text(format!("{STAND_IN}{line}{inputs}›"))
+    let inputs: Vec<String> = known.map(|input| plain_text(input).unwrap_or_default()).collect();
+    Datum::stand_in(&inputs)
 }
 
 impl Schema {
@@ -157,7 +154,7 @@ impl Schema {
         let has_null = values.contains(&Datum::Null);
         Ok(match (op, values) {
             (Op::IsNull, _) => Datum::Bool(has_null),
-            (Op::StandIn, [line, inputs @ ..]) => stand_in(line, inputs),
+            (Op::StandIn, _) => stand_in(values),
             (Op::Count, _) => Datum::whole(values.len() as i128),
             (Op::CountDistinct, _) => {
                 let mut count = 0;
@@ -323,7 +320,7 @@ impl Schema {
         match (target, value) {
             (Type::Date, _) if let Some(time) = value.relative() => Ok(time.midnight().datum()),
             (_, Datum::Null | Datum::Now | Datum::Uuid(..)) => Ok(value.clone()),
-            (_, Datum::Text(text)) if text.starts_with(STAND_IN) => Ok(value.clone()),
+            _ if value.is_stand_in() => Ok(value.clone()),
             (Type::Integer { min, max }, _) => within(number()?.rescaled(0), *min, *max),
             (Type::Decimal { digits, is_unsigned }, _) => {
                 let (precision, scale) = digits.unwrap_or((u8::MAX, number()?.scale));

@@ -6,6 +6,7 @@ mod next_steps;
 mod recipe;
 mod refusal;
 mod schema;
+mod stand_in;
 mod statement;
 mod table_lock;
 mod time;

@@ -33,6 +33,7 @@ pub struct Refusal {
 pub(crate) enum Cause {
     MissingTable,
     SchemaTooLarge,
+    MixedTypes,
     Other,
 }
 

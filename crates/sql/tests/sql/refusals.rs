@@ -209,6 +209,7 @@ fn limits_are_stated() {
     ] {
         assert_refused(MySql, &file_with(&body), line, words);
     }
+    read(&file_with(&"SELECT 1;".repeat(200)), MySql).unwrap();
     let longest = file_with(&format!("SELECT 1{}", "+1".repeat(79)));
     assert_eq!(verdict(&read(&longest, MySql).unwrap(), Level::Serializable, 10).unwrap(), "safe");
 }

@@ -140,6 +140,10 @@ fn what_a_write_evaluates_may_call_only_harmless_functions() {
         CREATE TABLE x (n INT); CREATE INDEX ON x (n) WHERE f(n) | {ADD} | {REFUSED}
         CREATE TABLE x (n INT); CREATE INDEX ON x USING hash (abs(n)) WHERE (n IN (1)) | {ADD} | safe
         CREATE DOMAIN d AS INT DEFAULT f(); CREATE DOMAIN e AS d; CREATE TABLE x (n INT, m e) | {ADD} | {REFUSED}
+        CREATE DOMAIN d AS INT DEFAULT f(); CREATE TABLE x (n INT, m d) | INSERT INTO x (n, m) VALUES (1, 1) | safe
+        CREATE DOMAIN d AS INT CHECK (f(VALUE)); CREATE TABLE x (n INT, m d) | INSERT INTO x (n, m) VALUES (1, 1) | {REFUSED}
+        CREATE DOMAIN d AS INT CHECK (f(VALUE)); CREATE DOMAIN e AS d; CREATE TABLE x (n INT, m e) | UPDATE x SET m = 1 | {REFUSED}
+        CREATE DOMAIN d AS INT CHECK (f(VALUE)); CREATE TABLE x (n INT, m INT) | UPDATE x SET m = 1::public.d | {REFUSED}
         CREATE DOMAIN d AS INT; ALTER DOMAIN d ADD CHECK (f(VALUE)); CREATE TABLE x (n INT, m d) | {ADD} | {REFUSED}"));
 }
 

@@ -192,6 +192,8 @@ impl Actor for Database {
         // The application servers have reported before.
         if node.disk.anomaly(score).is_some() {
             score.claims.push(laws::not_serializable(node.id));
+        } else if node.disk.serial_doubt(&|| !super::serial::is_open(score)).is_some() {
+            score.claims.push(laws::not_simulated(node.id));
         }
     }
 }

@@ -65,7 +65,7 @@ pub use own::begins_call;
 #[doc(hidden)]
 pub use recipes::{OWN, text_of};
 #[doc(hidden)]
-pub use serial::{SERIAL_CHECK, anomaly};
+pub use serial::{SERIAL_CHECK, anomaly, serial_doubt};
 pub use source::connect;
 #[doc(hidden)]
 pub use words::{ENGINE, ISOLATION, ROW_COUNT};
@@ -253,7 +253,7 @@ pub fn refusal(world: &World) -> Option<&Refusal> {
     let mut all = (disks::<unread::Unread>(world).map(|it| &it.0))
         .chain(disks::<app::Request>(world).map(|it| &it.refusal))
         .chain(disks::<database::Stored>(world).map(|it| &it.refusal));
-    all.find_map(Option::as_ref)
+    all.find_map(Option::as_ref).or_else(|| serial_doubt(world))
 }
 
 /// Lists the names of the `never` queries that find a committed row.

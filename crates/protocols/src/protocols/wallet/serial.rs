@@ -5,7 +5,7 @@ use super::{disks, laws};
 use crate::ledger::{Law, Score, Settlement};
 use crate::protocols::actor::{World, score};
 use crate::protocols::settings::{Settings, Switch, choice};
-use crate::sql::{Anomaly, Recipe};
+use crate::sql::{Anomaly, Recipe, Refusal};
 use crate::text::Text;
 
 pub const SERIAL_CHECK: Switch = Switch {
@@ -52,9 +52,24 @@ impl Stored {
     /// Compares the committed rows with the serial orders, if no call is under way in `score`.
     pub(super) fn anomaly(&self, score: &Score) -> Option<Anomaly> {
         let orders = self.serial_orders.0.as_ref()?;
-        let is_open = score.books.payments.iter().any(|call| call.settlement == Settlement::Open);
-        if is_open || laws::has_refusal(score) { None } else { orders.anomaly(&self.server) }
+        if is_open(score) || laws::has_refusal(score) { None } else { orders.anomaly(&self.server) }
     }
+
+    /// Says why the comparison cannot be decided, if `has_ended` finds no call under way.
+    pub(super) fn serial_doubt(&self, has_ended: &dyn Fn() -> bool) -> Option<&Refusal> {
+        self.serial_orders.0.as_ref()?.doubt(&self.server, has_ended)
+    }
+}
+
+/// Tells whether a call is under way.
+pub(super) fn is_open(score: &Score) -> bool {
+    score.books.payments.iter().any(|call| call.settlement == Settlement::Open)
+}
+
+/// Says why the serial check cannot judge a world.
+#[doc(hidden)]
+pub fn serial_doubt(world: &World) -> Option<&Refusal> {
+    disks::<Stored>(world).next()?.serial_doubt(&|| !is_open(&score(world)))
 }
 
 /// Finds how a world that breaks the check's law differs from the serial orders.

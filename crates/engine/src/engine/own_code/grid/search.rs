@@ -94,7 +94,11 @@ impl Search {
         for name in wallet::found(&world) {
             self.note(Verdict::Broken(vec![name.clone()]), last);
         }
-        if let Some(refusal) = wallet::refusal(&world) {
+        // Beside a “never” query, the serial check does not decide, and neither does its doubt.
+        if let Some(refusal) = wallet::refusal(&world)
+            && (self.laws.contains(&Law::A_SERIAL_ORDER_GIVES_THE_RESULT)
+                || wallet::serial_doubt(&world) != Some(refusal))
+        {
             self.note(Verdict::CannotTell(Gap::Refused(refusal.clone())), last);
             self.is_cut_short = true;
         } else {

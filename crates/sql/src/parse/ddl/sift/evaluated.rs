@@ -4,7 +4,7 @@ use super::super::super::uncomputed::is_built_in;
 use super::Sieve;
 use super::catalog::{Code, Runs};
 use super::lexer::{Lexeme, is_any};
-use super::phrase::{begins, word, words};
+use super::phrase::{begins, behind, name, word, words};
 use super::tree::{Engine, Refusal};
 
 /// Keywords and types that a bracket can follow.
@@ -29,7 +29,7 @@ pub(in crate::parse) fn is_harmless(value: &[Lexeme]) -> bool {
 
 impl Sieve<'_> {
     /// Refuses each expression that a write to `table` evaluates, unless all its calls are known to be harmless.
-    pub(super) fn judge_evaluated(&mut self, table: usize) {
+    pub(super) fn judge_evaluated(&mut self, table: usize, used: &[&[Lexeme]]) {
         let (draft, usage) = (&self.catalog.tables[table], &self.usages[table]);
         if usage.inserts.is_empty() && usage.assigned.is_empty() {
             return;
@@ -40,6 +40,14 @@ impl Sieve<'_> {
             let is_left_out = usage.inserts.iter().any(|given| !given.contains(&field.name.text));
             if is_left_out || field.has("AS (") {
                 calls.extend(self.doubtful_call(&field.options.concat(), &field.of_type));
+            } else if !usage.inserts.is_empty() || usage.assigned.contains(&field.name.text) {
+                calls.extend(self.doubtful_check(&field.of_type));
+            }
+        }
+        for statement in used.iter().filter(|it| self.catalog.tables_in(it).contains(&table)) {
+            for cast in statement.split(|it| is_any(it, ":: AS")).skip(1) {
+                let length = name(cast).map_or(0, |(_, rest)| cast.len() - rest.len());
+                calls.extend(self.doubtful_check(&cast[..length]));
             }
         }
         // A constraint that binds is never passed over.
@@ -62,22 +70,32 @@ impl Sieve<'_> {
 
     /// Finds the name and line of a call that may have effects, also in the domains that are named.
     fn doubtful_call(&self, expression: &[Lexeme], of_type: &[Lexeme]) -> Option<(String, u32)> {
+        let domains = self.domains_of(&[expression, of_type].concat());
+        let mut phrases = std::iter::once(expression).chain(domains);
+        phrases
+            .find_map(|phrase| (0..phrase.len()).find_map(|nth| self.doubtful_call_at(phrase, nth)))
+    }
+
+    /// Finds such a call in the checks that a value of a type meets. A value that is given needs no default.
+    fn doubtful_check(&self, of_type: &[Lexeme]) -> Option<(String, u32)> {
+        let mut checks = self.domains_of(of_type).into_iter().filter_map(|it| behind(it, "CHECK"));
+        checks.find_map(|check| self.doubtful_call(check, &[]))
+    }
+
+    /// Lists the definitions of the domains that a phrase names, and of those that they name.
+    fn domains_of(&self, phrase: &[Lexeme]) -> Vec<&[Lexeme]> {
         let is_domain = |code: &&Code| begins(code.statement, "CREATE DOMAIN|ALTER DOMAIN");
         let mut unseen: Vec<&Code> = self.catalog.code.iter().filter(is_domain).collect();
-        let mut open = vec![expression];
-        while let Some(phrase) = open.pop() {
-            if let Some(call) = (0..phrase.len()).find_map(|nth| self.doubtful_call_at(phrase, nth))
-            {
-                return Some(call);
+        let (mut open, mut found) = (vec![words(phrase)], Vec::new());
+        while let Some(said) = open.pop() {
+            let is_named =
+                |it: &mut &Code| matches!(&it.runs, Runs::Named(name) if said.contains(name));
+            for domain in unseen.extract_if(.., is_named) {
+                open.push(words(domain.statement));
+                found.push(domain.statement);
             }
-            let said = [words(phrase), words(of_type)].concat();
-            unseen.retain(|domain| {
-                let is_named = matches!(&domain.runs, Runs::Named(name) if said.contains(name));
-                open.extend(is_named.then_some(domain.statement));
-                !is_named
-            });
         }
-        None
+        found
     }
 
     fn doubtful_call_at(&self, phrase: &[Lexeme], nth: usize) -> Option<(String, u32)> {

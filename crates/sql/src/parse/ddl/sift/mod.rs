@@ -138,7 +138,7 @@ pub(super) fn setup(
             continue;
         }
         sieve.build(table);
-        sieve.judge_evaluated(table);
+        sieve.judge_evaluated(table, used);
         sieve
             .passed
             .unlogged
