@@ -1,5 +1,5 @@
 //! Defines a small two-phase commit whose banks abort when the decision is late, and lets the search split a transfer.
-//! Then makes them ask again instead, and searches once more.
+//! Then makes them ask again instead, and searches once more. A second switch lets them vote before they save.
 //!
 //! Run it with `cargo run --example own_commit`.
 
@@ -25,12 +25,13 @@ static OWN_COMMIT: Entry = Entry {
     arena: &commit::ARENA,
     id: "own",
     gloss: Text::new("The banks vote, and a coordinator decides.", "银行投票，协调者作出决定。"),
-    knobs: Knobs { switches: &[IN_DOUBT], quantities: &[] },
+    knobs: Knobs { switches: &[IN_DOUBT, VOTE], quantities: &[] },
     sources: &[],
     open: |settings| {
-        let (workload, aborts_alone) =
-            (Workload::of(settings), settings.is_at(&IN_DOUBT, "aborts"));
-        let bank = |customer| VotingBank { workload, customer, aborts_alone };
+        let workload = Workload::of(settings);
+        let aborts_alone = settings.is_at(&IN_DOUBT, "aborts");
+        let votes_first = settings.is_at(&VOTE, "before-saving");
+        let bank = |customer| VotingBank { workload, customer, aborts_alone, votes_first };
         Nodes::new(workload, |_| Coordinator { workload }, bank).open(settings, &commit::LAWS)
     },
 };
@@ -50,6 +51,26 @@ const IN_DOUBT: Switch = Switch {
             name: "aborts",
             title: Text::new("aborts", "中止"),
             gloss: Text::new("It frees the account.", "释放账户。"),
+            is_mistake: true,
+        },
+    ],
+};
+
+const VOTE: Switch = Switch {
+    name: "vote",
+    title: Text::new("A bank votes", "银行投票的时机"),
+    gloss: Text::new("The order of its vote and its promise.", "投票与承诺落盘的先后。"),
+    values: &[
+        Choice {
+            name: "after-saving",
+            title: Text::new("after saving", "落盘之后"),
+            gloss: Text::new("Its promise survives a crash.", "崩溃后承诺仍在。"),
+            is_mistake: false,
+        },
+        Choice {
+            name: "before-saving",
+            title: Text::new("before saving", "落盘之前"),
+            gloss: Text::new("A crash can erase its promise.", "崩溃可能让承诺丢失。"),
             is_mistake: true,
         },
     ],
@@ -136,6 +157,7 @@ struct VotingBank {
     workload: Workload,
     customer: Account,
     aborts_alone: bool,
+    votes_first: bool,
 }
 
 impl Actor for VotingBank {
@@ -155,9 +177,15 @@ impl Actor for VotingBank {
 
     fn on_message(&self, (): &mut (), _: NodeId, message: &Message, cx: &mut Cx<Self>) -> Rule {
         let is_in_doubt = cx.disk().in_doubt().is_some();
+        let amount = self.workload.part(TRANSFER, cx.me());
         match message.get() {
+            // The mistake: a crash after the vote leaves a bank that knows nothing of it.
+            Some(Packet::Prepare) if self.votes_first && !is_in_doubt => {
+                let rule = vote(cx.disk().outcome_of(TXN).is_none(), cx);
+                AccountLock::recover(cx.disk()).promise(TXN, amount, true, cx);
+                rule
+            }
             Some(Packet::Prepare) => {
-                let amount = self.workload.part(TRANSFER, cx.me());
                 let is_yes =
                     is_in_doubt || AccountLock::recover(cx.disk()).promise(TXN, amount, true, cx);
                 vote(is_yes, cx)
@@ -193,9 +221,9 @@ fn end(decision: Decision, cx: &mut Cx<VotingBank>) -> Rule {
 }
 
 /// Searches all runs with at most one fault, and returns one in which only one bank commits.
-fn find_split_transfer(in_doubt: &str) -> Option<Script> {
+fn find_split_transfer(switch: &Switch, value: &str) -> Option<Script> {
     let mut setup = Setup::of(&OWN_COMMIT);
-    setup.settings.set(IN_DOUBT.name, in_doubt).expect("it asks or aborts");
+    setup.settings.set(switch.name, value).expect("the switch has this value");
     let question = Question::new(Bounds::timed(1), &[Law::A_TRANSFER_IS_ATOMIC]);
     let start = at_the_start(&setup, question.bounds.way);
     match explore(&start, &question).finish().outcome {
@@ -208,7 +236,8 @@ fn find_split_transfer(in_doubt: &str) -> Option<Script> {
 }
 
 fn main() {
-    let text = find_split_transfer("aborts").expect("a decision can be late").to_string();
+    let text =
+        find_split_transfer(&IN_DOUBT, "aborts").expect("a decision can be late").to_string();
     println!("{text}");
 
     let replay = Script::parse_with(&text, &[&OWN_COMMIT]).expect("a valid script").play();
@@ -218,11 +247,32 @@ fn main() {
         replay.timeline.len()
     );
 
-    assert_eq!(find_split_transfer("asks"), None);
+    assert_eq!(find_split_transfer(&IN_DOUBT, "asks"), None);
     println!("# If banks wait for the decision, no run with one fault splits the transfer.");
 }
 
 #[test]
 fn the_search_splits_a_transfer_unless_banks_wait_for_the_decision() {
     main();
+}
+
+#[test]
+fn one_crash_splits_a_transfer_if_a_bank_votes_before_it_saves() {
+    let text = find_split_transfer(&VOTE, "before-saving").expect("a bank can forget").to_string();
+    let crash = text.lines().find(|line| line.contains("crash bank-")).expect(&text);
+    assert!(crash.ends_with(" saving"), "{text}");
+    let replay = Script::parse_with(&text, &[&OWN_COMMIT]).expect("a valid script").play();
+    assert_eq!((replay.error, replay.unmet), (None, Vec::new()));
+}
+
+#[test]
+fn the_search_without_clocks_finds_that_crash_too() {
+    let bounds = Bounds::asynchronous(0).with(faultline::engine::explore::Fault::Crash, 1);
+    let question = Question::new(bounds, &[Law::A_TRANSFER_IS_ATOMIC]);
+    for (vote, holds) in [("before-saving", false), ("after-saving", true)] {
+        let mut setup = Setup::of(&OWN_COMMIT);
+        setup.settings.set(VOTE.name, vote).expect("the switch has this value");
+        let answer = explore(&at_the_start(&setup, question.bounds.way), &question).finish();
+        assert_eq!(answer.outcome == Outcome::Holds, holds, "{vote}");
+    }
 }

@@ -74,7 +74,10 @@ pub(super) struct StepReport {
     /// The receivers of what the node could no longer send, as it crashed in the middle of this step.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) crashes_before: Vec<String>,
-    /// For `crash … sending N`: the step in which it strikes, or `null` if it never does.
+    /// Whether the node crashed in this step after sending, before saving.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(super) crashes_saving: bool,
+    /// For `crash … sending N` and `saving`: the step in which it strikes, or `null` if it never does.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) strikes_at: Option<Option<usize>>,
 }
@@ -235,6 +238,7 @@ impl Steps<'_> {
             command: record.command.clone(),
             sent: sent.collect(),
             crashes_before: record.unsent.iter().map(|unsent| name(unsent.to)).collect(),
+            crashes_saving: record.crashed_saving(),
             strikes_at: matches!(record.step.action, Action::CrashSending { .. })
                 .then(|| self.timeline.strikes_at(step)),
             events: record.events.iter().map(|event| self.event(event)).collect(),

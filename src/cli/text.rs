@@ -73,7 +73,9 @@ fn write_step(out: &mut impl Write, step: &StepReport) -> io::Result<()> {
     for event in &step.events {
         write!(out, "  ! {}", event.text)?;
     }
-    if !step.crashes_before.is_empty() {
+    if step.crashes_saving {
+        write!(out, "  ! crashes before it saves")?;
+    } else if !step.crashes_before.is_empty() {
         write!(out, "  ! crashes before it sends to {}", step.crashes_before.join(", "))?;
     }
     match step.strikes_at {

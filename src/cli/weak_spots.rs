@@ -10,6 +10,7 @@ use super::{Outcome, language, write_json};
 use crate::engine::script::FixableScript;
 use crate::engine::weak_spots::{Reduction, SpotFault, SpotOutcome, SpotPlan, SpotTarget};
 use crate::engine::{Script, Timeline};
+use crate::kernel::Action;
 use crate::lab::weak_spots::{MapRow, SpotMap, SpotPainter, SpotWindow, words};
 use crate::page::{picture, playground};
 use crate::words::text::labelled;
@@ -240,6 +241,8 @@ struct WindowReport {
     after: [usize; 2],
     /// The messages that leave before a crash within the next step.
     sending: Option<u16>,
+    /// Whether the crash comes within the next step, after sending and before saving.
+    saving: bool,
     /// The receiver of a message.
     to: Option<String>,
     width_us: u64,
@@ -269,7 +272,7 @@ impl MapReport {
             let struck = (mark.outcome > SpotOutcome::Late)
                 .then(|| plan.baseline.struck(plan.fault, mark.spot));
             let (sending, to) = match mark.spot.target {
-                SpotTarget::Lane => (None, None),
+                SpotTarget::Lane | SpotTarget::Sending(Action::SAVING) => (None, None),
                 SpotTarget::Sending(sends) => (Some(sends), None),
                 SpotTarget::Message(number) => {
                     (None, Some(run.index().messages()[number as usize].to))
@@ -279,6 +282,7 @@ impl MapReport {
                 node: names[usize::from(mark.spot.node)].clone(),
                 after: [window.first().spot.after, window.last().spot.after],
                 sending,
+                saving: mark.spot.target == SpotTarget::Sending(Action::SAVING),
                 to: to.map(|node| names[node.index()].clone()),
                 width_us: window.width().as_us(),
                 outcome: mark.outcome,

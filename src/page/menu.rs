@@ -189,7 +189,7 @@ impl FaultMenu<'_> {
                 &[crash],
             ))
         };
-        run.crash_points(step).filter_map(choice).collect()
+        run.crash_points(step).into_iter().filter_map(choice).collect()
     }
 
     /// Offers the crashes within the next step in which a node sends, or else one after its next message.

@@ -11,7 +11,7 @@ use crate::common::command::{json, run, run_with_input};
 const BY_NAME: [&str; 6] = ["settings", "set", "numbers", "trials", "argument", "result"];
 
 /// Runs that together fill every field.
-const RUNS: [(&[&str], &str); 20] = [
+const RUNS: [(&[&str], &str); 21] = [
     (&["list"], ""),
     (&["code", "what-redis-forgot"], ""),
     (&["run", "the-lock-that-expired"], ""),
@@ -22,6 +22,7 @@ const RUNS: [(&[&str], &str); 20] = [
         "run lock/none\nat 0s crash bank\nat 1s pause bank\nplay until quiet\nexpect order 42 charged 1 time\n",
     ),
     (&["explore", "lock/redis", "--max-crashes", "1", "--victim", "bank"], ""),
+    (&["explore", "commit/xa", "--faults-end", "--max-drops", "1", "--at-once"], ""),
     (&["explore", "lock/redis", "--set", "fencing=off"], ""),
     (&["explore", "lock/redis", "--asynchronous", "--max-states", "9"], ""),
     (&["compare", "slow-work", "--set", "watchdog=on"], ""),

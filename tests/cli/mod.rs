@@ -2,8 +2,10 @@
 
 mod code;
 mod commands;
+mod crash_saving;
 mod crash_sending;
 mod explore;
+mod faults_end;
 mod fixes;
 mod hints;
 mod json_fields;

@@ -1,41 +1,47 @@
-//! The recovery job under crashes that restart. The search also tries crashes for good, which block every 2PC.
+//! The recovery job under faults that end. A crash for good blocks every 2PC.
 
-use faultline::engine::Script;
+use faultline::engine::explore::{
+    Bounds, Fault, Faults, Outcome, Question, SearchOptions, at_the_start, explore_with,
+};
+use faultline::ledger::Law;
 
-/// Crashes each server at each step, also between its messages, and restarts it after each later step of the first
-/// 20 s. Counts the runs, and those that break a law.
-fn crashes_that_restart(recovery: &str) -> (usize, usize) {
-    let play = |moves: &str| {
-        let text = format!(
-            "run commit/xa\nset recovery {recovery}\nseed least\nat 0s submit transfer 7\n{moves}"
-        );
-        Script::parse(&text).expect("a script").play()
-    };
-    let mut crashes = Vec::new();
-    for server in ["transfers", "bank-north", "bank-south"] {
-        let steps = 1..=play("play until quiet").timeline.len();
-        crashes.extend(steps.map(|step| (server, format!("play {step} steps\ncrash {server}"))));
-        crashes
-            .extend((0..10).map(|sent| (server, format!("at 0s crash {server} sending {sent}"))));
-    }
-    let (mut runs, mut broken) = (0, 0);
-    for (server, crash) in crashes {
-        let last = play(&format!("{crash}\nplay until 20s")).timeline.len();
-        for steps in 0..=last - play(&crash).timeline.len() {
-            let wait = "play 1 steps\n".repeat(steps);
-            let run = play(&format!("{crash}\n{wait}restart {server}\nplay until quiet"));
-            // A crash between messages may not have struck yet.
-            if run.error.is_none() {
-                runs += 1;
-                broken += usize::from(!run.timeline.broken().is_empty());
-            }
+use crate::common::setup;
+
+/// Lists the laws that the first bad run breaks. If there is none, every run was followed to its end.
+fn broken_if_faults_end(recovery: &str, bounds: Bounds) -> Vec<Law> {
+    let setup = setup("xa", &[("recovery", recovery)], 1);
+    let from = at_the_start(&setup, bounds.way);
+    let bounds = Bounds { within: Bounds::outlasting(&setup), ..bounds };
+    let question = Question::new(bounds, from.world().laws());
+    let mut search = explore_with(&from, &question, SearchOptions::FAULTS_END).raising_limits();
+    while search.go_on() {}
+    match search.answer().outcome {
+        Outcome::Broken(found) => found.laws,
+        outcome => {
+            assert_eq!((outcome, search.cut_off().runs()), (Outcome::Holds, 0));
+            Vec::new()
         }
     }
-    (runs, broken)
+}
+
+#[test]
+fn without_the_job_a_crash_leaves_a_bank_in_doubt_even_after_the_restart() {
+    let crash = Bounds { faults: Faults::NONE.with(Fault::Crash, 1), ..Bounds::timed(1) };
+    assert_eq!(broken_if_faults_end("none", crash), [Law::EVERY_TRANSFER_IS_SETTLED]);
+}
+
+#[test]
+fn a_job_that_ends_running_transactions_is_no_cure() {
+    assert!(
+        broken_if_faults_end("ends-all", Bounds::timed(1)).contains(&Law::A_TRANSFER_IS_ATOMIC)
+    );
 }
 
 #[test]
 #[ignore = "thorough"]
-fn the_job_settles_every_transfer_whenever_a_server_crashes_and_restarts() {
-    assert_eq!(["none", "skips-running"].map(crashes_that_restart), [(221, 77), (945, 0)]);
+fn the_job_settles_every_transfer_under_any_two_faults_that_end() {
+    assert_eq!(
+        broken_if_faults_end("skips-running", Bounds { any_time: true, ..Bounds::timed(2) }),
+        []
+    );
 }

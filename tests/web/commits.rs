@@ -61,3 +61,14 @@ async fn a_crash_after_the_decision_is_on_disk_commits_at_the_restart() {
     page.press(button("To the end")).await;
     page.has(verdict("Transfer 7 blocked for *, then done*"));
 }
+
+#[wasm_bindgen_test]
+async fn a_shop_that_publishes_first_can_crash_before_it_saves() {
+    let script = "run commit/card\nset event before-commit\nsubmit transfer 7\nplay 3 steps";
+    let page = Page::with_script(script).await;
+    page.step_until(on_stage("Envelope from bank-north to transfers*")).await;
+    page.cause("transfers,*", "More*").await;
+    page.press(button("Crash transfers after sending, before saving")).await;
+    page.press(button("To the end")).await;
+    page.has(button("Restart transfers"));
+}

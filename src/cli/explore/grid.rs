@@ -130,6 +130,7 @@ impl Explore {
             ("--from", self.from.is_some()),
             ("--law", !self.law.is_empty()),
             ("--second-click", self.second_click),
+            ("--faults-end", self.faults_end),
             ("--depth", self.depth.is_some()),
         ];
         if let Some((name, _)) = others.iter().find(|it| it.1) {

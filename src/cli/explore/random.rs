@@ -50,7 +50,7 @@ pub(super) fn run(
         verdict: if law == Some(Law::EVERY_LINE_IS_SIMULATED) { "cannot-tell" } else { "broken" },
         law: law.map(|law| law.name),
         faults: found.faults.total(),
-        script: Some(script(&found, from, &title)?),
+        script: Some(script(&found, from, &title, None)?),
         ..report
     })
 }

@@ -11,7 +11,7 @@ use crate::cli::{Outcome, write_json};
 use crate::engine::Timeline;
 use crate::engine::explore::{self, Finding, Found, Happened, OutageHarm, Purpose, Question, Way};
 use crate::judge::Judge;
-use crate::kernel::NodeId;
+use crate::kernel::{NodeId, Span};
 use crate::ledger::Law;
 use crate::protocols::wallet::coverage::Warning;
 use crate::words::{Lang, grid, survey as say};
@@ -44,6 +44,9 @@ pub(in crate::cli) struct ExploreReport {
     /// In the run that was found, or the most in any run searched.
     pub(super) faults: u8,
     pub(super) bounds: String,
+    /// With `--faults-end`: the time within which every fault ends.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) faults_end_us: Option<u64>,
     /// What was not tried, for each of the searches.
     pub(super) left_out: Vec<LeftOutReport>,
     /// In how many steps something happened, with the most faults searched.
@@ -153,14 +156,19 @@ fn names(laws: &[Law]) -> Vec<&'static str> {
 }
 
 /// Writes a run that was found as a small script.
-pub(super) fn script(found: &Found, from: &Timeline, title: &str) -> Result<String, String> {
-    let script = found.small_script(from, found.laws[0], title);
+pub(super) fn script(
+    found: &Found,
+    from: &Timeline,
+    title: &str,
+    deadline: Option<Span>,
+) -> Result<String, String> {
+    let script = found.small_script_within(from, found.laws[0], title, deadline);
     let script =
         script.map_err(|why| format!("the run that was found cannot be replayed: {why:?}"));
     Ok(recorded(script?).to_string())
 }
 
-fn script_of(Finding { part, .. }: &Finding, found: &Found) -> Result<String, String> {
+fn script_of(Finding { part, deadline, .. }: &Finding, found: &Found) -> Result<String, String> {
     let laws = names(&found.laws).join(", ");
     let verb = match part.purpose {
         Purpose::Outage { leaves: OutageHarm::MoneyLost, .. } => "lost",
@@ -173,7 +181,7 @@ fn script_of(Finding { part, .. }: &Finding, found: &Found) -> Result<String, St
         }
         _ => found.faults.to_string(),
     };
-    script(found, &part.from, &format!("Found by search: {laws} {verb} by {cause}"))
+    script(found, &part.from, &format!("Found by search: {laws} {verb} by {cause}"), *deadline)
 }
 
 impl ExploreReport {
@@ -207,6 +215,7 @@ impl ExploreReport {
             depth: statistics.depth,
             faults: answer.progress.faults,
             bounds: bounds_in_words(&questions, &nodes),
+            faults_end_us: survey.deadline().map(Span::as_us),
             left_out: questions.iter().map(|it| LeftOutReport::of(it, &nodes)).collect(),
             happened: HappenedReport::all(&answer.happened),
             not_judged: timeless.map(|law| law.name).collect(),

@@ -170,9 +170,10 @@ impl LanePainter<'_> {
         match target {
             SpotTarget::Lane => self.stretch(window, y),
             SpotTarget::Sending(sends) => {
-                let nth = sends - self.plan.baseline.run.crash_points(after + 1).start;
+                let points = self.plan.baseline.run.crash_points(after + 1);
+                let nth = points.partition_point(|point| *point < sends);
                 let (step, top) = (self.x(after + 1), y - (self.scene.frame.lane / 2.0).min(22.0));
-                let x = step + PIN * f64::from(nth);
+                let x = step + PIN * nth as f64;
                 html! {
                     <g>
                         { path("spot-stem", way((step, y), (x, top))) }

@@ -159,7 +159,7 @@ impl Judge {
     /// Plays the run that a search has found, to see whether the real program could do that.
     fn judge(&self, finding: &Finding) -> Option<Case> {
         let (found, Part { from, purpose, .. }) = (finding.found()?, &finding.part);
-        let script = found.small_script(from, found.laws[0], "").ok()?;
+        let script = found.small_script_within(from, found.laws[0], "", finding.deadline).ok()?;
         let run = script.play().timeline;
         let (gap, mut doubt) = (gap(&run), None);
         if found.laws == [Law::EVERY_ORDER_IS_SETTLED]

@@ -32,6 +32,7 @@ pub enum Action {
         keep: u16,
     },
     /// The node can send so many more messages. When it would send another one, it crashes: in the middle of a step.
+    /// One value of `sends` is reserved: [`Action::SAVING`].
     CrashSending {
         node: NodeId,
         sends: u16,
@@ -51,6 +52,11 @@ pub enum Action {
 }
 
 impl Action {
+    /// The `sends` of an [`Action::CrashSending`] that strikes in the node's next step that sends and then syncs.
+    /// The messages before that step's last sync leave, and what it would have made durable after them is lost.
+    /// Scripts write it as `crash NODE saving`.
+    pub const SAVING: u16 = u16::MAX;
+
     /// The number of the first [further command](super::Protocol::further_commands).
     #[doc(hidden)]
     pub const FIRST_FURTHER: u16 = 1 << 15;

@@ -5,6 +5,7 @@
 
 pub mod action;
 pub mod fingerprint;
+mod mid_step;
 pub mod network;
 pub mod node;
 pub mod outcome;

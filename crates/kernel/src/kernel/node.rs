@@ -48,7 +48,7 @@ pub struct Process<M, T: Ord> {
     /// Shared with the worlds before and after until it changes.
     pub memory: M,
     pub timers: Timers<T>,
-    /// How many more messages it can send before it crashes.
+    /// How many more messages it can send before it crashes, or [`Action::SAVING`](super::Action::SAVING).
     pub crashes_after: Option<u16>,
 }
 
@@ -116,6 +116,14 @@ impl<D: Clone> Disk<D> {
     /// How many writes a crash could lose.
     pub fn unsynced(&self) -> usize {
         self.unsynced.len()
+    }
+
+    /// Tells whether a sync would change what a crash leaves.
+    pub(super) fn is_dirty(&self) -> bool
+    where
+        D: PartialEq,
+    {
+        self.unsynced.last().is_some_and(|latest| *latest != self.durable)
     }
 
     /// As it is without its cache.

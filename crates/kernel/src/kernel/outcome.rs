@@ -1,5 +1,6 @@
 //! What a step did: enough to draw and explain it without knowing the protocol.
 
+use super::action::Action;
 use super::network::InFlight;
 use super::node::NodeId;
 use super::protocol::{Protocol, Rule, TimerChange};
@@ -43,6 +44,9 @@ pub struct Outcome<P: Protocol> {
     /// The timers from before the step whose time left the node has read, in that order.
     #[doc(hidden)]
     pub read: Vec<P::Timer>,
+    /// Whether the handler made a write durable after it had sent a message, so that [`Action::SAVING`] can strike.
+    #[doc(hidden)]
+    pub saves_after_sending: bool,
 }
 
 impl<P: Protocol> Outcome<P> {
@@ -58,6 +62,14 @@ impl<P: Protocol> Outcome<P> {
             timers: Vec::new(),
             events: Vec::new(),
             read: Vec::new(),
+            saves_after_sending: false,
         }
+    }
+
+    /// Tells whether [`Action::SAVING`] has struck in this step.
+    #[doc(hidden)]
+    pub fn crashed_saving(&self) -> bool {
+        let planned = self.before.as_ref().and_then(|(_, node)| node.life.process()?.crashes_after);
+        self.saves_after_sending && planned == Some(Action::SAVING)
     }
 }

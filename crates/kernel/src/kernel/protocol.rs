@@ -6,6 +6,7 @@ use std::sync::{Mutex, PoisonError};
 
 use litemap::LiteMap;
 
+use super::mid_step::MidStep;
 use super::network::Link;
 use super::node::{Clock, Disk, NodeId, Timers};
 use super::rng::Rng;
@@ -147,15 +148,7 @@ pub struct Context<'a, P: Protocol> {
     pub(super) timers: &'a mut Timers<P::Timer>,
     pub(super) rng: &'a mut Rng,
     pub(super) effects: Effects<P>,
-    pub(super) crash: Option<MidStep<P>>,
-}
-
-/// A crash that comes when a node would send the message after so many. [`MidStep::left`] is what it then leaves: its
-/// disk, and how many events there had been.
-#[derive(Clone, Debug)]
-pub(super) struct MidStep<P: Protocol> {
-    pub(super) sends: usize,
-    pub(super) left: Option<(Disk<P::Disk>, usize)>,
+    pub(super) mid_step: MidStep<P::Disk>,
 }
 
 impl<P: Protocol> Context<'_, P> {
@@ -164,12 +157,7 @@ impl<P: Protocol> Context<'_, P> {
     }
 
     pub fn send(&mut self, to: NodeId, message: P::Message) {
-        if let Some(crash) = &mut self.crash
-            && crash.left.is_none()
-            && crash.sends == self.effects.sends.len()
-        {
-            crash.left = Some((self.disk.clone(), self.effects.events.len()));
-        }
+        self.mid_step.before_send(self.disk, self.effects.events.len());
         self.effects.sends.push((to, message));
     }
 
@@ -210,6 +198,7 @@ impl<P: Protocol> Context<'_, P> {
     }
 
     pub fn sync(&mut self) {
+        self.mid_step.before_sync(self.disk);
         self.disk.sync();
     }
 

@@ -11,10 +11,11 @@ use std::sync::Arc;
 
 use super::action::{Action, Refusal, Step};
 use super::fingerprint::Fingerprint;
+use super::mid_step::MidStep;
 use super::network::{Flight, InFlight, Network};
 use super::node::{Clock, Disk, Life, Node, NodeId, Process, Timers};
 use super::outcome::{Fate, Outcome, Sent};
-use super::protocol::{Context, Effects, Input, MidStep, Protocol, Rule};
+use super::protocol::{Context, Effects, Input, Protocol, Rule};
 use super::rng::Rng;
 use super::size::row;
 use super::time::{Rate, Span};
@@ -375,30 +376,25 @@ impl<P: Protocol> World<P> {
         let Life::Up(Process { memory, timers, crashes_after }) = &mut node.life else {
             return outcome;
         };
-        let crash = crashes_after.take();
         let mut cx = Context {
             node: id,
             disk: &mut node.disk,
             timers,
             rng,
             effects: Effects::default(),
-            crash: crash.map(|sends| MidStep { sends: usize::from(sends), left: None }),
+            mid_step: MidStep::new(*crashes_after),
         };
         let rule = protocol.handle(memory, input, &mut cx);
-        let (mut effects, crash) = (cx.effects, cx.crash);
+        let Context { mut effects, mid_step, .. } = cx;
         outcome.rule = Some(rule);
-        if let Some(MidStep { sends, left }) = crash {
-            match left {
-                None => *crashes_after = u16::try_from(sends - effects.sends.len()).ok(),
-                Some((disk, events)) => {
-                    node.life = Life::Down;
-                    node.disk = disk;
-                    node.disk.lose_power(0);
-                    effects.events.truncate(events);
-                    effects.timers.clear();
-                    outcome.unsent = effects.sends.split_off(sends);
-                }
-            }
+        outcome.saves_after_sending = mid_step.saves_after_sending;
+        *crashes_after = mid_step.still_planned();
+        if let Some(crash) = mid_step.crash {
+            node.life = Life::Down;
+            node.disk = crash.disk;
+            effects.events.truncate(crash.events);
+            effects.timers.clear();
+            outcome.unsent = effects.sends.split_off(crash.sends);
         }
         self.put_into_effect(id, effects, &mut outcome, rng);
         outcome
@@ -416,7 +412,7 @@ impl<P: Protocol> World<P> {
             timers: &mut timers,
             rng,
             effects: Effects::default(),
-            crash: None,
+            mid_step: MidStep::new(None),
         };
         let memory = protocol.boot(&mut cx);
         let effects = cx.effects;

@@ -50,7 +50,8 @@ pub(super) fn of_step(record: &StepRecord, names: &[String]) -> Vec<String> {
         facts.push(fact("event", event.verb.name));
     }
     // A crash in the middle of a step clears the memory, which is no work of a line.
-    for change in record.changes.iter().filter(|change| change.on_disk || record.unsent.is_empty())
+    for change in
+        record.changes.iter().filter(|change| change.on_disk || record.crashed_mid_step().is_none())
     {
         facts.push(match &change.after {
             Some(value) => {

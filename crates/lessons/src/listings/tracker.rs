@@ -153,8 +153,8 @@ impl Tracker {
             Action::Restart(_) => Position::default(),
             _ => self.position(node, step).clone(),
         };
-        let has_crashed =
-            matches!(record.step.action, Action::Crash { .. }) || !record.unsent.is_empty();
+        let has_crashed = matches!(record.step.action, Action::Crash { .. })
+            || record.crashed_mid_step().is_some();
         let is_program = listing.is_of_a_program();
         let mut facts = facts::of_step(record, &self.names);
         let ran = if facts.is_empty() || is_program && has_crashed {
@@ -163,9 +163,14 @@ impl Tracker {
             position.follow_trail(listing, self.world.cursor(node), trail)
         } else if is_program {
             position.follow_cursor(listing, self.world.cursor(node), !record.sent.is_empty())
+        } else if let Some(last) = record.sent.last()
+            && record.crashed_saving()
+        {
+            let to = format!("to {}", self.names[last.at.to.index()]);
+            position.stop_at_send(listing, facts, [facts::sends(&last.text), to])
         } else if let Some(unsent) = record.unsent.first() {
             let to = format!("to {}", self.names[unsent.to.index()]);
-            position.stop_before(listing, facts, [facts::sends(&unsent.words.wire), to])
+            position.stop_at_send(listing, facts, [facts::sends(&unsent.words.wire), to])
         } else {
             facts.extend(self.state_of(node));
             position.follow_cues(listing, &facts, &self.names[node.index()])
@@ -271,18 +276,18 @@ impl Position {
         ran
     }
 
-    /// Moves to the line whose message a crash has prevented. `unsent` has the facts of that message.
-    fn stop_before(
+    /// Moves to the line of the send at which a crash has struck. `message` has the facts of that send.
+    fn stop_at_send(
         &mut self,
         listing: &Listing,
         mut facts: Vec<String>,
-        unsent: [String; 2],
+        message: [String; 2],
     ) -> Vec<usize> {
         let ran = self.follow_cues(listing, &facts, "");
-        facts.extend_from_slice(&unsent);
+        facts.extend_from_slice(&message);
         // The events and timers after the message are lost with it, so the closest cue counts.
         let misses = |(index, line): (usize, &Line)| {
-            let declaring = line.cues.iter().filter(|(_, cue)| cue.declares(&unsent[0]));
+            let declaring = line.cues.iter().filter(|(_, cue)| cue.declares(&message[0]));
             Some((declaring.map(|(_, cue)| cue.misses(&facts)).min()?, index))
         };
         let sending =

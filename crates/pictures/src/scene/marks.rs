@@ -197,7 +197,7 @@ type Reading = (MarkKind, Result<NodeId, InFlight>, Option<String>);
 
 fn reading(plan: &Plan<'_>, record: &StepRecord) -> Option<Reading> {
     let (kind, at, said) = of_the_action(plan, record)?;
-    if record.unsent.is_empty() {
+    if record.crashed_mid_step().is_none() {
         return Some((kind, at, said));
     }
     let said: Vec<String> = said.into_iter().chain([plan.words.crash.into()]).collect();

@@ -39,12 +39,26 @@ impl Event {
 }
 
 impl StepRecord {
-    /// Returns the node that has crashed before it could send all its messages.
+    /// Returns the node that has crashed in the middle of this step.
     #[doc(hidden)]
     pub fn crashed_mid_step(&self) -> Option<NodeId> {
-        if self.unsent.is_empty() { None } else { self.node }
+        if !self.unsent.is_empty() || self.crashed_saving() { self.node } else { None }
+    }
+
+    /// Tells whether the node has crashed after a send, before it could save what it writes next.
+    #[doc(hidden)]
+    pub fn crashed_saving(&self) -> bool {
+        self.changes.first() == Some(&LOST_WRITE)
     }
 }
+
+/// The first change of a step in which [`Action::SAVING`] strikes. [`StepRecord`] is released, and cannot gain a field for it.
+static LOST_WRITE: Change = Change {
+    on_disk: false,
+    label: Phrase::Words(Text::new("write after sending", "发送之后的写入"), Vec::new()),
+    before: None,
+    after: Some(Phrase::Words(Text::new("lost in the crash", "因崩溃而丢失"), Vec::new())),
+};
 
 /// A message as it printed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -278,7 +292,8 @@ impl Simulation {
 
     pub fn flights(&self) -> Vec<FlightView> {
         let view = |(at, flight): (InFlight, &crate::kernel::Flight<Message>)| {
-            let MessageWords { wire, gloss, .. } = flight.message.words();
+            let MessageWords { wire, gloss, .. } =
+                (self.0.protocol().message_words)(&flight.message);
             FlightView {
                 at,
                 remaining: flight.remaining,
@@ -454,7 +469,8 @@ fn record(world: &World, step: &Step, outcome: Outcome<System>) -> StepRecord {
         Action::Command(nth) => world.command(nth).map(|(_, command)| command),
         _ => None,
     };
-    let dialect = world.protocol().dialect;
+    let System { dialect, message_words, .. } = world.protocol();
+    let lost_write = outcome.crashed_saving().then(|| LOST_WRITE.clone());
     let (mut events, mut calls) = (Vec::new(), Vec::new());
     for happening in outcome.events {
         match happening {
@@ -472,7 +488,7 @@ fn record(world: &World, step: &Step, outcome: Outcome<System>) -> StepRecord {
         submitted: command.as_ref().map(|command| label(command, world.protocol())),
         command: command.map(|command| command.words().wire),
         arrived: outcome.arrived.map(|(at, message, fate)| {
-            let MessageWords { wire, gloss, .. } = message.words();
+            let MessageWords { wire, gloss, .. } = message_words(&message);
             Arrival { at, text: wire, gloss, short: message.short(), fate }
         }),
         moved: outcome.moved,
@@ -480,7 +496,7 @@ fn record(world: &World, step: &Step, outcome: Outcome<System>) -> StepRecord {
             .sent
             .into_iter()
             .map(|sent| {
-                let MessageWords { wire, means, .. } = sent.message.words();
+                let MessageWords { wire, means, .. } = message_words(&sent.message);
                 Sent {
                     at: sent.at,
                     latency: sent.latency,
@@ -493,7 +509,7 @@ fn record(world: &World, step: &Step, outcome: Outcome<System>) -> StepRecord {
         unsent: outcome
             .unsent
             .into_iter()
-            .map(|(to, message)| Unsent { to, words: message.words() })
+            .map(|(to, message)| Unsent { to, words: message_words(&message) })
             .collect(),
         timers: outcome.timers.into_iter().map(|(timer, change)| (timer.words(), change)).collect(),
         events,
@@ -508,7 +524,12 @@ fn record(world: &World, step: &Step, outcome: Outcome<System>) -> StepRecord {
             let is_replica = world.protocol().members[id.index()].role == Role::Replica;
             let after =
                 world.node(id).filter(|after| !(is_replica && after.knows_the_same(&before)));
-            after.map_or_else(Vec::new, |after| changes(glance(&before), glance(after)))
+            let mut changes =
+                after.map_or_else(Vec::new, |after| changes(glance(&before), glance(after)));
+            if let Some(lost_write) = lost_write {
+                changes.insert(0, lost_write);
+            }
+            changes
         }),
     }
 }

@@ -153,7 +153,13 @@ impl Bounds {
             Way::Asynchronous { timers } => (self.faults.total(), timers),
             Way::Timed { faults } => (faults, 0),
         };
-        Budget { faults, of_kind: self.faults.at_most(faults), timers, time: self.within }
+        Budget {
+            faults,
+            of_kind: self.faults.at_most(faults),
+            timers,
+            time: self.within,
+            faults_end: false,
+        }
     }
 }
 
@@ -172,6 +178,8 @@ pub(super) struct Budget {
     timers: u16,
     /// For how long faults can begin and end.
     time: Span,
+    /// Whether every fault must end before that time is over.
+    pub(super) faults_end: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -205,6 +213,12 @@ impl Budget {
     #[inline]
     pub(super) fn is_over(&self) -> bool {
         self.time.is_zero()
+    }
+
+    /// Tells whether a fault may stay open for another `wait`.
+    #[inline]
+    pub(super) fn lets_fault_last(&self, wait: Span) -> bool {
+        !self.faults_end || wait < self.time
     }
 
     #[inline]

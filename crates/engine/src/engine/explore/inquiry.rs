@@ -84,13 +84,18 @@ impl Question {
     /// First what must never happen, then what must happen in the end, under fewer faults. One
     /// question if the other would ask nothing new.
     pub fn in_turn(self, team: &Team) -> Vec<Question> {
+        let bounds = self.bounds.leaving_others(team);
+        self.split(bounds)
+    }
+
+    /// Splits off the laws about the end, as a second question with these `bounds`.
+    pub(super) fn split(self, bounds: Bounds) -> Vec<Question> {
         let laws = self.laws.iter().copied();
         let (in_the_end, never): (Vec<Law>, Vec<Law>) = laws.partition(|law| law.is_of_the_end);
         let none = matches!(self.bounds.way, Way::Timed { faults: 0 });
         if in_the_end.is_empty() || matches!(self.bounds.way, Way::Asynchronous { .. }) || none {
             return vec![self];
         }
-        let bounds = self.bounds.leaving_others(team);
         let last = Question { bounds, laws: in_the_end, ..self.clone() };
         if never.is_empty() { vec![last] } else { vec![Question { laws: never, ..self }, last] }
     }

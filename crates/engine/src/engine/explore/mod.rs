@@ -34,6 +34,7 @@ mod left_out;
 mod loss;
 mod moment;
 mod nearest;
+mod options;
 mod packed;
 mod plan;
 mod random;
@@ -57,6 +58,7 @@ pub use inquiry::{Team, leaves_others, tries_any_time};
 pub use left_out::LeftOut;
 #[doc(hidden)]
 pub use loss::for_good;
+pub use options::SearchOptions;
 pub(crate) use plan::Part;
 #[doc(hidden)]
 pub use plan::{Chosen, Finding, OutageHarm, Purpose, SearchPlan};
@@ -273,12 +275,19 @@ impl Exploration {
 
 /// Searches from the current step of a timeline that [`at_the_start`] or [`after_script`] made.
 pub fn explore(from: &Timeline, question: &Question) -> Exploration {
-    explore_past_gaps(from, &question.minding_gaps(from))
+    explore_with(from, question, SearchOptions::default())
 }
 
-fn explore_past_gaps(from: &Timeline, question: &Question) -> Exploration {
+/// Searches as [`explore`] does, with further options.
+pub fn explore_with(from: &Timeline, question: &Question, options: SearchOptions) -> Exploration {
+    explore_past_gaps(from, &question.minding_gaps(from), options)
+}
+
+fn explore_past_gaps(from: &Timeline, question: &Question, options: SearchOptions) -> Exploration {
     Exploration(match question.bounds.way {
-        Way::Timed { faults } => Kind::Timed(Box::new(Rounds::new(from, question, faults))),
+        Way::Timed { faults } => {
+            Kind::Timed(Box::new(Rounds::new(from, question, faults, options)))
+        }
         Way::Asynchronous { .. } => Kind::AnyOrder(Box::new(AnyOrder::new(from, question))),
     })
 }

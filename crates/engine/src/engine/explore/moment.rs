@@ -1,11 +1,9 @@
 //! A state of a search: a world, and what the adversary may still do.
 
 use super::bounds::{Bounds, Budget, Cost};
-use crate::kernel::{
-    Action, Delivery, InFlight, NodeId, NodeOf, Protocol, Rate, Refusal, Rng, Span, Step,
-};
+use crate::kernel::{Action, Delivery, InFlight, NodeId, Protocol, Rate, Refusal, Rng, Span, Step};
 use crate::ledger::Law;
-use crate::protocols::actor::{System, World, score};
+use crate::protocols::actor::{World, score};
 use crate::protocols::event::Happening;
 
 /// The time that a delay adds to a message: longer than anything else.
@@ -19,10 +17,12 @@ pub(super) fn is_held(remaining: Span) -> bool {
 
 /// Tells whether a fault could be undone, or will be when it has come.
 fn has_open_fault(world: &World) -> bool {
-    let is_faulty = |node: &NodeOf<System>| {
-        !node.life.is_up() || node.rate != Rate::TRUE || node.life.is_about_to_crash()
-    };
-    world.nodes().any(|(_, node)| is_faulty(node))
+    has_fault_to_end(world) || world.nodes().any(|(_, node)| node.life.is_about_to_crash())
+}
+
+/// Tells whether a node is down, paused or skewed, a link is cut, or a message is held back.
+pub(super) fn has_fault_to_end(world: &World) -> bool {
+    world.nodes().any(|(_, node)| !node.life.is_up() || node.rate != Rate::TRUE)
         || world.network().cuts().next().is_some()
         || world.network().flights().any(|(_, flight)| is_held(flight.remaining))
 }
@@ -61,7 +61,9 @@ impl Moment {
 
     pub(super) fn broken(&self, laws: &[Law]) -> Vec<Law> {
         let score = score(&self.world);
-        let broken = |law: &&Law| law.is_broken(&score, || self.world.is_over());
+        let is_over =
+            || !(self.budget.faults_end && has_fault_to_end(&self.world)) && self.world.is_over();
+        let broken = |law: &&Law| law.is_broken(&score, is_over);
         laws.iter().filter(broken).copied().collect()
     }
 
@@ -102,7 +104,7 @@ impl Moment {
         nodes.find(|(_, node)| node.life.is_about_to_crash()).map(|(id, _)| id)
     }
 
-    /// Adds crashes in the middle of a step, before one of the messages that matter.
+    /// Adds crashes in the middle of a step: before one of the messages that matter, or between a message and a sync.
     pub(super) fn crashes_during(
         &self,
         step: Step,
@@ -121,10 +123,12 @@ impl Moment {
         };
         // A node that has written nothing might as well have crashed before the step.
         let has_written = world.node(node).is_some_and(|after| after.disk != before.disk);
-        for (sends, next) in (0..).zip(&outcome.sent).skip(usize::from(!has_written)) {
+        let before_sends = (0..).zip(&outcome.sent).skip(usize::from(!has_written));
+        let points = before_sends.filter(|(_, next)| matters(next.at)).map(|(sends, _)| sends);
+        for sends in points.chain(outcome.saves_after_sending.then_some(Action::SAVING)) {
             let crash = Step::now(Action::CrashSending { node, sends });
             let turn = Turn { step: crash, cost };
-            if matters(next.at) && !turns.contains(&turn) {
+            if !turns.contains(&turn) {
                 turns.push(turn);
             }
         }

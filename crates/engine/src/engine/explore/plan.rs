@@ -12,13 +12,13 @@ use super::loss::for_good;
 use super::workloads::Mistake;
 use super::workloads::search_for;
 use super::{
-    Answer, Bounds, CutOff, Exploration, Fault, Faults, Found, Outcome, Progress, Question, Team,
-    Way, explore, explore_past_gaps,
+    Answer, Bounds, CutOff, Exploration, Fault, Faults, Found, Outcome, Progress, Question,
+    SearchOptions, Team, Way, explore_past_gaps, explore_with,
 };
 use crate::catalog::Setup;
 use crate::checker::Why;
 use crate::engine::timeline::Timeline;
-use crate::kernel::NodeId;
+use crate::kernel::{NodeId, Span};
 use crate::ledger::{Claimed, Fact, Law, Score, settled};
 use crate::protocols::Role;
 use crate::text::Text;
@@ -40,6 +40,7 @@ pub struct Chosen {
     pub start: bool,
     /// Settings that were named, even if with their defaults.
     pub settings: Vec<String>,
+    pub options: SearchOptions,
 }
 
 impl Chosen {
@@ -101,6 +102,8 @@ pub struct Finding {
     pub part: Part,
     pub(crate) answer: Answer,
     pub cut_off: CutOff,
+    /// See [`SearchOptions::deadline`].
+    pub deadline: Option<Span>,
     /// Whether its run only happens in the simulation, and so is no breach.
     pub(crate) is_artefact: bool,
     /// All laws that its run breaks, if it has other bounds than the searches for the other laws.
@@ -140,10 +143,15 @@ pub struct SearchPlan {
 }
 
 impl SearchPlan {
-    pub fn new(from: Timeline, question: Question, chosen: &Chosen) -> SearchPlan {
+    pub fn new(from: Timeline, mut question: Question, chosen: &Chosen) -> SearchPlan {
+        if let Some(deadline) = chosen.options.deadline(&from, &question.bounds) {
+            question.bounds.within = deadline;
+        }
         let from = Rc::new(from);
         let asked = if chosen.laws {
             vec![question.clone()]
+        } else if chosen.options.faults_end {
+            question.clone().split(question.bounds.clone())
         } else {
             question.clone().in_turn(&Team::of(&from))
         };
@@ -188,14 +196,19 @@ impl SearchPlan {
         self
     }
 
+    /// Returns the time within which every fault ends. `None` if faults need not end.
+    pub fn deadline(&self) -> Option<Span> {
+        self.chosen.options.faults_end.then_some(self.question.bounds.within)
+    }
+
     /// Begins the next planned search, unless one is running.
     pub(crate) fn begin_next(&mut self) {
         if self.is_searching() {
             return;
         }
-        let explore = if self.passes_gaps { explore_past_gaps } else { explore };
+        let explore = if self.passes_gaps { explore_past_gaps } else { explore_with };
         self.current = self.planned.pop_front().map(|part| {
-            let mut search = explore(&part.from, &part.question);
+            let mut search = explore(&part.from, &part.question, self.chosen.options);
             if matches!(part.purpose, Purpose::Rest | Purpose::Alone(_)) {
                 search.limit_work(AFTER_A_BREACH);
             }
@@ -228,7 +241,15 @@ impl SearchPlan {
             }
             _ => Vec::new(),
         };
-        Some(Finding { part, answer, also_breaks, cut_off: search.cut_off(), is_artefact: false })
+        let deadline = self.chosen.options.deadline(&part.from, &part.question.bounds);
+        Some(Finding {
+            part,
+            answer,
+            deadline,
+            also_breaks,
+            cut_off: search.cut_off(),
+            is_artefact: false,
+        })
     }
 
     /// Keeps a finding, and plans the searches that follow from it.

@@ -10,7 +10,7 @@ use super::nearest::Nearest;
 use super::packed::Memo;
 use super::route::Route;
 use super::sweep::Sweep;
-use super::{Answer, CutOff, Happened, Outcome, Progress, Question, Status, Task};
+use super::{Answer, CutOff, Happened, Outcome, Progress, Question, SearchOptions, Status, Task};
 use crate::checker::{Statistics, Why};
 use crate::engine::timeline::Timeline;
 
@@ -61,7 +61,9 @@ impl Round {
     fn new(task: Task, bounds: &Bounds, faults: u8, any_time: bool) -> Round {
         let bounds = Bounds { way: Way::Timed { faults }, any_time, ..bounds.clone() };
         let mut task = Task { bounds, ..task };
+        let faults_end = task.start.budget.faults_end;
         task.start.budget = task.bounds.budget();
+        task.start.budget.faults_end = faults_end;
         let (sweep, nearest) = (Sweep::new(&task), Some(Nearest::new(&task)));
         let (effort, found, complete, most_bytes) = (0, None, None, 0);
         Round { faults, task, sweep, effort, nearest, found, complete, most_bytes }
@@ -87,9 +89,20 @@ impl Round {
 }
 
 impl Rounds {
-    pub(super) fn new(from: &Timeline, question: &Question, most_faults: u8) -> Rounds {
-        let round = Round::new(Task::new(from, question), &question.bounds, 0, false);
-        let (question, memos) = (question.clone(), vec![Memo::new(&round.task)]);
+    pub(super) fn new(
+        from: &Timeline,
+        question: &Question,
+        most_faults: u8,
+        options: SearchOptions,
+    ) -> Rounds {
+        let mut question = question.clone();
+        let mut task = Task::new(from, &question);
+        if let Some(deadline) = options.deadline(from, &question.bounds) {
+            question.bounds.within = deadline;
+            task.start.budget.faults_end = true;
+        }
+        let round = Round::new(task, &question.bounds, 0, false);
+        let memos = vec![Memo::new(&round.task)];
         Rounds {
             question,
             most_faults,

@@ -1,11 +1,12 @@
 //! Leads a run to where a search begins, and turns what it found back into a run.
 
 use super::loss::for_good;
+use super::options::keeps_deadline;
 use super::{Found, Way};
 use crate::catalog::Setup;
 use crate::engine::director::{Choice, Director};
 use crate::engine::instruction::Instruction;
-use crate::engine::minimise::minimise;
+use crate::engine::minimise::minimise_among;
 use crate::engine::script::{Expectation, Halt, Lined, Script};
 use crate::engine::timeline::{MoveError, Timeline};
 use crate::kernel::{Action, Seed, Span, Step};
@@ -87,12 +88,31 @@ impl Found {
         law: Law,
         title: &str,
     ) -> Result<Script, MoveError> {
+        self.small_script_within(from, law, title, None)
+    }
+
+    /// Writes a [small script](Found::small_script) whose faults still end before the search's `deadline`, if it had one.
+    #[doc(hidden)]
+    pub fn small_script_within(
+        &self,
+        from: &Timeline,
+        law: Law,
+        title: &str,
+        deadline: Option<Span>,
+    ) -> Result<Script, MoveError> {
         let script = self.script(from, title)?;
+        let deadline = deadline.map(|deadline| from.now() + deadline);
+        let admits = Box::new(move |run: &Timeline, breach| {
+            deadline.is_none_or(|deadline| keeps_deadline(run, law, breach, deadline))
+        });
         // A smaller run breaks a law of the same name, but may only block the money that this one loses.
         let is_as_bad = |small: &Script| {
             for_good(law).is_none()
                 || law.is_broken(&score(small.play().timeline.world().world()), || true)
         };
-        Ok(minimise(&script, law).map(|small| small.script).filter(is_as_bad).unwrap_or(script))
+        Ok(minimise_among(&script, law, admits)
+            .map(|small| small.script)
+            .filter(is_as_bad)
+            .unwrap_or(script))
     }
 }

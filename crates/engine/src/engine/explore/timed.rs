@@ -16,7 +16,8 @@
 //!
 //! Crashes and clock faults are tried at every moment, because they change what is due: a restarted
 //! node starts its timers anew. A crash may also fall into the next step, between two of its messages: a coordinator
-//! has told one bank, and not the other. What it had not written by then is not written.
+//! has told one bank, and not the other. What it had not written by then is not written. Or it falls between a message and a
+//! later sync: a bank has voted, and has not saved its promise.
 //!
 //! Restarts, resumptions and late messages are tried at every moment, too. With fewer moments (before a timer ends,
 //! or a message comes to the node) a search has up to 45 % fewer states, but misses four of the mistakes in
@@ -25,7 +26,8 @@
 //! # For how long
 //! Nodes that hear nothing ask again and again, and a fault that ends after the tenth time shows nothing that
 //! it did not show after the second. So faults begin and end within [`Bounds::within`], which outlasts every
-//! time-out. Two faults then need less than half of the states.
+//! time-out. Two faults then need less than half of the states. A fault that is still open then lasts for ever, unless
+//! [`SearchOptions::faults_end`](super::SearchOptions::faults_end) forbids that.
 //!
 //! # Requests
 //! All come at the start, one after the other. With [`Bounds::any_time`], the last one comes at any moment: while a transfer
@@ -67,6 +69,14 @@ pub(super) fn turns(
     // All come at the start, or all but the last.
     if turns.len() > usize::from(bounds.any_time) {
         turns.truncate(1);
+        return next;
+    }
+    if world.awaits_end_of_fault()
+        && next.is_none_or(|step| !world.budget.lets_fault_last(step.wait))
+    {
+        // Time stands still until every fault has ended.
+        ends(world, None, memo, turns);
+        faults(world, None, bounds, memo, turns);
         return next;
     }
     turns.extend(next.map(|step| Turn { step, cost: Cost::Nothing }));
@@ -168,12 +178,16 @@ fn faults(
     if let (Some(step), Some(node)) = (next, stepping.filter(may_suffer)) {
         offer(Fault::Pause, Action::Pause(node));
         if allows(Fault::Crash)
+            && world.budget.lets_fault_last(step.wait)
             && let Some(effect) = world.clone().take(&Turn { step, cost: Cost::Nothing }, memo)
         {
             let effect = memo.effect(effect);
             // A node that has written nothing might as well have crashed before the step.
             for sends in u16::from(!effect.has_written)..effect.sends.len() as u16 {
                 offer(Fault::Crash, Action::CrashSending { node, sends });
+            }
+            if effect.saves_after_sending {
+                offer(Fault::Crash, Action::CrashSending { node, sends: Action::SAVING });
             }
         }
     }

@@ -1,22 +1,35 @@
-//! Crashes in the middle of a step. `crash NODE sending N` only arms one: it strikes at a later step, or never.
-
-use std::ops::Range;
+//! Crashes in the middle of a step. `crash NODE sending N` or `saving` only arms one: it strikes at a later step, or never.
 
 use super::news::is_fault;
 use super::timeline::Timeline;
 use crate::kernel::{Action, NodeId};
 
 impl Timeline {
-    /// Lists after how many of a step's messages a crash differs from one before the step, and from one after it.
+    /// Lists the crashes within a step that differ from one before it and one after it, as the `sends` of
+    /// [`Action::CrashSending`].
     #[doc(hidden)]
-    pub fn crash_points(&self, step: usize) -> Range<u16> {
+    pub fn crash_points(&self, step: usize) -> Vec<u16> {
         match self.record(step) {
             Some(record) if !is_fault(record.step.action) => {
                 let writes = record.forced || record.changes.iter().any(|change| change.on_disk);
-                u16::from(!writes)..record.sent.len() as u16
+                let mut points = Vec::from_iter(u16::from(!writes)..record.sent.len() as u16);
+                if writes && !record.sent.is_empty() && self.saves_after_sending(step) {
+                    points.push(Action::SAVING);
+                }
+                points
             }
-            _ => 0..0,
+            _ => Vec::new(),
         }
+    }
+
+    /// Replays a step to learn the order of its sends and syncs, which its record does not keep.
+    fn saves_after_sending(&self, step: usize) -> bool {
+        let before = step - 1;
+        let mut world = self.branch().world(before).world().clone();
+        let rng = &mut self.setup().seed.rng(before as u64);
+        world
+            .apply(&self.branch().log()[before].step, rng)
+            .is_ok_and(|outcome| outcome.saves_after_sending)
     }
 
     /// Finds the step of this branch in which the crash strikes that was armed at the step `armed`.

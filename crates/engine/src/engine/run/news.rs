@@ -40,7 +40,7 @@ impl News {
             || !shown(before).eq(shown(after))
         {
             Some(News::Money)
-        } else if is_fault(record.step.action) || !record.unsent.is_empty() {
+        } else if is_fault(record.step.action) || record.crashed_mid_step().is_some() {
             Some(News::Fault)
         } else {
             (says(&REASONS) || !has_the_same(before, after)).then_some(News::State)

@@ -199,7 +199,10 @@ impl<'t> Phrase<'_, 't> {
     fn crash(&mut self) -> Read<Told> {
         let node = self.node()?;
         let crash = if self.words.take_if("sending") {
-            Action::CrashSending { node, sends: self.count()? }
+            // The highest count is reserved, but scripts that name it must still parse.
+            Action::CrashSending { node, sends: self.count()?.min(Action::SAVING - 1) }
+        } else if self.words.take_if("saving") {
+            Action::CrashSending { node, sends: Action::SAVING }
         } else if self.words.take_if("keeping") {
             Action::Crash { node, keep: self.count()? }
         } else {

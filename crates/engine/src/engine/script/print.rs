@@ -115,6 +115,9 @@ impl Vocabulary {
             }
             Action::Crash { node, keep: 0 } => format!("crash {}", name(node)),
             Action::Crash { node, keep } => format!("crash {} keeping {keep}", name(node)),
+            Action::CrashSending { node, sends: Action::SAVING } => {
+                format!("crash {} saving", name(node))
+            }
             Action::CrashSending { node, sends } => {
                 format!("crash {} sending {sends}", name(node))
             }

@@ -10,7 +10,7 @@ mod changes;
 pub(super) mod matter;
 mod messages;
 
-use super::steps::{acting, crash_clause, event_clauses, ignored_clause, timer_clauses};
+use super::steps::{acting, event_clauses, ignored_clause, timer_clauses};
 use super::units::{it, sentence, subject};
 use crate::engine::Timeline;
 use crate::kernel::Action;
@@ -49,7 +49,11 @@ pub fn caption(lang: Lang, run: &Timeline) -> Option<String> {
     if deeds.is_empty() && !matches!(record.step.action, Action::Crash { .. }) {
         deeds.extend(timer_clauses(lang, record).take(1));
     }
-    deeds.extend(crash_clause(lang, names, record).map(|_| step.say("crashes", "随即崩溃", &[])));
+    if record.crashed_saving() {
+        deeds.push(step.say("crashes before saving", "还没落盘就崩溃了", &[]));
+    } else if record.crashed_mid_step().is_some() {
+        deeds.push(step.say("crashes", "随即崩溃", &[]));
+    }
 
     let is_own = matches!(record.step.action, Action::Deliver(_) | Action::Fire { .. });
     let is_idle = is_own && deeds.is_empty() && !is_news;

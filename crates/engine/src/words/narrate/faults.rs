@@ -67,6 +67,13 @@ pub(super) fn fault_clause(lang: Lang, names: &[String], record: &StepRecord) ->
             ),
             vec![node(id)],
         ),
+        Action::CrashSending { node: id, sends: Action::SAVING } => (
+            Text::new(
+                "{} will crash after sending, before saving",
+                "{} 将在发送之后、落盘之前崩溃",
+            ),
+            vec![node(id)],
+        ),
         Action::CrashSending { node: id, sends } => (
             Text::new(
                 "{} will crash after it has sent {} more of its messages",

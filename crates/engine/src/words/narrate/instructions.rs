@@ -156,6 +156,11 @@ pub fn suggestion(lang: Lang, run: &Timeline, fault: &Interference) -> String {
 pub fn crash_within(lang: Lang, run: &Timeline, step: usize, sends: u16) -> Option<String> {
     let (record, names) = (run.record(step)?, run.world().names());
     let node = name(&names, record.node?);
+    if sends == Action::SAVING {
+        let words =
+            Text::new("Crash {} after sending, before saving", "让 {} 在发送之后、落盘之前崩溃");
+        return Some(fill(words.say(lang), &[node]));
+    }
     let Some(last) = sends.checked_sub(1) else {
         return Some(say(
             lang,
@@ -239,6 +244,10 @@ fn action_phrase(
                 "crash {} before it sends its next message",
                 "让 {} 在发出下一条消息之前崩溃",
             ),
+            vec![node(id)],
+        ),
+        Action::CrashSending { node: id, sends: Action::SAVING } => (
+            Text::new("crash {} after sending, before saving", "让 {} 在发送之后、落盘之前崩溃"),
             vec![node(id)],
         ),
         Action::CrashSending { node: id, sends } => (

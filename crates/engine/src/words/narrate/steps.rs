@@ -177,8 +177,11 @@ pub(super) fn timer_clauses(lang: Lang, record: &StepRecord) -> impl Iterator<It
     })
 }
 
-/// That the node crashed in the middle of the step, as a clause without its subject.
+/// Returns the clause that reports a crash in mid-step. The caller adds the node's name.
 pub(super) fn crash_clause(lang: Lang, names: &[String], record: &StepRecord) -> Option<String> {
+    if record.crashed_saving() {
+        return Some(say(lang, "crashes before it saves to disk", "在落盘之前崩溃", &[]));
+    }
     let unsent = record.unsent.iter().map(|unsent| {
         let MessageWords { wire, means, .. } = &unsent.words;
         send_clause(lang, &name(names, unsent.to), wire, means.as_ref(), false)

@@ -155,6 +155,7 @@ fn every_order_has_words() {
         Action::Crash { node: one, keep: 2 },
         Action::CrashSending { node: one, sends: 0 },
         Action::CrashSending { node: one, sends: 2 },
+        Action::CrashSending { node: one, sends: Action::SAVING },
         Action::Restart(one),
         Action::Pause(one),
         Action::Resume(one),

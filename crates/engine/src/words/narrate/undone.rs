@@ -112,7 +112,14 @@ fn why_not_struck(lang: Lang, run: &Timeline, undone: &Undone) -> Option<String>
         (1 + run.branch().log()[..run.position()].iter().rposition(is_its)?, run.index());
     let later = &index.messages()[index.sent_between(armed, run.position())];
     let sent = later.iter().filter(|line| line.from == node && line.nth_send.is_some()).count();
-    let text = if sent > sends.into() {
+    let planned =
+        run.world().world().node(node)?.life.process().and_then(|process| process.crashes_after);
+    let text = if sends == Action::SAVING && planned == Some(sends) {
+        Text::new(
+            "it strikes in a step that sends first and saves afterwards, and {0} has had none since step {1}, so no crash was tested. Give the instruction earlier, or use “sending 0” for a node that saves first",
+            "它只在先发送、后落盘的步骤中触发，而 {0} 在第 {1} 步之后没有这样的步骤，所以没有测试到崩溃。请更早下达这条指令；如果节点先落盘再发送，请改用“sending 0”",
+        )
+    } else if sends == Action::SAVING || sent > sends.into() {
         Text::new("another crash of {0} took its place", "{0} 的另一次崩溃取代了它")
     } else {
         Text::new(

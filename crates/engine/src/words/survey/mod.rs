@@ -297,7 +297,10 @@ pub(crate) fn under(lang: Lang, survey: &SearchPlan, bounds: &Bounds) -> String 
         let words = Text::new("only {} may fail", "出故障的节点仅限 {}");
         details.push(fill(words.say(lang), &[names(lang, survey, victims)]));
     }
-    if bounds.within < Bounds::outlasting(survey.from.setup()) {
+    if let Some(deadline) = survey.deadline() {
+        let words = Text::new("ending within the first {}", "在前 {}内结束");
+        details.push(fill(words.say(lang), &[span(lang, deadline)]));
+    } else if bounds.within < Bounds::outlasting(survey.from.setup()) {
         details.push(fill(
             Text::new("in the first {}", "仅在前 {}内").say(lang),
             &[span(lang, bounds.within)],

@@ -3,7 +3,9 @@
 use super::{counted_runs, is_known};
 use crate::catalog::Setup;
 use crate::checker::Why;
-use crate::engine::explore::{Bounds, CutOff, Mistake, Outcome, Purpose, SearchPlan, Way};
+use crate::engine::explore::{
+    Bounds, CutOff, Mistake, Outcome, Purpose, SearchPlan, Timeouts, Way,
+};
 use crate::protocols::settings::{Setting, Value};
 use crate::words::explore::{happened, kind, left_out, sep, with_commas};
 use crate::words::narrate::span;
@@ -37,6 +39,7 @@ pub(crate) fn notes(lang: Lang, survey: &SearchPlan) -> Vec<String> {
     notes.extend(cut_off(lang, held.map(|it| it.cut_off).collect()));
     notes.extend(survey.from.awaits_second_click().then(|| CLICKS_TWICE.say(lang).to_owned()));
     notes.extend(faults(lang, bounds));
+    notes.extend(deadline(lang, survey));
     if survey
         .findings
         .iter()
@@ -149,6 +152,33 @@ fn cut_off(lang: Lang, all: Vec<CutOff>) -> impl Iterator<Item = String> {
         let runs = counted_runs(lang, counts.iter().map(|(runs, _)| runs).sum());
         Some(fill(words.say(lang), &[runs, with_commas(limit.into())]))
     })
+}
+
+/// States the assumption that faults end, and warns where the customer's patience is short beside the time-outs.
+fn deadline(lang: Lang, survey: &SearchPlan) -> Vec<String> {
+    let Some(deadline) = survey.deadline() else { return Vec::new() };
+    let assumed = Text::new(
+        "Assumed: every fault ends within the first {}, and before a waiting customer’s last retry. Longer outages were not tried.",
+        "假设：每个故障都在前 {}内结束，并且早于等待中的用户的最后一次重试。没有尝试更长的故障。",
+    );
+    let mut notes = vec![fill(assumed.say(lang), &[span(lang, deadline)])];
+    let longest = survey.from.setup().longest_timeout();
+    if deadline <= longest {
+        let too_soon = Text::new(
+            "So no fault outlasts the longest time-out, {}. To try that, allow a longer period, or a longer “ask-again”.",
+            "因此，没有故障能持续到最长的超时（{}）之后。要测试这种情况，请延长故障时段，或调大“ask-again”。",
+        );
+        notes.push(fill(too_soon.say(lang), &[span(lang, longest)]));
+    }
+    let is_impatient = deadline < Bounds::outlasting(survey.from.setup());
+    if is_impatient && survey.breaches().any(|(finding, _)| finding.is_given_up()) {
+        let too_late = Text::new(
+            "The request is given up after the fault has ended. If recovery is only slow, a longer “ask-again” gives it more time.",
+            "故障结束之后，请求仍被放弃。如果只是恢复得慢，调大“ask-again”可以留出更多时间。",
+        );
+        notes.push(too_late.say(lang).to_owned());
+    }
+    notes
 }
 
 /// Says which faults a timed search tried, and when.

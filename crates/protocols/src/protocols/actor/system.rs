@@ -12,6 +12,7 @@ use crate::protocols::dialect::Dialect;
 use crate::protocols::event::Happening;
 use crate::protocols::gateway::Submit;
 use crate::protocols::settings::Settings;
+use crate::protocols::wording::{MessageWords, Worded};
 use crate::protocols::{Glance, Role};
 
 /// A node: its name in scripts, its role, and the actor that runs on it.
@@ -47,6 +48,8 @@ pub struct System {
     #[doc(hidden)]
     pub interleaves: bool,
     pub(crate) dialect: &'static Dialect,
+    /// Returns a message's text. An arena replaces it where a setting changes what is on the wire.
+    pub(crate) message_words: fn(&Message) -> MessageWords,
     /// The requests' own names, such as `redeem(7)`. Empty where the arena numbers them.
     pub(crate) calls: Vec<String>,
     further: Vec<(NodeId, Message)>,
@@ -72,6 +75,7 @@ impl System {
             laws,
             interleaves: false,
             dialect: &Dialect::PLAIN,
+            message_words: Worded::words,
             calls: Vec::new(),
             further: Vec::new(),
             most_further: 0,

@@ -188,10 +188,13 @@ pub fn open(
     members.push(Member::new("bank", Role::Bank, Bank { keeps_key }));
 
     let commands = vec![(NodeId(0), Message::new(Submit(ERRAND.noun, ORDER)))];
-    let system =
+    let mut system =
         System::new(settings, laws, members, commands, |from, to| match (from.role, to.role) {
             (Role::Server, _) | (_, Role::Server) | (Role::Worker, Role::Worker) => link,
             _ => Link { delivery: Delivery::Unordered, latency: (Span::ms(5), Span::ms(20)) },
         });
+    if keeps_key {
+        system.message_words = wire::words_with_order_key;
+    }
     Simulation::new(system.repeating())
 }

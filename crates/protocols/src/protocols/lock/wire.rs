@@ -48,6 +48,15 @@ pub struct Reply {
 impl Dated for Request {}
 impl Dated for Reply {}
 
+/// Returns the text of a message when all charges of an order use its number as their idempotency key.
+pub(super) fn words_with_order_key(message: &Message) -> MessageWords {
+    let mut words = message.words();
+    if let Some(Request::Charge { order, job, .. }) = message.get() {
+        words.wire = words.wire.replace(&format!("key={job}"), &format!("key={order}"));
+    }
+    words
+}
+
 impl Worded for Request {
     fn words(&self) -> MessageWords {
         match self {

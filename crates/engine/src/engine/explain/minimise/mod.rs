@@ -14,6 +14,7 @@ pub use trial::without;
 use super::reduce::reduce;
 use crate::engine::instruction::{Move, Until};
 use crate::engine::script::{Expectation, Lined, Script};
+use crate::engine::timeline::Timeline;
 use crate::ledger::{Law, Verdict};
 use trial::{Item, Search, items, keeping};
 
@@ -27,7 +28,15 @@ pub struct Minimised {
 
 /// `None`: the script cannot be played, or does not break the law.
 pub fn minimise(script: &Script, law: Law) -> Option<Minimised> {
-    let mut search = Search::of(script, law)?;
+    minimise_among(script, law, Box::new(|_, _| true))
+}
+
+/// Decides whether a smaller run may replace the original. It gets the run, and the step that breaks the law.
+type RunFilter = Box<dyn Fn(&Timeline, usize) -> bool>;
+
+/// Minimises a script, but only to runs that `admits` accepts.
+pub(crate) fn minimise_among(script: &Script, law: Law, admits: RunFilter) -> Option<Minimised> {
+    let mut search = Search::of(script, law, admits)?;
     search.end_at_the_breach();
     search.pair_up();
     search.leave_out();

@@ -1,5 +1,6 @@
 //! Tries smaller drafts of a script.
 
+use super::RunFilter;
 use crate::engine::instruction::{Move, Until};
 use crate::engine::rerun::{Breach, StepBudget, breach, patience};
 use crate::engine::script::{Lined, Script};
@@ -91,13 +92,14 @@ pub(super) struct Search {
     pub(super) breach: Breach,
     /// The most steps of one trial.
     most: usize,
+    admits: RunFilter,
     effort: StepBudget,
     pub(super) thorough: bool,
 }
 
 impl Search {
     /// `None`: the script does not break the law.
-    pub(super) fn of(script: &Script, law: Law) -> Option<Search> {
+    pub(super) fn of(script: &Script, law: Law, admits: RunFilter) -> Option<Search> {
         let played = script.play();
         let found = breach(&played.timeline, law).filter(|_| played.error.is_none())?;
         let most = patience(played.timeline.len());
@@ -106,6 +108,7 @@ impl Search {
             law,
             breach: found,
             most,
+            admits,
             effort: EFFORT,
             thorough: true,
         })
@@ -134,8 +137,8 @@ impl Search {
     }
 
     pub(super) fn breaks(&mut self, draft: &Draft) -> bool {
-        let law = self.law;
-        self.play(draft, |_| {}).is_some_and(|timeline| breach(&timeline, law).is_some())
+        let Some(run) = self.play(draft, |_| {}) else { return false };
+        breach(&run, self.law).is_some_and(|found| (self.admits)(&run, found.step as usize))
     }
 
     /// Keeps the draft if the law still breaks in it.

@@ -25,7 +25,7 @@ pub struct Spot {
 pub enum SpotTarget {
     /// The node between two steps.
     Lane,
-    /// The node within its next step, when so many messages have left.
+    /// The node within its next step, when so many messages have left, or at [`Action::SAVING`].
     Sending(u16),
     /// A message, by its number in the index.
     Message(u32),
@@ -56,7 +56,7 @@ impl Baseline {
                 && let Some(node) = index.node(after + 1).filter(|node| lanes.contains(node))
             {
                 let within = self.run.crash_points(after + 1);
-                spots.extend(within.map(|sends| Spot {
+                spots.extend(within.into_iter().map(|sends| Spot {
                     after,
                     node: node.0,
                     target: SpotTarget::Sending(sends),

@@ -26,6 +26,7 @@ pub(in super::super) struct Effect {
     pub(in super::super) verbs: Box<[u16]>,
     pub(super) has_same_timers: bool,
     pub(in super::super) has_written: bool,
+    pub(in super::super) saves_after_sending: bool,
     pub(in super::super) has_events: bool,
 }
 
@@ -173,6 +174,7 @@ impl Memo {
                 .collect(),
             has_same_timers: had().eq(has()),
             has_written: after.disk != before.disk,
+            saves_after_sending: outcome.saves_after_sending,
             has_events: !outcome.events.is_empty(),
         };
         self.effects_heap += size_of_val(&*effect.timers) + size_of_val(&*effect.sends) + 32;

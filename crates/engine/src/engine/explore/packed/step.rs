@@ -1,6 +1,6 @@
 //! Steps of a packed world: time and queues are computed, nodes are looked up.
 
-use super::{DATED, Memo, Packed, Post, Timer};
+use super::{ABOUT_TO_CRASH, DATED, DOWN, Memo, PAUSED, Packed, Post, SKEWED, Timer};
 use crate::engine::explore::moment::{Turn, is_held};
 use crate::kernel::{Action, InFlight, Rng, Span, Step};
 
@@ -17,7 +17,18 @@ impl Packed {
 
     #[inline]
     pub(in super::super) fn has_open_fault(&self) -> bool {
-        self.flags & !DATED != 0
+        self.flags & ABOUT_TO_CRASH != 0 || self.has_fault_to_end()
+    }
+
+    /// Tells whether the search assumes that faults end, and one has not ended yet.
+    #[inline]
+    pub(in super::super) fn awaits_end_of_fault(&self) -> bool {
+        self.budget.faults_end && self.has_fault_to_end()
+    }
+
+    #[inline]
+    fn has_fault_to_end(&self) -> bool {
+        self.flags & (PAUSED | DOWN | SKEWED) != 0
             || !self.cuts.is_empty()
             || self.posts.iter().any(|it| is_held(it.remaining))
     }

@@ -76,7 +76,7 @@ impl Packed {
     pub(in super::super) fn is_broken(&self, memo: &mut Memo) -> bool {
         match self.judge(memo) {
             Judged::Holds => false,
-            Judged::BrokenIfOver => self.is_over(memo),
+            Judged::BrokenIfOver => !self.awaits_end_of_fault() && self.is_over(memo),
             Judged::Broken => true,
             Judged::ByTheKernel => {
                 memo.effort += 20;

@@ -105,7 +105,7 @@ impl Manager {
         self.leave(|other| other.node() == txn.node() && other < txn, cx);
         if self.account == Account::Alice {
             self.latest.0 += 1;
-            cx.send(txn.node(), Message::Begun(txn, self.latest));
+            self.send(txn.node(), Message::Begun(txn, self.latest), cx);
         }
     }
 
@@ -141,19 +141,19 @@ impl Manager {
     fn queue(&mut self, claim: Claim, cx: &mut Cx) {
         let before = self.line.iter().map(|before| before.txn).collect();
         self.line.push(claim);
-        cx.send(claim.txn.node(), Message::Queued(self.account, claim.txn, before));
+        self.send(claim.txn.node(), Message::Queued(self.account, claim.txn, before), cx);
     }
 
     /// Wait-die: someone in the queue is older, so this transaction may not wait.
     fn let_die(&mut self, claim: Claim, cx: &mut Cx) {
-        cx.send(claim.txn.node(), Message::Die(self.account, claim.txn));
+        self.send(claim.txn.node(), Message::Die(self.account, claim.txn), cx);
     }
 
     /// Wound-wait: joins the queue, and tells the younger ones in it to give way. One that has begun to
     /// commit need not, and will be done soon.
     fn wound(&mut self, claim: Claim, cx: &mut Cx) {
         for younger in self.line.iter().filter(|before| claim.stamp < before.stamp) {
-            cx.send(younger.txn.node(), Message::Wound(self.account, younger.txn));
+            self.send(younger.txn.node(), Message::Wound(self.account, younger.txn), cx);
         }
         self.queue(claim, cx);
     }
@@ -163,7 +163,7 @@ impl Manager {
         self.leave(|other| other == txn, cx);
         let over = self.over.entry(txn.node()).or_insert(txn);
         *over = txn.max(*over);
-        cx.send(txn.node(), Message::Unlocked(self.account, txn));
+        self.send(txn.node(), Message::Unlocked(self.account, txn), cx);
     }
 
     /// Removes transactions from the queue. If the holder is among them, the next gets the lock.
@@ -178,8 +178,14 @@ impl Manager {
 
     fn tell_holder(&self, cx: &mut Cx) {
         if let Some(holder) = self.line.first() {
-            cx.send(holder.txn.node(), Message::Granted(self.account, holder.txn));
+            self.send(holder.txn.node(), Message::Granted(self.account, holder.txn), cx);
             record::grants(holder.txn.node(), cx);
         }
+    }
+
+    /// Saves the queue before a message tells of it, so that a crash takes no grant back.
+    fn send(&self, to: NodeId, message: Message, cx: &mut Cx) {
+        cx.save(self.clone());
+        cx.send(to, message);
     }
 }

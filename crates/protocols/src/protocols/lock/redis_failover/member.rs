@@ -325,11 +325,12 @@ impl Member {
 
     /// `REPLICAOF` the other server: what only this one has is lost.
     fn follow(&mut self, persistence: Persistence, monitor: NodeId, cx: &mut Cx) {
-        cx.send(monitor, Message::Following);
         if self.redis.is_replica {
-            return;
+            return cx.send(monitor, Message::Following);
         }
         self.redis.is_replica = true;
+        cx.save(persistence.kept(self.redis.stored(cx)));
+        cx.send(monitor, Message::Following);
         let other = other(cx);
         for (client, call) in self.part.follow(address(other)) {
             cx.cancel_timer(Timer::Wait(client));
@@ -339,7 +340,6 @@ impl Member {
         }
         self.ends.clear();
         self.ask_to_go_on(cx.server(other), cx);
-        cx.save(persistence.kept(self.redis.stored(cx)));
     }
 
     /// `REPLICAOF NO ONE`: becomes the master with what it has, and deletes the keys that are due.

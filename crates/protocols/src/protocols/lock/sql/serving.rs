@@ -249,9 +249,8 @@ impl Server {
         }
     }
 
-    /// Writes the log, sets the idle time-outs, and reports a new holder.
+    /// Sets the idle time-outs, and reports a new holder.
     fn settle(&self, memory: &Memory, before: Option<NodeId>, cx: &mut Cx) {
-        cx.save(memory.database.durable());
         for worker in cx.nodes(Role::Worker) {
             let session = Session(u32::from(worker.0));
             let is_idle = memory.database.is_idle_in_transaction(session);
@@ -270,7 +269,9 @@ impl Server {
 }
 
 impl Memory {
+    /// Writes the log, and only then answers: a commit is durable before its client hears of it.
     fn reply(&mut self, replies: Replies, cx: &mut Cx) {
+        cx.save(self.database.durable());
         for (session, reply) in replies {
             let connection = self.open.get(&session).copied();
             if let (Some(connection), Some((job, ask))) = (connection, self.asked.remove(&session))
