@@ -1,4 +1,4 @@
-//! The bank: reads and writes its books, and answers.
+//! The bank as a node: it executes workers' requests against its books, and replies.
 
 use super::wire::{Reply, Request};
 use super::{FUNDS, JobId, ORDER, PRICE, cards, event};
@@ -85,7 +85,7 @@ impl Actor for Bank {
     }
 }
 
-/// Finds the attempt that made an idempotency key of its own.
+/// Decodes a per-attempt idempotency key into the attempt that made it.
 fn job_of(key: u64) -> JobId {
     JobId { worker: NodeId((key >> 32) as u8), number: key as u32 }
 }
@@ -105,7 +105,7 @@ impl Bank {
         job_of(key).to_string()
     }
 
-    /// "Is this order paid?"
+    /// Tells a worker whether the order is paid, unless its fencing token is stale.
     fn on_read(
         &self,
         from: NodeId,
@@ -117,7 +117,7 @@ impl Bank {
         self.answer(from, job, fence, cx, |ledger| ledger.read(order, fence));
     }
 
-    /// "Charge this order."
+    /// Handles a worker's request to charge the order.
     fn on_charge(
         &self,
         from: NodeId,
@@ -139,7 +139,7 @@ impl Bank {
         }
     }
 
-    /// Answers from the books, after the change is durable.
+    /// Applies `request` to the books, syncs the disk, and then sends the answer.
     fn answer(
         &self,
         from: NodeId,

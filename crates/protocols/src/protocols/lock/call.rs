@@ -1,4 +1,4 @@
-//! What workers ask of the lock and of the bank.
+//! The operations on the lock and on the bank that a run's history records.
 
 use crate::protocols::call::{Call, Effect, Like, Object};
 use crate::text::Text;
@@ -25,7 +25,7 @@ pub static RELEASE: Call = Call {
     answers: &[],
 };
 
-/// Nobody asks for it: the server does it by itself.
+/// The expiry of a lease. The server performs this operation by itself, without a request.
 pub static EXPIRE: Call = Call {
     on: &LOCK,
     does: Effect::Expire,

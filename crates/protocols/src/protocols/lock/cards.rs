@@ -37,13 +37,13 @@ pub(super) fn queue(label: Text, tickets: Vec<(Phrase, Option<NodeId>)>) -> Opti
     (!tickets.is_empty()).then(|| Item::Queue(label.into(), tickets))
 }
 
-/// Shows a server's data once: in memory while it is up, and on disk while it is down.
+/// Builds a server's card, which shows `items` in memory while the server is up, and on disk while it is down.
 pub(super) fn server(is_up: bool, items: Vec<Item>) -> Card {
     let (memory, disk) = if is_up { (items, Vec::new()) } else { (Vec::new(), items) };
     Card::of(memory, disk)
 }
 
-/// Shows the books. `by` names the worker that made a charge, if its idempotency key tells.
+/// Builds the bank's card. `by` returns the worker that made a charge, if the idempotency key identifies one.
 pub(super) fn bank(ledger: &Ledger, by: &dyn Fn(&Charge) -> Option<NodeId>) -> Card {
     let mut disk = Vec::from(ledger.accounts().map(|it| Item::amount(it.owner, it.balance)));
     let charges = ledger.charges();

@@ -1,4 +1,4 @@
-//! What a lock is to a worker: the protocol's part of it.
+//! The interface between a worker and its lock, which each protocol implements.
 
 use std::fmt::{Debug, Display};
 
@@ -28,13 +28,13 @@ pub trait Lock: Clone + Debug + Send + Sync + 'static {
     /// The client's timers, or [`Never`](crate::protocols::Never).
     type Timer: Data + Ord + Timed;
 
-    /// The link between a worker and a server, or between two workers. By default, a connection within a
-    /// data centre.
+    /// Returns the link between a worker and a server, or between two workers. The default is a
+    /// connection within a data centre.
     fn link(&self) -> Link {
         Link { delivery: Delivery::Fifo, latency: (Span::us(500), Span::ms(2)) }
     }
 
-    /// Starts with nothing but its disk.
+    /// Creates the client's state from its disk, when the worker starts or restarts.
     fn boot(&self, _disk: &Self::Disk) -> Self::Client {
         Self::Client::default()
     }
@@ -50,10 +50,11 @@ pub trait Lock: Clone + Debug + Send + Sync + 'static {
     /// Releases the lock, when the worker is done or gives up.
     fn release(&self, client: &mut Self::Client, job: Job, cx: &mut Cx<'_, '_, Self>);
 
-    /// May ask whether the lock is still the worker's, before it charges. Returns whether it has asked.
+    /// Lets the client check, before the charge, that the worker still holds the lock. Returns whether it
+    /// has started such a check.
     ///
-    /// The worker then waits for [`Progress::Granted`]. It gives up after [`Progress::Lost`], or after
-    /// [`Progress::Busy`] for a time-out.
+    /// If so, the worker waits for [`Progress::Granted`]. It gives up after [`Progress::Lost`], or after
+    /// [`Progress::Busy`], which here means that the check timed out.
     fn check_before_charge(
         &self,
         _client: &mut Self::Client,
@@ -63,7 +64,8 @@ pub trait Lock: Clone + Debug + Send + Sync + 'static {
         false
     }
 
-    /// May ask as [`Lock::check_before_charge`] does. The worker then calls [`Lock::release`] only if it has the lock.
+    /// Lets the client check the lock before the release, as [`Lock::check_before_charge`] does before the charge.
+    /// After such a check, the worker calls [`Lock::release`] only if it still holds the lock.
     fn check_before_release(
         &self,
         _client: &mut Self::Client,
@@ -105,12 +107,13 @@ pub trait Lock: Clone + Debug + Send + Sync + 'static {
         Vec::new()
     }
 
-    /// Tells whether there is no lock at all. The worker's card then never says that it holds one.
+    /// Returns whether the protocol uses no lock at all. The worker's card then never says that it holds one.
     fn is_absent(&self) -> bool {
         false
     }
 
-    /// Lists what the worker's card shows besides its belief and its token. `peers` are the other workers.
+    /// Lists the lock's own items for the worker's card, which already shows the fencing token and
+    /// whether the worker believes it holds the lock. `peers` are the other workers.
     fn items(&self, _client: &Self::Client, _peers: &[NodeId]) -> Vec<Item> {
         Vec::new()
     }
@@ -123,14 +126,14 @@ pub enum Progress {
     Pending,
     /// The worker holds the lock, as far as its client knows.
     Granted {
-        /// The token to show to the bank, if the lock fences.
+        /// The fencing token to send to the bank, if the lock has tokens.
         fence: Option<Fence>,
-        /// What is left of the lease since it was asked for; `None`: there is no lease.
+        /// The remaining time of the lease, which is counted from the request, or `None` if the lock has no lease.
         lease: Option<Span>,
     },
-    /// Someone else holds it; try again later.
+    /// The request failed, for example because the lock is taken or the reply timed out. The worker may retry later.
     Busy,
-    /// What is left of the new lease since it was asked for.
+    /// The lease was renewed. The value is its remaining time; the new lease is counted from the request.
     Renewed(Span),
     /// The client has learned that it no longer has the lock.
     Lost,
@@ -144,10 +147,11 @@ impl From<()> for Progress {
     }
 }
 
-/// The result of a handler that has no use for its input.
+/// The result of a handler that ignores its input.
 pub const IGNORED: (Rule, Progress) = (Rule("ignore"), Progress::Pending);
 
-/// A server has answered the release of the job with this number: whether the worker still had the lock.
+/// Records the server's answer to the release by attempt number `job`. `had_it` is whether the worker
+/// still held the lock.
 pub fn released(job: u32, had_it: bool, cx: &mut Cx<impl Lock>) -> (Rule, Progress) {
     cx.happens(RELEASE.ended(job, had_it));
     IGNORED
@@ -160,11 +164,11 @@ pub struct Job {
     pub order: PaymentId,
 }
 
-/// The number of an attempt to handle an order, unique for its worker.
+/// The unique identifier of a worker's attempt to pay an order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct JobId {
     pub worker: NodeId,
-    /// Counts this worker's attempts.
+    /// The attempt's number on this worker, from 1.
     pub number: u32,
 }
 

@@ -1,4 +1,4 @@
-//! What the nodes of the arena tell the people who watch.
+//! The events of the lock arena, with their labels and sentences.
 
 use crate::protocols::event::Verb;
 use crate::text::Text;
@@ -30,7 +30,7 @@ pub static VERBS: [&Verb; 24] = [
     &MEETS_GAP,
 ];
 
-/// The arena's verbs. The length of [`VERBS`] is a part of its released type.
+/// All verbs of the arena. [`VERBS`] cannot grow, because its length is part of its released type.
 pub(super) static ALL: [&Verb; 25] = {
     let mut all = [&RECOGNISES; 25];
     all.split_at_mut(VERBS.len()).0.copy_from_slice(&VERBS);

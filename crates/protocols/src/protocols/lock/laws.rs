@@ -1,12 +1,12 @@
 //! What must hold when several workers pay one order.
 //!
-//! A holder is judged by what is true: its lease was granted, has not run out since it was *asked* for, and was not
-//! released. A worker that merely believes it holds the lock is no holder. The timeline's bars show both.
+//! A worker counts as a holder only if its lease was granted, has not run out since it was *requested*, and was not
+//! released. Believing that it holds the lock is not enough. The timeline's bars show both the fact and the belief.
 
 use crate::ledger::{Claimed, Fact, Law, Payment, Score, Settlement, settled};
 use crate::text::Text;
 
-/// In the order in which the page shows them.
+/// The laws of the lock arena, in the order in which the page shows them.
 pub const LAWS: [Law; 6] = [
     Law::AN_ORDER_IS_CHARGED_ONCE,
     Law::AT_MOST_ONE_HOLDER,
@@ -88,7 +88,7 @@ impl Law {
     };
 }
 
-/// A fact for each order: its value, and whether it breaks the law.
+/// Returns a fact for each order. `fact` computes its value, and whether it breaks the law.
 fn of_each(score: &Score, fact: impl Fn(&Payment) -> (i64, bool)) -> Vec<Fact> {
     let payments = score.books.payments.iter();
     let fact = |payment: &Payment| {

@@ -32,7 +32,7 @@ pub struct Charge {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Answer {
     Paid(bool),
-    /// Also the answer to a repeated request.
+    /// The order was charged, now or by an earlier request with the same idempotency key.
     Charged,
     /// Refused: the bank has seen a newer fencing token for this order.
     Stale {
@@ -53,7 +53,7 @@ pub struct Ledger {
 impl Dated for Ledger {}
 
 impl Ledger {
-    /// A bank with one customer, who has `funds`, and one merchant, who has nothing.
+    /// Creates a bank with one customer, who has `funds`, and one merchant, who has nothing.
     pub fn new(customer: &'static str, funds: Cents, merchant: &'static str) -> Ledger {
         Ledger {
             customer: Account { owner: customer, balance: funds },
@@ -67,7 +67,7 @@ impl Ledger {
         [&self.customer, &self.merchant]
     }
 
-    /// Oldest first.
+    /// Returns all charges, oldest first.
     pub fn charges(&self) -> &[Charge] {
         &self.charges
     }
@@ -85,7 +85,7 @@ impl Ledger {
         }
     }
 
-    /// Repeats, stale tokens and overdrafts are not charged.
+    /// Charges the customer, unless the request is a repeat, its token is stale, or the balance is too low.
     pub fn charge(&mut self, charge: Charge) -> Answer {
         if self.charges.iter().any(|made| made.idempotency_key == charge.idempotency_key) {
             return Answer::Charged;
@@ -102,7 +102,8 @@ impl Ledger {
         Answer::Charged
     }
 
-    /// Lets a request pass whose token is the newest, and remembers that token.
+    /// Refuses a token that is older than the newest one seen for the order, and otherwise records it. A
+    /// request without a token always passes.
     fn admit(&mut self, order: PaymentId, fence: Option<Fence>) -> Result<(), Answer> {
         let Some(fence) = fence else { return Ok(()) };
         match self.newest.get(&order) {

@@ -121,7 +121,7 @@ pub static ARENA: Arena = Arena {
     notes: NOTES,
 };
 
-/// What has become of an order.
+/// Describes an order's outcome: how often it was charged, and whether the gateway gave up.
 fn charged(order: &Payment) -> Outcome {
     let given_up = order.settlement == Settlement::GivenUp;
     let text = match (given_up, order.times()) {
@@ -138,21 +138,21 @@ fn charged(order: &Payment) -> Outcome {
     Outcome { text, is_bad: given_up || order.times() > 1 }
 }
 
-/// Workers follow the gateway, which is node 0.
+/// Returns the letter in a worker's name. Node 0 is the gateway, so node 1 is `a`.
 fn worker_letter(worker: NodeId) -> char {
     char::from(b'a' + worker.0.saturating_sub(1) % 26)
 }
 
-/// The worker that wrote its [`JobId`] into a lock.
+/// Parses the worker from a [`JobId`] that is stored in a lock as text, such as `a1`.
 fn worker_of(job: &[u8]) -> Option<NodeId> {
     Some(NodeId(1 + job.first()?.checked_sub(b'a')?))
 }
 
 /// The one order that is submitted.
 pub const ORDER: PaymentId = PaymentId(42);
-/// What it costs.
+/// The price of the order.
 const PRICE: Cents = Cents::whole(100);
-/// What the customer has.
+/// The customer's opening balance.
 const FUNDS: Cents = Cents::whole(500);
 
 /// Builds a simulation of the gateway, workers that use `lock`, its `servers`, and the bank.

@@ -28,7 +28,7 @@ pub static ENTRIES: &[Entry] = &[Entry {
 
 pub const NOTES: Notes = Notes::NONE;
 
-/// The arena, in words that speak of no lock.
+/// A variant of the arena whose texts do not mention a lock.
 pub(super) static ARENA: Arena = Arena {
     laws: &LAWS,
     bars: Text::new("Bars show who works on the order.", "横条表示谁正在处理订单。"),

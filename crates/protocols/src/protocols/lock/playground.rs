@@ -1,4 +1,4 @@
-//! Free play with a lock.
+//! The lock arena's playground: its requests, suggested faults, and each protocol's guarantee.
 
 use crate::ledger::Claimed;
 use crate::protocols::Role;

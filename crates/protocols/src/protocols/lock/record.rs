@@ -1,17 +1,17 @@
-//! Who holds the lock according to its server. Servers tell when that changes.
+//! Reports who holds the lock according to its server, and emits events when the holder changes.
 
 use super::{ORDER, call, event};
 use crate::kernel::NodeId;
 use crate::ledger::{Claim, Claimed, Score};
 use crate::protocols::actor::{Actor, Cx};
 
-/// For the laws, and the bars on the diagram.
+/// Adds the holder that `server` has on record to the score, for the laws and the timeline's bars.
 pub(super) fn report(server: NodeId, holder: Option<NodeId>, score: &mut Score) {
     let claim = |whose| Claim { lane: server, kind: Claimed::OnRecord, whose };
     score.claims.extend(holder.map(claim));
 }
 
-/// The holder has changed, if it has, and not because its lease is over.
+/// Emits a grant or a deletion if the holder has changed. Not to be used when a lease expires.
 pub(super) fn changes(before: Option<NodeId>, now: Option<NodeId>, cx: &mut Cx<impl Actor>) {
     match (before, now) {
         (Some(holder), None) => deletes(holder, cx),
@@ -20,7 +20,8 @@ pub(super) fn changes(before: Option<NodeId>, now: Option<NodeId>, cx: &mut Cx<i
     }
 }
 
-/// The first in a queue may have gone, for this reason, and the next one has its turn.
+/// Emits events if the head of a lock's queue has changed: calls `goes` for the old holder, to report why
+/// it left, and then reports the grant to the new one.
 pub(super) fn advances<A: Actor>(
     before: Option<NodeId>,
     now: Option<NodeId>,
@@ -37,14 +38,14 @@ pub(super) fn grants(holder: NodeId, cx: &mut Cx<impl Actor>) {
     cx.happens(event::GRANTS.of([ORDER.into(), holder.into()]));
 }
 
-/// The holder's lease is over, and the lock is free.
+/// Emits the events for the expiry of `holder`'s lease.
 pub(super) fn expires(holder: NodeId, cx: &mut Cx<impl Actor>) {
     cx.happens(call::EXPIRE.asked(holder, vec![holder.0.into()]));
     cx.happens(call::EXPIRE.done(holder, vec![]));
     cx.happens(event::EXPIRES.of([ORDER.into()]));
 }
 
-/// Somebody has ended the holder's lock.
+/// Emits the event for the deletion of `holder`'s lock, whoever requested it.
 pub(super) fn deletes(holder: NodeId, cx: &mut Cx<impl Actor>) {
     cx.happens(event::DELETES.of([ORDER.into(), holder.into()]));
 }

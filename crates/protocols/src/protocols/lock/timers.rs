@@ -1,26 +1,26 @@
-//! What the clients of most locks wait for.
+//! The timers that the clients of most locks share.
 
 use crate::protocols::wording::{Timed, TimerWords, reply_timeout};
 use crate::text::Text;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// No reply has come.
+    /// Fires when a request gets no reply in time.
     ReplyTimeout,
-    /// Time to renew the lease.
+    /// Fires when it is time to renew the lease.
     Watchdog,
-    /// Starts when a lease is asked for. What is left of it when the lease is granted is what the client can
-    /// rely on, since the server began to count later.
+    /// Runs for one lease, from the request. When the lease is granted, the client can rely on this
+    /// timer's remaining time, because the server started counting later.
     SinceAsked,
-    /// The cached file attributes are too old.
+    /// Fires when the cached file attributes expire.
     Attributes,
-    /// Starts when the client first sees this version of the lock.
+    /// Runs for one lease, from when the client first sees a version of another worker's lock.
     Watch,
-    /// Stops renewing the lease.
+    /// Fires when the client has held the lock for too long, and must stop renewing the lease.
     LetGo,
-    /// What was left of somebody else's lease.
+    /// Fires when another worker's lease is expected to expire.
     OtherLease,
-    /// No reply has come to a release.
+    /// Fires when a release gets no reply in time.
     UnlockTimeout,
 }
 

@@ -1,4 +1,4 @@
-//! The faults that every lock is put to. `worker-a` asks for the lock first, and so gets it.
+//! The faults that every lock is tested with. `worker-a` asks for the lock first, and so gets it.
 
 use crate::ledger::Law;
 use crate::protocols::trial::{Column, Costs, Measure, Trial, Trials};
@@ -25,7 +25,7 @@ pub(super) static TRIALS: Trials = Trials {
             title: Text::new("nothing goes wrong", "一切正常"),
             rules: "",
         },
-        // For longer than any lease.
+        // The pause is longer than any default lease.
         Trial {
             name: "holder-pauses",
             title: Text::new("holder paused 40 s", "持有者暂停 40 秒"),
@@ -41,7 +41,7 @@ pub(super) static TRIALS: Trials = Trials {
             title: Text::new("server crashes, back in 1 s", "服务器崩溃，1 秒后恢复"),
             rules: "when worker-a acquires crash {server} 1s",
         },
-        // Before the next server has heard of the lock.
+        // The first server crashes before it has replicated the lock to the next one.
         Trial {
             name: "fails-over",
             title: Text::new(

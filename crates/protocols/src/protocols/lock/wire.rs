@@ -1,4 +1,4 @@
-//! What the nodes of the arena say to each other.
+//! The messages between the gateway, the workers and the bank.
 
 use super::{JobId, PRICE, event, short};
 use crate::kernel::Dated;
@@ -9,7 +9,7 @@ use crate::protocols::lock::ledger::{Answer, Fence};
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase};
 use crate::text::Text;
 
-/// What the gateway asks workers for.
+/// The gateway's request to pay an order, with its answer, events and texts.
 pub(super) static ERRAND: Errand = Errand {
     noun: Text::new("order", "订单"),
     asked: Text::new("workers asked to pay order {}", "为订单 {} 派单"),
@@ -28,13 +28,13 @@ pub(super) static ERRAND: Errand = Errand {
 /// A request over HTTP.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Request {
-    /// Gateway to worker: see that this order is paid.
+    /// The gateway asks a worker to pay the order.
     Pay(PaymentId),
-    /// Worker to gateway: it is.
+    /// A worker tells the gateway that the order is paid.
     Paid(PaymentId),
-    /// Worker to bank: is it paid?
+    /// A worker asks the bank whether the order is paid.
     Read { order: PaymentId, job: JobId, fence: Option<Fence> },
-    /// Worker to bank: charge it.
+    /// A worker asks the bank to charge the order.
     Charge { order: PaymentId, job: JobId, fence: Option<Fence> },
 }
 
@@ -91,7 +91,7 @@ impl Worded for Request {
     }
 }
 
-/// A request about an order that may show a token.
+/// Describes a request to the bank, using the text `with` if it carries a fencing token, and `without` otherwise.
 fn fenced(
     wire: String,
     without: Text,

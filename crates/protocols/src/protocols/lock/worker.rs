@@ -19,7 +19,7 @@ use crate::rule;
 use crate::text::Text;
 use release::Ending;
 
-/// After so many tries a worker leaves the order to the gateway's next request.
+/// The maximum number of tries for the lock in one attempt. The worker then gives up until the gateway asks again.
 const MOST_TRIES: u8 = 8;
 
 #[derive(Clone, Debug)]
@@ -37,7 +37,7 @@ pub struct Memory<C> {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Disk<K> {
     jobs: u32,
-    /// The lock's.
+    /// The durable state of the lock's client.
     pub kept: K,
 }
 
@@ -181,13 +181,13 @@ struct Task {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Phase {
-    /// The lock's client is asking for it.
+    /// The worker has requested the lock, and waits for the result.
     Acquiring { tries: u8 },
     /// Someone else has the lock; the worker will ask again.
     Waiting { tries: u8 },
     /// The worker believes that it holds the lock.
     Holding { doing: Doing, hold: Hold },
-    /// The worker is done, and asks whether the lock is still its own to release.
+    /// The worker is done, and checks that it still holds the lock before releasing it.
     Releasing(Ending),
 }
 
@@ -196,7 +196,7 @@ enum Doing {
     Reading,
     Working,
     Charging,
-    /// Between the work and the charge, if the lock is checked again.
+    /// The worker checks that it still holds the lock, between the work and the charge.
     Checking,
 }
 
@@ -226,7 +226,7 @@ impl<L: Lock> Worker<L> {
         self.acquire(memory, Job { id: JobId { worker: cx.me(), number }, order }, 1, cx)
     }
 
-    /// Asks for the lock. The rule that runs is the lock's.
+    /// Requests the lock, and returns the rule that the lock's client ran.
     fn acquire(
         &self,
         memory: &mut Memory<L::Client>,
@@ -241,7 +241,7 @@ impl<L: Lock> Worker<L> {
         rule
     }
 
-    /// The wait is over: asks for the lock again.
+    /// Requests the lock again after the retry delay.
     fn try_again(&self, memory: &mut Memory<L::Client>, cx: &mut Cx<'_, '_, L>) -> Rule {
         match memory.task {
             Some(Task { job, phase: Phase::Waiting { tries } }) => {
@@ -251,7 +251,8 @@ impl<L: Lock> Worker<L> {
         }
     }
 
-    /// The lock has answered. A time-out is no answer: the worker may have the lock without knowing.
+    /// Handles the lock's answer, and records a refusal in the history. Time-outs bypass this function:
+    /// they are not refusals, since the worker may hold the lock without knowing.
     fn hear(&self, memory: &mut Memory<L::Client>, progress: Progress, cx: &mut Cx<'_, '_, L>) {
         if let (Progress::Busy, Some(Task { job, phase: Phase::Acquiring { tries } })) =
             (progress, memory.task)
@@ -261,7 +262,7 @@ impl<L: Lock> Worker<L> {
         self.after(memory, progress, cx);
     }
 
-    /// Continues with what the lock has said.
+    /// Advances the current attempt according to the `progress` that the lock's client reported.
     fn after(&self, memory: &mut Memory<L::Client>, progress: Progress, cx: &mut Cx<'_, '_, L>) {
         let Some(task) = &mut memory.task else { return };
         let Job { id, order } = task.job;
@@ -346,7 +347,7 @@ impl<L: Lock> Worker<L> {
         }
     }
 
-    /// The order is unpaid: does the work that comes before the charge.
+    /// Starts the work that comes before the charge, now that the bank has reported the order as unpaid.
     fn work(&self, memory: &mut Memory<L::Client>, cx: &mut Cx<'_, '_, L>) {
         now_doing(memory, Doing::Working);
         cx.cancel_timer(Timer::BankTimeout);
@@ -364,7 +365,7 @@ impl<L: Lock> Worker<L> {
         rule!(self.charge(memory, cx))
     }
 
-    /// The work is done: charges, without knowing that it still holds the lock.
+    /// Asks the bank to charge the order. The worker cannot be sure that it still holds the lock.
     fn charge(&self, memory: &mut Memory<L::Client>, cx: &mut Cx<'_, '_, L>) {
         let Some(Task { job, phase: Phase::Holding { hold, .. } }) = memory.task else { return };
         now_doing(memory, Doing::Charging);
@@ -374,13 +375,13 @@ impl<L: Lock> Worker<L> {
         cx.set_timer(Timer::BankTimeout, self.workload.bank_timeout);
     }
 
-    /// The order is paid: releases the lock and tells the gateway.
+    /// Releases the lock, and tells the gateway that the order is paid.
     fn finish(&self, memory: &mut Memory<L::Client>, cx: &mut Cx<'_, '_, L>) {
         self.give_back(memory, Ending::Paid, cx);
     }
 
-    /// The lock is lost: the bank has seen a newer token, or another worker comes first. Releases what
-    /// may still be held, and starts over.
+    /// Releases whatever the worker may still hold, and begins a new attempt. The lock is lost: the bank
+    /// has seen a newer token, or another worker has priority.
     fn start_over(&self, memory: &mut Memory<L::Client>, cx: &mut Cx<'_, '_, L>) {
         self.give_back(memory, Ending::StartOver, cx);
     }
@@ -390,8 +391,8 @@ impl<L: Lock> Worker<L> {
         self.give_back(memory, Ending::Abandon, cx);
     }
 
-    /// The bank has not answered. A charge is repeated with the same idempotency key. A read is given
-    /// up, and the lock released, as in any `finally`.
+    /// Handles a time-out of the bank. Repeats a charge with the same idempotency key. Gives up a read,
+    /// and releases the lock as a `finally` block would.
     fn on_bank_timeout(&self, memory: &mut Memory<L::Client>, cx: &mut Cx<'_, '_, L>) {
         match memory.task {
             Some(Task { phase: Phase::Holding { doing: Doing::Charging, .. }, .. }) => {
@@ -401,8 +402,8 @@ impl<L: Lock> Worker<L> {
         }
     }
 
-    /// The lease is over. Nothing happens: the client does not look at the clock. If it did, a pause
-    /// could still fall right after that.
+    /// Reports that the lease has expired. The worker continues, because it does not check the clock.
+    /// Even if it did, it could be paused right after the check.
     fn on_lease_ends(&self, memory: &mut Memory<L::Client>, cx: &mut Cx<'_, '_, L>) {
         if let Some(Task { job, phase: Phase::Holding { .. } }) = memory.task {
             cx.happens(event::OUTLIVES.of([job.order.into()]));
@@ -410,7 +411,7 @@ impl<L: Lock> Worker<L> {
     }
 }
 
-/// Tells a worker's tries for the lock apart.
+/// Returns a number that is unique among all of a worker's tries for the lock.
 fn nth_try(job: Job, tries: u8) -> u64 {
     u64::from(job.id.number) << 8 | u64::from(tries)
 }

@@ -29,7 +29,7 @@ impl Workload {
     }
 }
 
-/// A lock's own quantities, then the workload's.
+/// Returns a lock's `own` quantities, followed by those of the workload.
 pub const fn with_workload<const OWN: usize, const ALL: usize>(
     own: [Quantity; OWN],
 ) -> [Quantity; ALL] {
@@ -43,18 +43,20 @@ pub const fn with_workload<const OWN: usize, const ALL: usize>(
     all
 }
 
-/// So many renewals are left after the work should be done.
+/// The number of renewals that a watchdog still makes after the work should have finished.
 const LAST_RENEWALS: u64 = 16;
 
-/// How long a watchdog renews a lease, where each renewal leaves a trace, such as a higher version or
-/// one more file. Without an end, every renewal would make another world while the bank is away, and no
-/// search would end. The numbers cannot wrap around either: a worker that slept that long would mistake
-/// a live lock for the abandoned one that it saw.
+/// Returns how long a watchdog keeps renewing a lease, for locks whose renewals change stored data, such
+/// as a version number or a chain of files.
+///
+/// Without this limit, every renewal would create a new state while the bank is unreachable, and no
+/// search would end. The numbers cannot wrap around instead: a worker that was paused for a whole cycle
+/// would mistake a live lock for the abandoned one that it saw.
 pub fn longest_hold(settings: &Settings, between_renewals: Span) -> Span {
     settings.time_of(&WORK) + Span::us(between_renewals.as_us() * LAST_RENEWALS)
 }
 
-/// How long after a renewal the next one comes.
+/// Returns the interval between renewals: a third of the lease.
 pub const fn third_of(lease: Span) -> Span {
     Span::us(lease.as_us() / 3)
 }

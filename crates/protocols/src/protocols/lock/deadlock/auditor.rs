@@ -12,7 +12,7 @@ use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::text::Text;
 
-/// The time from its start to the first audit.
+/// The delay between the auditor's start and its first audit.
 const FIRST: Span = Span::ms(1);
 
 pub struct Auditor {
@@ -89,7 +89,7 @@ impl Auditor {
         self.locks.start(client, Job { id, order: ORDER }, Account::ALL, cx);
     }
 
-    /// Both balances are added up: releases the locks, and begins the next audit at once.
+    /// Ends an audit: releases both locks, and begins the next audit at once.
     fn close_audit(&self, client: &mut Client, cx: &mut Cx) {
         give_back(client, cx);
         self.open_audit(client, cx);

@@ -1,8 +1,8 @@
 //! A lock manager: an account's lock, the queue for it, and the policy's rules on who may wait for whom.
 //!
-//! A transaction in the queue waits for all that are before it, not only for the holder. So the rules of
-//! age compare it with all of them. Then all waits in the system go from older to younger, or all from
-//! younger to older, and there can be no cycle, whoever gets the lock next.
+//! A queued transaction waits for all transactions ahead of it, not only for the holder. So wait-die and
+//! wound-wait compare its age with all of them. Then all waits in the system go from older to younger, or
+//! all from younger to older, and there can be no cycle, whoever gets the lock next.
 
 use litemap::LiteMap;
 
@@ -23,7 +23,7 @@ struct Claim {
     stamp: Stamp,
 }
 
-/// An account's node.
+/// The node that runs an account's lock manager.
 pub struct Vault {
     pub account: Account,
     pub policy: Policy,
@@ -84,13 +84,13 @@ impl Actor for Vault {
     }
 }
 
-/// All that it knows is on its disk.
+/// A lock manager's state, all of which is on disk.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Manager {
     account: Account,
-    /// The latest timestamp that it has given out.
+    /// The latest timestamp that this manager has issued.
     latest: Stamp,
-    /// The first has the lock, the others wait in this order.
+    /// The lock's queue. The first entry holds the lock, and the others wait in order.
     line: Vec<Claim>,
     /// The latest finished transaction of each node.
     over: LiteMap<NodeId, Txn>,
@@ -99,8 +99,8 @@ pub struct Manager {
 impl Dated for Manager {}
 
 impl Manager {
-    /// A transaction begins. A node has one at a time, so its earlier ones are over. The first lock
-    /// manager gives out the timestamps.
+    /// Handles the start of a transaction. A node runs one at a time, so its earlier ones are removed
+    /// from the queue. The first lock manager also replies with a timestamp.
     fn on_begin(&mut self, txn: Txn, cx: &mut Cx) {
         self.leave(|other| other.node() == txn.node() && other < txn, cx);
         if self.account == Account::Alice {
@@ -109,7 +109,7 @@ impl Manager {
         }
     }
 
-    /// A transaction asks for the lock. Earlier ones of its node are over.
+    /// Handles a request for the lock, after removing the same node's earlier transactions from the queue.
     fn on_lock(&mut self, policy: Policy, claim: Claim, cx: &mut Cx) -> Rule {
         if self.over.get(&claim.txn.node()).is_some_and(|over| claim.txn <= *over) {
             return Rule("ignore");
@@ -131,26 +131,26 @@ impl Manager {
         self.line.iter().any(|before| claim.stamp < before.stamp)
     }
 
-    /// The lock is free.
+    /// Grants the lock, which is free.
     fn grant(&mut self, claim: Claim, cx: &mut Cx) {
         self.line.push(claim);
         self.tell_holder(cx);
     }
 
-    /// The lock is taken: joins the queue.
+    /// Queues the transaction, because the lock is taken, and tells it whom it waits for.
     fn queue(&mut self, claim: Claim, cx: &mut Cx) {
         let before = self.line.iter().map(|before| before.txn).collect();
         self.line.push(claim);
         cx.send(claim.txn.node(), Message::Queued(self.account, claim.txn, before));
     }
 
-    /// Wait-die: someone in the queue is older, so this transaction may not wait.
+    /// Tells the transaction to restart: under wait-die, it may not wait for an older one in the queue.
     fn let_die(&mut self, claim: Claim, cx: &mut Cx) {
         cx.send(claim.txn.node(), Message::Die(self.account, claim.txn));
     }
 
-    /// Wound-wait: joins the queue, and tells the younger ones in it to give way. One that has begun to
-    /// commit need not, and will be done soon.
+    /// Queues the transaction, and tells all younger ones in the queue to restart (wound-wait). One that
+    /// has begun to commit may continue, since it will finish soon.
     fn wound(&mut self, claim: Claim, cx: &mut Cx) {
         for younger in self.line.iter().filter(|before| claim.stamp < before.stamp) {
             cx.send(younger.txn.node(), Message::Wound(self.account, younger.txn));
@@ -158,7 +158,7 @@ impl Manager {
         self.queue(claim, cx);
     }
 
-    /// A transaction releases the lock, or leaves the queue.
+    /// Releases the transaction's lock, or removes it from the queue.
     fn unlock(&mut self, txn: Txn, cx: &mut Cx) {
         self.leave(|other| other == txn, cx);
         let over = self.over.entry(txn.node()).or_insert(txn);

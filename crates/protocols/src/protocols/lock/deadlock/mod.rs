@@ -2,16 +2,16 @@
 //!
 //! To move money between two accounts, a transaction locks both. Each account has its own lock manager,
 //! so no single place knows who waits for whom. Orders are paid from the customer's account to the
-//! shop's. Some workers lock the one first, some the other: T1 holds x and wants y, T2 holds y and wants
-//! x.
+//! shop's. Some workers lock the customer's account first, others the shop's: T1 holds x and wants y,
+//! while T2 holds y and wants x.
 //!
 //! Sources: D. J. Rosenkrantz, R. E. Stearns, P. M. Lewis II, "System Level Concurrency Control for
 //! Distributed Database Systems", ACM TODS 3(2), 1978 (wait-die, wound-wait, and why a restart keeps its
 //! timestamp); K. M. Chandy, J. Misra, L. M. Haas, "Distributed Deadlock Detection", ACM TOCS 1(2), 1983
 //! (probes in the AND model); M. K. Sinha, N. Natarajan, "A Priority Based Distributed Deadlock
-//! Detection Algorithm", IEEE TSE 11(1), 1985 (age decides whose probes go on).
+//! Detection Algorithm", IEEE TSE 11(1), 1985 (age decides whose probes are forwarded).
 //!
-//! - [`manager`]: an account's lock, its queue, and the rules of age.
+//! - [`manager`]: an account's lock, its queue, and the rules of wait-die and wound-wait.
 //! - [`transaction`]: how a worker gets both locks.
 //! - [`probe`]: how a transaction finds out that it waits for itself.
 //! - [`auditor`]: another client that locks both accounts, again and again.
@@ -87,7 +87,7 @@ pub enum Policy {
     WoundWait,
     /// A transaction that has waited for too long restarts.
     TimeOut,
-    /// A transaction that waits for itself restarts.
+    /// A transaction restarts when its probes find that it is part of a cycle.
     Detection,
     None,
 }
@@ -135,7 +135,7 @@ fn begin(settings: &Settings) -> Simulation {
     open(settings, locks, Account::ALL.map(vault).into_iter().chain(auditor))
 }
 
-/// Some workers lock the customer's account first, some the shop's.
+/// Returns the order in which `worker` locks the accounts. Odd nodes lock the customer's first, even ones the shop's.
 fn route(worker: NodeId) -> Route {
     let [alice, shop] = Account::ALL;
     if worker.0 % 2 == 1 { [alice, shop] } else { [shop, alice] }

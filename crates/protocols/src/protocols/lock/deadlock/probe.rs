@@ -7,10 +7,10 @@
 //! it. If an initiator gets its own probe back, it waits for itself, and is the victim.
 //!
 //! # The victim
-//! With `victim: initiator` that is all. Two transactions that check at about the same time both find
-//! the cycle and both restart, the second for nothing. No lock is released before its transaction ends,
-//! so a cycle stays until one gives up; but a returning probe may report a cycle that another victim has
-//! broken since. That is a phantom deadlock. And two that restart together meet again.
+//! With `victim: initiator` there is no further rule. Two transactions that check at about the same time both find the
+//! cycle and both restart, the second needlessly. No lock is released before its transaction ends, so a cycle stays
+//! until one transaction gives up. But a returning probe may report a cycle that another victim has already broken: a
+//! phantom deadlock. Also, two transactions that restart together conflict again.
 //!
 //! With `victim: youngest` a transaction drops probes of older ones. Only the youngest one's probes get
 //! all the way round, so each cycle has one victim, and a transaction that keeps its timestamp is not
@@ -43,7 +43,7 @@ impl TwoLocks {
         cx.set_timer(Timer::Probe, EVERY);
     }
 
-    /// A probe reaches a waiting transaction with the timestamp `stamp`.
+    /// Handles a probe at a waiting transaction, whose own timestamp is `stamp`.
     pub(super) fn on_probe(
         &self,
         client: &mut Client,
@@ -66,7 +66,7 @@ impl TwoLocks {
     }
 }
 
-/// Sends a probe from its receiver to all that this one waits for.
+/// Forwards a probe to every transaction that its receiver waits for.
 fn pass_on(probe: Probe, wait: &Wait, cx: &mut Cx<impl Transactor>) {
     for receiver in &wait.behind {
         let probe = Probe { sender: probe.receiver, receiver: *receiver, ..probe };
@@ -74,7 +74,7 @@ fn pass_on(probe: Probe, wait: &Wait, cx: &mut Cx<impl Transactor>) {
     }
 }
 
-/// Its own probe has come back: it waits for itself. It gives up, which breaks the cycle.
+/// Aborts the transaction to break a deadlock: its own probe has come back, so it is part of a cycle.
 fn be_the_victim(client: &mut Client, cx: &mut Cx<impl Transactor>) {
     give_back(client, cx);
 }

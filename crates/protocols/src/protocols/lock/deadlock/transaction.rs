@@ -15,7 +15,7 @@ use crate::protocols::lock::{IGNORED, Job, Progress, REPLY_TIMEOUT};
 use crate::text::Text;
 use crate::{ran, rule};
 
-/// Whoever locks accounts: a worker, or the auditor.
+/// An actor that locks accounts: a worker, or the auditor.
 pub trait Transactor: Actor<Timer: From<Timer>> {}
 
 impl<A: Actor<Timer: From<Timer>>> Transactor for A {}
@@ -23,22 +23,22 @@ impl<A: Actor<Timer: From<Timer>>> Transactor for A {}
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Client {
     latest: Option<Txn>,
-    /// The timestamp of its latest transaction, and for which order.
+    /// The order and the timestamp of the latest transaction.
     stamp: Option<(PaymentId, Stamp)>,
     pub(super) step: Step,
-    /// Locks that it has released without a confirmation so far.
+    /// The releases that the lock managers have not confirmed yet.
     unlocking: LiteMap<Account, Txn>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) enum Step {
-    /// It is over, or there was none.
+    /// No transaction is running.
     #[default]
     Over,
     Beginning(Route),
     Asking(Route, Leg),
     Waiting(Route, Leg, Wait),
-    /// It has the first lock and works there.
+    /// The transaction holds the first lock, and works on that account.
     Visiting(Route),
     Holding,
 }
@@ -54,29 +54,29 @@ pub(super) enum Leg {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Wait {
-    /// The transactions that it waits for.
+    /// The transactions ahead of this one in the queue.
     pub(super) behind: Vec<Txn>,
-    /// Whose probes it has passed on since it last sent its own.
+    /// The initiators whose probes this transaction has forwarded since it last sent its own.
     pub(super) passed_on: Vec<Txn>,
 }
 
 impl Client {
-    /// The transaction under way.
+    /// Returns the running transaction, if any.
     pub(super) fn under_way(&self) -> Option<Txn> {
         self.latest.filter(|_| self.step != Step::Over)
     }
 
-    /// Whether it has had no transaction yet.
+    /// Returns whether the client has begun no transaction since its node last started.
     pub(super) fn is_fresh(&self) -> bool {
         self.latest.is_none()
     }
 
-    /// The next transaction is a new one, not a restart.
+    /// Clears the timestamp, so that the next transaction counts as new, not as a restart.
     pub(super) fn forget_timestamp(&mut self) {
         self.stamp = None;
     }
 
-    /// The accounts whose lock it has, or waits for.
+    /// Returns the accounts whose locks the transaction holds or has requested.
     fn claimed(&self) -> Vec<Account> {
         match self.step {
             Step::Over | Step::Beginning(_) => Vec::new(),
@@ -196,13 +196,13 @@ impl TwoLocks {
         }
     }
 
-    /// Has the first lock: works there, then locks the other account.
+    /// Starts the work on the first account, which is now locked. The second is locked when that work is done.
     fn visit(&self, client: &mut Client, route: Route, cx: &mut Cx<impl Transactor>) {
         client.step = Step::Visiting(route);
         cx.set_timer(Timer::Visit, self.visit);
     }
 
-    /// The lock is taken: waits, for as long as the policy allows.
+    /// Waits for a lock that is taken, for as long as the policy allows.
     fn wait(
         &self,
         client: &mut Client,
@@ -244,22 +244,22 @@ impl TwoLocks {
     }
 }
 
-/// Tells the other lock managers, too, that a transaction begins. Its node may have crashed during
-/// another, whose locks would stay locked, out of reach of every probe and every wound.
+/// Tells the other lock managers, too, that a transaction begins. The node may have crashed during an
+/// earlier transaction, whose locks would otherwise stay held: no probe or wound could release them.
 fn introduce(txn: Txn, cx: &mut Cx<impl Transactor>) {
     for account in &Account::ALL[1..] {
         cx.send(cx.server(*account as u8), Message::Begin(txn));
     }
 }
 
-/// The locks have no lease and no fencing token.
+/// The report that both locks are held. They have no lease and no fencing token.
 const GRANTED: Progress = Progress::Granted { fence: None, lease: None };
 
 fn hold(client: &mut Client) {
     client.step = Step::Holding;
 }
 
-/// Wait-die: too young to wait. Releases its locks, to restart.
+/// Releases the transaction's locks so that it can restart: under wait-die, it is too young to wait.
 fn die(client: &mut Client, step: Step, cx: &mut Cx<impl Transactor>) {
     client.step = match step {
         Step::Asking(route, Leg::Second) => Step::Visiting(route),
@@ -268,8 +268,8 @@ fn die(client: &mut Client, step: Step, cx: &mut Cx<impl Transactor>) {
     give_back(client, cx);
 }
 
-/// Wound-wait: an older transaction wants a lock that this one has or waits for. If it has both, the
-/// worker decides, since it may have begun to commit.
+/// Gives way to an older transaction that wants a lock which this one holds or waits for (wound-wait). If
+/// this one holds both locks, the worker decides, since it may have begun to commit.
 fn on_wound(client: &mut Client, step: &Step, cx: &mut Cx<impl Transactor>) -> Progress {
     if *step == Step::Holding {
         return Progress::Revoked;
@@ -278,7 +278,7 @@ fn on_wound(client: &mut Client, step: &Step, cx: &mut Cx<impl Transactor>) -> P
     Progress::Busy
 }
 
-/// It has waited for too long. There may be a deadlock or not.
+/// Aborts a transaction that has waited too long, whether or not there is a deadlock.
 fn on_wait_timeout(client: &mut Client, cx: &mut Cx<impl Transactor>) {
     give_back(client, cx);
 }
@@ -287,7 +287,7 @@ fn on_reply_timeout(client: &mut Client, cx: &mut Cx<impl Transactor>) {
     give_back(client, cx);
 }
 
-/// The transaction is over: releases every lock, and leaves every queue.
+/// Ends the transaction: releases every lock, and leaves every queue.
 pub(super) fn give_back(client: &mut Client, cx: &mut Cx<impl Transactor>) {
     stop_waiting(cx);
     cx.cancel_timer(Timer::Visit);
@@ -305,7 +305,7 @@ fn unlock(account: Account, txn: Txn, cx: &mut Cx<impl Transactor>) {
     cx.set_timer(Timer::Unlock(account), REPLY_TIMEOUT);
 }
 
-/// A release was not confirmed: repeats it.
+/// Repeats a release that was not confirmed.
 fn unlock_again(client: &Client, account: Account, cx: &mut Cx<impl Transactor>) {
     if let Some(txn) = client.unlocking.get(&account) {
         unlock(account, *txn, cx);

@@ -1,4 +1,4 @@
-//! What transactions and lock managers say and wait for.
+//! The messages and timers of transactions and lock managers.
 
 use std::fmt;
 
@@ -17,7 +17,7 @@ pub enum Account {
 }
 
 impl Account {
-    /// In the order of their lock managers.
+    /// Both accounts, in the order of their lock managers among the servers.
     pub const ALL: [Account; 2] = [Account::Alice, Account::Shop];
 }
 
@@ -30,11 +30,11 @@ impl fmt::Display for Account {
     }
 }
 
-/// Names a transaction. A restart has a new name.
+/// A transaction's identifier, which changes with each restart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Txn {
     pub job: JobId,
-    /// Counts the restarts within the job, from 1.
+    /// The number of this start within the job: 1 at first, and one more for each restart.
     pub beginning: u32,
 }
 
@@ -50,7 +50,7 @@ impl fmt::Display for Txn {
     }
 }
 
-/// When a transaction began. A lower one is older, and no two are equal.
+/// A transaction's timestamp. A lower one is older, and no two are equal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Stamp(pub u32);
 
@@ -60,7 +60,7 @@ impl fmt::Display for Stamp {
     }
 }
 
-/// Worded that `sender` waits for `receiver`.
+/// A message of deadlock detection, which says that `sender` waits for `receiver`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Probe {
     /// The transaction that wants to know whether it waits for itself.
@@ -73,15 +73,15 @@ pub struct Probe {
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// To a lock manager: earlier transactions of this node are over. The first one also replies with a
-    /// timestamp.
+    /// Tells a lock manager that the node's earlier transactions are over. The first lock manager also
+    /// replies with a timestamp.
     Begin(Txn),
     Begun(Txn, Stamp),
     Lock(Account, Txn, Stamp),
     Granted(Account, Txn),
-    /// It waits behind these.
+    /// The transaction is queued behind the listed ones.
     Queued(Account, Txn, Vec<Txn>),
-    /// It is too young to wait.
+    /// The transaction is too young to wait, and must restart.
     Die(Account, Txn),
     /// An older transaction wants the lock.
     Wound(Account, Txn),
@@ -164,17 +164,17 @@ impl Worded for Message {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// Transaction: is done at the first account.
+    /// Fires when a transaction has finished its work on the first account.
     Visit,
-    /// Transaction: checks whether it waits for itself.
+    /// Fires when a waiting transaction should send probes to detect a deadlock.
     Probe,
-    /// Transaction: has waited for too long.
+    /// Fires when a transaction has waited too long for a lock.
     WaitTimeout,
-    /// Transaction: no reply has come.
+    /// Fires when a lock manager does not reply in time.
     ReplyTimeout,
-    /// Transaction: a release was not confirmed.
+    /// Fires when the release of this account's lock is not confirmed in time.
     Unlock(Account),
-    /// Auditor: continues.
+    /// Fires when the auditor should begin, restart or end an audit.
     Audit,
 }
 

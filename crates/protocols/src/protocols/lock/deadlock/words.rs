@@ -124,8 +124,8 @@ pub(super) const VICTIM: Switch = Switch {
     ],
 };
 
-/// By default a worker's time at its first account is longer than the gateway waits, so the next worker
-/// begins before the first has both locks. The longest wait is longer still.
+/// The protocol's quantities. By default, `visit` is longer than the gateway waits, so the next worker
+/// begins before the first has both locks. `wait-timeout` is longer still.
 pub(super) const QUANTITIES: [Quantity; 8] = with_workload([VISIT, WAIT_TIMEOUT, AUDITS]);
 
 pub(super) const VISIT: Quantity = Quantity {

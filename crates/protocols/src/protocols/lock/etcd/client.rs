@@ -1,4 +1,4 @@
-//! The client: a session, a place in the queue, and the wait for the key before its own.
+//! The etcd lock's client: it opens a session, joins the queue, and waits for the key before its own to be deleted.
 
 use super::{Cx, EtcdLock, LEASE, Message, Timer, prefix};
 use crate::kernel::{Rule, Span};
@@ -17,9 +17,9 @@ use crate::text::Text;
 pub struct Client {
     step: Step,
     lease: Option<LeaseId>,
-    /// The create revision of its own key, once that exists.
+    /// The create revision of the client's key, or 0 until that is known.
     place: Revision,
-    /// The requests of all sessions of an attempt. A watch has the ticket of its request.
+    /// The stream of requests, shared by all sessions of an attempt. A watch is identified by its request's ticket.
     requests: Connection,
     /// The stream of this lease's renewals.
     renewals: Connection,
@@ -33,29 +33,29 @@ pub struct Client {
 enum Step {
     #[default]
     Granting,
-    /// Puts its key, and reads which one is first.
+    /// The client puts its key, and reads which key is first in the queue.
     Enqueueing,
-    /// Reads which key is before its own.
+    /// The client reads which key is before its own.
     Looking,
-    /// Asks to watch this key, which existed at this revision.
+    /// The client asks to watch this key, which existed at this revision.
     Asking(Key, Revision),
-    /// Waits until this key is deleted. If the server then has a later revision than the last one, the watch has
-    /// missed something.
+    /// The client waits until this key is deleted. It saw the key at the first revision. The second is the latest that
+    /// it knows of: if the server reports a later one, the watch may have missed an event.
     Waiting(Key, Revision, Revision),
-    /// No key is before its own: checks that its own still exists.
+    /// The client has found no key before its own, and checks that its own still exists.
     Checking,
     Holding,
-    /// Had the lock, and knows that its lease has expired.
+    /// The client held the lock, and knows that its lease has expired.
     Fallen,
 }
 
 impl Client {
-    /// Its own key, named after its lease.
+    /// Returns the client's key, which is named after its lease.
     fn key(&self, job: Job) -> Option<Key> {
         self.lease.map(|lease| format!("{}{lease}", prefix(job.order)).into())
     }
 
-    /// Whether it waits for the keys before its own, which it does whatever becomes of its lease.
+    /// Returns whether the client is waiting for its turn. It keeps waiting even if its lease expires.
     pub(super) fn is_in_queue(&self) -> bool {
         matches!(self.step, Step::Looking | Step::Asking(..) | Step::Waiting(..) | Step::Checking)
     }
@@ -76,7 +76,7 @@ impl Client {
 }
 
 impl EtcdLock {
-    /// Asks for a lease, before anything else.
+    /// Opens a session by requesting a lease, which is the first step of acquiring the lock.
     pub(super) fn open_session(&self, client: &mut Client, job: Job, cx: &mut Cx) {
         *client = Client {
             requests: client.requests.in_epoch(job.id.number),
@@ -98,8 +98,8 @@ impl EtcdLock {
         }
     }
 
-    /// Repeats the request of this step. It may be executed twice: a second lease expires, a key is put
-    /// once, and the rest changes nothing.
+    /// Repeats the current request. Executing it twice is safe: a second lease expires unused, the key is
+    /// put only once, and the other requests change nothing.
     pub(super) fn ask_again(&self, client: &mut Client, job: Job, cx: &mut Cx) {
         if let Some(request) = self.request(client, job) {
             send(client.requests.ask_again(Timer::ReplyTimeout, REPLY_TIMEOUT, cx), request, cx);
@@ -124,13 +124,13 @@ impl EtcdLock {
         })
     }
 
-    /// A third of the lease is over: renews it.
+    /// Renews the lease, normally after a third of its time to live.
     pub(super) fn keep_alive(&self, client: &mut Client, cx: &mut Cx) {
         let Some(lease) = client.lease else { return };
         let mut wait = third_of(self.time_to_live());
         if client.renewals.is_open() {
             client.unheard = true;
-            // The real client repeats it every 500 ms. Here it does so more and more often, until the lease is over.
+            // The real client retries every 500 ms. This one retries at shrinking intervals as the lease runs out.
             let half = cx.remaining(Timer::Deadline).map(|left| Span::us(left.as_us() / 2));
             wait = half.map_or(wait, |half| half.max(Span::s(1)).min(wait));
         }
@@ -217,7 +217,7 @@ impl EtcdLock {
         }
     }
 
-    /// The lease gives the key its name.
+    /// Stores the new lease, and joins the queue with a key that is named after it.
     fn on_granted(&self, client: &mut Client, job: Job, lease: LeaseId, cx: &mut Cx) {
         client.lease = Some(lease);
         if let Some(left) = cx.take_timer(Timer::SinceSent) {
@@ -227,7 +227,8 @@ impl EtcdLock {
         self.ask(client, job, Step::Enqueueing, cx);
     }
 
-    /// The key exists, and with it the client's place in the queue. Is it first?
+    /// Records the client's place in the queue. Takes the lock if its key is first, and otherwise looks
+    /// up the key before it.
     fn on_enqueued(
         &self,
         client: &mut Client,
@@ -247,7 +248,7 @@ impl EtcdLock {
         Progress::Pending
     }
 
-    /// Waits for the key before its own. If there is none, it is the client's turn.
+    /// Watches the key before the client's own. If there is none, it is the client's turn.
     fn on_look(
         &self,
         client: &mut Client,
@@ -265,13 +266,13 @@ impl EtcdLock {
         Progress::Pending
     }
 
-    /// The key before its own is deleted.
+    /// Reads the queue again, because the key before the client's own was deleted.
     fn on_deletion(&self, client: &mut Client, job: Job, cx: &mut Cx) {
         cancel_watch(client, cx);
         self.ask(client, job, Step::Looking, cx);
     }
 
-    /// The client has the lock, as far as it can know.
+    /// Tells the worker that it holds the lock, as far as the client can know.
     fn enter(&self, client: &mut Client, cx: &mut Cx) -> Progress {
         client.step = Step::Holding;
         let fence = self.fencing.then_some(Fence(client.place.0));
@@ -279,7 +280,7 @@ impl EtcdLock {
         Progress::Granted { fence, lease: Some(left) }
     }
 
-    /// Extends the deadline, if the answer is to the open renewal.
+    /// Extends the lease's deadline, if the reply belongs to the pending renewal.
     fn on_kept_alive(
         &self,
         client: &mut Client,
@@ -299,13 +300,14 @@ impl EtcdLock {
         }
     }
 
-    /// etcd answers. If the connection was lost in between, so was the watch.
+    /// Repeats the current request or watch if etcd's reply to a renewal suggests that the connection or
+    /// an event was lost.
     fn hear_again(&self, client: &mut Client, job: Job, header: Header, cx: &mut Cx) {
         let mut lost = client.unheard || header.raft_term > client.raft_term;
         client.unheard = false;
         client.raft_term = header.raft_term;
         if let Step::Waiting(.., known) = &mut client.step {
-            // What was missed is not told to a watch from now on.
+            // With `watch-from: now`, a new watch would not report the missed events.
             lost |= header.revision > *known && !self.watches_from_now;
             *known = header.revision;
         }
@@ -314,13 +316,13 @@ impl EtcdLock {
         }
     }
 
-    /// etcd says that the lease has expired, so there is nothing left to release.
+    /// Ends the session when etcd reports that the lease has expired. There is nothing left to release.
     fn on_expired(&self, client: &mut Client, job: Job, cx: &mut Cx) -> Progress {
         client.lease = None;
         self.end_session(client, job, cx)
     }
 
-    /// The session is over. A holder is told, and decides for itself whether to go on.
+    /// Ends the session. A worker that holds the lock is told, and decides for itself whether to continue.
     pub(super) fn end_session(&self, client: &mut Client, job: Job, cx: &mut Cx) -> Progress {
         if matches!(client.step, Step::Holding | Step::Fallen) {
             client.step = Step::Fallen;
@@ -363,7 +365,7 @@ fn stop_timers(cx: &mut Cx) {
     }
 }
 
-/// Puts the key unless it exists, and reads which key is first in either case.
+/// Builds the transaction that puts the key unless it exists, and in either case reads which key is first.
 fn enqueue(key: Key, lease: Option<LeaseId>, job: Job) -> Txn {
     let target = Target::CreateRevision(Revision(0));
     let own = Range::of(key.clone());

@@ -85,11 +85,11 @@ struct EtcdLock {
     fencing: bool,
     watches_from_now: bool,
     checks_own_key: bool,
-    /// In seconds, like etcd.
+    /// The lease's time to live in seconds, which is etcd's unit.
     time_to_live: u32,
 }
 
-/// A request has a number that its client chose.
+/// A message between a client and etcd. A request carries a number that the client chose.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
     ToServer(u32, Request),
@@ -172,14 +172,14 @@ fn short_response(response: &Response) -> Text {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// Its lease has run out, without an answer from etcd.
+    /// Fires when the lease runs out without a confirmed renewal.
     Deadline,
-    /// Time to renew the lease.
+    /// Fires when it is time to renew the lease.
     KeepAlive,
-    /// No reply has come.
+    /// Fires when a request gets no reply in time.
     ReplyTimeout,
-    /// Starts with the oldest unanswered renewal. What is left of it when the answer comes is
-    /// what the client can rely on, since etcd began to count later.
+    /// Runs for one lease, from the oldest unanswered request to grant or renew it. When the reply comes,
+    /// the client can rely on this timer's remaining time, because etcd started counting later.
     SinceSent,
 }
 

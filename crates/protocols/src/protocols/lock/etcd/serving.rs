@@ -19,13 +19,13 @@ pub struct Etcd;
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Default)]
 pub struct Disk {
     state: State,
-    /// The term of its last start.
+    /// The Raft term, which grows with each start of the server.
     raft_term: u64,
 }
 
 impl Dated for Disk {}
 
-/// A lease's time to live.
+/// The timer that fires when a lease expires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Expiry(LeaseId);
 
@@ -43,7 +43,7 @@ impl Timed for Expiry {
 
 type Cx<'a, 'w> = actor::Cx<'a, 'w, Etcd>;
 
-/// The leases' ends, as timers.
+/// An adapter that keeps the deadlines of leases as the node's timers.
 struct Clocks<'c, 'a, 'w>(&'c mut Cx<'a, 'w>);
 
 impl Deadlines for Clocks<'_, '_, '_> {
@@ -151,14 +151,14 @@ fn receive(server: &mut Server, from: NodeId, number: u32, request: &Request, cx
     publish(server, before, record::deletes, out, cx);
 }
 
-/// A lease was not renewed in time.
+/// Ends a lease that was not renewed in time, and deletes its keys.
 fn expire(server: &mut Server, lease: LeaseId, cx: &mut Cx) {
     let before = Watched::of(server);
     let out = server.expire(lease, &mut Clocks(cx));
     publish(server, before, record::expires, out, cx);
 }
 
-/// What may have changed in a step.
+/// A summary of the server's state, which is compared before and after a step to detect changes.
 struct Watched {
     revision: Revision,
     leases: usize,
@@ -178,7 +178,7 @@ impl Watched {
     }
 }
 
-/// Reports a new holder, saves the state, and only then sends.
+/// Reports a change of holder, saves the state, and only then sends the messages in `out`.
 fn publish(
     server: &Server,
     before: Watched,
@@ -197,7 +197,7 @@ fn publish(
     }
 }
 
-/// The oldest of the lock's keys names the holder.
+/// Returns the lock's holder: the worker named in the value of the oldest key.
 fn holder(state: &State) -> Option<NodeId> {
     let first = state.range(&Range::oldest(prefix(ORDER))).into_iter().next()?;
     worker_of(first.value.as_bytes())

@@ -15,12 +15,12 @@ type Cx<'a, 'w> = lock::Cx<'a, 'w, FileLock>;
 /// The descriptor that `open` returns: every request closes what it opens.
 const FD: Fd = Fd(3);
 
-/// Each attempt has its own number, so it may count its connections from 0.
+/// The client's state. Connection numbers can restart at 0, because requests also carry the attempt's number.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Client {
     waits_for: Option<Ask>,
     connection: u8,
-    /// The last file of the chain that it knows of; 0: none.
+    /// The number of the last known file in the chain of lock files, or 0 if none is known.
     generation: u32,
     cache: AttributeCache,
 }
@@ -34,7 +34,7 @@ impl Client {
         Handle { job: job.id, connection: self.connection, ask }
     }
 
-    /// The cached file attributes are too old.
+    /// Clears the cached file attributes, which have expired.
     pub(super) fn forget_attributes(&mut self) {
         self.cache = AttributeCache::default();
     }
@@ -54,7 +54,7 @@ impl Client {
 }
 
 impl FileLock {
-    /// Creates the lock file. If the client knows that the lock is taken, asks how old it is instead.
+    /// Creates the lock file. If the client already knows a file of the chain, checks that file's age instead.
     pub(super) fn begin(&self, client: &mut Client, job: Job, cx: &mut Cx) -> (Rule, Progress) {
         if client.generation == 0 {
             ran!(self.create(client, job, Ask::Lock, cx))
@@ -63,7 +63,7 @@ impl FileLock {
         }
     }
 
-    /// Creates the lock file, or the next of the chain, and writes its job's number into it.
+    /// Creates the lock file, or the next file of the chain, and writes the attempt's identifier into it.
     fn create(&self, client: &mut Client, job: Job, wanted: Ask, cx: &mut Cx) {
         let flags = Flags {
             create: true,
@@ -78,7 +78,7 @@ impl FileLock {
         ask(client, job, wanted, calls, cx);
     }
 
-    /// The file was created, or existed already.
+    /// Handles the result of creating the lock file. If the file already existed, checks whether it may be taken over.
     fn on_lock_reply(
         &self,
         client: &mut Client,
@@ -100,7 +100,7 @@ impl FileLock {
         if self.steal == Steal::Off { Progress::Busy } else { self.judge(client, job, cx) }
     }
 
-    /// The chain has one more file than the client knew of.
+    /// Records that the chain of lock files, if there is one, has grown by one file.
     fn advance(&self, client: &mut Client) {
         if self.chained() {
             client.generation += 1;
@@ -172,7 +172,7 @@ impl FileLock {
         }
     }
 
-    /// Appends a byte. The position after it is the token.
+    /// Appends a byte to the counter file. The file position after that byte is the fencing token.
     fn ask_for_token(&self, client: &mut Client, job: Job, cx: &mut Cx) {
         let flags = Flags { create: true, append: true, ..Flags::existing(Access::WriteOnly) };
         if let Some(path) = Path::new(&format!("order-{}.fence", job.order)) {
@@ -208,7 +208,7 @@ impl FileLock {
         Progress::Granted { fence, lease: Some(left) }
     }
 
-    /// A third of `stale-after` is over: renews the file, unless the last renewal still waits for its reply.
+    /// Renews the lock file after a third of `stale-after`, unless the last renewal still waits for its reply.
     pub(super) fn renew(&self, client: &mut Client, job: Job, cx: &mut Cx) {
         cx.set_timer(Timer::Watchdog, third_of(self.stale_after));
         if client.waits_for.is_some() {
@@ -232,7 +232,7 @@ impl FileLock {
         Progress::Lost
     }
 
-    /// The server has not answered. The client cannot know whether the request was executed.
+    /// Gives up a request that the server has not answered. The client cannot know whether it was executed.
     pub(super) fn on_reply_timeout(&self, client: &mut Client, cx: &mut Cx) -> Progress {
         cx.cancel_timer(Timer::SinceAsked);
         client.connection = client.connection.wrapping_add(1);
@@ -278,7 +278,7 @@ impl FileLock {
     }
 }
 
-/// The lock is released or lost, or the work has taken too long.
+/// Stops the watchdog, because the lock is released or lost, or the work has taken too long.
 pub(super) fn stop_renewing(cx: &mut Cx) {
     cx.cancel_timer(Timer::Watchdog);
     cx.cancel_timer(Timer::LetGo);
@@ -291,7 +291,7 @@ fn ask(client: &mut Client, job: Job, ask: Ask, calls: Vec<Call>, cx: &mut Cx) {
     cx.send(cx.server(0), Message::Request { handle, calls });
 }
 
-/// Calls end at the first that fails.
+/// Returns whether all calls succeeded. The server stops at the first failure, so only the last answer matters.
 fn succeeded(answers: &[Answer]) -> bool {
     answers.last().is_some_and(Result::is_ok)
 }

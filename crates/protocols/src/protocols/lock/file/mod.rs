@@ -5,8 +5,8 @@
 //! "Data and metadata coherence", on the attribute cache. The counter file for tokens is ours.
 //!
 //! # Its mistakes
-//! - `mode: truncate`, from many a published script: the open truncates, never fails, and is taken for
-//!   success.
+//! - `mode: truncate`, found in many published scripts: `open` truncates an existing file instead of
+//!   failing, so every worker believes that it has the lock.
 //! - `steal: off`: if the owner dies, its file stays, and nobody ever gets the lock.
 //! - `steal: unlink`: a worker that finds a file older than `stale-after` deletes it and creates its
 //!   own. Checking and deleting are two steps. Two workers find the same file stale, A replaces it, and
@@ -18,12 +18,12 @@
 //!
 //! # How to take over safely
 //! `steal: next-generation` never deletes. The lock is a chain of files, `order-42.lock.1`, `.2`, …,
-//! each created with `O_EXCL`, and the last one is the lock. To take over a stale lock, or to renew
-//! one's own, is to create the next file. Only one worker succeeds; the others get `EEXIST`. A second
-//! name for one's own file, made with `link`, marks it as released. `watchdog: on` creates a file every
-//! third of `stale-after`, and stops sixteen renewals after the work should be done, or the chain would
-//! grow for as long as the bank does not answer. As with any lease, a holder that was paused past
-//! `stale-after` still believes that it has the lock. Fencing is for that.
+//! each created with `O_EXCL`, and the last one is the lock. A worker takes over a stale lock, or renews
+//! its own, by creating the next file. Only one worker succeeds; the others get `EEXIST`. A worker marks
+//! its file as released by giving it a second name with `link`. `watchdog: on` creates a file every third
+//! of `stale-after`. It stops sixteen renewals after the work should be done, or the chain would grow for
+//! as long as the bank does not answer. As with any lease, a holder that was paused past `stale-after`
+//! still believes that it has the lock. Fencing tokens protect against that.
 //!
 //! # Fencing tokens
 //! With the lock, a worker appends one byte to `order-42.fence`. The position after that byte is its
@@ -94,7 +94,7 @@ pub use words::NOTES;
 pub enum Steal {
     /// Creates the next file of the chain.
     NextGeneration,
-    /// Deletes it, and creates it again.
+    /// Deletes the lock file, and creates it again.
     Unlink,
     Off,
 }
@@ -109,7 +109,7 @@ struct FileLock {
     fencing: bool,
     watchdog: bool,
     stale_after: Span,
-    /// How long a holder renews its lock where each renewal is one more file.
+    /// How long a holder keeps renewing its lock, if each renewal adds a file to the chain.
     longest_hold: Span,
     actimeo: Span,
 }
@@ -137,7 +137,7 @@ impl FileLock {
 }
 
 impl FileLock {
-    /// Whether others may take a lock over that is old enough.
+    /// Returns whether other workers may take over a stale lock.
     fn expires(&self) -> bool {
         self.exclusive && self.steal != Steal::Off
     }

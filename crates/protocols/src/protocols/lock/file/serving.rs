@@ -14,13 +14,13 @@ use crate::text::Text;
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Files {
-    /// The age up to which it counts.
+    /// The age at which a lock file becomes stale. The server does not count ages beyond this.
     pub stale_after: Span,
-    /// Whether anybody asks how old a lock file is.
+    /// Whether the server tracks the ages of lock files, which is needed only if stale locks can be taken over.
     pub ages: bool,
 }
 
-/// A lock file becomes as old as anybody asks about.
+/// The timer that fires when a lock file becomes stale.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Stale(Inode);
 
@@ -121,11 +121,11 @@ impl Actor for Files {
     }
 }
 
-/// A file is as old as anybody asks about. Only the answers about its age change.
+/// Does nothing when a lock file becomes stale: clients find out by asking for its age.
 fn on_server_timer() {}
 
 impl Files {
-    /// Makes the calls, and answers.
+    /// Executes the system calls until one fails, saves the files, and replies.
     fn execute(
         &self,
         files: &mut FileSystem,
@@ -151,7 +151,8 @@ impl Files {
         cx.send(from, Message::Reply { handle, answers });
     }
 
-    /// Nobody asks how old other files are, nor about any file if nobody takes over locks.
+    /// Cancels the age timers that no client needs: those of files other than lock files, or all of them
+    /// if locks are never taken over.
     fn keep_to_lock_files(&self, files: &FileSystem, cx: &mut Cx) {
         for (name, inode, ..) in files.iter() {
             if !self.ages || !name.contains(".lock") {
@@ -179,7 +180,7 @@ fn held(files: &FileSystem) -> Option<(NodeId, Inode)> {
     (links == 1).then_some((worker_of(mark)?, inode))
 }
 
-/// Timers that end when a file is as old as anybody asks about.
+/// An adapter that tracks the ages of files, up to `stale_after`, with the node's timers.
 struct StaleTimers<'c, 'a, 'w> {
     stale_after: Span,
     cx: &'c mut Cx<'a, 'w>,

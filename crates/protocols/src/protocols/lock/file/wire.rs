@@ -1,4 +1,4 @@
-//! What clients and the file server say.
+//! The messages between clients and the file server.
 
 use crate::kernel::Dated;
 use crate::protocols::lock::{JobId, short};
@@ -9,21 +9,21 @@ use crate::text::Text;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Ask {
     Lock,
-    /// How old the lock file is, and whether it is released.
+    /// A query for the lock file's age, and for whether it is released.
     Age,
-    /// To delete a stale lock file.
+    /// A request to delete a stale lock file.
     Unlink,
-    /// The next fencing token.
+    /// A request for the next fencing token.
     Token,
     Renewal,
     Release,
 }
 
-/// By what a client knows a reply.
+/// The identifier that matches a reply to its request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Handle {
     pub job: JobId,
-    /// Which of the attempt's connections, from 0.
+    /// The connection's number within the attempt, from 0.
     pub connection: u8,
     pub ask: Ask,
 }
@@ -32,7 +32,7 @@ pub(super) struct Handle {
 pub(super) enum Message {
     Request {
         handle: Handle,
-        /// Each is made only if the one before succeeded.
+        /// The system calls to execute in order, until one fails.
         calls: Vec<Call>,
     },
     Reply {

@@ -10,14 +10,14 @@ use crate::kernel::{Dated, NodeId};
 use crate::protocols::lock::ledger::Fence;
 use crate::protocols::lock::worker_letter;
 
-/// When a request was made, by its sender's clock. If numbers are equal, the lower node comes first.
+/// A Lamport timestamp: the sender's clock value and its node. If numbers are equal, the lower node comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Stamp {
     pub number: u64,
     pub node: NodeId,
 }
 
-/// A pair, as in the papers: `(1, a)`.
+/// Prints a pair, as in the papers: `(1, a)`.
 impl fmt::Display for Stamp {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "({}, {})", self.number, worker_letter(self.node))
@@ -25,7 +25,8 @@ impl fmt::Display for Stamp {
 }
 
 impl Stamp {
-    /// One number in the same order, with the node as its last digit: there are never ten workers.
+    /// Converts the timestamp to a fencing token that sorts the same way. The node is the last digit,
+    /// since there are fewer than ten workers.
     pub fn fence(self) -> Fence {
         Fence(self.number * 10 + u64::from(self.node.0))
     }
@@ -37,14 +38,14 @@ pub struct Clock(u64);
 impl Dated for Clock {}
 
 impl Clock {
-    /// IR1: an event at this node.
+    /// Advances the clock for an event at `node`, and returns the event's timestamp (rule IR1).
     pub fn tick(&mut self, node: NodeId) -> Stamp {
         self.0 += 1;
         Stamp { number: self.0, node }
     }
 
-    /// IR2: a message with this timestamp arrives, so all later events get higher numbers. The paper
-    /// also numbers the receipt; here only what is sent has a number.
+    /// Advances the clock to a received timestamp, so that all later events get higher numbers (rule
+    /// IR2). The paper also numbers the receipt; here only sent messages have numbers.
     pub fn hear(&mut self, stamp: Stamp) {
         self.0 = self.0.max(stamp.number);
     }

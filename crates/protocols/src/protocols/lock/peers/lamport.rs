@@ -1,7 +1,7 @@
 //! Lamport's mutual exclusion: every worker keeps the queue of all requests, and decides from it alone.
 //!
-//! Source: L. Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", 1978: its
-//! five rules, by their numbers.
+//! Source: L. Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", 1978. The five
+//! rules are numbered as in the paper.
 //!
 //! 1. To request the lock, a worker sends a timestamped request to all others and adds it to its own
 //!    queue.
@@ -59,11 +59,11 @@ impl Lamport {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Client {
     clock: Clock,
-    /// All requests that it knows of, in order, including its own.
+    /// All known requests, including this worker's, sorted by timestamp.
     queue: Vec<Stamp>,
-    /// Its own request, until it releases the lock.
+    /// This worker's request, until it releases the lock.
     request: Option<Stamp>,
-    /// The workers that have sent nothing later than that, in order.
+    /// The workers from which no message with a later timestamp than `request` has arrived, sorted.
     silent: Vec<NodeId>,
 }
 
@@ -118,7 +118,7 @@ impl Lock for Lamport {
         ran!(self.request(client, cx))
     }
 
-    /// Rule 3.
+    /// Removes this worker's request from its queue, and tells all other workers (rule 3).
     fn release(&self, client: &mut Client, _: Job, cx: &mut Cx) {
         client.request = None;
         client.forget(cx.me());
@@ -166,7 +166,7 @@ impl Lock for Lamport {
 }
 
 impl Lamport {
-    /// Rule 1.
+    /// Queues a timestamped request, and sends it to all other workers (rule 1).
     fn request(&self, client: &mut Client, cx: &mut Cx) {
         let stamp = client.clock.tick(cx.me());
         client.request = Some(stamp);
@@ -177,7 +177,7 @@ impl Lamport {
         }
     }
 
-    /// Rule 2.
+    /// Queues another worker's request, and acknowledges it (rule 2).
     fn on_request(&self, client: &mut Client, stamp: Stamp, cx: &mut Cx) {
         client.hear(stamp);
         client.enqueue(stamp);
@@ -188,13 +188,13 @@ impl Lamport {
         client.hear(stamp);
     }
 
-    /// Rule 4.
+    /// Removes the sender's requests from the queue (rule 4).
     fn on_release(&self, client: &mut Client, stamp: Stamp) {
         client.hear(stamp);
         client.forget(stamp.node);
     }
 
-    /// Whether rule 5 has become true in this step.
+    /// Grants the lock if the condition of rule 5 holds now, but did not hold `before` this step.
     fn progress(&self, before: bool, client: &Client) -> Progress {
         match client.request {
             Some(own) if !before && client.may_enter() => {
@@ -206,14 +206,15 @@ impl Lamport {
 }
 
 impl Client {
-    /// Rule 5.
+    /// Returns whether this worker's request is first, and all other workers have sent a later message (rule 5).
     fn may_enter(&self) -> bool {
         self.request.is_some()
             && self.queue.first() == self.request.as_ref()
             && self.silent.is_empty()
     }
 
-    /// A message with this timestamp has arrived.
+    /// Advances the clock to a message's timestamp. Stops waiting for the sender if the message is later
+    /// than this worker's request.
     fn hear(&mut self, stamp: Stamp) {
         self.clock.hear(stamp);
         if self.request.is_some_and(|own| own < stamp) {

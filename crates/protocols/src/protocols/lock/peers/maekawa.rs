@@ -72,28 +72,28 @@ impl Maekawa {
     }
 }
 
-/// What a worker remembers, both as one that wants the lock and as a member of quorums.
+/// A worker's state, both as a requester of the lock and as a member of quorums.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Client {
     clock: Clock,
-    /// Its own request, until it releases the lock.
+    /// This worker's request, until it releases the lock.
     request: Option<Stamp>,
-    /// The members that are not locked for it, in order. If there are none, it has the lock.
+    /// The quorum members that are not locked for `request`, sorted. When none is left, the worker holds the lock.
     awaited: Vec<NodeId>,
-    /// Those of them that have sent FAILED or were relinquished, in order.
+    /// The members in `awaited` that have sent FAILED or were relinquished, sorted.
     refused: Vec<NodeId>,
-    /// The members whose INQUIRE it has not answered yet.
+    /// The members whose INQUIRE this worker has not answered yet.
     asking: Vec<NodeId>,
-    /// Member: the request that it is locked for.
+    /// The request that this worker, as a quorum member, is locked for.
     locked: Option<Stamp>,
-    /// Member: whether it has sent INQUIRE.
+    /// Whether this member has sent INQUIRE about the request in `locked`.
     inquired: bool,
-    /// Member: the requests that wait, in order.
+    /// The requests that wait for this member, sorted by timestamp.
     waiting: Vec<Stamp>,
 }
 
 impl Client {
-    /// Whether it wants the lock or has it.
+    /// Returns whether the worker has requested the lock or holds it.
     pub fn wants(&self) -> bool {
         self.request.is_some()
     }
@@ -156,7 +156,7 @@ impl crate::protocols::wording::Worded for Message {
     }
 }
 
-/// What a worker says in a step. It hears its own messages in the same step.
+/// The messages that a worker sends in a step. Those addressed to itself are handled in the same step.
 struct Outbox {
     me: NodeId,
     to_itself: VecDeque<Message>,
@@ -267,7 +267,7 @@ impl Maekawa {
         self.settle(client, out)
     }
 
-    /// Delivers a worker's messages to itself.
+    /// Handles the messages that a worker has sent to itself. Returns the messages to others.
     fn settle(&self, client: &mut Client, mut out: Outbox) -> Vec<(NodeId, Message)> {
         while let Some(message) = out.to_itself.pop_front() {
             self.handle(client, message, &mut out);
@@ -298,7 +298,7 @@ impl Maekawa {
         }
     }
 
-    /// Member: a request arrives.
+    /// Locks this member for a request, or queues the request if the member is already locked.
     fn on_request(&self, client: &mut Client, of: Stamp, out: &mut Outbox) {
         client.clock.hear(of);
         let Some(current) = client.locked else { return lock(client, of, out) };
@@ -317,14 +317,14 @@ impl Maekawa {
     }
 }
 
-/// Member: is locked for this request from now on.
+/// Locks this member for the request `of`, and sends LOCKED.
 fn lock(client: &mut Client, of: Stamp, out: &mut Outbox) {
     client.locked = Some(of);
     client.inquired = false;
     out.say(of.node, Says::Locked, of);
 }
 
-/// Member: locks itself for the earliest waiting request.
+/// Unlocks this member, and locks it for the earliest waiting request, if any.
 fn pass_on(client: &mut Client, out: &mut Outbox) {
     client.locked = None;
     if !client.waiting.is_empty() {
@@ -333,7 +333,7 @@ fn pass_on(client: &mut Client, out: &mut Outbox) {
     }
 }
 
-/// Member: the request that it was locked for lets an earlier one go first.
+/// Puts the relinquished request back in the queue, and locks this member for the earliest one.
 fn on_relinquish(client: &mut Client, of: Stamp, out: &mut Outbox) {
     if client.locked == Some(of) {
         put(&mut client.waiting, of);
@@ -341,14 +341,14 @@ fn on_relinquish(client: &mut Client, of: Stamp, out: &mut Outbox) {
     }
 }
 
-/// Member: the lock is released.
+/// Frees this member after a release, and locks it for the next waiting request, if any.
 fn on_release(client: &mut Client, of: Stamp, out: &mut Outbox) {
     if client.locked == Some(of) {
         pass_on(client, out);
     }
 }
 
-/// A member is locked for this worker's request. With the last one it has the lock.
+/// Records that a member is locked for this worker's request. Once all members are, the worker holds the lock.
 fn on_locked(client: &mut Client, of: Stamp, from: NodeId) {
     if client.request == Some(of) {
         client.awaited.retain(|member| *member != from);
@@ -356,7 +356,7 @@ fn on_locked(client: &mut Client, of: Stamp, from: NodeId) {
     }
 }
 
-/// Another request comes first at this member, so the worker can answer every INQUIRE.
+/// Records that another request comes first at a member, and answers every pending INQUIRE with RELINQUISH.
 fn on_failed(client: &mut Client, of: Stamp, from: NodeId, out: &mut Outbox) {
     if client.request == Some(of) && client.awaited.contains(&from) {
         put(&mut client.refused, from);
@@ -366,7 +366,7 @@ fn on_failed(client: &mut Client, of: Stamp, from: NodeId, out: &mut Outbox) {
     }
 }
 
-/// A member asks whether this worker's request can succeed.
+/// Answers INQUIRE with RELINQUISH if the worker knows that it cannot succeed. Otherwise defers the answer.
 fn on_inquire(client: &mut Client, of: Stamp, from: NodeId, out: &mut Outbox) {
     let is_open = client.request == Some(of) && !client.has_lock();
     if !is_open || client.awaited.contains(&from) {
@@ -385,7 +385,7 @@ fn relinquish(client: &mut Client, of: Stamp, member: NodeId, out: &mut Outbox) 
     out.say(member, Says::Relinquish, of);
 }
 
-/// Inserts in order, once.
+/// Inserts `one` into a sorted vector, unless it is already there.
 fn put<T: Ord>(all: &mut Vec<T>, one: T) {
     if let Err(place) = all.binary_search(&one) {
         all.insert(place, one);

@@ -68,10 +68,10 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
 
 pub use words::NOTES;
 
-/// Workers are in one data centre.
+/// The minimum and maximum latency between workers, which are in one data centre.
 const LATENCY: (Span, Span) = (Span::us(500), Span::ms(2));
 
-/// All other workers, in order.
+/// Returns all other workers, in order.
 fn peers(cx: &Cx<impl Lock>) -> Vec<NodeId> {
     cx.nodes(Role::Worker).filter(|peer| *peer != cx.me()).collect()
 }
@@ -95,7 +95,7 @@ fn requests(label: Text, stamps: &[Stamp]) -> Option<Item> {
     cards::queue(label, stamps.iter().map(|it| (it.number.into(), Some(it.node))).collect())
 }
 
-/// The workers' letters: `(b, c)`.
+/// Formats workers as a list of their letters: `(b, c)`.
 fn letters(nodes: &[NodeId]) -> String {
     let letters: Vec<String> = nodes.iter().map(|node| worker_letter(*node).to_string()).collect();
     format!("({})", letters.join(", "))
@@ -105,7 +105,7 @@ fn listed<T: Display>(all: impl IntoIterator<Item = T>) -> String {
     all.into_iter().map(|one| one.to_string()).collect::<Vec<_>>().join(" ")
 }
 
-/// A row, unless the value is empty.
+/// Returns a row, or `None` if the value is an empty string or an empty list.
 fn row(label: Text, value: String) -> Option<Row> {
     let empty = value.is_empty() || value == "()";
     (!empty).then(|| Row::new(label, value))

@@ -11,7 +11,7 @@ use crate::sorted;
 const MOST_IN_PAIRS: u8 = 3;
 const POINTS: u8 = 7;
 
-/// The members that a worker asks, in order.
+/// Returns the members of the quorum of `node`, sorted.
 pub(super) fn quorum(node: NodeId, workers: u8) -> Vec<NodeId> {
     // Every difference between two points occurs exactly once in the line.
     let (points, line): (u8, &[u8]) =

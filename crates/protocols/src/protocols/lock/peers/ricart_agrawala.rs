@@ -72,13 +72,13 @@ impl RicartAgrawala {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Client {
-    /// The highest number that it has seen or used.
+    /// The highest request number that this worker has seen or used.
     clock: Clock,
-    /// Its own request, until it releases the lock.
+    /// This worker's request, until it releases the lock.
     request: Option<Stamp>,
-    /// The workers that have not replied, in order. If there are none, it has the lock.
+    /// The workers that have not replied to `request`, sorted. When none is left, this worker holds the lock.
     awaited: Vec<NodeId>,
-    /// The requests whose replies it has deferred, in the order of arrival.
+    /// The requests whose replies are deferred, in the order of arrival.
     deferred: Vec<Stamp>,
 }
 
@@ -182,7 +182,7 @@ impl Lock for RicartAgrawala {
 }
 
 impl RicartAgrawala {
-    /// Asks all others, with a number higher than any seen.
+    /// Sends REQUEST to all other workers, with a number higher than any seen.
     fn request(&self, client: &mut Client, cx: &mut Cx) {
         let stamp = client.clock.tick(cx.me());
         self.keep(client, cx);
@@ -193,7 +193,7 @@ impl RicartAgrawala {
         }
     }
 
-    /// Another worker wants the lock. It gets a reply now, or after this worker has released the lock.
+    /// Replies to another worker's request, or defers the reply until the release if this worker comes first.
     fn on_request(&self, client: &mut Client, stamp: Stamp, cx: &mut Cx) {
         client.clock.hear(stamp);
         self.keep(client, cx);
@@ -204,7 +204,7 @@ impl RicartAgrawala {
         }
     }
 
-    /// Whether this worker's own request comes first.
+    /// Returns whether the request `own` has priority over `other`.
     fn comes_first(&self, own: Stamp, other: Stamp) -> bool {
         if self.breaks_ties { own < other } else { own.number < other.number }
     }
@@ -214,7 +214,7 @@ impl RicartAgrawala {
         cx.send(to.node, Message::Reply { to, from });
     }
 
-    /// With the last reply the worker has the lock.
+    /// Records a reply. Once all other workers have replied, this worker holds the lock.
     fn on_reply(&self, client: &mut Client, to: Stamp, from: NodeId) -> Progress {
         let awaited = client.request == Some(to) && client.awaited.contains(&from);
         client.awaited.retain(|peer| !awaited || *peer != from);

@@ -70,7 +70,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("redis").workloa
 
 pub use words::NOTES;
 
-/// A key as a lock.
+/// A lock that is one key in a single Redis server.
 #[derive(Clone, Debug)]
 struct RedisLock {
     key: KeyLock,

@@ -1,7 +1,7 @@
 //! Master and replica: two Redis servers that replicate.
 //!
-//! The service's `Replication` decides; this file has its connections and clocks. Not modelled: the
-//! acknowledgement that a replica sends every second. Only `WAIT` looks at one here, and asks for it.
+//! The logic is in the service's `Replication`; this file adds the connections and timers. The acknowledgement that a
+//! replica sends every second is not modelled: only `WAIT` needs acknowledgements here, and it requests them.
 
 use litemap::LiteMap;
 
@@ -23,7 +23,8 @@ use crate::services::redis::{Bytes, Effects, Key, Reply, Request};
 use crate::sorted;
 use crate::text::Text;
 
-/// A date to count the bytes of a history by: all dates of our time have as many digits.
+/// An arbitrary Unix time in milliseconds, used to compute the size of replicated commands. Only its
+/// number of digits matters, which is the same for all present-day dates.
 const SOME_DAY: u64 = 1_700_000_000_000;
 
 /// `repl-timeout`: how long a replica waits for the answer to `PSYNC`.
@@ -40,7 +41,7 @@ pub(super) struct Server {
 pub(super) struct Member {
     redis: Redis,
     part: Replication<NodeId, (NodeId, Call)>,
-    /// Master: where in the history the last command of each client ended.
+    /// The replication offset after each client's last command, which the master needs for `WAIT`.
     ends: LiteMap<NodeId, u64>,
 }
 
@@ -53,8 +54,8 @@ impl Actor for Server {
         Stored::default()
     }
 
-    /// At first the second server is the replica of the first, and in step with it. After a restart a
-    /// server knows only what its configuration says: whose replica it is.
+    /// Starts the server. At first, the second server is a synchronised replica of the first. After a restart, a server
+    /// has lost its replication state, and knows only from its configuration whether it is the replica.
     fn boot(&self, cx: &mut Cx) -> Member {
         let disk = cx.disk().clone();
         let other = other(cx);
@@ -167,7 +168,7 @@ fn role(is_replica: bool) -> Text {
     if is_replica { Text::new("replica", "从节点") } else { Text::new("master", "主节点") }
 }
 
-/// The place of the other server, from 0.
+/// Returns the index of the other Redis server: 0 or 1.
 fn other(cx: &Cx) -> u8 {
     u8::from(cx.me() == cx.server(0))
 }
@@ -194,13 +195,13 @@ impl Member {
         send_reply(from, call, reply, cx);
     }
 
-    /// Master: deletes an expired key, on the replica, too.
+    /// Deletes an expired key on the master, and replicates the deletion.
     fn expire_key(&mut self, persistence: Persistence, key: &Key, cx: &mut Cx) {
         let effects = self.redis.expire_key(persistence, key, cx);
         self.tell(&effects, cx);
     }
 
-    /// Replica: a key has expired, but only the master deletes it.
+    /// Marks a key as expired on the replica. The key stays until the master deletes it.
     fn keep_due_key(&mut self, key: Key) {
         self.redis.due.push(key);
         sorted::sort(&mut self.redis.due);
@@ -216,7 +217,8 @@ impl Member {
         }
     }
 
-    /// Master: a client waits until `replicas` have everything up to its last command.
+    /// Handles `WAIT` on the master: delays the reply until enough replicas have acknowledged the
+    /// client's last command.
     fn wait(&mut self, from: NodeId, call: Call, replicas: i64, timeout_ms: u64, cx: &mut Cx) {
         // A restarted server knows no command of this connection. The connection is gone as well, so
         // nobody answers.
@@ -235,7 +237,7 @@ impl Member {
         }
     }
 
-    /// Master: a client's `WAIT` times out. It is told how many replicas have come far enough.
+    /// Ends a `WAIT` that has timed out, and tells the client how many replicas have acknowledged its last command.
     fn end_wait(&mut self, client: NodeId, cx: &mut Cx) {
         if let Some(((_, call), count)) = self.part.time_out(|(waiting, _)| *waiting == client) {
             send_reply(client, call, Reply::Integer(count), cx);
@@ -246,7 +248,7 @@ impl Member {
         self.part.link() == Some(Link::Connected) && self.part.offset() == place.after
     }
 
-    /// Replica: asks its master for what it has missed.
+    /// Reconnects the replica to its master, and asks for the changes that it has missed.
     fn reconnect(&mut self, master: NodeId, cx: &mut Cx) {
         self.part.lose_master();
         self.ask_to_go_on(master, cx);
@@ -258,7 +260,7 @@ impl Member {
         cx.set_timer(Timer::Down, HANDSHAKE_TIMEOUT);
     }
 
-    /// Replica: repeats what the master has done.
+    /// Applies the master's changes on the replica.
     fn replay(&mut self, persistence: Persistence, told: &Told, cx: &mut Cx) {
         self.part.hear_bytes(told.place.bytes);
         let effects = told.effects();
@@ -267,13 +269,13 @@ impl Member {
         self.redis.append(persistence, &effects, cx);
     }
 
-    /// Replica: says how far it has come, without the question itself.
+    /// Sends the replica's offset to the master. The offset does not yet include the `GETACK` that asked for it.
     fn acknowledge(&mut self, place: &Place, master: NodeId, cx: &mut Cx) {
         cx.send(master, Message::Ack(self.part.offset()));
         self.part.hear_bytes(place.bytes);
     }
 
-    /// Replica: the master's snapshot replaces everything.
+    /// Replaces all of the replica's data with the master's snapshot.
     fn on_full_resync(
         &mut self,
         persistence: Persistence,
@@ -291,13 +293,13 @@ impl Member {
         cx.send(master, Message::Ack(offset));
     }
 
-    /// Replica: it has missed nothing.
+    /// Resumes replication without a snapshot, since the replica has missed nothing.
     fn on_continue(&mut self, id: &Bytes, cx: &mut Cx) {
         cx.cancel_timer(Timer::Down);
         self.part.on_continue(id.clone());
     }
 
-    /// Master: a replica has come this far, which may be what clients wait for.
+    /// Records a replica's offset on the master, and answers each `WAIT` that is now satisfied.
     fn on_ack(&mut self, replica: NodeId, offset: u64, cx: &mut Cx) {
         for ((client, call), count) in self.part.on_ack(&replica, offset) {
             cx.cancel_timer(Timer::Wait(client));
@@ -305,7 +307,7 @@ impl Member {
         }
     }
 
-    /// Master: a replica asks for what it has missed.
+    /// Answers a replica's `PSYNC`: lets it continue from its offset, or sends it a full snapshot.
     fn psync(&mut self, replica: NodeId, id: &Bytes, offset: u64, cx: &mut Cx) {
         let offset = i64::try_from(offset).unwrap_or(-1);
         let answer = match self.part.psync(replica, id, offset) {
@@ -315,7 +317,7 @@ impl Member {
         cx.send(replica, answer);
     }
 
-    /// The other server has restarted. A replica asks it for what it has.
+    /// Drops the connection to the other server, which has restarted. A replica then reconnects.
     fn on_closed(&mut self, other: NodeId, cx: &mut Cx) {
         self.part.lose_replica(&other);
         if self.redis.is_replica {
@@ -323,7 +325,7 @@ impl Member {
         }
     }
 
-    /// `REPLICAOF` the other server: what only this one has is lost.
+    /// Handles `REPLICAOF`: becomes a replica of the other server. Data that only this server has will be lost.
     fn follow(&mut self, persistence: Persistence, monitor: NodeId, cx: &mut Cx) {
         cx.send(monitor, Message::Following);
         if self.redis.is_replica {
@@ -342,7 +344,7 @@ impl Member {
         cx.save(persistence.kept(self.redis.stored(cx)));
     }
 
-    /// `REPLICAOF NO ONE`: becomes the master with what it has, and deletes the keys that are due.
+    /// Handles `REPLICAOF NO ONE`: becomes the master with its current data, and deletes the expired keys.
     fn lead(&mut self, persistence: Persistence, monitor: NodeId, cx: &mut Cx) {
         cx.cancel_timer(Timer::Down);
         self.redis.is_replica = false;

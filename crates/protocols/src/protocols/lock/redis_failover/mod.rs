@@ -8,8 +8,8 @@
 //! - `wait: one-replica` asks by `WAIT` whether the replica has the lock, and gives it back if not. With
 //!   fencing, no single fault then costs money, but nobody gets the lock while there is no replica. This is
 //!   not consensus: the master has already granted the lock, it is up to the client to act on a low count,
-//!   and with several replicas another one than that which answered may be promoted.
-//! - `persistence: off` lets a master restart empty before anybody has missed it. Its replica follows, and
+//!   and with several replicas, the promoted one may not be the one that answered.
+//! - `persistence: off` lets a master restart empty before its crash is detected. Its replica follows, and
 //!   loses everything, too (Redis manual, "Safety of replication when master has persistence turned off").
 //!   `WAIT` does not help against that.
 
@@ -79,7 +79,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] =
 
 pub use words::NOTES;
 
-/// The monitor's place among the servers.
+/// The monitor's index among the servers.
 const MONITOR: u8 = 2;
 
 /// The `WAIT` time-out. It must be shorter than [`REPLY_TIMEOUT`](super::REPLY_TIMEOUT), or the client
@@ -124,7 +124,7 @@ impl FailoverLock {
         client.ask_server(MONITOR, job, ask, get_master(), cx);
     }
 
-    /// The master has not answered a renewal, or is a replica by now. There may be another one.
+    /// Asks the monitor for the current master, because the old one has not answered a renewal or is now a replica.
     fn look_for_master(&self, client: &mut Client, job: Job, cx: &mut Cx<Self>) {
         self.key.on_reply_timeout(client, cx);
         self.ask_for_master(client, job, Ask::NewMaster, cx);
@@ -144,7 +144,8 @@ impl FailoverLock {
         }
     }
 
-    /// With `wait`, a client that was granted the lock first asks whether the replica has it, too.
+    /// Handles the reply to a lock request. With `wait: one-replica`, a client that was granted the lock
+    /// first asks whether the replica has it, too.
     fn on_lock_reply(
         &self,
         client: &mut Client,
@@ -160,8 +161,8 @@ impl FailoverLock {
         Progress::Pending
     }
 
-    /// Gives back a lock that the replica may not have. The next try has the same job number, so it goes
-    /// on counting connections: replies over the old ones may still come.
+    /// Accepts the lock if the replica has it, and otherwise releases it. The client keeps its connection
+    /// number: the next try has the same job number, and replies over old connections may still arrive.
     fn on_wait_reply(
         &self,
         client: &mut Client,

@@ -24,7 +24,7 @@ pub(super) struct Monitor {
 /// What Sentinel keeps in its configuration file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Memory {
-    /// Which server, from 0, is the master.
+    /// The master's index among the servers, from 0.
     master: u8,
     /// Whether the other server was the master before, and does not know yet that it is a replica now.
     deposed: bool,
@@ -79,7 +79,7 @@ impl Actor for Monitor {
 }
 
 impl Monitor {
-    /// Names the master, and checks that it is alive.
+    /// Tells a client which server is the master, and checks that the master is alive.
     fn tell_master(&self, memory: &mut Memory, client: NodeId, call: Call, cx: &mut Cx<Self>) {
         cx.send(client, Message::MasterIs { call, master: memory.master });
         if !cx.is_set(Timer::Down) {
@@ -96,8 +96,8 @@ fn depose(memory: &Memory, cx: &mut Cx<Monitor>) {
     cx.send(cx.server(1 - memory.master), Message::Follow(memory.master));
 }
 
-/// The master has been silent for too long. It may be dead, slow or out of reach: nobody can tell. Only a
-/// replica is asked to take its place.
+/// Promotes the replica, because the master has been silent for too long. The monitor cannot tell whether the master is
+/// dead, slow or unreachable. A former master is promoted only after it has become a replica.
 fn promote(memory: &Memory, cx: &mut Cx<Monitor>) {
     if !memory.deposed {
         cx.send(cx.server(1 - memory.master), Message::Lead);
@@ -112,13 +112,13 @@ fn switch_master(memory: &mut Memory, from: NodeId, cx: &mut Cx<Monitor>) {
     }
 }
 
-/// The former master is a replica now.
+/// Records that the former master is now a replica.
 fn on_following(memory: &mut Memory, from: NodeId, cx: &mut Cx<Monitor>) {
     memory.deposed &= from != cx.server(1 - memory.master);
     cx.save(*memory);
 }
 
-/// The master is alive.
+/// Cancels the failover timer, because the master has answered.
 fn on_pong(cx: &mut Cx<Monitor>) {
     cx.cancel_timer(Timer::Down);
 }

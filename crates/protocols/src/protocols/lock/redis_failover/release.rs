@@ -1,11 +1,11 @@
-//! A release that gets no reply: the client asks the monitor for the master, and releases the lock there.
+//! Retries a release that gets no reply: the client asks the monitor for the master, and releases the lock there.
 
 use super::{FailoverLock, MONITOR, get_master};
 use crate::protocols::lock::redis_server::{Ask, Call, Message, delete_own};
 use crate::protocols::lock::timers::Timer;
 use crate::protocols::lock::{Cx, Job, REPLY_TIMEOUT};
 
-/// How often a client asks the monitor before it leaves the lock to expire.
+/// The maximum number of times that a client asks the monitor, before it lets the lock expire.
 const MOST_TRIES: u8 = 4;
 
 /// A release that no master has confirmed.
@@ -31,7 +31,7 @@ impl Unconfirmed {
     }
 }
 
-/// The master has not confirmed the release. By now there may be another one.
+/// Asks the monitor for the current master, because the release was not confirmed. Gives up after `MOST_TRIES`.
 pub(super) fn on_unlock_timeout(release: &mut Option<Unconfirmed>, cx: &mut Cx<FailoverLock>) {
     *release = release.filter(|it| it.tries < MOST_TRIES);
     if let Some(release) = release {

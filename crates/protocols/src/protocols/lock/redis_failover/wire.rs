@@ -1,4 +1,4 @@
-//! What the servers, the monitor and the clients say to each other.
+//! The messages of replication and failover, between the servers, the monitor and the clients.
 
 use crate::kernel::{Countdown, Dated, Span};
 use crate::protocols::lock::redis_server::{Call, Stored};
@@ -8,57 +8,57 @@ use crate::services::redis::replication::ReplicationId;
 use crate::services::redis::{Effect, Effects};
 use crate::text::Text;
 
-/// Master and replica at first, and the monitor.
+/// The names of the initial master, the initial replica, and the monitor.
 pub(super) const SERVERS: [&str; 3] = ["redis-1", "redis-2", "monitor"];
 
-/// What they say besides Redis' own requests and replies.
+/// A message of replication or failover. Ordinary Redis requests and replies have a separate type.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Message {
-    /// Monitor to client: which server, from 0, is the master.
+    /// The monitor tells a client the master's index among the servers, from 0.
     MasterIs {
         call: Call,
         master: u8,
     },
-    /// Master to replica: what one command has changed.
+    /// The master sends the replica the changes that one command made.
     Told(Told),
-    /// Master to replica: how far have you come?
+    /// The master asks for the replica's offset.
     GetAck(Place),
-    /// Replica to master: this many bytes.
+    /// The replica reports its offset, in bytes.
     Ack(u64),
-    /// Replica to master: continue this history from this byte.
+    /// The replica asks to resume replication with this replication ID, from this offset.
     Psync(ReplicationId, u64),
-    /// Master to replica: a snapshot, taken at this byte of this history.
+    /// The master sends a snapshot, with its replication ID and offset.
     FullResync(ReplicationId, u64, Stored),
-    /// Master to replica: we continue, in the history of this name.
+    /// The master agrees to resume replication, under this replication ID.
     Continue(ReplicationId),
-    /// From a restarted server: its old connections are gone.
+    /// A restarted server reports that its old connections are closed.
     Closed,
     Ping,
     Pong,
-    /// Monitor to server: be the replica of this one.
+    /// The monitor tells a server to become a replica of the server with this index.
     Follow(u8),
-    /// Monitor to server: be the master.
+    /// The monitor tells a server to become the master.
     Lead,
-    /// Server to monitor: I am the master.
+    /// A server confirms to the monitor that it is the master.
     Leading,
-    /// Server to monitor: I am a replica.
+    /// A server confirms to the monitor that it is a replica.
     Following,
 }
 
-/// Where in the history a message stands. After a lost message there is a gap, by which the replica
-/// notices that its connection is gone.
+/// A message's position in the replication stream. A lost message leaves a gap, which the replica treats
+/// as a broken connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Place {
-    /// The bytes before it.
+    /// The offset at which the message starts, in bytes.
     pub(super) after: u64,
-    /// Its own length.
+    /// The message's length in bytes.
     pub(super) bytes: u64,
 }
 
-/// What one command has changed, on its way to a replica.
+/// The changes that one command made, as sent to a replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Told {
-    /// The commands to repeat, each with what is left until the date in it.
+    /// The commands to replay, each with the time until its expiry date, if it has one.
     commands: Vec<(Effect, Option<Countdown>)>,
     pub(super) place: Place,
 }
@@ -73,7 +73,7 @@ impl Told {
         Told { commands: effects.0.iter().map(dated).collect(), place }
     }
 
-    /// The changes, with their dates counted from now.
+    /// Returns the changes, with their expiry times relative to now.
     pub(super) fn effects(&self) -> Effects {
         let now = |(effect, left): &(Effect, Option<Countdown>)| match left {
             Some(left) => {

@@ -38,7 +38,7 @@ fn items(keyspace: &Keyspace, lock: &Key, left: Option<Span>) -> Vec<Item> {
         _ => (holder.is_some() && left.is_none()).then(|| cards::NEVER_EXPIRES.into()),
     };
     let mut items = vec![cards::lock(holder, left, note)];
-    // Clients differ in what they call the counter, but none has a third key.
+    // Clients use different names for the token counter, but it is always the only key besides the lock.
     let counter = keyspace.iter().find(|(key, _)| *key != lock);
     items.extend(counter.map(|(_, last)| Item::token(cards::LAST_GIVEN, last)));
     items

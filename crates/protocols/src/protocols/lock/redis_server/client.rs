@@ -1,4 +1,4 @@
-//! A worker's client: takes a key of one Redis as a lock, renews it and gives it back.
+//! A worker's client, which acquires, renews and releases a lock that is a key in one Redis server.
 
 use super::wire::{Ask, Call, Message, fence_key, is_held_by, lock_key};
 use crate::kernel::{Rule, Span};
@@ -13,17 +13,17 @@ use crate::text::Text;
 
 pub const WAITS_FOR_REDIS: Text = Text::new("waits for Redis’ reply about", "在等 Redis 响应");
 
-/// A lock whose clients are these.
+/// A lock that has the shared timer type, and so can use this module's client.
 pub trait InRedis: Lock<Timer = Timer> {}
 
 impl<L: Lock<Timer = Timer>> InRedis for L {}
 
-/// Each attempt has its own number, so it may count its connections from 0.
+/// The client's state. Connection numbers can restart at 0, because requests also carry the attempt's number.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Client {
     pub waits_for: Option<Ask>,
     pub connection: u8,
-    /// The server, from 0, that it takes for the master.
+    /// The index, from 0, of the server that the client believes to be the master.
     pub master: u8,
 }
 
@@ -42,7 +42,8 @@ impl Client {
         cx: &mut Cx<impl InRedis>,
     ) {
         if self.waits_for == Some(ask) {
-            // A short lease is renewed again before the time-out. The old reply must not pass for the new one.
+            // A short lease is renewed again before the last renewal times out. A new connection keeps
+            // the old reply from being mistaken for the new one.
             self.connection = self.connection.wrapping_add(1);
         }
         self.waits_for = Some(ask);
@@ -58,7 +59,8 @@ impl Client {
         self.ask(job, Ask::HOLDER, Request::words(&format!("GET {}", lock_key(job.order))), cx);
     }
 
-    /// The attempt that waits for this reply, if it still does. It stops waiting.
+    /// Accepts the reply to `call` if the client is waiting for it: stops waiting, and returns the
+    /// attempt. Returns `None` for any other reply.
     pub fn hears(
         &mut self,
         job: Option<Job>,
@@ -99,7 +101,7 @@ pub enum Acquire {
     SetnxThenExpire,
 }
 
-/// How clients use a key as a lock.
+/// The settings of a lock that is a Redis key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct KeyLock {
     pub acquire: Acquire,
@@ -173,13 +175,15 @@ impl KeyLock {
         }
     }
 
-    /// The fencing token in a reply. Without a number it is 0, older than any token.
+    /// Returns the fencing token in a reply, if fencing is on. A reply without a number gives 0, which is
+    /// older than any real token.
     pub fn fence(&self, reply: &Reply) -> Option<Fence> {
         let token = if let Reply::Integer(token) = reply { *token } else { 0 };
         self.fencing.then_some(Fence(token.unsigned_abs()))
     }
 
-    /// The lock has no time to live yet, so nobody else can have drawn a token since it was taken.
+    /// Takes the fencing token, and asks Redis to set the lock's time to live. The lock cannot expire
+    /// until then, so no other worker can have drawn a token since it was acquired.
     fn on_token_reply(
         &self,
         client: &mut Client,
@@ -228,7 +232,7 @@ impl KeyLock {
         }
     }
 
-    /// A third of the lease is over: ask for a whole one again.
+    /// Asks Redis to reset the lease to its full length. The watchdog does this after each third of the lease.
     pub fn renew(&self, client: &mut Client, job: Job, cx: &mut Cx<impl InRedis>) {
         if client.waits_for == Some(Ask::HOLDER) {
             // The connection is in use, so the watchdog misses its turn.
@@ -245,7 +249,8 @@ impl KeyLock {
         client.ask(job, Ask::Renewal, request, cx);
     }
 
-    /// If the lock is somebody else's by now, the worker is not told and works on, as with Redisson.
+    /// Handles the result of a renewal. If the lock is lost, the watchdog stops but the work continues,
+    /// as with Redisson.
     fn on_renewal_reply(&self, reply: &Reply, cx: &mut Cx<impl InRedis>) -> Progress {
         if *reply == Reply::Integer(1) {
             return Progress::Renewed(cx.take_timer(Timer::SinceAsked).unwrap_or_default());
@@ -264,7 +269,7 @@ impl KeyLock {
         }
     }
 
-    /// Redis has not answered. The client cannot know whether the request was executed.
+    /// Gives up a request that Redis has not answered. The client cannot know whether it was executed.
     pub fn on_reply_timeout(&self, client: &mut Client, cx: &mut Cx<impl InRedis>) -> Progress {
         cx.cancel_timer(Timer::SinceAsked);
         client.connection = client.connection.wrapping_add(1);
@@ -290,13 +295,13 @@ impl KeyLock {
     }
 }
 
-/// Deletes the lock if it is still the client's own.
+/// Builds the request that deletes the lock only if `job` still holds it.
 pub fn delete_own(job: Job) -> Request {
     let (lock, token) = (lock_key(job.order), job.id.to_string());
     Request::eval(Script::CompareAndDelete, &[lock.into()], &[token.into()])
 }
 
-/// Nobody waits for this reply. It may say what became of a release.
+/// Handles a reply that the client is not waiting for. If it answers a release, records the result.
 pub fn on_late_reply(call: Call, reply: &Reply, cx: &mut Cx<impl InRedis>) -> (Rule, Progress) {
     if call.ask == Ask::Release {
         cx.happens(RELEASE.ended(call.job.number, is_granted(reply)));

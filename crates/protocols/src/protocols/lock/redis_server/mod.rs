@@ -25,13 +25,13 @@ pub use stored::{
 };
 pub use wire::{Ask, Call, Message, Timer, hold, lock_key};
 
-/// A server on its own.
+/// A standalone Redis server, without replication.
 #[derive(Clone, Copy, Debug)]
 pub struct Server {
     pub persistence: Persistence,
-    /// By what it counts times to live. Redis takes the time of day.
+    /// The clock that measures times to live. Real Redis uses the wall clock.
     pub clock: Clock,
-    /// How long it stays away after a crash, if it does: until every lease that it may have forgotten is over.
+    /// How long the server ignores requests after a restart, if at all, so that any lease that it forgot can expire.
     pub stays_away: Option<Span>,
 }
 
@@ -121,18 +121,18 @@ impl Server {
     }
 }
 
-/// Drops requests until every lease that it may have forgotten in a crash is over.
+/// Drops a request. After a crash, the server waits until every lease that it may have forgotten has expired.
 fn keep_away() {}
 
-/// Answers again.
+/// Ends the wait after a restart: the server answers requests again.
 fn rejoin() {}
 
-/// What was written to the append-only file is durable from now on.
+/// Syncs the append-only file, which makes all earlier writes durable.
 pub fn fsync(cx: &mut Cx<impl RedisNode>) {
     cx.sync();
 }
 
-/// Writes changes to the append-only file, if there is one. It then holds what is `stored`.
+/// Writes changes to the append-only file, if there is one. `stored` returns the file's new contents.
 pub fn append<A: RedisNode>(
     persistence: Persistence,
     effects: &Effects,
@@ -152,7 +152,7 @@ pub fn append<A: RedisNode>(
     }
 }
 
-/// Redis counts times to live by the time of day.
+/// Returns the clock that `timer` runs on. Redis measures times to live by the wall clock.
 pub fn clock(timer: &Timer) -> Clock {
     match timer {
         Timer::Expiry(_) => Clock::Wall,
@@ -160,7 +160,7 @@ pub fn clock(timer: &Timer) -> Clock {
     }
 }
 
-/// A node with a Redis on it.
+/// A node that runs a Redis server.
 pub trait RedisNode: Actor<Disk = Stored, Timer = Timer> {}
 
 impl<A: Actor<Disk = Stored, Timer = Timer>> RedisNode for A {}
@@ -169,15 +169,15 @@ impl<A: Actor<Disk = Stored, Timer = Timer>> RedisNode for A {}
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Redis {
     pub keyspace: Keyspace,
-    /// Whether it is a replica, which only its master may change.
+    /// Whether this server is a replica, whose data only its master may change.
     pub is_replica: bool,
-    /// Replica: expired keys that the master has not deleted yet.
+    /// The expired keys that a replica keeps until the master deletes them.
     pub due: Vec<Key>,
     pub channels: Channels<NodeId>,
 }
 
 impl Redis {
-    /// Loads the disk. A key that expired while Redis was down is due at once.
+    /// Starts Redis with the data on `disk`. A key whose time to live ended while Redis was down expires at once.
     pub fn start(disk: &Stored, cx: &mut Cx<impl RedisNode>) -> Redis {
         let mut redis = Redis::default();
         redis.load(disk, cx);
@@ -195,7 +195,7 @@ impl Redis {
         }
     }
 
-    /// Performs a request and writes to the append-only file what it changed.
+    /// Executes a request, and writes its changes to the append-only file.
     pub fn perform(
         &mut self,
         persistence: Persistence,
@@ -231,7 +231,7 @@ impl Redis {
         append(persistence, effects, |cx| self.stored(cx), cx);
     }
 
-    /// What a disk would hold if everything were written now.
+    /// Returns what the disk would hold if everything were written now.
     pub fn stored(&self, cx: &Cx<impl RedisNode>) -> Stored {
         let left = |key: &Key| {
             let left = cx.remaining(Timer::Expiry(key.clone()));
@@ -255,7 +255,7 @@ fn holder(keyspace: &Keyspace) -> Option<NodeId> {
     worker_of(keyspace.get(key.as_bytes()).or_else(owner)?)
 }
 
-/// The deadlines of keys, as timers.
+/// An adapter that keeps the deadlines of keys as the node's timers.
 pub struct Expiries<'c, 'a, 'w, A> {
     pub cx: &'c mut Cx<'a, 'w, A>,
     pub due: &'c mut Vec<Key>,

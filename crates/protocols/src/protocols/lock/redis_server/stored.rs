@@ -25,7 +25,8 @@ impl Persistence {
         })
     }
 
-    /// What of it reaches the disk: without an append-only file, the configuration alone.
+    /// Returns the part of `stored` that is written to disk. Without an append-only file, that is only
+    /// the configuration.
     pub fn kept(self, stored: Stored) -> Stored {
         match self.0 {
             Some(_) => stored,
@@ -44,7 +45,7 @@ impl Persistence {
 /// When a written change becomes durable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Durability {
-    /// Before the reply.
+    /// The change is synced before the reply is sent.
     AtOnce,
     Within(Span),
 }
@@ -53,15 +54,15 @@ pub enum Durability {
 pub struct Stored {
     /// Whether the server has run before.
     pub began: bool,
-    /// Whether its configuration makes it a replica of the other server.
+    /// Whether the configuration makes this server a replica of the other one.
     pub follows: bool,
     pub keyspace: Keyspace,
-    /// What is left of each time to live. These count down while Redis is down.
+    /// The remaining time to live of each key that has one. These keep counting down while Redis is down.
     pub dates: Vec<(Key, Countdown)>,
 }
 
 impl Stored {
-    /// `left` says what is left of a key's time to live.
+    /// Takes a snapshot of `keyspace`. `left` returns a key's remaining time to live.
     pub fn of(keyspace: &Keyspace, left: impl Fn(&Key) -> Option<Span>) -> Stored {
         let dated = |(key, _): (&Key, _)| Some((key.clone(), Countdown::of(left(key)?)));
         let dates = keyspace.iter().filter_map(dated).collect();
@@ -72,7 +73,7 @@ impl Stored {
         self.dates.iter().map(|(key, left)| (key, left.local()))
     }
 
-    /// Tells what is left of a key's time to live.
+    /// Returns a key's remaining time to live.
     pub(crate) fn left(&self, key: &Key) -> Option<Span> {
         self.dates.iter().find(|(dated, _)| dated == key).map(|(_, left)| left.local())
     }

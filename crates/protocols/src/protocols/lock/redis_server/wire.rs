@@ -1,4 +1,4 @@
-//! What a client and Redis say to each other, and what they wait for.
+//! The messages between a client and Redis, and the server's timers.
 
 use super::is_granted;
 use crate::kernel::{Dated, NodeId, Span};
@@ -9,37 +9,37 @@ use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded,
 use crate::services::redis::{Key, Reply, Request};
 use crate::text::Text;
 
-/// What a client asks for.
+/// The purpose of a client's request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Ask {
-    /// Which server is the master.
+    /// Asks the monitor which server is the master.
     Master,
-    /// The same, since the last one did not answer a renewal.
+    /// Asks for the master again, because a renewal failed at the previous one.
     NewMaster,
     Lock,
-    /// The next fencing token, when it is not drawn with the lock.
+    /// Asks for the next fencing token, if that does not come with the lock.
     Token,
-    /// A time to live for a lock that has none.
+    /// Sets a time to live on a lock that has none.
     Expiry(Option<Fence>),
-    /// How many replicas have the lock.
+    /// Asks with `WAIT` how many replicas have the lock.
     Replicas(Option<Fence>),
-    /// A longer lease.
+    /// Renews the lease.
     Renewal,
     Release,
-    /// A lock that counts how often it is held.
+    /// Acquires Redisson's reentrant lock, which counts how many times its owner holds it.
     Hold,
-    /// To be told when it is free.
+    /// Subscribes to notifications that the lock is free.
     Subscribe,
     Unsubscribe,
-    /// One hold less.
+    /// Decrements the hold count of Redisson's reentrant lock.
     Unlock,
 }
 
-/// By what a client knows a reply.
+/// The identifier that matches a reply to its request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Call {
     pub job: JobId,
-    /// Which of the attempt's connections, from 0.
+    /// The connection's number within the attempt, from 0.
     pub connection: u8,
     pub ask: Ask,
 }
@@ -54,7 +54,7 @@ pub enum Message {
         call: Call,
         reply: Reply,
     },
-    /// To those who have subscribed.
+    /// A message that Redis pushes to a channel's subscribers.
     Published(Reply),
 }
 
@@ -115,8 +115,10 @@ fn on_one_line(reply: &Reply) -> String {
     format!("[{}]", items.join(", "))
 }
 
-/// Reads the reply to [`Ask::Hold`]: the token, if the lock has one, or what is left of somebody else's lease. A lock
-/// without a lease, whose `PTTL` is -1, lasts until it is released. An error grants nothing.
+/// Parses the reply to [`Ask::Hold`]. Returns `Ok` with the fencing token, if any, when the lock was
+/// granted, and otherwise `Err` with the remaining time of the holder's lease.
+///
+/// A lock without a lease, whose `PTTL` is -1, lasts until it is released. An error reply is never a grant.
 pub fn hold(reply: &Reply) -> Result<Option<Fence>, Span> {
     let taken = |left: i64| Err(u64::try_from(left).map_or(Span::LONGEST, Span::ms));
     match reply {
@@ -132,7 +134,8 @@ pub fn hold(reply: &Reply) -> Result<Option<Fence>, Span> {
 }
 
 impl Ask {
-    /// The lock's holder, read with `GET`. This released enum cannot gain a variant, so an impossible token stands for one.
+    /// The request that reads the lock's holder with `GET`. This enum is released and cannot gain a
+    /// variant, so the request is encoded with an impossible token.
     pub(crate) const HOLDER: Ask = Ask::Replicas(Some(Fence(u64::MAX)));
 
     fn means(self, request: &Request) -> Text {
@@ -209,7 +212,7 @@ impl Ask {
     }
 }
 
-/// Reads the reply to [`Ask::HOLDER`].
+/// Returns whether the reply to [`Ask::HOLDER`] names `job` as the holder.
 pub(super) fn is_held_by(job: JobId, reply: &Reply) -> bool {
     *reply == Reply::Bulk(Some(job.to_string().into()))
 }
@@ -218,18 +221,18 @@ fn is_script(request: &Request) -> bool {
     request.arguments().first().is_some_and(|command| **command == *b"EVAL")
 }
 
-/// What a server waits for.
+/// A timer of a Redis server or of the failover monitor.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// A key's time to live.
+    /// Fires when the key's time to live ends.
     Expiry(Key),
-    /// The append-only file becomes durable.
+    /// Fires when it is time to sync the append-only file.
     Fsync,
-    /// A client's `WAIT` times out.
+    /// Fires when this client's `WAIT` times out.
     Wait(NodeId),
-    /// It answers again after a crash.
+    /// Fires when a restarted server may answer requests again.
     Rejoin,
-    /// Monitor: the master has been silent for too long.
+    /// Fires when the master has not answered the monitor's ping, or a replica's `PSYNC`, in time.
     Down,
 }
 
@@ -276,7 +279,7 @@ pub fn lock_key(order: PaymentId) -> String {
     format!("lock:order:{order}")
 }
 
-/// The counter that an order's fencing tokens are drawn from.
+/// Returns the key of the counter that generates an order's fencing tokens.
 pub(super) fn fence_key(order: PaymentId) -> String {
     format!("fence:order:{order}")
 }

@@ -1,29 +1,30 @@
-//! Redisson's lock, `RLock`: a hash in Redis with its owner, and how often that owner holds it.
+//! Redisson's reentrant lock, `RLock`: a hash in Redis that stores the owner and its hold count.
 //!
 //! Source: redisson/redisson 3.36, the classes `RedissonLock`, `RedissonBaseLock`, `RedissonFencedLock`, `LockPubSub`
-//! and `RedisExecutor`. The scripts are ours, and do the same, but Redisson's `unlock()` also keeps its result for a repeat.
+//! and `RedisExecutor`. The scripts are ours and behave the same, except that Redisson's `unlock()` also
+//! stores its result in case the request is repeated.
 //!
 //! # Its rules
-//! - Whoever finds no lock, or its own, adds 1 to its count and sets the time to live. Anybody else is told how long the
-//!   lock still lives, subscribes to the lock's channel, asks once more, and then waits for a message, at most for that
-//!   long.
-//! - `unlock()` takes 1 off. With the last hold the lock is deleted and a message published. If the caller has no hold,
-//!   Redis answers nil, and Redisson throws an `IllegalMonitorStateException`.
+//! - If the lock is free or already the caller's, the script increments the hold count and sets the time
+//!   to live. Any other caller gets the remaining time to live, subscribes to the lock's channel, and
+//!   tries once more. Then it waits for a message, at most until the lock would expire.
+//! - `unlock()` decrements the count. At 0, the lock is deleted and a message is published. If the caller
+//!   does not hold the lock, Redis answers nil, and Redisson throws an `IllegalMonitorStateException`.
 //! - The watchdog renews a lock that was taken without a lease time.
-//! - A request without a reply is sent again after 4.5 s, up to three times. Then the call fails, and the worker tries later. If
-//!   a renewal or an `unlock()` fails, the watchdog stops.
+//! - A request without a reply is sent again after 4.5 s, up to three times. Then the call fails, and the
+//!   worker tries later. If a renewal or an `unlock()` fails, the watchdog stops.
 //!
 //! # Its mistakes
-//! - `watchdog: off` gives a lease time, which ends before the work does.
+//! - `watchdog: off` passes a fixed lease time, which may end before the work does.
 //! - `renews-until: count-0` is a bug that 3.10.5 corrected (issue 1966). If only the reply to the lock's script was
 //!   lost, the script runs twice, and its owner has two holds. It gives one back, and the watchdog renews the other.
 //! - `fencing: off` is an `RLock`; `on` is an `RFencedLock`, whose token Redis counts in the same script.
 //!
 //! # What is not modelled
-//! An attempt to pay is a thread of its own, so its name stands for the field `uuid:threadId`. From 3.37.0 on, the lock's
-//! script goes to a single server only once; to replicated ones 3.52 still repeats it (issue 7367). From 3.44.0 on, the watchdog
-//! outlives a failed renewal. There is no
-//! `tryLock` with a time to wait, and no `forceUnlock`, which deletes anybody's lock, as `DEL` does.
+//! Each attempt to pay counts as a separate thread, so its identifier replaces the field `uuid:threadId`. From 3.37.0
+//! on, Redisson no longer repeats the lock's script on a single server; with replicated servers, 3.52 still does (issue
+//! 7367). From 3.44.0 on, the watchdog continues after a failed renewal. The model has no `tryLock` with a wait time,
+//! and no `forceUnlock`, which deletes anybody's lock, as `DEL` does.
 
 mod words;
 
@@ -78,10 +79,10 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("redisson").work
 
 pub use words::NOTES;
 
-/// `retryAttempts`
+/// The maximum number of retries of a request: Redisson's `retryAttempts`.
 const MOST_REPEATS: u8 = 3;
 
-/// Returns how long a request waits for its reply: `timeout`, and `retryInterval` if it can be sent again.
+/// Returns how long a request waits for its reply: Redisson's `timeout`, plus `retryInterval` if a retry is left.
 fn patience(repeats: u8) -> Span {
     if repeats < MOST_REPEATS { Span::ms(4_500) } else { Span::s(3) }
 }
@@ -91,19 +92,19 @@ struct Redisson {
     fencing: bool,
     watchdog: bool,
     renews_until_0: bool,
-    /// The lease time that was given, or else `lockWatchdogTimeout`.
+    /// The lease time passed to `lock()`, or `lockWatchdogTimeout` if the watchdog is on.
     lease: Span,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Client {
     asked: redis_server::Client,
-    /// How often it has sent this request again.
+    /// The number of retries of the current request so far.
     repeats: u8,
     is_subscribed: bool,
-    /// Whose lock the watchdog renews.
+    /// The attempt whose lock the watchdog renews.
     renews: Option<Job>,
-    /// Whose `unlock()` has no reply yet, and how often it was sent again.
+    /// The attempt whose `unlock()` has no reply yet, and the number of retries so far.
     unlocks: Option<(Job, u8)>,
 }
 
@@ -125,7 +126,7 @@ impl Redisson {
         client.ask(job, Ask::Hold, request, cx);
     }
 
-    /// A script about a lock, and maybe about another key that is named after it.
+    /// Builds an `EVAL` of `script` on the lock's key. `other` is the prefix of a second key, named after the lock.
     fn eval(&self, script: Script, job: Job, other: Option<&str>) -> Request {
         let lock = lock_key(job.order);
         let other = other.map(|name| named_after(name, &lock).into());
@@ -156,7 +157,7 @@ impl Redisson {
         }
     }
 
-    /// Somebody else has the lock. Only after it has subscribed does the client know that it will hear of its release.
+    /// Waits for another worker's lock. Subscribes first, since only a subscriber is notified of the release.
     fn wait(&self, client: &mut Client, job: Job, left: Span, cx: &mut Cx<Self>) {
         cx.cancel_timer(Timer::SinceAsked);
         if client.is_subscribed {
@@ -183,7 +184,8 @@ impl Redisson {
         Progress::Granted { fence, lease: Some(lease) }
     }
 
-    /// The watchdog: a third of the lease is over. The lock may be that of an earlier attempt. One renewal is open at most.
+    /// Renews the lock after a third of the lease, even if an earlier attempt acquired it. The current
+    /// attempt has at most one renewal pending.
     fn renew(&self, client: &mut Client, job: Option<Job>, cx: &mut Cx<Self>) {
         let Some(renewed) = client.renews else { return };
         cx.set_timer(Timer::Watchdog, third_of(self.lease));
@@ -208,7 +210,7 @@ impl Redisson {
         Progress::Lost
     }
 
-    /// Sends the request again. Redis may have executed it already.
+    /// Sends the request again, or gives up after the last retry. Redis may have executed it already.
     fn on_reply_timeout(&self, client: &mut Client, job: Job, cx: &mut Cx<Self>) -> Progress {
         let asked = client.asked.waits_for.take();
         client.asked.connection = client.asked.connection.wrapping_add(1);
@@ -247,7 +249,7 @@ impl Redisson {
         }
     }
 
-    /// What became of an `unlock()`, or of renewing the lock of an earlier attempt.
+    /// Handles the reply to an `unlock()`, or to the renewal of an earlier attempt's lock.
     fn on_late_reply(
         &self,
         client: &mut Client,
@@ -259,7 +261,7 @@ impl Redisson {
             (Ask::Unlock, Some((job, repeats))) if job.id == call.job => {
                 client.unlocks = None;
                 cx.cancel_timer(Timer::UnlockTimeout);
-                // The one before may have released it.
+                // A nil reply to a retry proves nothing: an earlier `unlock()` may have released the lock.
                 if repeats == 0 || *reply != Reply::NIL {
                     cx.happens(RELEASE.ended(call.job.number, is_granted(reply)));
                 }
@@ -293,7 +295,7 @@ fn unsubscribe(client: &mut Client, job: Job, cx: &mut Cx<Redisson>) {
     }
 }
 
-/// Does not wait for the reply.
+/// Sends a request without waiting for the reply.
 fn tell(client: &Client, job: Job, ask: Ask, request: Request, cx: &mut Cx<Redisson>) {
     let call = Call { job: job.id, connection: client.asked.connection, ask };
     cx.send(cx.server(0), Message::Request { call, request });
@@ -305,7 +307,7 @@ fn about_channel(command: &str, job: Job) -> Request {
     Request::new([command.to_owned(), named_after(CHANNEL, &lock_key(job.order))])
 }
 
-/// In a cluster, the braces keep it on the lock's server.
+/// Returns the key `name:{lock}`. The braces are a hash tag, which keeps the key on the lock's server in a cluster.
 fn named_after(name: &str, lock: &str) -> String {
     format!("{name}:{{{lock}}}")
 }

@@ -16,15 +16,15 @@
 //! - A master that restarts without its memory grants the lock again (`restart: at-once`). It does not if it
 //!   stays away for longer than any lease (`restart: delayed`), or if it had written the lock durably
 //!   (`persistence: fsync-always`).
-//! - A client that is paused after it was granted the lock believes for too long, as with any lease. Only the
-//!   bank could stop it. Redlock gives it no growing number, and this bank does not compare and set a random
-//!   token.
+//! - A client that is paused after the grant still believes it holds the lock when that has expired, as
+//!   with any lease. Only the bank could stop it. But Redlock has no increasing token, and this bank does
+//!   not compare and set a random one.
 //!
 //! # What is not modelled
-//! The extension of a lock. The delayed restart and the client's elapsed time are counted by a monotonic
-//! clock, whatever `clock` says, so Kleppmann's objection that a jumping clock shortens the delay cannot be
-//! seen here. All tries of an attempt share one token, where the manual asks for a new one each; connections
-//! deliver in order, so none is mistaken for another.
+//! A lock is never extended. The delayed restart and the client's elapsed time are measured by a
+//! monotonic clock, whatever `clock` says, so Kleppmann's objection that a jumping clock shortens the
+//! delay cannot be seen here. All tries of an attempt share one token, although the manual asks for a new
+//! one each time; connections deliver in order, so no try is mistaken for another.
 
 mod words;
 
@@ -101,7 +101,7 @@ impl Client {
 }
 
 impl Redlock {
-    /// By how much clocks may differ while a lease lasts: 1 % of it, and 2 ms.
+    /// Returns the allowance for clock drift during a lease: 1 % of the lease, plus 2 ms.
     fn drift(&self) -> Span {
         Span::us(self.lease.as_us() / 100) + Span::ms(2)
     }
@@ -140,7 +140,8 @@ impl Redlock {
         }
     }
 
-    /// All masters have answered or run out of time: the client needs a majority, and time left.
+    /// Ends the round when all masters have answered or timed out. The client holds the lock if a
+    /// majority granted it and the lease is still valid. Otherwise it releases the lock on every master.
     fn conclude(&self, client: &mut Client, job: Job, cx: &mut Cx<Self>) -> Progress {
         let left = cx.remaining(Timer::SinceAsked).unwrap_or(Span::ZERO);
         let validity = left.minus(self.drift());

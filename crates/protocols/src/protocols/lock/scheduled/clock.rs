@@ -1,4 +1,4 @@
-//! A machine's time of day. The run begins ten seconds before the tick.
+//! A machine's time of day. The run begins ten seconds before the tick, the job's scheduled time of 10:00.
 
 use std::fmt;
 
@@ -6,7 +6,7 @@ use crate::kernel::{Countdown, Dated, Span};
 
 pub(super) const TICK: Time = Time(Span::s(10 * 3600));
 const START: Time = Time(Span::s(10 * 3600 - 10));
-/// All clocks stop here, so that the world comes to rest.
+/// The time at which all clocks stop, so that the simulated state eventually stops changing.
 const MIDNIGHT: Span = Span::s(24 * 3600);
 
 /// The time since the day began.
@@ -18,7 +18,7 @@ impl Time {
         Time(self.0 + span)
     }
 
-    /// Returns the time until a later one, or zero.
+    /// Returns the duration until `later`, or zero if that time has passed.
     pub(super) fn until(self, later: Time) -> Span {
         later.0.minus(self.0)
     }
@@ -31,7 +31,7 @@ impl fmt::Display for Time {
     }
 }
 
-/// A disk, with the clock that runs on while the machine is down.
+/// A disk's data, together with a clock that keeps running while the machine is down.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Clocked<T> {
     until_midnight: Countdown,

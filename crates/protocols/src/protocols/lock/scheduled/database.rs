@@ -24,13 +24,14 @@ pub(super) struct Database {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Tables {
     has_order: bool,
-    /// The last worker that has locked, or the one that has the tick.
+    /// The worker that last acquired the lock, or that inserted the tick's key.
     locked_by: Option<NodeId>,
     locked_at: Time,
     lock_until: Time,
 }
 
-/// The time in the lock's row has come. The database does nothing then, but a search can end a pause only at a step.
+/// The timer that fires at `lock_until`. It changes no data, but adds a step, and a search can end a
+/// pause only at a step.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct LockEnds;
 
@@ -129,7 +130,7 @@ fn time_lock(cx: &mut Context) {
     }
 }
 
-/// The row stays as it is, and now means that the lock is free.
+/// Reports that the lock has expired. The row does not change: its `lock_until` has simply passed.
 fn on_lock_ends(cx: &mut Context) {
     cx.happens(ENDS.of([]));
 }
@@ -141,7 +142,7 @@ fn on_submit(cx: &mut Context) {
     cx.happens(event::SUBMITS.of([ORDER.into()]));
 }
 
-/// Executes a statement. Nobody waits for the answer to an unlock.
+/// Executes a statement, and replies. An unlock gets no reply, since the worker does not wait for one.
 fn execute(from: NodeId, query: Query, cx: &mut Context) {
     let (own_time, old) = (cx.disk().now(), cx.disk().data.clone());
     let new = match query.1 {

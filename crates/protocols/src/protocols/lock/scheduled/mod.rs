@@ -1,25 +1,28 @@
-//! A scheduled job on several servers, after ShedLock: all of them fire at 10:00, and one of them is to charge.
+//! A scheduled job on several servers, modelled on ShedLock: all of them fire at 10:00 (the *tick*), and
+//! only one should charge.
 //!
-//! There is no gateway that asks again. The order lies in the **database**, and each **worker** has a timer. The job does
-//! not ask the bank whether the order is paid: like most jobs, it relies on being run once.
+//! There is no gateway that retries. The order is stored in the **database**, and each **worker** has a timer. The job
+//! does not ask the bank whether the order is paid: like most jobs, it relies on being run once.
 //!
-//! Sources: ShedLock, `SqlStatementsSource`, `PostgresSqlServerTimeStatementsSource`, `LockConfiguration` and the README's
-//! "Caveats"; Spring, `ReschedulingRunnable`; Laravel, `CacheSchedulingMutex`.
-//! - A worker computes its wait from its own clock when it starts. To set the clock later does not move the timer.
+//! Sources: ShedLock, `SqlStatementsSource`, `PostgresSqlServerTimeStatementsSource`, `LockConfiguration` and
+//! the README's "Caveats"; Spring, `ReschedulingRunnable`; Laravel, `CacheSchedulingMutex`.
+//! - A worker computes its wait from its own clock when it starts. Setting the clock afterwards does not
+//!   move the timer.
 //! - A worker that finds the lock taken skips the tick. It does not wait.
-//! - To lock sets `lock_until` to now + `lockAtMostFor`, where `lock_until <= now`.
-//! - To unlock sets it to the later of now and the start + `lockAtLeastFor`, where `locked_by` is the worker.
+//! - Locking sets `lock_until` to now + `lockAtMostFor`, if `lock_until <= now`.
+//! - Unlocking sets it to the later of now and `locked_at` + `lockAtLeastFor`, if `locked_by` is the worker.
 //!
 //! # The mistakes
 //! - `guard: none`. A plain schedule runs on every server.
 //! - `hold: until-done`, ShedLock's default. A quick job has unlocked before a server with a slow clock fires.
 //! - `clock: own`, also its default. A server whose clock was set ahead takes a lock that is held.
 //!
-//! A server that comes later than both the work and `at-least`, or than `at-most`, runs the tick again in any case.
-//! `guard: tick-key` stops that, too. With either guard, a tick whose winner crashes runs never.
+//! Even without these mistakes, a server runs the tick again if it fires after the lock has ended: after
+//! both the work and `at-least`, or after `at-most`. `guard: tick-key` prevents that, too. With either
+//! guard, the job never runs if the server that won the tick crashes.
 //!
 //! # What is not modelled
-//! A second tick, so two ticks never overlap. The lock's row exists already. Nobody extends the lock.
+//! There is only one tick, so two ticks never overlap. The lock's row exists already. Nobody extends the lock.
 
 mod clock;
 mod database;
@@ -66,7 +69,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("scheduled").wor
         .after("at 0s submit order 42\nat 1s jump worker-b +90s\nplay until 2s"),
 ])];
 
-/// The arena without its gateway. The trials of the locks are about requests, so they leave it out.
+/// A variant of the arena without the gateway. It has no trials, since those of the locks need the gateway's requests.
 static ARENA: Arena = Arena {
     laws: &LAWS,
     verbs: &[
@@ -129,7 +132,7 @@ verbs! {
 
 const DATABASE: NodeId = NodeId(0);
 
-/// The thing that keeps a second server from running the tick.
+/// The mechanism that keeps a second server from running the same tick.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum TickGuard {
     Lock,

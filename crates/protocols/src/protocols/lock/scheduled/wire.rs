@@ -1,11 +1,11 @@
-//! What a worker and the database say to each other.
+//! The messages between a worker and the database.
 
 use super::clock::Time;
 use crate::kernel::{Dated, Span};
 use crate::protocols::lock::JobId;
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 
-/// The time by which a statement compares: the worker's, or else the database's own.
+/// The current time in a statement: the worker's time, or `None` to use the database's clock.
 pub(super) type Now = Option<Time>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -19,7 +19,7 @@ pub(super) enum Statement {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Query(pub(super) JobId, pub(super) Statement);
 
-/// Whether a statement has found or changed a row.
+/// The database's reply: the query, and whether it found or changed a row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Rows(pub(super) Query, pub(super) bool);
 

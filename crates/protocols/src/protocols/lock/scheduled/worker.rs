@@ -15,18 +15,18 @@ use crate::rule;
 use crate::text::Text;
 
 const BANK_TIMEOUT: Span = Span::s(10);
-/// How often a charge is sent, each time with the same key.
+/// The maximum number of times that a charge is sent, always with the same idempotency key.
 const MOST_CHARGES: u8 = 3;
 const CLOCK: Text = Text::new("clock", "时钟");
 
 pub(super) struct Worker {
     pub(super) guard: TickGuard,
-    /// Whether its statements use its own time, instead of the database's.
+    /// Whether statements use the worker's clock instead of the database's.
     pub(super) tells_time: bool,
     pub(super) at_least: Span,
     pub(super) at_most: Span,
     pub(super) work: Span,
-    /// How far its clock is behind when the run begins.
+    /// How far the worker's clock is behind when the run begins.
     pub(super) behind: Span,
 }
 
@@ -36,7 +36,7 @@ pub(super) enum Phase {
     Locking,
     Reading,
     Working,
-    /// The number of times that the charge was sent.
+    /// The worker waits for the bank. The value is the number of times that the charge was sent.
     Charging(u8),
 }
 
@@ -81,7 +81,7 @@ type Context<'a, 'w> = Cx<'a, 'w, Worker>;
 
 impl Actor for Worker {
     type Memory = Phase;
-    /// The count of the worker's runs of the job, which stands for random keys.
+    /// The number of times that the worker has started the job, which is used instead of a random idempotency key.
     type Disk = Clocked<u32>;
     type Timer = Timer;
 
@@ -89,7 +89,7 @@ impl Actor for Worker {
         Clocked::new(self.behind, 0)
     }
 
-    /// Plans the tick, unless its time is over: a scheduler does not make up for one that it has missed.
+    /// Schedules the tick, unless its time has passed: the scheduler does not catch up on a missed tick.
     fn boot(&self, cx: &mut Context) -> Phase {
         let wait = cx.disk().now().until(TICK);
         if !wait.is_zero() {
@@ -170,7 +170,7 @@ fn ask(statement: Statement, cx: &mut Context) {
     cx.set_timer(Timer::ReplyTimeout, REPLY_TIMEOUT);
 }
 
-/// Nothing stops the job when its lock has ended.
+/// Reports that the lock has expired. The job keeps running.
 fn on_lock_ends(cx: &mut Context) {
     cx.happens(event::OUTLIVES.of([ORDER.into()]));
 }
@@ -196,7 +196,7 @@ impl Worker {
         self.tells_time.then(|| cx.disk().now())
     }
 
-    /// Tries once to get the tick.
+    /// Tries once to acquire the lock or to insert the tick's key. Without a guard, starts the job at once.
     fn on_tick(&self, phase: &mut Phase, cx: &mut Context) {
         *phase = Phase::Locking;
         cx.write(|disk| disk.data += 1);
@@ -244,7 +244,7 @@ impl Worker {
         }
     }
 
-    /// Ends the job with an error. Nobody repeats it.
+    /// Ends the job with an error. The job is not retried.
     fn abandon(&self, phase: &mut Phase, cx: &mut Context) {
         cx.happens(event::ABANDONS.of([ORDER.into()]));
         if *phase == Phase::Locking { stop(phase, cx) } else { self.finish(phase, cx) }

@@ -12,9 +12,9 @@ use crate::text::Text;
 pub(super) struct Client {
     pub(super) waits_for: Option<Ask>,
     connection: Option<Connection>,
-    /// Whether it is open, as far as the client knows.
+    /// Whether `connection` is open, as far as the client knows.
     connected: bool,
-    /// The last version of the lock that it saw.
+    /// The last version of the lock's row that the client saw.
     pub(super) version: i64,
 }
 
@@ -25,7 +25,7 @@ impl Client {
         self.waits_for.map(row).into_iter().collect()
     }
 
-    /// Whether this is the reply that the client waits for. If so, it stops waiting.
+    /// Returns whether `message` is the reply that the client is waiting for. If so, the client stops waiting.
     pub(super) fn expects(&mut self, message: &Message, job: Job, cx: &mut Cx) -> bool {
         let Message::Reply { connection, job: to, ask, .. } = message else { return false };
         let expected = self.hears(*connection) && *to == job.id && self.waits_for == Some(*ask);
@@ -40,7 +40,7 @@ impl Client {
         self.connected && self.connection == Some(connection)
     }
 
-    /// Whether the message says that the client's connection is closed.
+    /// Returns whether `message` reports that the client's connection is closed. If so, cancels the reply's time-out.
     pub(super) fn is_closed(&self, message: &Message, cx: &mut Cx) -> bool {
         let closed = matches!(message, Message::Closed(connection, _) if self.hears(*connection));
         if closed {
@@ -49,7 +49,7 @@ impl Client {
         closed
     }
 
-    /// The open connection, or a new one.
+    /// Returns the open connection, or opens a new one.
     fn connect(&mut self, job: Job, cx: &mut Cx) -> Connection {
         let first = Connection { job: job.id, number: 0 };
         let connection = match self.connection {
@@ -65,7 +65,7 @@ impl Client {
         connection
     }
 
-    /// Gives the connection up. The next request opens a new one.
+    /// Abandons the connection. The next request opens a new one.
     pub(super) fn hang_up(&mut self) {
         self.waits_for = None;
         self.connected = false;

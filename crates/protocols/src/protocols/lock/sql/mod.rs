@@ -114,13 +114,14 @@ fn open(settings: &Settings, lock: DatabaseLock) -> Simulation {
 pub enum Ask {
     Begin,
     Lock,
-    /// The lock's row as it is.
+    /// Reads the lock's row.
     Look,
-    /// A lock that is free or abandoned.
+    /// Takes a lock that is free or abandoned. The pessimistic lock uses this for its second row, and the
+    /// optimistic protocol for its write.
     Take,
-    /// To delete an abandoned lock.
+    /// Deletes an abandoned lock. The pessimistic lock uses this to set `lock_timeout`.
     Clear,
-    /// The next fencing token.
+    /// Asks for the next fencing token.
     Token,
     Renewal,
     Release,
@@ -141,11 +142,11 @@ impl Ask {
     }
 }
 
-/// By which both sides know a connection.
+/// A connection's identifier, shared by the client and the server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Connection {
     pub job: JobId,
-    /// Counts the attempt's connections, from 0.
+    /// The connection's number within the attempt, from 0.
     pub number: u8,
 }
 
@@ -165,7 +166,7 @@ pub enum Message {
         ask: Ask,
         reply: Reply,
     },
-    /// The server has closed the connection. Without an error: it does not know it.
+    /// The server has closed the connection. The error is `None` if the server does not know the connection.
     Closed(Connection, Option<SqlError>),
 }
 

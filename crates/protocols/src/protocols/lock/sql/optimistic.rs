@@ -11,9 +11,9 @@
 //! bank, which cannot tell them apart.
 //!
 //! # What it does not promise
-//! This is not a lock. A worker respects another's claim for one try only, since two workers would
-//! otherwise fence each other out for ever, and then makes its own. So two workers may work on the same
-//! order, and the law of one holder may break without harm. The version alone protects the money.
+//! This is not a lock. A worker that sees another's claim backs off for one try, since two workers would otherwise
+//! invalidate each other's versions for ever. Then it makes its own claim. So two workers may work on the same order,
+//! and `at_most_one_holder` may break without harm. The version alone protects the money.
 //!
 //! # What is not modelled
 //! There is one database without replicas. After two seconds without a reply a client gives up its try
@@ -49,8 +49,8 @@ impl OptimisticVersion {
         ask(client, job, Ask::Look, read, REPLY_TIMEOUT, cx);
     }
 
-    /// Writes the next version, if the one that was read is still there. A new claim is respected until
-    /// the next try.
+    /// Writes the next version; with `check: on`, only if the version is still the one that was read. If
+    /// the row has a claim that the client has not seen before, backs off until the next try instead.
     fn write(&self, client: &mut Client, job: Job, reply: &Reply, cx: &mut Cx) -> Progress {
         let Reply::Rows(rows) = reply else { return Progress::Busy };
         let Some([_, owner, Value::Integer(version)]) = rows.first().map(Vec::as_slice) else {
@@ -71,7 +71,8 @@ impl OptimisticVersion {
         Progress::Pending
     }
 
-    /// The write succeeded, or somebody else was first.
+    /// Lets the worker continue if the write succeeded, with the new version as its fencing token.
+    /// Otherwise another worker wrote first.
     fn on_write_reply(&self, client: &Client, reply: &Reply) -> Progress {
         if *reply == Reply::Done("UPDATE", Some(1)) {
             let fence = Some(Fence((client.version + 1).unsigned_abs()));
@@ -81,18 +82,18 @@ impl OptimisticVersion {
         }
     }
 
-    /// The connection is gone, and the reply with it.
+    /// Treats a closed connection like a time-out, since no reply can arrive.
     pub(super) fn on_closed(&self, client: &mut Client) -> Progress {
         self.on_reply_timeout(client)
     }
 
-    /// The database has not answered. The client cannot know whether the statement was executed.
+    /// Gives up a statement that the database has not answered. The client cannot know whether it was executed.
     pub(super) fn on_reply_timeout(&self, client: &mut Client) -> Progress {
         client.hang_up();
         Progress::Busy
     }
 
-    /// Gives the claim up, without waiting for a reply.
+    /// Clears this worker's claim on the order, without waiting for a reply.
     pub(super) fn release(&self, client: &mut Client, job: Job, cx: &mut Cx) {
         cx.cancel_timer(Timer::ReplyTimeout);
         client.waits_for = None;
@@ -130,7 +131,7 @@ pub(super) fn server() -> Server {
     }
 }
 
-/// The worker with the latest claim to the order.
+/// Returns the worker with the latest claim on the order.
 fn holder(database: &Database) -> Option<NodeId> {
     super::marked(database.tables().first()?.committed().next()?.get(1)?)
 }

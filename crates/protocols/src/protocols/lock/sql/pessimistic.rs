@@ -51,7 +51,7 @@ pub enum Token {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PessimisticLock {
     token: Token,
-    /// How long the server keeps an idle transaction; `None`: for ever.
+    /// How long the server keeps an idle transaction open, or `None` for no limit.
     idle: Option<Span>,
     same_order: bool,
     detection: bool,
@@ -77,7 +77,7 @@ impl PessimisticLock {
 }
 
 impl PessimisticLock {
-    /// Begins a transaction that waits for locks only so long.
+    /// Sets `lock_timeout`, and begins a transaction.
     pub(super) fn begin(&self, client: &mut Client, job: Job, cx: &mut Cx) {
         let set = Statement::SetLockTimeout(self.lock_timeout.as_ms());
         tell(client, job, Ask::Clear, set, cx);
@@ -98,13 +98,14 @@ impl PessimisticLock {
         self.ask(client, job, wanted, select, cx);
     }
 
-    /// Names the row that a worker locks first (`Ask::Lock`), or second.
+    /// Returns the name of the row that `worker` locks first if `wanted` is `Ask::Lock`, and otherwise of the second.
     pub(super) fn row_name(&self, worker: NodeId, order: PaymentId, wanted: Ask) -> Value {
         let order_first = self.same_order || worker.0 % 2 == 1;
         if (wanted == Ask::Lock) == order_first { lock_name(order) } else { CUSTOMER.into() }
     }
 
-    /// A row is locked, or the transaction has failed. With both rows locked, draws the token.
+    /// Handles the result of locking a row. Locks the second row next, and then requests the fencing
+    /// token, if any. Rolls back after an error.
     fn on_row(
         &self,
         client: &mut Client,
@@ -151,14 +152,14 @@ impl PessimisticLock {
         granted(Some(Fence(token.unsigned_abs())), cx)
     }
 
-    /// A statement has failed: rolls the transaction back.
+    /// Rolls the transaction back after a statement has failed.
     fn roll_back(&self, client: &mut Client, job: Job, cx: &mut Cx) -> Progress {
         cx.cancel_timer(Timer::SinceAsked);
         tell(client, job, Ask::Release, Statement::Rollback, cx);
         Progress::Busy
     }
 
-    /// The server has closed the connection, which ended the transaction and its locks.
+    /// Handles a connection that the server has closed, which ended the transaction and released its locks.
     pub(super) fn on_closed(&self, client: &mut Client, cx: &mut Cx) -> Progress {
         let asked = client.waits_for;
         cx.cancel_timer(Timer::SinceAsked);
@@ -166,7 +167,7 @@ impl PessimisticLock {
         if asked.is_some() { Progress::Busy } else { Progress::Lost }
     }
 
-    /// The reply is overdue. If the connection is dead, a new one ends its transaction.
+    /// Abandons the connection when a reply is overdue. Opening the next connection ends the old transaction.
     pub(super) fn on_reply_timeout(&self, client: &mut Client, cx: &mut Cx) -> Progress {
         cx.cancel_timer(Timer::SinceAsked);
         client.hang_up();
@@ -209,12 +210,13 @@ impl PessimisticLock {
     }
 }
 
-/// The rows stay locked until the transaction ends, or the server ends its idle session.
+/// Tells the worker that it holds the lock. The rows stay locked until the transaction ends, or until the
+/// server closes the idle session.
 fn granted(fence: Option<Fence>, cx: &mut Cx) -> Progress {
     Progress::Granted { fence, lease: cx.take_timer(Timer::SinceAsked) }
 }
 
-/// The worker whose transaction has locked the order's row.
+/// Returns the worker whose transaction has locked the order's row.
 fn holder(database: &Database) -> Option<NodeId> {
     let session = database.tables().first()?.holder(&lock_name(ORDER))?;
     u8::try_from(session.0).ok().map(NodeId)

@@ -23,8 +23,8 @@
 //! be done.
 //!
 //! # What is not modelled
-//! The time of day: the table has the name of the attempt that read the clock, and a different name if
-//! the microseconds are lost. There is one database without replicas. After two seconds without a reply
+//! There is no time of day. A timestamp is a text that names the attempt, and differs depending on
+//! whether it has microseconds. There is one database without replicas. After two seconds without a reply
 //! a client assumes that it has no lock and opens a new connection.
 
 use super::{Ask, Client, Cx, Limits, Server, ask, lock_name, lock_row, tell};
@@ -44,9 +44,9 @@ use crate::text::Text;
 /// What a worker does about a row whose owner may be dead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum TakeOver {
-    /// Updates it, if it has not changed.
+    /// Updates the row, if it has not changed.
     ConditionalUpdate,
-    /// Deletes it, and inserts it again.
+    /// Deletes the row, and inserts it again.
     Delete,
     Off,
 }
@@ -60,7 +60,7 @@ pub struct RowLock {
     fencing: bool,
     watchdog: bool,
     lease: Span,
-    /// How long a holder renews its lease.
+    /// How long a holder keeps renewing its lease.
     longest_hold: Span,
 }
 
@@ -93,7 +93,7 @@ impl RowLock {
         ask(client, job, Ask::Lock, Statement::Insert("locks", values), REPLY_TIMEOUT, cx);
     }
 
-    /// The row is inserted, or there was one already: then reads it.
+    /// Reports the lock as acquired if the insert succeeded. Otherwise reads the existing row.
     fn on_insert_reply(
         &self,
         client: &mut Client,
@@ -110,7 +110,8 @@ impl RowLock {
         Progress::Pending
     }
 
-    /// A row without an owner is free. One that has not changed for a whole lease is abandoned.
+    /// Takes the row if it has no owner. A row that has not changed for a whole lease counts as
+    /// abandoned, and is taken over if `take-over` allows that.
     fn on_look_reply(&self, client: &mut Client, job: Job, reply: &Reply, cx: &mut Cx) -> Progress {
         let Reply::Rows(rows) = reply else { return Progress::Busy };
         let Some([_, owner, Value::Integer(version), ..]) = rows.first().map(Vec::as_slice) else {
@@ -118,7 +119,7 @@ impl RowLock {
         };
         let unchanged = client.version == *version;
         client.version = *version;
-        // The row is its own if only the reply to an earlier try was lost.
+        // The client may already own the row, if an earlier try succeeded but its reply was lost.
         if *owner == Value::from("") || *owner == mark(job) {
             self.take(client, job, cx);
             return Progress::Pending;
@@ -169,7 +170,7 @@ impl RowLock {
         Progress::Granted { fence, lease: (!lasts).then_some(left) }
     }
 
-    /// A third of the lease is over: shows that the owner is alive.
+    /// Increments the row's version after a third of the lease, to show that the owner is alive.
     pub(super) fn renew(&self, client: &mut Client, job: Job, cx: &mut Cx) {
         cx.set_timer(Timer::Watchdog, third_of(self.lease));
         // A connection runs one statement at a time, and the last renewal may still wait for its reply.
@@ -177,7 +178,7 @@ impl RowLock {
             return;
         }
         cx.set_timer(Timer::SinceAsked, self.lease);
-        // Not by version: after a renewal without a reply, the client does not know that.
+        // Match by owner, because the client does not know the version after an unanswered renewal.
         let mut mine = lock_row(job.order);
         mine.push(Condition::Is("owner", mark(job)));
         let renew = Statement::Update("locks", vec![Change::Plus("version", 1)], mine);
@@ -194,12 +195,12 @@ impl RowLock {
         Progress::Lost
     }
 
-    /// The connection is gone, and the reply with it.
+    /// Treats a closed connection like a time-out, since no reply can arrive.
     pub(super) fn on_closed(&self, client: &mut Client, cx: &mut Cx) -> Progress {
         self.on_reply_timeout(client, cx)
     }
 
-    /// The database has not answered. The client cannot know whether the statement was executed.
+    /// Gives up a statement that the database has not answered. The client cannot know whether it was executed.
     pub(super) fn on_reply_timeout(&self, client: &mut Client, cx: &mut Cx) -> Progress {
         cx.cancel_timer(Timer::SinceAsked);
         let asked = client.waits_for;
@@ -255,35 +256,35 @@ impl RowLock {
     }
 }
 
-/// The lock is released or lost, or the work has taken too long.
+/// Stops the watchdog, because the lock is released or lost, or the work has taken too long.
 pub(super) fn stop_renewing(cx: &mut Cx) {
     cx.cancel_timer(Timer::Watchdog);
     cx.cancel_timer(Timer::LetGo);
 }
 
-/// The owner's name in the row.
+/// Returns the value that identifies `job` in the `owner` column.
 fn mark(job: Job) -> Value {
     Value::Text(job.id.to_string())
 }
 
-/// When the worker took the lock, by its clock.
+/// Returns a placeholder for the time at which `job` took the lock, in the microseconds of the worker's clock.
 fn microsecond_of(job: Job) -> Value {
     Value::Text(format!("microsecond of {}", job.id))
 }
 
-/// The same, as the column keeps it.
+/// Returns a placeholder for the time at which `job` took the lock, in the whole seconds that the column stores.
 fn second_of(job: Job) -> Value {
     Value::Text(format!("second of {}", job.id))
 }
 
-/// The lock's row, if it still has this version.
+/// Builds the condition that matches the lock's row only if it still has `version`.
 fn seen(order: PaymentId, version: i64) -> Where {
     let mut conditions = lock_row(order);
     conditions.push(Condition::Is("version", version.into()));
     conditions
 }
 
-/// The owner in the last row with the lock's name.
+/// Returns the owner in the last row with the lock's name.
 fn holder(database: &Database) -> Option<NodeId> {
     let table = database.tables().first()?;
     let name = lock_name(ORDER);

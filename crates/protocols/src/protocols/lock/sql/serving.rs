@@ -14,34 +14,34 @@ use crate::rule;
 use crate::sql::{Database, Replies, Session, SqlError, Statement, Value, Waits};
 use crate::text::Text;
 
-/// PostgreSQL's default.
+/// PostgreSQL's default `deadlock_timeout`: how long a session waits for a lock before it checks for a deadlock.
 const DEADLOCK_TIMEOUT: Span = Span::s(1);
 
 #[derive(Clone, Debug)]
 pub(super) struct Server {
-    /// Its tables before the first start.
+    /// The initial contents of the database.
     pub tables: Database,
     pub limits: Limits,
-    /// Finds the lock's holder in the tables.
+    /// The function that finds the lock's holder in the tables.
     pub holder: fn(&Database) -> Option<NodeId>,
-    /// The clients' recipe, if they lock rows in a transaction. The card takes from it who waits for which row.
+    /// The clients' settings, if they lock rows in a transaction. The card needs them to show who waits for which row.
     pub row_locks: Option<PessimisticLock>,
 }
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Limits {
-    /// Whether it checks for deadlocks.
+    /// Whether the server checks for deadlocks.
     pub detection: bool,
-    /// `idle_in_transaction_session_timeout`
+    /// PostgreSQL's `idle_in_transaction_session_timeout`, or `None` for no limit.
     pub idle: Option<Span>,
 }
 
 impl Limits {
-    /// Enough where no transaction lasts longer than a statement.
+    /// The limits for protocols whose transactions are single statements, and so need no idle time-out.
     pub(super) const SHORT: Limits = Limits { detection: true, idle: None };
 }
 
-/// Each session has a connection and at most one request under way.
+/// The server's state in memory. Each session has a connection, and at most one pending request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Memory {
     database: Database,
@@ -196,7 +196,7 @@ fn row_lock(recipe: &PessimisticLock, row: &Value, server: &Seen<Server>) -> Opt
 }
 
 impl Server {
-    /// A client opens a new connection. What it left open over the last one is rolled back.
+    /// Accepts a client's new connection, and rolls back any transaction left open on its previous one.
     fn connect(&self, memory: &mut Memory, session: Session, connection: Connection, cx: &mut Cx) {
         if memory.open.get(&session) != Some(&connection) {
             self.hang_up(memory, session, cx);
@@ -204,7 +204,7 @@ impl Server {
         }
     }
 
-    /// Ends a session, and rolls back what it left open.
+    /// Ends a session, and rolls back its open transaction.
     fn hang_up(&self, memory: &mut Memory, session: Session, cx: &mut Cx) {
         memory.open.remove(&session);
         memory.asked.remove(&session);
@@ -212,7 +212,7 @@ impl Server {
         memory.reply(replies, cx);
     }
 
-    /// Executes a statement, and answers every session that this concerns.
+    /// Executes a statement, and replies to every session whose statement completes as a result.
     fn execute(
         &self,
         memory: &mut Memory,
@@ -227,19 +227,19 @@ impl Server {
         memory.reply(replies, cx);
     }
 
-    /// A session has waited for a second. If it is part of a deadlock, it is ended.
+    /// Checks a session for a deadlock after it has waited for a second. If there is one, aborts its transaction.
     fn look_for_deadlock(&self, memory: &mut Memory, session: Session, cx: &mut Cx) {
         let replies = memory.database.deadlock_timeout(&mut self.waits(cx), session);
         memory.reply(replies, cx);
     }
 
-    /// A session has waited for a lock for too long.
+    /// Fails the statement of a session that has waited too long for a lock.
     fn end_wait(&self, memory: &mut Memory, session: Session, cx: &mut Cx) {
         let replies = memory.database.lock_timeout(&mut self.waits(cx), session);
         memory.reply(replies, cx);
     }
 
-    /// A session holds locks and does nothing: closes its connection.
+    /// Closes the connection of a session that has been idle in a transaction for too long, which releases its locks.
     fn close_idle(&self, memory: &mut Memory, session: Session, cx: &mut Cx) {
         let connection = memory.open.get(&session).copied();
         self.hang_up(memory, session, cx);
@@ -281,17 +281,17 @@ impl Memory {
     }
 }
 
-/// Nobody is at the other end of this connection any more.
+/// Refuses a request over a connection that the server no longer knows.
 fn refuse(to: NodeId, connection: Connection, cx: &mut Cx) {
     cx.send(to, Message::Closed(connection, None));
 }
 
-/// A session has the number of its worker's node.
+/// Returns the node of a session's worker. Both have the same number.
 fn node(session: Session) -> NodeId {
     NodeId(session.0 as u8)
 }
 
-/// A session's waits, as timers.
+/// An adapter that keeps the deadlock and lock time-outs of sessions as the node's timers.
 struct Timers<'c, 'a, 'w> {
     detection: bool,
     cx: &'c mut Cx<'a, 'w>,

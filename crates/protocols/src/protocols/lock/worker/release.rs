@@ -16,7 +16,7 @@ pub(super) enum Ending {
 }
 
 impl<L: Lock> Worker<L> {
-    /// Stops the work, and releases the lock: at once, or after its client has checked it.
+    /// Stops the work, and releases the lock: at once, or after the client has checked that it still holds it.
     pub(super) fn give_back(&self, memory: &mut Memory<L::Client>, ending: Ending, cx: &mut Cx<L>) {
         let Some(task) = &mut memory.task else { return };
         for timer in [Timer::Work, Timer::BankTimeout, Timer::LeaseEnds] {

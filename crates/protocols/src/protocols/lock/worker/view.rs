@@ -1,4 +1,4 @@
-//! A worker's memory, as its card and its glance show it.
+//! Displays a worker's memory, as items on its card and as rows of text.
 
 use super::{Doing, Lock, Memory, Phase, Task, Worker};
 use crate::kernel::NodeId;

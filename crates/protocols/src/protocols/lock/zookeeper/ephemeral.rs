@@ -27,7 +27,7 @@ pub struct Ephemeral {
 }
 
 impl Ephemeral {
-    /// What to delete before the session is closed.
+    /// Returns the node to delete explicitly before the session is closed, if any.
     pub(super) fn to_delete(self, job: Job) -> Option<Path> {
         self.deletes_any.then(|| lock_path(job.order))
     }
@@ -55,7 +55,7 @@ impl ZooKeeperLock {
         self.write(client, op, cx);
     }
 
-    /// The node was created, or existed already.
+    /// Reports the lock as acquired if the node was created. Otherwise closes the session, to try again later.
     pub(super) fn on_create_reply(
         &self,
         client: &mut Client,

@@ -12,22 +12,22 @@
 //! # Sessions
 //! A session lives as long as ZooKeeper hears from the client within the time-out. The client pings
 //! every third of it. Two states are easily confused. A client that has heard nothing for two thirds of
-//! the time-out is **disconnected**: its session may still live, and it reconnects. That its session has
-//! **expired** it learns only from ZooKeeper, and only when it is connected again. A paused client
-//! learns neither.
+//! the time-out is **disconnected**: its session may still be alive, and it reconnects. A client learns that its
+//! session has **expired** only from ZooKeeper, after it has reconnected. A paused client notices neither state.
 //!
 //! # Fencing tokens
-//! The zxid that created the node, which grows with every grant. The number in a sequential node's name is no
-//! safe token: it begins again at 0 when the folder was deleted, which Curator's locks allow.
+//! The token is the zxid that created the node, which grows with every grant. The number in a sequential node's name is
+//! not a safe token: it restarts at 0 if the folder is deleted, which Curator's locks allow.
 //!
 //! # What is not modelled
-//! There is one server, with the usual tick of 2 s. Its nodes and sessions survive a crash; connections and watches do not.
+//! There is one server, with the usual tick of 2 s. Its nodes and sessions survive a crash; connections
+//! and watches do not.
 //! `/locks`, and for the queue `/locks/order-42`, exist from the start. Each attempt to pay has its own
 //! session and closes it at the end. A client that lost its connection waits a second before it
 //! reconnects; a real one waits up to a second. A node's data names its owner, but no recipe reads it.
 //!
-//! TCP loses no packet in the middle of a connection. If you drop one, the client notices a missing
-//! reply at its next ping, but never a missing event.
+//! TCP loses no packet in the middle of a connection. If you drop one, the client notices at its next
+//! ping: a reply is still missing, or the server has a later zxid, which may mean a missed event.
 
 pub mod ephemeral;
 pub mod sequential;
@@ -77,7 +77,7 @@ pub static ENTRIES: &[Entry] = &[
 
 pub use words::NOTES;
 
-/// The session time-out, as the server grants it.
+/// Returns the session time-out, clamped to the range that the server grants.
 fn timeout(settings: &Settings) -> Span {
     let [least, most] = [TIMEOUTS_MS.start(), TIMEOUTS_MS.end()].map(|ms| Span::ms((*ms).into()));
     settings.time_of(&words::SESSION_TIMEOUT).clamp(least, most)
@@ -192,13 +192,13 @@ fn short_reply(packet: &ToClient) -> Phrase {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// Time for a ping.
+    /// Fires when the client has sent nothing for a third of the session time-out.
     Ping,
-    /// Has heard nothing for too long.
+    /// Fires when the client has received nothing for two thirds of the session time-out.
     ReadTimeout,
     Reconnect,
-    /// Starts with the oldest unanswered packet. What is left of it when the answer comes is
-    /// what the client can rely on, since ZooKeeper began to count later.
+    /// Runs for one session time-out, from the oldest unanswered packet. When the reply comes, the client
+    /// can rely on this timer's remaining time, because ZooKeeper started counting later.
     SinceSent,
 }
 

@@ -1,4 +1,4 @@
-//! Ephemeral sequential nodes and watches: a queue, after the manual's recipe "Locks".
+//! A queue of ephemeral sequential nodes with watches, following the recipe "Locks" in the ZooKeeper manual.
 //!
 //! 1. Create a node with `-e -s` in the lock's folder.
 //! 2. List the folder, without a watch.
@@ -53,7 +53,7 @@ impl ZooKeeperLock {
         }
     }
 
-    /// A new session: joins the queue, unless the client held the lock before.
+    /// Joins the queue in a new session, unless the client held the lock in the previous one.
     pub(super) fn enqueue_unless_holding(
         &self,
         recipe: Sequential,
@@ -89,8 +89,8 @@ impl ZooKeeperLock {
         self.ask(client, Request::GetChildren { path: lock_path(job.order), watch }, cx);
     }
 
-    /// The session continues over another connection. What was under way is unknown, and the watches are
-    /// gone.
+    /// Resumes the current step after a reconnect or a missed notification. The result of a pending
+    /// request is unknown, and watches must be set again.
     pub(super) fn resume(&self, recipe: Sequential, client: &mut Client, job: Job, cx: &mut Cx) {
         match &client.step {
             Step::Creating if !recipe.guid => self.enqueue(recipe, client, job, cx),
@@ -109,7 +109,7 @@ impl ZooKeeperLock {
         }
     }
 
-    /// `left` is what is left of the session.
+    /// Handles the reply to the current step's request. `left` is the session's remaining time.
     pub(super) fn on_reply(
         &self,
         recipe: Sequential,
@@ -146,7 +146,8 @@ impl ZooKeeperLock {
         }
     }
 
-    /// Finds out by its name whether the node was created before the connection was lost.
+    /// Looks for the client's node by name, in case it was created before the connection was lost.
+    /// Creates the node if it is missing.
     fn recover(
         &self,
         recipe: Sequential,
@@ -173,7 +174,7 @@ impl ZooKeeperLock {
         }
     }
 
-    /// The first in the queue has the lock. Every other client waits for the node before its own.
+    /// Takes the lock if the client's node is first in the queue. Otherwise waits for the node before it to be deleted.
     fn on_list(
         &self,
         recipe: Sequential,
@@ -199,20 +200,20 @@ impl ZooKeeperLock {
         Progress::Pending
     }
 
-    /// The watch is set: waits for the notification.
+    /// Waits for a notification from the watch on `path`.
     fn wait(&self, client: &mut Client, job: Job, path: Path, cx: &mut Cx) {
         client.step = Step::Waiting(path);
         cx.happens(event::WAITS.of([job.order.into()]));
     }
 
-    /// The folder does not exist, so there is nothing to wait for.
+    /// Closes the session, because the node could not be created: the lock's folder does not exist.
     fn give_up(&self, client: &mut Client, cx: &mut Cx) -> Progress {
         self.close_session(client, cx);
         Progress::Busy
     }
 }
 
-/// How the names of an attempt's nodes begin. An attempt's number is as good as a GUID.
+/// Returns the prefix of the names of an attempt's nodes. The attempt's identifier serves as the GUID.
 fn prefix(recipe: Sequential, job: Job) -> String {
     if recipe.guid { format!("{}-lock-", job.id) } else { "lock-".into() }
 }

@@ -17,7 +17,7 @@ use crate::services::zookeeper::{
 };
 use crate::text::Text;
 
-/// What a server grants of the time-out that a client asks for: 2 to 20 ticks of 2 s.
+/// The range of session time-outs that the server grants: 2 to 20 ticks of 2 s.
 pub(super) const TIMEOUTS_MS: RangeInclusive<u32> = 4_000..=40_000;
 
 pub struct ZooKeeper {
@@ -25,7 +25,7 @@ pub struct ZooKeeper {
     pub folders: Vec<Path>,
 }
 
-/// A session's time-out.
+/// The timer that fires when a session expires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Expiry(SessionId);
 
@@ -46,7 +46,7 @@ impl Timed for Expiry {
 
 type Cx<'a, 'w> = actor::Cx<'a, 'w, ZooKeeper>;
 
-/// The sessions' time-outs, as timers.
+/// An adapter that keeps the time-outs of sessions as the node's timers.
 struct Clocks<'c, 'a, 'w>(&'c mut Cx<'a, 'w>);
 
 impl Timeouts for Clocks<'_, '_, '_> {
@@ -120,7 +120,7 @@ impl Actor for ZooKeeper {
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
         let state = node.memory.map_or(node.disk, Server::state);
-        // The lock's own node, or those of its queue, the first one first.
+        // Collect the lock's single node, or the nodes of its queue sorted by sequence number.
         let mut nodes: Vec<(Option<u64>, _, _)> = Vec::new();
         for path in state.paths() {
             if let Some(session) = state.stat(path).and_then(|stat| stat.ephemeral_owner) {
@@ -166,14 +166,14 @@ fn receive(
     publish(server, before, record::deletes, out, ticket, cx);
 }
 
-/// A session's time-out is over.
+/// Ends a session that has timed out, and deletes its ephemeral nodes.
 fn expire(server: &mut Server, session: SessionId, cx: &mut Cx) {
     let before = Watched::of(server);
     let out = server.expire(session, &mut Clocks(cx));
     publish(server, before, record::expires, out, None, cx);
 }
 
-/// What may have changed in a step.
+/// A summary of the server's state, which is compared before and after a step to detect changes.
 struct Watched {
     zxid: Zxid,
     holder: Option<NodeId>,
@@ -185,7 +185,8 @@ impl Watched {
     }
 }
 
-/// Reports a new holder, saves the state, and only then sends. An answer gets the `ticket` of its request.
+/// Reports a change of holder, saves the state, and only then sends the packets in `out`. A reply carries
+/// the `ticket` of its request.
 fn publish(
     server: &Server,
     before: Watched,
@@ -205,7 +206,7 @@ fn publish(
     }
 }
 
-/// Numbers a worker's connection among those of all workers.
+/// Combines a worker and its connection number into an identifier that is unique across workers.
 fn number(worker: NodeId, connection: u32) -> ConnectionId {
     ConnectionId(u64::from(worker.0) << 32 | u64::from(connection))
 }
@@ -214,12 +215,12 @@ fn node(connection: ConnectionId) -> NodeId {
     NodeId((connection.0 >> 32) as u8)
 }
 
-/// The number that ZooKeeper has added to a name.
+/// Parses the ten-digit sequence number that ZooKeeper appends to a node's name.
 pub(super) fn sequence(name: &str) -> Option<u64> {
     name.get(name.len().checked_sub(10)?..)?.parse().ok()
 }
 
-/// The data of the lock's node, or of the first node in its queue, names the holder.
+/// Returns the lock's holder: the worker named in the data of the lock's node, or of the first node in its queue.
 fn holder(state: &State) -> Option<NodeId> {
     let lock = lock_path(ORDER);
     let first = state.children(&lock).min_by_key(|name| sequence(name));

@@ -16,18 +16,18 @@ const RECONNECT: Span = Span::s(1);
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Default)]
 pub struct Client {
     line: Line,
-    /// The connects of all sessions of an attempt. A connection has the ticket of its connect.
+    /// The connect requests of all sessions of an attempt. A connection is identified by its request's ticket.
     connects: Connection,
     /// The packets on the current connection. Each renews the session.
     packets: Connection,
     session: Option<SessionId>,
     owed: Owed,
-    /// The last transaction that it knows of.
+    /// The zxid of the latest transaction that the client knows of.
     pub(super) last_seen: Zxid,
     pub(super) step: Step,
-    /// Its node in the queue.
+    /// The client's node in the queue.
     pub(super) node: Option<Path>,
-    /// The transaction that created it, if that is to be the fencing token.
+    /// The zxid that created `node`, if it is needed as the fencing token.
     pub(super) created: Option<Zxid>,
 }
 
@@ -39,8 +39,8 @@ enum Line {
     Open,
 }
 
-/// What ZooKeeper owes the client. A connection loses nothing in the middle, so a ping that is answered
-/// before an earlier request means that you dropped a packet.
+/// The replies that the client still expects. A connection delivers in order, so if a ping is answered
+/// before an earlier request, a packet was dropped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
 enum Owed {
     #[default]
@@ -52,18 +52,18 @@ enum Owed {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Default)]
 pub(super) enum Step {
-    /// Creates its node, as soon as there is a session.
+    /// The client creates its node, as soon as there is a session.
     #[default]
     Creating,
-    /// Lost its connection while creating: checks whether its node exists.
+    /// The client lost its connection while creating its node, and checks whether the node exists.
     Recovering,
     Looking,
-    /// Asks to be notified when this node is deleted.
+    /// The client asks to be notified when this node is deleted.
     Asking(Path),
-    /// Waits for a notification about this node.
+    /// The client waits for a notification about this node.
     Waiting(Path),
     Holding,
-    /// Had the lock, and knows that its session has expired.
+    /// The client held the lock, and knows that its session has expired.
     Fallen,
 }
 
@@ -95,7 +95,7 @@ impl Client {
 }
 
 impl ZooKeeperLock {
-    /// Opens a session, before anything else.
+    /// Opens a session, which is the first step of acquiring the lock.
     pub(super) fn open_session(&self, client: &mut Client, job: Job, cx: &mut Cx) {
         *client = Client { connects: client.connects.in_epoch(job.id.number), ..Client::default() };
         self.connect(client, cx);
@@ -126,8 +126,8 @@ impl ZooKeeperLock {
         Span::us(self.timeout.as_us() * thirds / 3)
     }
 
-    /// Sends a request if there is a connection. A client has one request under way at a time, and
-    /// replies come in order, so they may all have the same number.
+    /// Sends a request if there is a connection. All requests can use the same `xid`, because the client
+    /// waits for one at a time and replies come in order.
     pub(super) fn ask(&self, client: &mut Client, request: Request, cx: &mut Cx) {
         if client.line == Line::Open {
             client.owed = Owed::Reply;
@@ -149,7 +149,7 @@ impl ZooKeeperLock {
         *client = Client { connects: client.connects, ..Client::default() };
     }
 
-    /// The client has sent nothing for a third of the time-out.
+    /// Sends a heartbeat, because the client has sent nothing for a third of the session time-out.
     pub(super) fn ping(&self, client: &mut Client, cx: &mut Cx) {
         if client.owed == Owed::Reply {
             client.owed = Owed::ReplyBeforePong;
@@ -157,8 +157,8 @@ impl ZooKeeperLock {
         self.send(client, ToServer::Ping, cx);
     }
 
-    /// Nothing was heard for two thirds of the time-out, ZooKeeper has closed the connection, or a reply
-    /// is missing. The session may still live.
+    /// Drops the connection, and schedules a reconnect; the session may still be alive. This happens if
+    /// ZooKeeper closes the connection, skips a reply, or is silent for two thirds of the time-out.
     pub(super) fn disconnect(&self, client: &mut Client, cx: &mut Cx) {
         client.line = Line::Closed;
         client.connects.abandon();
@@ -177,7 +177,8 @@ impl ZooKeeperLock {
         cx: &mut Cx,
     ) -> (Rule, Progress) {
         cx.set_timer(Timer::ReadTimeout, self.part_of_timeout(2));
-        // What is left of the session for sure, if this answers the packet that started the timer, or a later one.
+        // A lower bound for the session's remaining time, if this answers the packet that started the
+        // timer, or a later one.
         let left =
             ticket.and_then(|ticket| client.packets.take(ticket, Timer::SinceSent, cx)?.left);
         match packet {
@@ -215,7 +216,7 @@ impl ZooKeeperLock {
         }
     }
 
-    /// The session is open: a new one, or the old one after a lost connection.
+    /// Continues once the session is open: a new session, or the old one after a lost connection.
     fn on_connected(&self, client: &mut Client, job: Job, session: SessionId, cx: &mut Cx) {
         let again = client.session == Some(session);
         client.session = Some(session);
@@ -229,8 +230,8 @@ impl ZooKeeperLock {
         }
     }
 
-    /// The session's time-out starts again. If ZooKeeper is further than the client has heard, you may have dropped a
-    /// notification.
+    /// Handles the answer to a heartbeat, which has renewed the session. A waiting client sets its watch
+    /// again if ZooKeeper has a later zxid, since a notification may have been dropped.
     fn on_pong(
         &self,
         client: &mut Client,
@@ -249,8 +250,8 @@ impl ZooKeeperLock {
         Progress::Pending
     }
 
-    /// The session has expired, and its node is deleted. The client opens a new one. A worker that held
-    /// the lock is told, and decides for itself whether to go on.
+    /// Opens a new session, because the old one has expired and its node is deleted. A worker that held
+    /// the lock is told, and decides for itself whether to continue.
     fn on_expired(&self, client: &mut Client, cx: &mut Cx) -> Progress {
         client.session = None;
         client.node = None;

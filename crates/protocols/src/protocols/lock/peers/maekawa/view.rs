@@ -1,4 +1,4 @@
-//! A worker's request and its vote, as its card and its glance show them.
+//! Displays a worker's request and its vote, as items on its card and as rows of text.
 
 use super::super::{letters, listed, own_request, row, tally};
 use super::{Client, quorum};
