@@ -1,4 +1,4 @@
-//! All protocols.
+//! Finds the built-in protocols by name, and defines the setup that a run starts from.
 
 use crate::kernel::Seed;
 use crate::ledger::Law;
@@ -23,12 +23,12 @@ pub fn find(arena: &str, id: &str) -> Option<&'static Entry> {
     all().find(|entry| entry.arena.id == arena && entry.id == id)
 }
 
-/// Every protocol with its name.
+/// Lists every built-in protocol with its name.
 pub fn entries() -> impl Iterator<Item = (&'static Entry, &'static Name)> {
     ARENAS.iter().flat_map(|arena| arena.protocols.iter().copied().flatten().zip(arena.names))
 }
 
-/// Laws of one name are one law, in whatever arenas.
+/// Finds a law by name in any arena. Laws with the same name count as the same law.
 pub fn law(name: &str) -> Option<Law> {
     // A protocol may have a copy of its arena with laws of its own.
     let arenas = ARENAS.iter().copied().chain(all().map(|entry| entry.arena));
@@ -45,7 +45,7 @@ pub struct Setup {
 }
 
 impl Setup {
-    /// The same setup with another protocol. Settings that it does not have are dropped.
+    /// Returns this setup with another protocol. Settings that the new protocol does not have are dropped.
     pub fn under(&self, entry: &'static Entry) -> Setup {
         Setup { entry, settings: self.settings.under(entry.knobs), seed: self.seed }
     }
@@ -67,7 +67,7 @@ impl Setup {
         Setup { entry, settings: Settings::defaults(entry.knobs), seed: Seed::Number(1) }
     }
 
-    /// Lists the conditions on which good results of this setup rest.
+    /// Lists the assumptions that a good result for this setup depends on.
     #[doc(hidden)]
     pub fn assumptions(&self) -> Vec<Text> {
         self.entry.assumptions(&self.settings)
@@ -110,7 +110,7 @@ mod tests {
         }
     }
 
-    /// A text that goes on in the next line of its source needs a backslash there.
+    /// Catches a string literal that continues on the next source line without a backslash.
     #[test]
     fn no_text_has_a_gap_in_it() {
         for entry in all() {

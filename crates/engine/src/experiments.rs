@@ -1,4 +1,4 @@
-//! What is measured over many seeds, as data.
+//! The definitions of the experiments, which are measured over many seeds.
 
 use std::collections::BTreeMap;
 
@@ -8,7 +8,7 @@ use crate::protocols::cache::event::SHOWS;
 use crate::protocols::call::{Effect, What};
 use crate::text::Text;
 
-/// Chances that depend on a number.
+/// The experiments that measure how a probability depends on a parameter.
 pub static CHANCES: [Experiment; 5] = [DOUBLE_CHARGE, LOCK_TRIES, TIME_OUT, OLD_BALANCE, SURVIVAL];
 
 const DOUBLE_CHARGE: Experiment = Experiment {
@@ -227,7 +227,8 @@ const OLD_BALANCE: Experiment = Experiment {
     is_logistic: false,
 };
 
-/// A replica crashes ten times in 1,000 minutes. The arguments say which, and for how long; without, it is for good.
+/// Expands to rules that crash each given replica ten times in 1,000 minutes. An argument has the replica's letter and
+/// an optional duration, such as `"a 180s"`. Without a duration, the crash is permanent.
 macro_rules! crashes {
     ($($how:literal),*) => {
         concat!($(
@@ -310,12 +311,12 @@ const SURVIVAL: Experiment = Experiment {
     is_logistic: false,
 };
 
-/// Whether the run did what its script expects.
+/// Returns whether the run met all expectations of its script.
 fn as_expected(run: &Performance, _: u64) -> bool {
     run.error.is_none() && run.unmet.is_empty()
 }
 
-/// How often the last worker that got the lock had asked for it.
+/// Returns how many attempts the last worker that acquired the lock had made.
 fn tries(run: &Timeline) -> Option<u64> {
     let (mut tries, mut last) = (BTreeMap::new(), None);
     for record in (1..=run.len()).filter_map(|step| run.record(step)) {
@@ -330,7 +331,7 @@ fn tries(run: &Timeline) -> Option<u64> {
     last
 }
 
-/// Whether the last reader saw another balance than the database has.
+/// Returns whether the last reader saw a balance that differs from the database's.
 fn shows_old(run: &Timeline) -> bool {
     let shown = run.index().events().iter().rfind(|(_, event)| *event.verb == SHOWS);
     let shown = shown.and_then(|(_, event)| event.numbers.first());
@@ -342,7 +343,7 @@ fn shows_old(run: &Timeline) -> bool {
 mod tests {
     use super::*;
 
-    /// How often it happens at the first and the last point, in three runs.
+    /// Counts, for each curve, the hits at the first and at the last point over three seeds.
     fn ends(name: &str) -> Vec<(u64, u64)> {
         let experiment = CHANCES.iter().find(|one| one.name == name).unwrap();
         let ends = |curve| {

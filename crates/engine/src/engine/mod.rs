@@ -1,4 +1,4 @@
-//! Drives worlds: instructions and rules, the director, the timeline, scripts.
+//! Plays, searches, explains and measures runs, and reads and writes them as scripts.
 //!
 //! Almost everything reaches a protocol through
 //! [`Simulation`](crate::protocols::simulation::Simulation).

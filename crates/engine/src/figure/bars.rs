@@ -1,10 +1,10 @@
-//! Counts side by side: a row for each name, a column for each kind.
+//! Draws bar charts side by side: a row for each name, and a column for each kind of count.
 
 use super::{Anchor, COLOURS, Drawing};
 
 const LEFT: f64 = 220.0;
 const COLUMN: f64 = 150.0;
-/// The longest bar; its number needs the rest.
+/// The length of the longest bar. The rest of the column is for its number.
 const LONGEST: f64 = 112.0;
 const TOP: f64 = 92.0;
 const ROW: f64 = 22.0;

@@ -1,4 +1,4 @@
-//! Measured chances with their intervals, and curves through them.
+//! Draws measured probabilities with their confidence intervals, and curves through them.
 
 use super::scale::Scale;
 use super::{Anchor, COLOURS, Drawing};
@@ -8,10 +8,10 @@ const LEFT: f64 = 48.0;
 const RIGHT: f64 = 470.0;
 const TOP: f64 = 66.0;
 const BOTTOM: f64 = 348.0;
-/// Between two names.
+/// The line height of the legend.
 const LINE: f64 = 20.0;
 
-/// A dot, a square, a triangle, a diamond, a triangle that stands on its head, and a cross.
+/// The SVG paths of the point markers: a dot, a square, a triangle, a diamond, an inverted triangle and a cross.
 const SHAPES: [&str; 6] = [
     "M-3 0a3 3 0 1 0 6 0a3 3 0 1 0-6 0z",
     "M-2.7-2.7h5.4v5.4h-5.4z",
@@ -23,9 +23,9 @@ const SHAPES: [&str; 6] = [
 
 pub struct Curves {
     pub title: String,
-    /// With its unit.
+    /// The label of the x axis, with its unit.
     pub x: String,
-    /// A chance.
+    /// The label of the y axis, which shows a probability.
     pub y: String,
     pub curves: Vec<Curve>,
 }
@@ -33,7 +33,7 @@ pub struct Curves {
 pub struct Curve {
     pub name: String,
     pub points: Vec<Point>,
-    /// A formula that goes through them. Without one, the points are joined.
+    /// A function fitted to the points. Without one, the points are joined by straight lines.
     pub formula: Option<Box<dyn Fn(f64) -> f64>>,
 }
 

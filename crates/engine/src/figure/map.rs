@@ -1,4 +1,4 @@
-//! What comes of two numbers, as a map.
+//! Draws the outcome for each combination of two parameters as a coloured grid.
 
 use super::scale::Scale;
 use super::{Anchor, Drawing};
@@ -8,36 +8,36 @@ const LEFT: f64 = 48.0;
 const RIGHT: f64 = 450.0;
 const TOP: f64 = 66.0;
 const BOTTOM: f64 = 366.0;
-/// Between two names.
+/// The line height of the legend.
 const LINE: f64 = 22.0;
 
-/// Of what must not happen.
+/// The colours of bad outcomes.
 const BAD: [&str; 4] = ["#cf4f4f", "#cc8a1b", "#b0569f", "#2a7fc9"];
 
 pub struct Map {
     pub title: String,
-    /// With its unit.
+    /// The label of the x axis, with its unit.
     pub x: String,
     pub y: String,
     pub columns: Vec<f64>,
     pub rows: Vec<f64>,
-    /// Places among the kinds, row by row.
+    /// The outcome of each cell as an index into `kinds`, row by row.
     pub cells: Vec<Vec<usize>>,
     pub kinds: Vec<Kind>,
 }
 
-/// What can come of it.
+/// A kind of outcome, as listed in the legend.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Kind {
     pub name: String,
     pub is_good: bool,
 }
 
-/// Of the kinds, as text.
+/// The character for each kind of outcome in the plain-text map.
 const SIGNS: [char; 6] = ['.', '#', '+', 'o', 'x', '?'];
 
 impl Map {
-    /// Each place with the name of its kind.
+    /// Lists each cell's x value, y value and the name of its outcome.
     pub fn places(&self) -> impl Iterator<Item = (f64, f64, &str)> {
         self.rows.iter().zip(&self.cells).flat_map(move |(row, cells)| {
             let place =
@@ -46,7 +46,7 @@ impl Map {
         })
     }
 
-    /// The highest row first, as in the drawing.
+    /// Renders the map as plain text, with the highest row first, as in the drawing.
     pub fn to_text(&self) -> String {
         let sign = |kind: usize| SIGNS[kind.min(SIGNS.len() - 1)];
         let mut text = format!("{}\n", self.y);
@@ -69,7 +69,7 @@ impl Map {
         let (width, x) = scale(&self.columns, LEFT, RIGHT);
         let (height, y) = scale(&self.rows, BOTTOM, TOP);
         for (row, cells) in self.rows.iter().zip(&self.cells) {
-            // Neighbours of one kind are one rectangle.
+            // Draw adjacent cells of the same kind as one rectangle.
             let mut from = 0;
             for stretch in cells.chunk_by(|one, next| one == next) {
                 let left = x.at(self.columns[from]) - width / 2.0;
@@ -108,7 +108,7 @@ impl Map {
     }
 }
 
-/// The size of a cell, and the places of the cells' middles.
+/// Returns the size of a cell along one axis, and a scale that maps `values` to the centres of their cells.
 fn scale(values: &[f64], start: f64, end: f64) -> (f64, Scale) {
     let cell = (end - start) / values.len().max(1) as f64;
     let places = (start + cell / 2.0, end - cell / 2.0);

@@ -1,7 +1,7 @@
 //! Figures as SVG, for the page and for files.
 //!
-//! Text and lines take the colour of the surrounding text, and the other colours have enough contrast on white and on dark
-//! paper. So a figure follows the page's theme without a style sheet.
+//! Text and lines take the colour of the surrounding text, and the other colours have enough contrast on light and dark
+//! backgrounds. So a figure follows the page's theme without a style sheet.
 //!
 //! Curves, bars and maps need only some shapes and a scale, so there is no plotting library.
 
@@ -20,17 +20,17 @@ use std::fmt::Write;
 
 use crate::text::escaped;
 
-/// One for each curve; their shapes tell them apart without colours.
+/// The colour of each curve. Curves also have different markers, so they can be distinguished without colour.
 const COLOURS: [&str; 6] = ["#2a7fc9", "#cc6a1b", "#2f9470", "#b0569f", "#8a7a2a", "#cf4f4f"];
 
-/// What a file needs that the page has.
+/// The text and background colours of a standalone SVG file, which cannot inherit them from the page.
 const OWN_COLOURS: &str = "<style>svg{color:#1c2733;background:#fff}\
     @media(prefers-color-scheme:dark){svg{color:#e8edf2;background:#12181f}}</style>";
 
 /// The height of the title.
 const HEAD: u32 = 28;
 
-/// A drawing of a certain size.
+/// An SVG drawing with its size and title.
 pub struct Drawing {
     width: u32,
     height: u32,
@@ -77,17 +77,17 @@ impl Drawing {
         self.add(format_args!("<path d=\"M{x1:.1} {y1:.1}L{x2:.1} {y2:.1}\" {style}/>"));
     }
 
-    /// As part of a page, which has the title already.
+    /// Returns the SVG for embedding in a page. The title is cropped off, as the page already shows it.
     pub fn inline(&self) -> String {
         self.svg(HEAD, "")
     }
 
-    /// As a file of its own, which follows the reader's choice of light or dark.
+    /// Returns a standalone SVG file, which follows the reader's light or dark theme.
     pub fn file(&self) -> String {
         self.svg(0, OWN_COLOURS) + "\n"
     }
 
-    /// Without what is above `top`.
+    /// Renders the SVG with `style`, cropping everything above `top`.
     fn svg(&self, top: u32, style: &str) -> String {
         let Drawing { width, height, title, content } = self;
         let height = height - top;

@@ -1,13 +1,13 @@
-//! From values to places on an axis.
+//! Maps values to coordinates on an axis.
 
-/// An axis has about so many numbers.
+/// The approximate maximum number of ticks on an axis.
 const MOST_TICKS: f64 = 9.0;
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Scale {
     pub(super) from: f64,
     pub(super) to: f64,
-    /// Where the two are drawn.
+    /// The coordinates at which `from` and `to` are drawn.
     pub(super) places: (f64, f64),
 }
 
@@ -17,7 +17,7 @@ impl Scale {
         start + (value - self.from) / (self.to - self.from).max(f64::MIN_POSITIVE) * (end - start)
     }
 
-    /// Round numbers: multiples of 1, 2 or 5 times a power of ten.
+    /// Returns the values of the ticks. Their spacing is 1, 2 or 5 times a power of ten.
     pub(super) fn ticks(self) -> Vec<f64> {
         let least = (self.to - self.from) / MOST_TICKS;
         let power = 10f64.powf(least.log10().floor());

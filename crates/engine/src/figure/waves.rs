@@ -1,4 +1,4 @@
-//! How counts changed in the course of a run: one square wave below the other.
+//! Draws how counts change during a run, as square waves one below the other.
 
 use super::scale::Scale;
 use super::{Anchor, COLOURS, Drawing};
@@ -6,21 +6,21 @@ use super::{Anchor, COLOURS, Drawing};
 const LEFT: f64 = 260.0;
 const RIGHT: f64 = 700.0;
 const TOP: f64 = 40.0;
-/// From one wave's zero to the next.
+/// The vertical distance between the zero lines of two waves.
 const ROW: f64 = 36.0;
-/// Of the highest value.
+/// The height at which a wave's highest value is drawn.
 const HEIGHT: f64 = 20.0;
 
 pub struct Waves {
     pub title: String,
-    /// Below the axis.
+    /// The label below the time axis.
     pub x: String,
-    /// In seconds.
+    /// The end of the time axis, in seconds.
     pub end: f64,
     pub waves: Vec<(String, Wave)>,
 }
 
-/// From each second on, this value.
+/// A step function: each entry has a time in seconds, and the value from that time on.
 pub type Wave = Vec<(f64, usize)>;
 
 impl Waves {

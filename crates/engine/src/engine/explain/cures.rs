@@ -10,26 +10,27 @@ use crate::protocols::queue::event::RECOGNISES;
 use crate::protocols::settings::Setting;
 use crate::protocols::simulation::Event;
 
-/// A run that has broken no law so many steps after its last fault counts as harmless.
+/// The number of steps after its last fault within which a run must break a law to count as harmed.
 const MOST_STEPS: usize = 600;
 
 /// Settings with which a run's faults break a law.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Harm {
-    /// One mistake; or two, if one cure hides the other.
+    /// The wrong settings: usually one, but two if the cure for one mistake also hides the other.
     pub mistakes: Vec<Setting>,
     pub law: Law,
 }
 
 impl Harm {
-    /// Returns a key that sorts the most telling harm first: that of fewer mistakes, then the more serious law.
+    /// Returns a sort key that puts safety violations first, then fewer mistakes, then the more serious law.
     pub fn rank(&self, setup: &Setup) -> impl Ord + use<> {
         let seriousness = setup.entry.arena.laws.iter().position(|law| *law == self.law);
         (self.law.is_of_the_end, self.mistakes.len(), seriousness)
     }
 }
 
-/// Lists the mistakes that a setup avoids: each alone, then each with the one whose cure hides others.
+/// Lists the mistakes that `setup` avoids. Each is listed alone, and then paired with the mistake whose cure hides
+/// others, such as `fencing off`.
 pub fn avoided_mistakes(setup: &Setup) -> Vec<Vec<Setting>> {
     let switches = setup.entry.knobs.switches.iter();
     let mistakes = |switch: &'static crate::protocols::settings::Switch| {
@@ -49,19 +50,19 @@ pub fn avoided_mistakes(setup: &Setup) -> Vec<Vec<Setting>> {
 pub fn with_settings(setup: &Setup, settings: &[Setting]) -> Setup {
     let mut setup = setup.clone();
     for setting in settings {
-        // They are values of its own switches.
+        // This cannot fail: the values come from the protocol's own switches.
         let _ = setup.settings.set(setting.name, &setting.value.to_string());
     }
     setup
 }
 
-/// Plays a copy of a run on. Returns it unless it breaks a law.
+/// Plays a copy of `run` to its end and returns it. Returns `None` if it breaks a law.
 pub fn unharmed_end(run: &Timeline) -> Option<Timeline> {
     let mut run = run.clone();
     run.play_out_within(MOST_STEPS).is_none().then_some(run)
 }
 
-/// Finds the last time that a node knew a request as a repeat, and did not carry it out again.
+/// Finds the last event in which a node recognised a duplicate request and did not execute it again.
 pub fn recognised_repeat(run: &Timeline) -> Option<Event> {
     run.index()
         .events()
@@ -70,7 +71,7 @@ pub fn recognised_repeat(run: &Timeline) -> Option<Event> {
         .map(|(_, event)| event.clone())
 }
 
-/// The faults of a run with a slow wire in the place of a delay, and the law that they break.
+/// A run's faults with one delay replaced by a slow wire, and the law that they then break.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Slowed {
     pub wire: Slow,
@@ -78,8 +79,8 @@ pub struct Slowed {
     pub law: Law,
 }
 
-/// Finds the damage of slowing the whole wire on which a run last delays a message. A retry overtakes one late message,
-/// but on a slow wire it is late too.
+/// Replaces the run's last message delay with a slow wire, and returns the result if that does damage. A retry
+/// overtakes a single late message, but on a slow wire the retry is late too.
 pub fn harm_of_slow_wire(run: &Timeline) -> Option<Slowed> {
     let mut list = interference::list(run, run.len());
     let (delay, wire) = list.iter_mut().rev().find_map(|made| match made.action()? {
@@ -95,7 +96,8 @@ pub fn harm_of_slow_wire(run: &Timeline) -> Option<Slowed> {
     Some(Slowed { wire, list, law })
 }
 
-/// Returns the harm that a run's faults do under a setup with these mistakes, unless they do it without any fault.
+/// Replays the run's faults under `setup` with `mistakes` applied, and returns the harm. Returns `None` if no law
+/// breaks, or if the same law also breaks without faults.
 pub fn harm_under(run: &Timeline, setup: &Setup, mistakes: Vec<Setting>) -> Option<Harm> {
     let setup = with_settings(setup, &mistakes);
     let breaks = |list: &[Interference]| {

@@ -1,16 +1,16 @@
-//! When was it lost? From each step of a run that broke a law, the run is continued many times, with other latencies
-//! and without further faults. At the step that decided it, the share of bad endings jumps.
+//! Finds the step that decided a bad outcome. From each step of a run that broke a law, the run is continued many
+//! times, with other latencies and without further faults. At the deciding step, the share of bad endings jumps.
 
 use crate::engine::script::judge;
 use crate::engine::timeline::Timeline;
 use crate::kernel::Seed;
 use crate::ledger::{Law, Verdict};
 
-/// How often the run is continued from each step.
+/// The number of times that the run is continued from each step.
 pub const WAYS: u32 = 20;
-/// In a longer run, only some steps are tried.
+/// The approximate limit on the number of steps to continue from. A longer run is sampled at equal intervals.
 const MOST_PLACES: usize = 100;
-/// A continuation that takes longer goes round in circles.
+/// The step limit of a continuation. A longer one is assumed to loop for ever.
 const MOST_STEPS: usize = 2_000;
 
 #[derive(Clone, Debug)]
@@ -22,7 +22,7 @@ pub struct Lost {
 }
 
 impl Lost {
-    /// `None` if the run broke no law. It must stand at its end.
+    /// Prepares the analysis of `run`, which must be at its last step. Returns `None` if the run broke no law.
     pub fn of(run: &Timeline) -> Option<Lost> {
         let broken = judge(run).into_iter().find(|report| report.verdict == Verdict::Broken)?;
         let last = broken.broken_at.map_or(run.len(), |step| step as usize);
@@ -31,7 +31,7 @@ impl Lost {
         Some(Lost { law: broken.law, bad, tried: 0 })
     }
 
-    /// Continues the run once more from every step. `false`: it was done often enough.
+    /// Continues the run once more from every sampled step. Returns `false` if the analysis was already complete.
     pub fn go_on(&mut self, run: &Timeline) -> bool {
         if self.is_done() {
             return false;
@@ -51,7 +51,8 @@ impl Lost {
         self.tried == WAYS
     }
 
-    /// The step that decided it, with how many continuations end badly from before it and from after it.
+    /// Returns the step at which the number of bad endings rises most, with that number before and after the step.
+    /// Returns `None` unless it rises by more than half of the continuations.
     pub fn decisive(&self) -> Option<(usize, u32, u32)> {
         let pairs = self.bad.iter().zip(&self.bad[1..]);
         let jumps = pairs.map(|((_, before), (step, after))| (*step, *before, *after));
@@ -78,7 +79,7 @@ mod tests {
         Some(lost)
     }
 
-    /// Long before the second charge.
+    /// The deciding step comes long before the second charge.
     #[test]
     #[ignore = "thorough"]
     fn the_pause_decides_that_alice_pays_twice() {

@@ -1,18 +1,18 @@
-//! What if two numbers of a run had been others? A grid of runs.
+//! Varies two parameters of a run, and records the outcome of each combination in a grid.
 
 use super::what_if::{Dial, Ending, Sweep};
 use crate::engine::Timeline;
 
-/// How many values of a number are tried.
+/// The number of intervals into which the first parameter's range is divided.
 const COLUMNS: u64 = 30;
 const ROWS: u64 = 20;
 
 pub struct Map {
-    /// Every value of the first number.
+    /// The values that were tried for the first parameter.
     pub x: Vec<u64>,
-    /// Every value of the second.
+    /// The values that were tried for the second parameter.
     pub y: Vec<u64>,
-    /// For each value of the second number, what came of those of the first.
+    /// The outcomes, with a row for each value in `y` and a column for each value in `x`.
     pub endings: Vec<Vec<Ending>>,
 }
 
@@ -20,7 +20,8 @@ impl Map {
     pub fn of(run: &Timeline, x: &Sweep, y: &Sweep) -> Map {
         let (columns, rows) = (x.grid(COLUMNS), y.grid(ROWS));
         let ending = |of_x: u64, of_y: u64| {
-            // Faults go first: under another setting one may be impossible, and the next would take its place.
+            // Change the fault first. Another setting may make a fault impossible, which shifts the indices of the
+            // later faults.
             Ending::of(&match y.dial {
                 Dial::Fault(..) => x.dial.turn(&y.dial.turn(run, of_y), of_x),
                 Dial::Setting(_) => y.dial.turn(&x.dial.turn(run, of_x), of_y),

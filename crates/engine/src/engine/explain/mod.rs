@@ -1,4 +1,5 @@
-//! Explains a run by playing variations of it: why a law broke, when it was lost, and what would have saved it.
+//! Explains a run by playing variations of it: why a law broke, which step decided that, and what would have prevented
+//! it.
 
 pub mod compare;
 pub mod cures;

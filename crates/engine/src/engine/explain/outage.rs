@@ -1,4 +1,4 @@
-//! What if a node had come back sooner, or never?
+//! Replays a run with a crashed or paused node that recovers after a different time, or never.
 
 use crate::engine::interference::{self, Interference, Source};
 use crate::engine::replay::played_out;
@@ -10,13 +10,13 @@ use crate::kernel::{Action, Span};
 pub(super) struct Outage {
     pub(super) fault: Instruction,
     pub(super) step: usize,
-    /// The time until the node is back. `None`: for good.
+    /// The time until the node recovers, or `None` if it never does.
     pub(super) lasts: Option<Span>,
-    /// Whether the fault was made with a length. Otherwise only a separate repair ends it.
+    /// Whether the fault was injected with a duration. Otherwise only a separate restart or resume ends it.
     pub(super) is_timed: bool,
-    /// All that was done to the run, but for that repair.
+    /// The run's faults, repairs and requests, without the separate repair of this fault.
     list: Vec<Interference>,
-    /// The fault's place in `list`.
+    /// The fault's index in `list`.
     place: usize,
 }
 
@@ -54,7 +54,7 @@ impl Outage {
         Some(Outage { fault, step, lasts, is_timed, list, place })
     }
 
-    /// Plays the run with the node back after another time, or never.
+    /// Replays the run with the node recovering after `lasts`, or never if that is `None`.
     pub(super) fn lasting(&self, run: &Timeline, lasts: Option<Span>) -> Timeline {
         let mut list = self.list.clone();
         list[self.place].lasts = lasts;
@@ -62,7 +62,7 @@ impl Outage {
     }
 }
 
-/// Finds the step that a fault or a repair became. A rule may never have run.
+/// Finds the step that executed a fault or a repair. Returns `None` for a rule that never ran.
 fn step_of(run: &Timeline, made: &Interference) -> Option<usize> {
     match &made.source {
         Source::Hand(steps, _) => Some(steps.start),

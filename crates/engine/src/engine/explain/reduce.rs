@@ -1,8 +1,8 @@
 //! Leaves out what is not needed: `ddmin` (Zeller & Hildebrandt 2002, "Simplifying and Isolating
 //! Failure-Inducing Input"), without its test of subsets.
 
-/// Leaves out as many items as possible while `does` accepts the rest: halves first, then quarters,
-/// down to single items. The result is 1-minimal: no single item can go.
+/// Removes as many items as possible while `does` returns `true` for the rest: halves first, then quarters, down to
+/// single items. The result is 1-minimal: no single item can be removed.
 pub(super) fn reduce<T: Clone>(items: Vec<T>, mut does: impl FnMut(&[T]) -> bool) -> Vec<T> {
     let mut rest = items;
     let mut size = rest.len().div_ceil(2);
@@ -43,7 +43,7 @@ mod tests {
 
     #[test]
     fn the_rest_is_minimal_even_where_one_item_makes_another_needless() {
-        // A later item can go only when an earlier one is gone, and the other way round.
+        // Whether an item can be removed depends on how many others are left.
         let does = |items: &[u32]| items.len().is_multiple_of(2) || items.len() == 1;
         let rest = reduce((0..8).collect(), does);
         assert!((0..rest.len()).all(|nth| {

@@ -1,4 +1,4 @@
-//! What if a number of a run had been another one: a shorter pause, a longer lease?
+//! Varies one parameter of a run, such as the duration of a pause or a lease, to see how the outcome changes.
 //!
 //! The same faults run again with other values. A grid of values shows where the outcome changes, and bisection
 //! finds the border.
@@ -17,27 +17,28 @@ use crate::ledger::{Books, Claim, Claimed, Law, PaymentId, Settlement, Verdict};
 use crate::protocols::agree::DEPOSIT_AT;
 use crate::protocols::settings::{Quantity, Range, Value};
 
-/// A fault is tried up to this length, or up to twice its own.
+/// The longest fault that a widened sweep tries, unless twice the fault's own duration is longer.
 const LONGEST_FAULT: Span = Span::s(120);
-/// The values of each power of ten that are tried far from the run's own, in tenths.
+/// The multiples of each power of ten that are tried far above the run's own value, in tenths: 15 means 1.5.
 const LADDER: [u64; 6] = [10, 15, 20, 30, 50, 70];
-/// How many values are tried before borders are looked for.
+/// The number of intervals in the grid of values that is tried before bisection.
 const GRID: u64 = 16;
-/// A border is found to about so many parts of the range.
+/// The precision of bisection: a boundary is found to within the range divided by this number.
 const PRECISION: u64 = 400;
-/// The length of a fault that lasts for good.
+/// The duration that stands for a permanent fault.
 pub(crate) const FOR_GOOD: u64 = u64::MAX;
 
-/// A number of a run.
+/// A numeric parameter of a run that can be varied.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Dial {
     Setting(&'static Quantity),
-    /// How long a fault lasts: its place in [`faults`]. Later places are those of the outages without a length, each
-    /// with its repair as the instruction.
+    /// The duration of a fault, identified by its index in [`faults`]. Higher indices stand for crashes and pauses
+    /// without a duration; their instruction is the restart or resume.
     Fault(usize, Instruction),
 }
 
-/// Lists the faults that end by themselves, with how long they last: those of rules, then those by hand, then the delays.
+/// Lists the faults that have a duration, each with that duration: first those from rules, then manual ones, then
+/// message delays.
 pub fn faults(run: &Timeline) -> Vec<(Instruction, Span)> {
     let all = instructions(run);
     lengths(&all).map(|(at, length)| (all[at].instructions[0].clone(), length)).collect()
@@ -47,7 +48,7 @@ fn instructions(run: &Timeline) -> Vec<Interference> {
     interference::list(run, run.len()).into_iter().flat_map(Interference::split).collect()
 }
 
-/// Lists the places and lengths of the [`faults`] among a run's instructions.
+/// Lists the index in `all` and the duration of each of the [`faults`].
 fn lengths(all: &[Interference]) -> impl Iterator<Item = (usize, Span)> {
     let lasting = all.iter().enumerate().filter(|(_, fault)| fault.lasts.is_some());
     let others = all.iter().enumerate().filter(|(_, fault)| fault.lasts.is_none());
@@ -61,16 +62,16 @@ fn untimed(run: &Timeline) -> impl Iterator<Item = Outage> {
     Outage::all(run).into_iter().filter(|outage| !outage.is_timed)
 }
 
-/// What became of the money with one value.
+/// The outcome of a run for one value of the parameter.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ending {
     pub broken: Vec<Law>,
     pub books: Books,
-    /// Whether a copy had an old balance until it expired: no law is broken, and yet people were shown it.
+    /// Whether a cached balance stayed stale until it expired. That breaks no law, but customers could see it.
     pub expired_late: bool,
 }
 
-/// Neighbouring values with the same outcome.
+/// A range of neighbouring values with the same outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stretch<'s> {
     pub from: u64,
@@ -78,37 +79,38 @@ pub struct Stretch<'s> {
     pub ending: &'s Ending,
 }
 
-/// One number of a run, and what comes of its values. Times are in microseconds.
+/// One parameter of a run, and the outcome of each value tried so far. Times are in microseconds.
 #[derive(Clone, Debug)]
 pub struct Sweep {
     pub dial: Dial,
-    /// The value in the run.
+    /// The parameter's value in the original run.
     pub now: u64,
     pub least: u64,
     pub most: u64,
-    /// Values are tried densely up to here, and ever further apart beyond.
+    /// The end of the range that is sampled densely. Larger values are sampled at growing intervals.
     near: u64,
-    /// The least value beyond `near` whose run has no end. Such runs take long, so only the largest value follows it.
+    /// The smallest value above `near` whose run did not end. Such runs are slow, so sampling skips from here to
+    /// `most`.
     endless: u64,
     tried: LiteMap<u64, Ending>,
     pub(crate) arena: &'static Arena,
-    /// The values with which somebody still waits in the end.
+    /// The values for which somebody is still waiting at the end of the run.
     #[doc(hidden)]
     pub unsettled: Vec<u64>,
 }
 
 impl Dial {
-    /// Whether its values are times.
+    /// Returns whether the parameter is a duration rather than a count.
     pub fn is_time(&self) -> bool {
         !matches!(self, Dial::Setting(Quantity { range: Range::Count { .. }, .. }))
     }
 
-    /// A value in seconds, or a count.
+    /// Converts `value` to seconds if it is a duration. A count keeps its value.
     pub fn number(&self, value: u64) -> f64 {
         if self.is_time() { Span::us(value).as_s() } else { value as f64 }
     }
 
-    /// `lease`, or the fault as in a script, such as `pause`.
+    /// Returns the setting's name, such as `lease`, or the fault's keyword in scripts, such as `pause`.
     pub fn name(&self, run: &Timeline) -> String {
         match self {
             Dial::Setting(quantity) => quantity.name.to_owned(),
@@ -119,7 +121,7 @@ impl Dial {
         }
     }
 
-    /// The same faults with another value, to the end.
+    /// Replays the run to its end with the same faults, and with this parameter set to `value`.
     pub fn turn(&self, run: &Timeline, value: u64) -> Timeline {
         let (mut setup, mut list) = (run.setup().clone(), instructions(run));
         match self {
@@ -145,7 +147,7 @@ impl Dial {
 }
 
 impl Sweep {
-    /// Every number of a run.
+    /// Creates a sweep for each fault duration and each numeric setting of `run`.
     pub fn all(run: &Timeline) -> Vec<Sweep> {
         let faults = (0..).zip(faults(run)).map(|(place, (instruction, lasts))| {
             Sweep::of(
@@ -159,7 +161,7 @@ impl Sweep {
         let quantities = settings.knobs().quantities.iter().filter_map(|quantity| {
             let now = match settings.get(quantity.name)? {
                 Value::Time(span) => span.as_us(),
-                // Its digits are a list, which has no more or less.
+                // This setting's digits encode a list, so its values have no meaningful order.
                 _ if quantity.name == DEPOSIT_AT.name => return None,
                 Value::Count(count) => count,
                 Value::Choice(_) => return None,
@@ -173,7 +175,8 @@ impl Sweep {
         faults.chain(quantities).collect()
     }
 
-    /// Lists [`Sweep::all`], and among its faults the time after which a node that stays away could come back.
+    /// Returns [`Sweep::all`], plus a sweep of the recovery time for each crash or pause without a duration. The added
+    /// sweeps come before those of the settings.
     #[doc(hidden)]
     pub fn with_returns(run: &Timeline) -> Vec<Sweep> {
         let (mut all, timed) = (Sweep::all(run), faults(run).len());
@@ -188,7 +191,7 @@ impl Sweep {
         all.into_iter().chain(returns).chain(settings).collect()
     }
 
-    /// Up to twice the value in the run.
+    /// Creates a sweep from `least` to `most`. A duration goes only up to twice `now`, its value in the run.
     fn of(run: &Timeline, dial: Dial, now: u64, (least, most): (u64, u64)) -> Sweep {
         let most = if dial.is_time() { most.min(now * 2).max(least + 1) } else { most };
         Sweep {
@@ -204,7 +207,7 @@ impl Sweep {
         }
     }
 
-    /// Extends the values to all that a setting can have, or to a long fault.
+    /// Extends the range to the setting's maximum or, for a fault, to at least `LONGEST_FAULT`.
     #[doc(hidden)]
     pub fn widened(self) -> Sweep {
         let most = match self.dial {
@@ -215,7 +218,7 @@ impl Sweep {
         Sweep { near: self.most, most, ..self }
     }
 
-    /// Returns the end of a slider's track, on which the run's value and the first border have room.
+    /// Returns a maximum for a slider that includes the run's own value and the first change of outcome.
     #[doc(hidden)]
     pub fn reach(&self) -> u64 {
         let border = self.stretches().get(1).map_or(0, |second| second.from);
@@ -225,8 +228,8 @@ impl Sweep {
         self.most.min(if border < self.near { self.near } else { 2 * border })
     }
 
-    /// Tells whether its values lead to different ends. A count, such as a balance, changes the work and not its timing:
-    /// where laws break, it matters only if it changes which.
+    /// Returns whether the parameter affects the outcome. A count, such as a balance, changes the work rather than its
+    /// timing. So where laws already break, a count matters only if it changes which laws break.
     #[doc(hidden)]
     pub fn matters(&self) -> bool {
         let stretches = self.stretches();
@@ -240,7 +243,7 @@ impl Sweep {
         self.tried.keys().copied()
     }
 
-    /// The precision of borders: a round number.
+    /// Returns the precision to which boundaries between outcomes are found. It is a power of ten.
     pub fn unit(&self) -> u64 {
         self.unit_at(self.least)
     }
@@ -250,7 +253,7 @@ impl Sweep {
         if self.dial.is_time() { 10u64.pow((width / PRECISION).max(1).ilog10()) } else { 1 }
     }
 
-    /// Tries one more value of the run. `false`: every border is known.
+    /// Replays the run with one more value. Returns `false` if all boundaries between outcomes are already known.
     pub fn go_on(&mut self, run: &Timeline) -> bool {
         let Some(value) = self.next() else { return false };
         let turned = self.dial.turn(run, value);
@@ -262,7 +265,7 @@ impl Sweep {
         true
     }
 
-    /// Round values from the least to the most.
+    /// Returns rounded values that divide the densely sampled range into at most `parts` intervals.
     pub fn grid(&self, parts: u64) -> Vec<u64> {
         let (least, most) =
             if self.near < self.most { (0, self.near) } else { (self.least, self.most) };
@@ -291,7 +294,7 @@ impl Sweep {
         })
     }
 
-    /// Tells whether the same is to be said of two values that were tried.
+    /// Returns whether two values that were tried have the same outcome, as it is shown to the user.
     fn are_alike(&self, one: u64, other: u64) -> bool {
         let told = |value| {
             let ending = self.tried.get(&value)?;
@@ -323,12 +326,12 @@ impl Ending {
         }
     }
 
-    /// Tells whether a payment is made again and again. Nobody needs the border between 90 and 91 times.
+    /// Returns whether a payment was made more than twice. The boundary between 90 and 91 times is not worth finding.
     fn is_runaway(&self) -> bool {
         self.books.payments.iter().any(|payment| payment.times() > 2)
     }
 
-    /// Lists what has become of each payment that was asked for.
+    /// Lists each submitted or booked payment: its id, how often it was made, and its outcome in English.
     fn payments(&self, arena: &Arena) -> Vec<(PaymentId, u32, &'static str)> {
         let all = self.books.payments.iter();
         all.filter(|payment| {
@@ -383,7 +386,7 @@ mod tests {
         sweep
     }
 
-    /// From which value on the order is charged how often.
+    /// Returns the start of each range, in tenths of a second, and how often the order is charged in that range.
     fn charges(sweep: &Sweep) -> Vec<(u64, u32)> {
         let times = |one: &Stretch| (one.from / 100_000, one.ending.books.payments[0].times());
         sweep.stretches().iter().map(times).collect()

@@ -1,10 +1,10 @@
-//! The faults of a lesson's run, in the terms of a search.
+//! Translates the faults of a lesson's run into the fault kinds and bounds of a search.
 
 use crate::engine::explore::{Bounds, Fault, Faults, Way};
 use crate::engine::{By, Entry, Timeline, interference, replay};
 use crate::kernel::{Action, NodeId, Rate, Span};
 
-/// Returns the kind of fault that an action is, and the node that suffers it, unless a link or a message does.
+/// Returns the action's kind of fault, if any, and the node that it hits. A fault of a link or a message has no node.
 pub(crate) fn fault_of(action: Action) -> Option<(Fault, Option<NodeId>)> {
     Some(match action {
         Action::Crash { node, .. } | Action::CrashSending { node, .. } => {
@@ -31,7 +31,8 @@ pub(super) fn count(run: &Timeline) -> Faults {
         .fold(Faults::NONE, |all, (kind, _)| all.with(kind, all.of(kind).saturating_add(1)))
 }
 
-/// Narrows bounds for nodes of these `names` to a run's kinds of faults, and to its victims.
+/// Narrows `bounds` to the kinds of faults in `run` and to the nodes that they hit. `names` are the names of the nodes
+/// that `bounds` refers to.
 pub(super) fn like_those_of(run: &Timeline, bounds: &Bounds, names: &[String]) -> Bounds {
     let faults =
         count(run).kinds().fold(Faults::NONE, |kept, kind| kept.with(kind, bounds.faults.of(kind)));
@@ -44,7 +45,8 @@ pub(super) fn like_those_of(run: &Timeline, bounds: &Bounds, names: &[String]) -
     Bounds { faults, victims: Some(victims), ..bounds.clone() }
 }
 
-/// Plays a run again with faults that last as long as `bounds` allow. `None`: they do not allow its faults.
+/// Replays `run` with its timed faults lasting as long as `bounds` allow. Returns `None` if the bounds do not allow the
+/// run's faults.
 pub(super) fn prolonged(run: &Timeline, bounds: &Bounds) -> Option<Timeline> {
     let is_allowed = |(kind, victim): (Fault, Option<NodeId>)| {
         bounds.faults.of(kind) > 0 && victim.is_none_or(|victim| bounds.may_suffer(victim))

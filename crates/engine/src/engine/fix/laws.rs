@@ -1,4 +1,4 @@
-//! The laws that a fix must keep, and what else it must do so that keeping them means something.
+//! The laws that a fix must keep, and the checks that stop it from keeping them trivially, such as by paying nobody.
 
 use super::Doubt;
 use crate::catalog::Setup;
@@ -11,13 +11,13 @@ use crate::ledger::{Law, Payment, Settlement};
 use crate::protocols::program::Language;
 use crate::protocols::{cache, wallet};
 
-/// The cache's law without waiting for the end of the run, by which every old balance would have expired.
+/// A variant of the cache's law that does not wait for the end of the run, when every stale balance would have expired.
 const BEFORE_EXPIRY: Law = Law {
     facts: |score, over| (Law::THE_CACHE_CATCHES_UP.facts)(score, over || !score.under_way),
     ..Law::THE_CACHE_CATCHES_UP
 };
 
-/// Returns the form of a lesson's law that judges this setup.
+/// Returns the variant of a lesson's law that applies to `setup`.
 pub(super) fn fitted(law: Law, setup: &Setup) -> Law {
     if setup.settings.program_in(Language::Sql).is_some()
         && law != Law::EVERY_STATEMENT_IS_SIMULATED
@@ -69,7 +69,7 @@ pub(super) fn is_of_gaps(law: Law) -> bool {
     [Law::EVERY_LINE_IS_SIMULATED, Law::EVERY_STATEMENT_IS_SIMULATED].contains(&law)
 }
 
-/// Tells of each payment whether it has gone through.
+/// Returns, for each payment, whether it was made and not declined.
 pub(super) fn paid(run: &Timeline) -> Vec<bool> {
     let is_paid =
         |payment: &Payment| payment.times() > 0 && payment.settlement != Settlement::Declined;
@@ -87,7 +87,8 @@ pub(super) fn one_by_one(setup: &Setup) -> Timeline {
     run
 }
 
-/// Tells whether somebody's SQL has made its own test easier: by other calls, other `never` queries, or more money.
+/// Returns whether the user's SQL makes the lesson's test easier by changing its calls, its `never` queries or the
+/// available money.
 pub(super) fn changes_the_test(lesson: &Setup, fix: &Setup) -> bool {
     if fix.settings.program_in(Language::Sql).is_none() {
         return false;
@@ -97,7 +98,7 @@ pub(super) fn changes_the_test(lesson: &Setup, fix: &Setup) -> bool {
         || !paid(&one_by_one(fix)).starts_with(&paid(&one_by_one(lesson)))
 }
 
-/// Lists the calls and `never` queries of a setup's SQL, without blanks.
+/// Lists the calls and `never` queries of a setup's SQL, with whitespace removed.
 fn test_of(setup: &Setup) -> Vec<String> {
     let sections = wallet::text_of(setup.entry.id, &setup.settings).split("\n--");
     sections

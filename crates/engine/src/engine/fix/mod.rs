@@ -19,13 +19,13 @@ use super::{Script, Timeline, interference, replay};
 use crate::catalog::Setup;
 use crate::ledger::Law;
 
-/// Plays the faults of a lesson under another setup, to the end. A run that has none is cut off.
+/// Plays the faults of a lesson under another setup, to the end. An endless run stops at a step limit.
 pub fn same_run(lesson: &Script, setup: &Setup) -> Timeline {
     let told = lesson.play().timeline;
     replay::played_out(&told, &interference::list(&told, told.len()), setup.clone()).0
 }
 
-/// Plays the same run, and leaves it where the goal breaks, or else at its end.
+/// Plays the lesson's faults under `setup`. Returns the run at the step that breaks `goal`, or else at its end.
 pub fn same_run_up_to(goal: Law, lesson: &Script, setup: &Setup) -> Timeline {
     let mut run = same_run(lesson, setup);
     run.seek(run.len());
@@ -36,7 +36,8 @@ pub fn same_run_up_to(goal: Law, lesson: &Script, setup: &Setup) -> Timeline {
 }
 
 impl Grade {
-    /// Tells whether it takes the breaking run to show this grade, since the `same` run does not.
+    /// Returns whether showing this grade needs the trial's counterexample, because `same`, the lesson's run under the
+    /// fix, does not show the failure.
     pub fn needs_attack(self, same: &Timeline) -> bool {
         self == Grade::Broken || self == Grade::Fails && same.broken().is_empty()
     }

@@ -1,4 +1,4 @@
-//! Turns a lesson's attack into the searches for one fix, those nearest to the lesson's subject first.
+//! Plans the searches that attack one fix. The searches that are closest to the lesson's own faults come first.
 
 use std::rc::Rc;
 
@@ -16,10 +16,11 @@ use crate::protocols::gateway::MOST_ASKS;
 use crate::protocols::lock::workload::ASK_AGAIN;
 use crate::protocols::settings::{Range, Setting, Value};
 
-/// The memory that browsers give a page without asking. The command line keeps to it, too, and so answers alike.
+/// The memory limit of a search: what browsers give a page without asking. The command line uses the same limit, so
+/// that it gives the same answers.
 const MOST_BYTES: u64 = 512 << 20;
 
-/// A fix, and the terms on which it is judged.
+/// A fix, with the laws and bounds under which it is judged.
 pub(super) struct Case {
     pub(super) lesson: Script,
     pub(super) fix_it: FixIt,
@@ -27,9 +28,9 @@ pub(super) struct Case {
     pub(super) harder: bool,
     /// The lesson's run without the fix.
     pub(super) told: Timeline,
-    /// The start of the searches.
+    /// The run that the searches start from.
     pub(super) from: Rc<Timeline>,
-    /// The whole attack.
+    /// The bounds of the whole attack.
     pub(super) bounds: Bounds,
     /// The goal, and then the other laws that are not left to another lesson.
     pub(super) laws: Vec<Law>,
@@ -38,13 +39,13 @@ pub(super) struct Case {
 pub(super) struct Search {
     pub(super) from: Rc<Timeline>,
     pub(super) question: Question,
-    /// The other lesson whose subject it looks for.
+    /// The id of another lesson, if this search looks for that lesson's problem.
     pub(super) remains: Option<String>,
-    /// Whether it only looks for a run on the lesson's subject. A later search covers all its runs.
+    /// Whether the search is narrowed to the lesson's own goal and faults. A later search covers all of its runs.
     pub(super) is_preview: bool,
 }
 
-/// Returns the faults that a fix must stand. `harder` allows one more, of any kind and node.
+/// Returns the faults that a fix must survive. `harder` allows one more fault, and all kinds of faults on all nodes.
 pub(crate) fn allowed(fix_it: &FixIt, harder: bool) -> AllowedFaults {
     let own = &fix_it.attack.faults;
     if harder {
@@ -111,7 +112,8 @@ impl Case {
         Search { remains: Some(lesson.clone()), ..search }
     }
 
-    /// Lists the faults under which every payment must get its result. No fix could promise that under all.
+    /// Returns the bounds of each liveness search. They are narrower than the attack, because no fix can guarantee a
+    /// result for every payment under all faults.
     pub(super) fn end_bounds(&self) -> Vec<Bounds> {
         if !self.laws.iter().any(|law| law.is_of_the_end) {
             return Vec::new();
@@ -126,10 +128,11 @@ impl Case {
         blocking.into_iter().chain(others).collect()
     }
 
-    /// Starts with a gateway that still asks when the fix's longer time-out ends. One that has given up hides the damage.
+    /// Returns an extra starting point whose gateway is still retrying when the fix's longer time-out ends, if one is
+    /// needed. A gateway that has already given up would hide the damage.
     fn with_a_patient_gateway(&self) -> Option<Rc<Timeline>> {
         let mut setup = self.from.setup().clone();
-        // Every arena's gateway has this setting, by the same name and up to the same limit.
+        // Every arena's gateway has this setting, with the same name and the same maximum.
         let (Value::Time(patience), Range::Time { most, .. }) =
             (setup.settings.get(ASK_AGAIN.name)?, ASK_AGAIN.range)
         else {
@@ -144,7 +147,7 @@ impl Case {
         Some(start(&self.lesson, &self.fix_it, &setup))
     }
 
-    /// Lists the settings of a search that are not those of the fix.
+    /// Lists the settings of `searched` that differ from those of the fix.
     pub(super) fn workload(&self, searched: &Setup) -> Vec<Setting> {
         differences(searched, &self.setup)
     }
@@ -175,7 +178,7 @@ fn differences(setup: &Setup, other: &Setup) -> Vec<Setting> {
 fn under_attack(lesson: &Script, fix_it: &FixIt, fix: &Setup) -> Setup {
     let mut setup = fix_it.attack.setup(fix);
     for Setting { name, value, .. } in differences(fix, &lesson.setup.under(fix.entry)) {
-        // The value comes from the same protocol.
+        // This cannot fail: the value comes from the same protocol.
         let _ = setup.settings.set(name, &value.to_string());
     }
     setup
@@ -189,12 +192,13 @@ fn start(lesson: &Script, fix_it: &FixIt, setup: &Setup) -> Rc<Timeline> {
         after_script(&Script::of(&run, ""), way).ok()
     });
     let from = opened.unwrap_or_else(|| at_the_start(setup, way));
-    // A lesson's second click comes at any moment of the attack.
+    // If the lesson repeats a request, the search may repeat it at any moment.
     let clicks = lesson.play().timeline.has_second_click() && !from.has_second_click();
     Rc::new(clicks.then(|| with_second_click(from.clone())).flatten().unwrap_or(from))
 }
 
-/// Makes the bounds of a search that begins at `from`. Only nodes that the lesson's run has, too, can be spared.
+/// Builds the bounds of a search that starts at `from`. Nodes that do not exist in the lesson's run, `told`, may always
+/// fail.
 fn bounds(allowed: &AllowedFaults, told: &Timeline, from: &Timeline) -> Bounds {
     let (known, names) = (told.world().names(), from.world().names());
     let is_victim = |node: &NodeId| {

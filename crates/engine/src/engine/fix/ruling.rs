@@ -10,21 +10,21 @@ use crate::ledger::Law;
 use crate::protocols::settings::Setting;
 use crate::text::Text;
 
-/// The four answers about a fix, or none.
+/// The verdict on a fix.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Grade {
     /// The fix fails on the lesson's own run.
     Fails,
-    /// The fix survives that run, but the search breaks it.
+    /// The fix survives the lesson's run, but the search breaks it.
     Broken,
-    /// The fix stands the attack, but another lesson's problem remains.
+    /// The fix survives the attack, but another lesson's problem remains.
     Remains,
     Holds,
     Undecided,
 }
 
 impl Grade {
-    /// Returns its word in scripts and in JSON.
+    /// Returns the grade's name in scripts and in JSON.
     pub fn name(self) -> &'static str {
         ["fails", "broken", "remains", "holds", "undecided"][self as usize]
     }
@@ -35,27 +35,27 @@ impl Grade {
     }
 }
 
-/// A conclusion about a fix, with the searches that it has stood.
+/// The conclusion about a fix, with the bounds and statistics of its searches.
 #[derive(Clone, Debug)]
 pub struct Ruling {
     pub(crate) conclusion: Conclusion,
     pub(crate) goal: Law,
     /// Whether one of the lesson's faults waits for something that the fix never does.
     pub(crate) misses_a_fault: bool,
-    /// The fix's nodes.
+    /// The names of the nodes in the fix's setup.
     pub(crate) names: Vec<String>,
-    /// The bounds for what must never happen.
+    /// The bounds of the safety search.
     pub(crate) bounds: Bounds,
-    /// The bounds for what must happen in the end, one for each search.
+    /// The bounds of each liveness search.
     pub(crate) end_bounds: Vec<Bounds>,
     /// The settings in which the search differs from the fix.
     pub(crate) workload: Vec<Setting>,
-    /// The conditions on which a good answer rests.
+    /// The assumptions that a good result depends on.
     pub(crate) assumptions: Vec<Text>,
-    /// The steps of the lesson's run that come before the search.
+    /// The number of steps of the lesson's run that are played before the search starts.
     pub(crate) opening: usize,
     pub states: u64,
-    /// The runs that a limit has cut off.
+    /// The number of runs that a limit cut off.
     pub(crate) cut_off: u64,
 }
 
@@ -77,7 +77,7 @@ pub struct Breach {
     pub(crate) faults: Faults,
     /// The run, up to its damage.
     pub script: Script,
-    /// Whether the run's own laws overlook the damage, as an expiry will remove it.
+    /// Whether the run's own laws miss the damage, because the stale cache entry expires before the run ends.
     pub expires: bool,
 }
 
@@ -87,11 +87,11 @@ pub(crate) enum Doubt {
     Unfinished(Why),
     /// A line of Python cannot be read, or is not simulated.
     Python(Raised),
-    /// The same for SQL.
+    /// The SQL cannot be parsed, or is not simulated.
     Sql(grid::Verdict),
-    /// The same, where no line is to blame.
+    /// Something is not simulated, but the line that caused it is unknown.
     NotSimulated,
-    /// Somebody's SQL has other calls, `never` queries or funds than the lesson.
+    /// The user's SQL differs from the lesson's in its calls, `never` queries or funds.
     OtherTest,
 }
 
@@ -115,7 +115,7 @@ impl Ruling {
         }
     }
 
-    /// Names the lesson about what remains.
+    /// Returns the id of the lesson about the remaining problem, if there is one.
     pub fn lesson(&self) -> Option<&str> {
         if let Conclusion::Remains { lesson, .. } = &self.conclusion { Some(lesson) } else { None }
     }

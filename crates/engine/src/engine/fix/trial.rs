@@ -1,4 +1,4 @@
-//! Takes a fix through the lesson's run and the planned searches, up to the first breach.
+//! Tests a fix with the lesson's run and then with the planned searches, until a law breaks.
 
 use std::collections::VecDeque;
 
@@ -13,21 +13,22 @@ use crate::engine::{Script, Timeline};
 use crate::ledger::Law;
 use crate::protocols::program::Language;
 
-/// The judging of one fix, in slices of work.
+/// The test of one fix, which runs in short time slices.
 pub struct Trial {
     case: Case,
-    /// The lesson's faults under the fix.
+    /// The lesson's run, replayed under the fix.
     run: Timeline,
     /// The searches that have not ended. The trial is over when there are none.
     searches: VecDeque<Search>,
-    /// The first of them, once it has begun.
+    /// The state of the first search in `searches`, once it has begun.
     exploration: Option<Exploration>,
     /// The answer if no further search finds anything.
     ruling: Ruling,
 }
 
 impl Trial {
-    /// Plays the lesson's run under `setup`, and plans the attack. `harder` allows one more fault, of any kind and node.
+    /// Plays the lesson's run under `setup`, and plans the attack. `harder` allows one more fault, and all kinds of
+    /// faults on all nodes.
     pub fn new(lesson: &Script, fix_it: &FixIt, setup: &Setup, harder: bool) -> Trial {
         let mut trial = Trial::unjudged(lesson, fix_it, setup, harder);
         if let Some(conclusion) = trial.judge_run() {
@@ -42,7 +43,7 @@ impl Trial {
         Trial::new(&lesson, &fix_it, &fix.setup(&lesson.setup), harder)
     }
 
-    /// Plans the attack, whatever becomes of the lesson's run.
+    /// Plans the attack without first checking that the fix survives the lesson's run.
     pub fn unjudged(lesson: &Script, fix_it: &FixIt, setup: &Setup, harder: bool) -> Trial {
         let case = Case::new(lesson, fix_it, setup, harder);
         let run = same_run(lesson, setup);
@@ -62,7 +63,7 @@ impl Trial {
         Trial { searches: case.searches().into(), case, run, exploration: None, ruling }
     }
 
-    /// Judges what needs no search.
+    /// Runs the checks that need no search. Returns a conclusion if they decide the trial.
     fn judge_run(&mut self) -> Option<Conclusion> {
         let Trial { case, run, ruling, .. } = self;
         let unread = case
@@ -96,7 +97,7 @@ impl Trial {
         None
     }
 
-    /// Searches on for a moment. Returns whether there is more to do.
+    /// Continues the search for one time slice. Returns whether there is more to do.
     pub fn go_on(&mut self) -> bool {
         let Some(search) = self.searches.pop_front() else { return false };
         let begin = || {
@@ -121,7 +122,7 @@ impl Trial {
             Outcome::Broken(found) => Breach::found(&found, &from),
             Outcome::Unfinished(why) => Err(Doubt::Unfinished(why)),
             Outcome::Holds if is_preview || cut_off.runs() == 0 => return None,
-            // A run that does not end may well leave its payment open.
+            // A run that was cut off as endless may never settle its payment.
             Outcome::Holds
                 if cut_off.endless > 0
                     && question.laws[0] == self.ruling.goal
@@ -149,7 +150,8 @@ impl Trial {
         })
     }
 
-    /// Ends the trial, or begins anew if a program has only lacked a clock.
+    /// Ends the trial. If a Python program could not be judged only because it needs a clock, restarts the trial with
+    /// one.
     fn conclude(&mut self, conclusion: Conclusion) {
         let Case { lesson, fix_it, setup, harder, .. } = &self.case;
         if let Conclusion::Undecided(Doubt::Python(gap)) = &conclusion
@@ -185,7 +187,7 @@ impl Trial {
 }
 
 impl Breach {
-    /// Cuts a run off where it breaks a law, if it does.
+    /// Returns the breach of `law` in `run`, if any, with the run cut off at that step.
     fn in_run(run: &Timeline, law: Law) -> Option<Breach> {
         laws::broken_at(run, law).map(|step| Breach::at(run.clone(), step, law))
     }
@@ -196,7 +198,7 @@ impl Breach {
         Breach { law, faults: faults::count(&run), script: Script::of(&run, ""), expires }
     }
 
-    /// Makes a search's run as small as it can be.
+    /// Minimises the counterexample that a search found, and turns it into a breach.
     fn found(found: &Found, from: &Timeline) -> Result<Breach, Doubt> {
         let law = found.laws[0];
         let script =

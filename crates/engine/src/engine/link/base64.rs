@@ -1,4 +1,4 @@
-//! Base64 for addresses (RFC 4648, section 5), without padding.
+//! URL-safe Base64 (RFC 4648, section 5), without padding.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -14,7 +14,7 @@ pub(super) fn encode(bytes: &[u8]) -> String {
     URL_SAFE_NO_PAD.encode(bytes)
 }
 
-/// Decodes a text that may be cut off anywhere. `None`: it contains other characters.
+/// Decodes a text that may be truncated anywhere. Returns `None` if it contains invalid characters.
 pub(super) fn decode(text: &str) -> Option<Decoded> {
     // A truncated link must still give its first bytes, which say how long it was. `A` is six zero bits.
     let whole_groups = format!("{text}{}", "A".repeat(text.len().next_multiple_of(4) - text.len()));

@@ -1,7 +1,7 @@
-//! How a shared run ended, so that a later version can tell whether it still ends so.
+//! Records how a shared run ended, so that a later version can check whether the run still ends the same way.
 //!
-//! A fingerprint changes with the name of anything in the world. What people can see does not: the number of
-//! steps, the money, and which laws are broken. Links have it since it follows the script:
+//! A fingerprint changes whenever something in the world is renamed. The visible outcome does not: the number of steps,
+//! the balances, and which laws are broken. Newer links store it after the script:
 //!
 //! ```text
 //!   1 byte    the version of this part
@@ -25,11 +25,11 @@ const BROKEN: u16 = 1 << 15;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct End {
     pub fingerprint: Fingerprint,
-    /// `None` in links that were made before there was this part, or after it changed.
+    /// The visible outcome, or `None` if the link lacks it or stores it in an unknown version.
     pub seen: Option<Visible>,
 }
 
-/// What people can see of an end.
+/// The outcome of a run that users can see: the number of steps, the balances and the broken laws.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Visible {
     steps: u32,
@@ -38,7 +38,7 @@ pub struct Visible {
 }
 
 impl End {
-    /// At the current step.
+    /// Records the outcome at the timeline's current step.
     pub fn of(timeline: &Timeline) -> End {
         let accounts = timeline.world().books().accounts.into_iter();
         let mut money: Vec<String> =
@@ -56,7 +56,7 @@ impl End {
         End { fingerprint: timeline.fingerprint(), seen: Some(seen) }
     }
 
-    /// Whether people see something else at the end of this run. Unknown is not different.
+    /// Returns whether `timeline` has a visibly different outcome. Returns `false` if that cannot be determined.
     pub fn differs_from(&self, timeline: &Timeline) -> bool {
         let now = End::of(timeline);
         match self.seen.as_ref().zip(now.seen.as_ref()) {
@@ -66,8 +66,9 @@ impl End {
     }
 }
 
-/// Protocols whose runs take more steps than when links had no [`Visible`], and after how long that shows. A bank in Paxos
-/// Commit goes on asking, workers at a queue check their connections, and a client of Sentinel repeats its release.
+/// Protocols whose runs now take more steps than in the versions whose links had no [`Visible`], each with the time
+/// from which its runs differ. A bank in Paxos Commit keeps asking, queue workers check their connections, and a
+/// Sentinel client repeats its release.
 const TAKE_LONGER: [(&str, Span); 7] = [
     ("paxos-commit", Span::s(35)),
     ("redis-list", Span::s(6)),
@@ -78,7 +79,7 @@ const TAKE_LONGER: [(&str, Span); 7] = [
     ("redis-failover", Span::s(4)),
 ];
 
-/// Tells whether the steps of a link without [`Visible`] run out too early.
+/// Returns whether the recorded steps of a link without [`Visible`] now end before the run is decided.
 fn stops_early(timeline: &Timeline) -> bool {
     let id = timeline.setup().entry.id;
     TAKE_LONGER.iter().any(|(known, after)| *known == id && timeline.now() >= *after)
@@ -86,7 +87,8 @@ fn stops_early(timeline: &Timeline) -> bool {
 }
 
 impl Visible {
-    /// Laws that only one of them knows do not count: the other version did not judge them.
+    /// Returns whether two outcomes match. Ignores laws that only one of them has, as the other version did not judge
+    /// those.
     fn is_like(&self, other: &Visible) -> bool {
         let turned = |law: &u16| other.laws.contains(&(law ^ BROKEN));
         (self.steps, self.money) == (other.steps, other.money) && !self.laws.iter().any(turned)
@@ -99,7 +101,7 @@ impl Visible {
         head.chain(laws).collect()
     }
 
-    /// `None` if there is nothing, or what a later version has put there.
+    /// Decodes an outcome. Returns `None` if `bytes` is too short or has an unknown version.
     pub(super) fn from_bytes(bytes: &[u8]) -> Option<Visible> {
         let ([VERSION, first, second, third], rest) = bytes.split_first_chunk::<4>()? else {
             return None;

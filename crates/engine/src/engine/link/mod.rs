@@ -1,4 +1,4 @@
-//! Links: a script packed into the fragment of an address.
+//! Links: a script packed into the fragment of a URL.
 //!
 //! ```text
 //! run-<base64url, no padding>, of:
@@ -13,8 +13,8 @@
 //!   8 bytes   a checksum of all before, little-endian: the first 64 bits of XXH3
 //! ```
 //!
-//! The first three fields and the last never change, so that a link in a later format can be told from
-//! a damaged one.
+//! The format of the first three fields and of the last never changes, so that a link in a later format can be
+//! distinguished from a damaged one.
 
 mod base64;
 mod end;
@@ -37,25 +37,25 @@ pub const PREFIX: &str = "run-";
 
 const FORMAT: u8 = 1;
 
-/// Of this program.
+/// The version of Faultline.
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
-/// A script that does not compress at all, in base64.
+/// The maximum length of a link's Base64 text. It fits the largest script, even without compression.
 const MOST_CHARACTERS: usize = MOST_BYTES / 2 * 3;
 
-/// Length, its checksum, format.
+/// The size of the header in bytes: the length, the length's checksum and the format version.
 const FRAME: usize = 4 + 2 + 1;
 const CHECKSUM: usize = 8;
 const FINGERPRINT: usize = 16;
 
-/// The strongest compression.
+/// The highest compression level.
 const EFFORT: u8 = 10;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Shared {
-    /// With its comments.
+    /// The script's text, including comments.
     pub text: String,
-    /// Of the run, when the link was made.
+    /// The outcome of the run when the link was made.
     pub end: End,
     /// The version of Faultline that made the link.
     pub made_by: String,
@@ -78,7 +78,7 @@ impl Shared {
     }
 }
 
-/// Makes a link to a run that ends so. The only error is [`LinkError::TooLarge`].
+/// Packs a script and the outcome of its run into a URL fragment. The only error is [`LinkError::TooLarge`].
 pub fn pack(text: &str, end: &End) -> Result<String, LinkError> {
     if text.len() > MOST_BYTES {
         return Err(LinkError::TooLarge);
@@ -86,7 +86,7 @@ pub fn pack(text: &str, end: &End) -> Result<String, LinkError> {
     pack_deflated(&compress_to_vec(text.as_bytes(), EFFORT), end)
 }
 
-/// Like [`pack`], for a browser that has compressed the text itself.
+/// Makes a link like [`pack`], from a text that the browser has already compressed.
 pub fn pack_deflated(deflated: &[u8], end: &End) -> Result<String, LinkError> {
     let version = VERSION.as_bytes();
     let seen = end.seen.as_ref().map_or_else(Vec::new, Visible::to_bytes);
@@ -123,7 +123,7 @@ pub fn stored(text: &str) -> Vec<u8> {
     }
 }
 
-/// Reads a fragment, or an address that ends in one.
+/// Decodes a link, given as a fragment or as a whole URL.
 pub fn unpack(link: &str) -> Result<Shared, LinkError> {
     let link = link.trim();
     let fragment = link.rsplit_once('#').map_or(link, |(_, fragment)| fragment);
@@ -178,7 +178,7 @@ fn read(content: &[u8]) -> Result<Shared, LinkError> {
     })
 }
 
-/// Also returns what follows.
+/// Decompresses a deflate stream. Also returns the bytes that follow the stream.
 fn inflate(deflated: &[u8]) -> Result<(Vec<u8>, &[u8]), LinkError> {
     let mut bytes = vec![0; MOST_BYTES];
     let flags = TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF;
@@ -200,7 +200,7 @@ fn length_checksum(length: [u8; 4]) -> [u8; 2] {
 }
 
 impl LinkError {
-    /// Says the cause and the remedy. The English has no capital and no full stop.
+    /// Describes the error and how to fix it. The English text starts in lower case and has no full stop.
     pub(crate) fn say(&self, lang: Lang) -> String {
         let say = |en, zh, values: &[&str]| fill(Text::new(en, zh).say(lang), values);
         match self {
@@ -252,14 +252,14 @@ mod tests {
 
     const TEXT: &str = "run lock/none\n\nat 0s submit order 42\n\nplay until quiet\n";
 
-    /// As links had it at first.
+    /// An end without a visible outcome, as in the earliest links.
     const BARE: End = End { fingerprint: Fingerprint(7 << 64), seen: None };
 
     fn packed() -> String {
         pack(TEXT, &BARE).unwrap()
     }
 
-    /// A valid frame around any content.
+    /// Builds a link with a valid header and checksum around arbitrary content.
     fn framed(format: u8, content: &[u8]) -> String {
         let length = ((FRAME + content.len() + CHECKSUM) as u32).to_le_bytes();
         let mut bytes = length.to_vec();

@@ -1,4 +1,4 @@
-//! What protocols cost when nothing goes wrong, measured in runs.
+//! Measures what protocols cost in runs without faults.
 
 use std::ops::RangeInclusive;
 
@@ -18,7 +18,7 @@ use crate::protocols::trial::Measure;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Cost {
     Lock(LockCost),
-    /// Of a transfer between two banks, three, and so on up to seven.
+    /// One count for each size of transfer, from two banks to seven.
     Counts(Vec<usize>),
     Times(Vec<Span>),
     Time(Span),
@@ -70,15 +70,15 @@ fn reads(run: &Timeline) -> usize {
     run.index().events().iter().filter(|(_, it)| *it.verb == READS).count()
 }
 
-/// Between the nodes of the protocol.
+/// Counts the messages sent in `steps`, except those to or from a gateway.
 fn messages(run: &Timeline, steps: RangeInclusive<usize>) -> usize {
     let outside = |node| run.world().role(node) == Some(Role::Gateway);
     let sent = &run.index().messages()[run.index().sent_between(*steps.start(), *steps.end())];
     sent.iter().filter(|it| !outside(it.from) && !outside(it.to)).count()
 }
 
-/// The longest chain of messages, each sent because of the one before, from the customer's request in step `from` until
-/// this has happened for the last time: `applies` when the last bank has done its part.
+/// Returns the length of the longest causal chain of messages from the customer's request in step `from` to the last
+/// event with `verb`. For `applies`, the chain ends when the last bank has done its part.
 fn delays(run: &Timeline, from: usize, verb: &str) -> usize {
     let index = run.index();
     let mut heard = vec![0; run.world().names().len()];
@@ -105,7 +105,7 @@ fn forced_writes(run: &Timeline, steps: RangeInclusive<usize>) -> usize {
     records.filter(|record| record.forced && record.node.is_some_and(protocol)).count()
 }
 
-/// For how long the bank that waits longest keeps its account locked.
+/// Returns the longest time for which any bank keeps its account locked.
 fn locked(run: &Timeline) -> Span {
     let changes = run.index().claim_changes();
     let mut since = vec![None; run.world().names().len()];
@@ -128,22 +128,23 @@ fn locked(run: &Timeline) -> Span {
     longest
 }
 
-/// What one payment costs, from the request until the customer has an answer. In a queue: until the money is there.
+/// The cost of one payment, from the request until the customer has an answer or, with a queue, until the money is
+/// credited.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PaymentCost {
-    /// Between the nodes of the protocol.
+    /// The number of messages, except those to or from a gateway.
     pub messages: usize,
-    /// How many messages follow from each other, with those from and to the customer's gateway.
+    /// The length of the longest causal chain of messages, including those to and from the gateway.
     pub rounds: usize,
-    /// How often a node waits for its disk.
+    /// The number of times that a node waits for a disk write.
     pub forced_writes: usize,
 }
 
-/// By then, replicas have elected a leader.
+/// The time at which the payment is submitted. Replicas have elected a leader by then.
 const SETTLED: Span = Span::s(5);
 
 impl PaymentCost {
-    /// Nothing goes wrong, and nobody else wants anything.
+    /// Measures one payment without faults or competing requests.
     pub fn of(entry: &'static Entry) -> Option<PaymentCost> {
         let mut setup = Setup::of(entry);
         // Only queues have batches.
@@ -168,7 +169,7 @@ impl PaymentCost {
         })
     }
 
-    /// Of every protocol, as recommended.
+    /// Measures every protocol of `arena` with its default settings.
     pub fn all(arena: &Arena) -> Vec<(&'static Entry, PaymentCost)> {
         let entries = catalog::all().filter(|entry| entry.arena == arena);
         entries.filter_map(|entry| Some((entry, PaymentCost::of(entry)?))).collect()
@@ -181,7 +182,8 @@ impl PaymentCost {
     }
 }
 
-/// In the same columns as chances. It takes one seed, as they are the same for all.
+/// Formats costs as CSV, with the same columns as an experiment. Each row reports one seed, because costs do not depend
+/// on the seed.
 pub fn to_csv(arena: &Arena, costs: &[(&Entry, PaymentCost)]) -> String {
     let rows = costs.iter().flat_map(|(entry, cost)| {
         PaymentCost::NAMES
@@ -197,28 +199,28 @@ fn last(run: &Timeline, verb: &str) -> Option<usize> {
     found.map(|(step, _)| *step as usize)
 }
 
-/// What it costs to get the lock.
+/// The cost of acquiring the lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LockCost {
-    /// From when the worker was asked to pay or, if contended, from when the holder released the
-    /// lock.
+    /// The time until the lock is granted. It starts when the worker is asked to pay or, under contention, when the
+    /// holder releases the lock.
     pub time: Span,
-    /// Requests of the worker, from when it was asked to pay.
+    /// The number of lock messages that the worker sends between being asked to pay and getting the lock.
     pub requests: usize,
-    /// Messages between workers and the lock's servers and among workers, including those that
-    /// release the lock.
+    /// The number of messages between workers and lock servers, or among workers, including those that release the
+    /// lock.
     pub messages: usize,
 }
 
 impl Candidate {
-    /// Nobody else wants the lock.
+    /// Measures the cost of acquiring a lock that nobody else wants.
     pub fn uncontended(&self) -> Option<LockCost> {
         let (_, run) = self.run(self.plain(), "")?;
         let granted = happened(&run, ACQUIRES.name, 0)?;
         lock_cost(&run, run.index().node(granted)?, 0, granted)
     }
 
-    /// Two more workers wait for the lock. Counts from its release.
+    /// Measures the cost of handing the lock over while two workers wait for it, starting at its release.
     pub fn contended(&self) -> Option<LockCost> {
         let (_, run) =
             self.run(&format!("set workers 3\n{}", self.entry.arena.trials.script), "")?;
@@ -228,7 +230,8 @@ impl Candidate {
     }
 }
 
-/// From step `from` to `granted`. A worker begins when the gateway first asks it to pay.
+/// Measures the cost from step `from` to step `granted`. The worker starts when it receives the gateway's first
+/// request.
 fn lock_cost(run: &Timeline, worker: NodeId, from: usize, granted: usize) -> Option<LockCost> {
     let works = |node| run.world().role(node) == Some(Role::Worker);
     let serves = |node| run.world().role(node) == Some(Role::Server);
@@ -250,7 +253,7 @@ fn lock_cost(run: &Timeline, worker: NodeId, from: usize, granted: usize) -> Opt
     })
 }
 
-/// The first step after `after` at which the worker did this.
+/// Finds the first step after `after` in which a node other than the gateway has an event with `verb`.
 fn happened(run: &Timeline, verb: &str, after: usize) -> Option<usize> {
     let events = run.index().events().iter();
     let found = events.filter(|(step, event)| *step as usize > after && event.verb.name == verb);

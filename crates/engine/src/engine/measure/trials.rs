@@ -14,12 +14,13 @@ use crate::protocols::settings::{Setting, Settings};
 use crate::protocols::trial::Trial;
 use crate::text::Text;
 
-/// Whoever is not done by then is stuck: the longest run that ends takes hundreds of steps.
+/// The step limit of a trial. A run that reaches it is stuck, as the longest run that ends takes only hundreds of
+/// steps.
 const MOST_STEPS: usize = 5_000;
 
 pub(super) const GATEWAY: NodeId = NodeId(0);
 
-/// A protocol as recommended, or with other settings.
+/// A protocol to test, with its default settings or with some switches changed.
 #[derive(Clone, Debug)]
 pub struct Candidate {
     pub entry: &'static Entry,
@@ -27,8 +28,8 @@ pub struct Candidate {
     pub set: Vec<Setting>,
 }
 
-/// Every protocol as recommended; then without the cure that hides other mistakes, if it has that; then so
-/// and with each of its other mistakes.
+/// Lists the setups to test for each protocol of `arena`. First come the defaults. Next, the cure that hides other
+/// mistakes is switched off, if the protocol has it. Then each other mistake is tried, with that cure still off.
 pub fn candidates(arena: &'static Arena) -> Vec<Candidate> {
     let of = |entry: &'static Entry| {
         let mistakes = entry.knobs.switches.iter().filter_map(|it| Some(it.at(it.mistake()?)));
@@ -41,11 +42,12 @@ pub fn candidates(arena: &'static Arena) -> Vec<Candidate> {
     };
     let of_arena =
         catalog::all().filter(|entry| entry.arena == arena && !entry.arena.trials.all.is_empty());
-    // A program is no protocol: there is nothing to recommend.
+    // Skip protocols that run a user's program: they have no recommended setup.
     of_arena.filter(|entry| !entry.knobs.run_programs()).flat_map(of).collect()
 }
 
-/// Whose costs are measured: a protocol as recommended, and with the settings that only cost differently.
+/// Lists the setups whose costs are compared: the protocol's defaults, and each setting that changes only the cost. The
+/// list is empty if `candidate` has changed settings, or if its arena measures no costs.
 pub fn comparable(candidate: &Candidate) -> Vec<Candidate> {
     let Candidate { entry, set } = candidate;
     let costs = entry.arena.trials.costs.as_ref().filter(|_| set.is_empty());
@@ -78,7 +80,7 @@ impl Fate {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ending {
     pub fate: Fate,
-    /// The most serious law that was broken, but for those about the end.
+    /// The most serious safety law that was broken.
     pub broken: Option<Law>,
     pub payment: Payment,
     pub script: String,
@@ -87,18 +89,18 @@ pub struct Ending {
 }
 
 impl Candidate {
-    /// Lists the conditions on which its good endings rest.
+    /// Lists the assumptions that this candidate's good results depend on.
     #[doc(hidden)]
     pub fn assumptions(&self) -> Vec<Text> {
         let mut settings = Settings::defaults(self.entry.knobs);
         for Setting { name, value, .. } in &self.set {
-            // The value comes from the same protocol.
+            // This cannot fail: the value comes from the same protocol.
             let _ = settings.set(name, &value.to_string());
         }
         self.entry.assumptions(&settings)
     }
 
-    /// `None`: the protocol has nothing that this trial could hit.
+    /// Runs `trial` on this candidate. Returns `None` if the protocol has nothing that the trial's fault could hit.
     pub fn put_to(&self, trial: &Trial) -> Option<Ending> {
         let rules = self.fill(trial.rules)?;
         let trials = self.entry.arena.trials;
@@ -122,7 +124,7 @@ impl Candidate {
         Some(Ending { fate, broken, payment, script: script.to_string(), step })
     }
 
-    /// Names the nodes that a trial's rules are about.
+    /// Replaces placeholders such as `{server}` in `rules` with node names. Returns `None` if there is no such node.
     fn fill(&self, rules: &str) -> Option<String> {
         let mut filled = rules.to_owned();
         let servers = self.servers();
@@ -146,20 +148,20 @@ impl Candidate {
         servers.filter_map(|id| names.get(id.index()).cloned()).collect()
     }
 
-    /// Whether the workers talk to each other.
+    /// Returns whether the workers send messages to each other.
     fn is_among_workers(&self) -> bool {
         let Some((_, run)) = self.run(self.plain(), "") else { return false };
         let works = |node| run.world().role(node) == Some(Role::Worker);
         run.index().messages().iter().any(|message| works(message.from) && works(message.to))
     }
 
-    /// Only what the customer asks for.
+    /// Returns the customer's requests from the arena's trial script, without the settings before them.
     pub(super) fn plain(&self) -> &'static str {
         let script = self.entry.arena.trials.script;
         script.find("at 0s").map_or(script, |at| &script[at..])
     }
 
-    /// Plays until nothing more happens.
+    /// Builds a script from this candidate, `settings` and `rule`, and plays it until nothing more happens.
     pub(super) fn run(&self, settings: &str, rule: &str) -> Option<(Script, Timeline)> {
         let id = format!("{}/{}", self.entry.arena.id, self.entry.id);
         let set: String = self.set.iter().map(|setting| format!("set {setting}\n")).collect();
@@ -167,7 +169,7 @@ impl Candidate {
         let script = Script::parse_with(&text, &[self.entry]).ok()?;
         let mut run = script.timeline();
         run.limit(MOST_STEPS);
-        // A run that never ends has been seen for long enough.
+        // Ignore the error: an endless run is judged at the step limit.
         let _ = run.play(Until::Quiet);
         Some((script, run))
     }

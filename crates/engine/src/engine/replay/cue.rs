@@ -1,7 +1,7 @@
-//! Finds the moment of one run's step in another run: by the clock, or by what had just happened.
+//! Finds the moment in a new run that corresponds to a step of an old run, by time or by what had just happened.
 //!
-//! A fault's cue is the message that it hit, or the event before it. By the clock alone, a pause would miss a lock that
-//! takes one more round trip, and a harmless run would seem to be a cure.
+//! A fault's cue is the message that it hit, or the event before it. Time alone is not enough: if acquiring a lock now
+//! takes one more round trip, a pause would come too early, and the new setup would wrongly look like a cure.
 
 use super::renumber::Renumbering;
 use crate::engine::instruction::{Anchor, Instruction};
@@ -10,10 +10,10 @@ use crate::kernel::{InFlight, NodeId, Span};
 
 /// The number of earlier events that are tried as a cue, the latest first.
 const MOST_EVENTS: usize = 3;
-/// A cue that takes so many steps more than it did will not come.
+/// The number of extra steps, compared with the old run, to wait for a cue before giving up.
 const PATIENCE: usize = 200;
 
-/// A step by hand in the old run. It may be the one after its last.
+/// A manual step of the old run. Its `number` may be one past the run's last step.
 pub(super) struct Step<'a> {
     pub(super) old: &'a Timeline,
     pub(super) number: usize,
@@ -31,7 +31,7 @@ enum Cue {
 }
 
 impl Cue {
-    /// Returns the step at which it came, and the number of its message.
+    /// Returns the step of `run` at which the cue occurred, and the message's index if the cue is a message.
     fn find(&self, run: &Timeline) -> Option<(usize, Option<usize>)> {
         match *self {
             Cue::Event(anchor) => {
@@ -49,8 +49,8 @@ impl Cue {
 }
 
 impl Step<'_> {
-    /// Plays `new` up to this step's moment, given that the old run's step `base.0` is at the time `base.1` there.
-    /// Returns the wait that remains.
+    /// Plays `new` up to this step's moment, given that `step` of the old run corresponds to `time` in `new`. Returns
+    /// the time that is left to wait.
     pub(super) fn wait_for(&self, new: &mut Timeline, (step, time): (usize, Span)) -> Span {
         let index = self.old.index();
         let own = index.time(self.number - 1) + self.wait;
@@ -60,8 +60,8 @@ impl Step<'_> {
         moment.minus(new.now())
     }
 
-    /// Plays `new` up to this step's moment by a cue after the old step `since`. Returns the wait that remains, and the place
-    /// of the message that the instruction is about.
+    /// Plays `new` up to this step's moment, using a cue: the instruction's message, or an event after the old step
+    /// `since`. Returns the time that is left to wait and the message's position, or `None` if no cue occurs.
     pub(super) fn find_cue(
         &self,
         new: &mut Timeline,
@@ -83,7 +83,7 @@ impl Step<'_> {
             };
             let time = scout.index().time(came);
             let wait = self.wait_for(&mut scout, (step, time));
-            // The message may be quicker here.
+            // The message may arrive sooner in the new run. Then stop just before it arrives.
             match message.and_then(|number| scout.index().messages()[number].ended) {
                 Some((ended, _)) => {
                     Some(((ended as usize).checked_sub(new.len() + 1)?, Span::ZERO, message))

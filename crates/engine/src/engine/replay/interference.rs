@@ -12,24 +12,25 @@ use crate::engine::partition::{LinkChange, gesture};
 use crate::engine::timeline::Timeline;
 use crate::kernel::{Action, NodeId, Refusal, Span};
 
-/// The number of faults and requests up to which cues are looked for. More would take long.
+/// The maximum number of faults and requests that are timed by cues. A longer list is timed by the clock, as finding
+/// cues is slow.
 const MOST_CUED: usize = 200;
 
-/// A fault, a repair or a request. The cuts of one gesture are one.
+/// A fault, a repair or a request. All link changes of one user action, such as a partition, count as one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Interference {
     pub source: Source,
-    /// Never empty.
+    /// The instructions to execute. There is at least one.
     pub instructions: Vec<Instruction>,
-    /// After this long it is undone.
+    /// The time after which the fault is undone automatically.
     pub lasts: Option<Span>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Source {
-    /// Rules of the script, and the line of the first.
+    /// Rules of the script: their trigger, and the line of the first rule.
     Rule(Trigger, u32),
-    /// Steps of the run, and the wait before the first.
+    /// Manual steps: their step numbers, and the wait before the first step.
     Hand(Range<usize>, Span),
 }
 
@@ -41,7 +42,7 @@ impl Interference {
         }
     }
 
-    /// Tells whether it belongs to the work that the script gives the protocol, or only lets time pass.
+    /// Returns whether this is a request from the script's rules, or only lets time pass.
     pub fn is_routine(&self) -> bool {
         matches!(
             (&self.source, self.action()),
@@ -49,13 +50,14 @@ impl Interference {
         )
     }
 
-    /// Tells whether it undoes a fault.
+    /// Returns whether this undoes a fault.
     pub fn is_repair(&self) -> bool {
         self.instructions[0].is_harmless()
             && !matches!(self.action(), Some(Action::Command(_) | Action::Elapse))
     }
 
-    /// Returns its length if it can have another: a delay, or a fault that can end. The inner `None` is for good.
+    /// Returns the duration of a delay, or of a fault that can be undone. Returns `Some(None)` if the fault has no
+    /// duration, and `None` if it cannot have one.
     pub fn length(&self) -> Option<Option<Span>> {
         match self.action() {
             _ if self.is_repair() => None,
@@ -70,7 +72,7 @@ impl Interference {
         self.instructions.iter().all(|fault| fault.inverse().is_some_and(is_given))
     }
 
-    /// Takes the cuts of a gesture apart.
+    /// Splits this into one interference for each instruction, such as each cut of a partition.
     pub(in crate::engine) fn split(self) -> impl Iterator<Item = Interference> {
         let Interference { source, instructions, lasts } = self;
         instructions.into_iter().enumerate().map(move |(nth, instruction)| {
@@ -95,7 +97,7 @@ impl Interference {
     }
 }
 
-/// Lists the rules of a run, then its steps by hand up to `last`.
+/// Lists the rules of a run, then its manual steps up to step `last`.
 pub fn list(run: &Timeline, last: usize) -> Vec<Interference> {
     let change = |rule: &Rule| Some((LinkChange::of(&rule.instruction)?, rule.trigger, rule.lasts));
     let ruled =
@@ -116,16 +118,18 @@ pub fn list(run: &Timeline, last: usize) -> Vec<Interference> {
     ruled.chain(by_hand).collect()
 }
 
-/// The way in which steps by hand find their moments in another run.
+/// The way in which manual steps are timed when they are replayed in another run.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Timing {
-    /// At the same times.
+    /// Each step happens at the same time as before.
     ByClock,
-    /// After the same events: a pause that followed the grant of a lock follows it again, though that takes longer now.
+    /// Each step follows the same event as before. A pause that followed the grant of a lock follows it again, even if
+    /// the grant now comes later.
     ByCue,
 }
 
-/// Plays interferences with `old` under a setup, up to the last of them. Also returns those that do not fit.
+/// Starts a run under `setup` with the interferences in `list`, which come from `old`, and plays it up to the last
+/// manual one. Also returns those that could not be applied.
 pub(crate) fn play(
     old: &Timeline,
     list: &[Interference],
@@ -156,7 +160,7 @@ pub(crate) fn play(
     (new, lapses)
 }
 
-/// Does to `new` what was done by hand to `old` after a step that both have.
+/// Repeats in `new` the manual steps that `old` took after `step`, a step that both runs share.
 pub(in crate::engine) fn resume(old: &Timeline, step: usize, new: &mut Timeline) {
     let mut later =
         list(old, old.len()).into_iter().flat_map(Interference::split).collect::<Vec<_>>();
@@ -171,7 +175,8 @@ fn missing(step: usize) -> Lapse {
     Lapse { step, why: Refusal::NoSuchNode(NodeId(u8::MAX)) }
 }
 
-/// Gives a list's steps by hand to a run that stands where the old one stood at the step `since`.
+/// Applies the manual steps in `list` to `new`, whose current step corresponds to step `since` of `old`. Returns those
+/// that were refused.
 fn give_by_hand(
     (old, mut since): (&Timeline, usize),
     list: &[Interference],
@@ -179,7 +184,8 @@ fn give_by_hand(
     numbers: &Renumbering,
     timing: Timing,
 ) -> Vec<Lapse> {
-    // A wait by hand is a step, and the steps after it keep their latencies only if it stays.
+    // Keep manual waits if the protocol is the same. A wait is a step, so removing it would change the random latencies
+    // of all later steps.
     let (keeps_waits, mut lapses) =
         (std::ptr::eq(new.setup().entry, old.setup().entry), Vec::new());
     for one in list.iter().filter(|it| keeps_waits || !it.is_routine()) {
@@ -199,7 +205,8 @@ fn give_by_hand(
             given.push(instruction.and_then(|it| new.give(wait, &it.about(message), one.lasts)));
             wait = if given.contains(&Ok(())) { Span::ZERO } else { wait };
         }
-        // A wall stands without the nodes that are gone, and a repair of nothing is no news.
+        // Report a fault only if all its instructions failed: a partition still works if some nodes are missing. A
+        // repair with nothing to repair is not worth reporting.
         if let Some(Err(why)) = given.first().filter(|_| !given.contains(&Ok(())))
             && !one.is_repair()
             && !one.is_routine()
@@ -210,7 +217,7 @@ fn give_by_hand(
     lapses
 }
 
-/// Plays a run up to its current step under a setup that only has more work to offer.
+/// Replays `old` up to its current step under a setup that differs only in offering more requests.
 pub fn retrace(old: &Timeline, setup: Setup) -> (Timeline, Vec<Lapse>) {
     let list = list(old, old.position());
     let (mut new, lapses) = play(old, &list, setup, Timing::ByClock);

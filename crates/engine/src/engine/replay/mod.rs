@@ -12,17 +12,17 @@ use super::timeline::Timeline;
 use crate::catalog::Setup;
 use crate::kernel::Refusal;
 
-/// The last stretch ends here: a run that goes on for longer goes round in circles.
+/// The maximum number of steps that a replay takes at its final instant. More would indicate an endless loop.
 const MOST_STEPS_AT_ONCE: u32 = 5_000;
 
-/// An instruction by hand that the new run refused.
+/// An instruction that could not be applied in the new run. `step` is its step in the old run, or 0 for a rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Lapse {
     pub step: usize,
     pub why: Refusal,
 }
 
-/// Runs another setup with the rules of `old`, and with what was done by hand at the same times.
+/// Replays `old` under another setup, with the same rules, and with the manual steps at the same times.
 pub fn replay(old: &Timeline, setup: Setup) -> (Timeline, Vec<Lapse>) {
     let list = interference::list(old, old.len());
     let list: Vec<_> = list.into_iter().flat_map(Interference::split).collect();
@@ -32,7 +32,7 @@ pub fn replay(old: &Timeline, setup: Setup) -> (Timeline, Vec<Lapse>) {
     (new, lapses)
 }
 
-/// Plays interferences with `old` under a setup, and on to the end.
+/// Replays the interferences in `list`, which come from `old`, under `setup`, and plays the run to its end.
 #[doc(hidden)]
 pub fn played_out(old: &Timeline, list: &[Interference], setup: Setup) -> (Timeline, Vec<Lapse>) {
     let (mut new, lapses) = interference::play(old, list, setup, Timing::ByCue);
@@ -40,9 +40,9 @@ pub fn played_out(old: &Timeline, list: &[Interference], setup: Setup) -> (Timel
     (new, lapses)
 }
 
-/// Plays a run again after somebody has changed its faults or its setup. Whoever was looking at a result gets the new
-/// result. Otherwise the new run stands at the same time, with its result ahead. Only one that nobody has touched or
-/// played to an end is left unfinished.
+/// Replays a run after the user has changed its faults or its setup. If `old` was showing its result, the new run shows
+/// the new result. Otherwise the new run is positioned at the same time, with its later steps already played. It is
+/// left unfinished only if it has no faults or manual steps, has no result yet, and `old` was at its last step.
 #[doc(hidden)]
 pub fn revised(old: &Timeline, list: &[Interference], setup: Setup) -> (Timeline, Vec<Lapse>) {
     if old.looks_decided() {

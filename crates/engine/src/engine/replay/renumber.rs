@@ -1,4 +1,4 @@
-//! Carries instructions over to another setup. Its nodes and commands have other numbers; they are matched by name.
+//! Translates instructions to another setup, whose nodes and commands have different numbers. They are matched by name.
 
 use crate::engine::{Anchor, Instruction, Rule, Trigger};
 use crate::kernel::{Action, InFlight, NodeId};
@@ -8,7 +8,7 @@ use crate::protocols::simulation::Simulation;
 #[derive(Clone, Debug)]
 pub(in crate::engine) struct Renumbering {
     nodes: Vec<Option<NodeId>>,
-    /// The old number of each command that both have, and the new one.
+    /// The old and the new number of each command that both setups have.
     commands: Vec<(u16, u16)>,
 }
 
@@ -27,7 +27,7 @@ impl Renumbering {
         }
     }
 
-    /// Lets servers without a namesake stand for each other, in their order: `redis` for `zookeeper`.
+    /// Pairs the servers that have no match by name, in order. For example, `redis` may replace `zookeeper`.
     pub(in crate::engine) fn match_servers(&mut self, old: &Simulation, new: &Simulation) {
         let mut free = new.nodes_as(Role::Server);
         free.retain(|it| !self.nodes.contains(&Some(*it)));
@@ -46,7 +46,7 @@ impl Renumbering {
         Some(InFlight { from: self.node(at.from)?, to: self.node(at.to)?, nth: at.nth })
     }
 
-    /// `None`: a node or the command does not exist there.
+    /// Translates an instruction. Returns `None` if its node or command does not exist in the new setup.
     pub(in crate::engine) fn instruction(&self, instruction: &Instruction) -> Option<Instruction> {
         Some(match instruction {
             Instruction::Do(action) => Instruction::Do(self.action(*action)?),

@@ -26,7 +26,7 @@ pub struct Breach {
 /// The released name of [`StepBudget`].
 pub use StepBudget as Effort;
 
-/// The steps that are left for shortening a run. All attempts share them.
+/// The number of steps that are left for replays, while a run is shortened or explained. All replays share it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StepBudget {
     left: usize,
@@ -41,19 +41,19 @@ impl StepBudget {
         self.left = self.left.saturating_sub(steps.max(1));
     }
 
-    /// The most steps of one run: what is left, but no more than `usual`.
+    /// Returns the step limit for one replay: the remaining budget, but at most `usual`.
     pub fn allow(self, usual: usize) -> usize {
         self.left.min(usual)
     }
 }
 
-/// The most steps of a run like one that broke a law after `steps`. It may take longer, but not for
-/// ever.
+/// Returns the step limit for replaying a run that broke a law after `steps` steps. It allows the replay to take longer
+/// than the original.
 pub const fn patience(steps: usize) -> usize {
     2 * steps + 256
 }
 
-/// Where a law is broken, up to the current step.
+/// Returns the step and time at which `law` broke, or `None` if it is not broken at the current step.
 pub fn breach(timeline: &Timeline, law: Law) -> Option<Breach> {
     let report = judge(timeline).into_iter().find(|report| report.law == law)?;
     let step = report.broken_at.unwrap_or(timeline.position() as u32);
@@ -61,8 +61,8 @@ pub fn breach(timeline: &Timeline, law: Law) -> Option<Breach> {
     (report.verdict == Verdict::Broken).then_some(Breach { step, time })
 }
 
-/// Plays the moves, skipping those that are refused, and then on until the law breaks, nothing more
-/// happens, or the run becomes too long.
+/// Plays the recipe's moves, skipping those that are refused. Then continues until the law breaks, nothing more
+/// happens, or the step limit is reached.
 pub fn retry(recipe: &Recipe, law: Law, effort: &mut StepBudget) -> Option<Breach> {
     let steps: usize = recipe.moves.iter().map(planned).sum();
     let most = effort.allow(patience(steps));
@@ -73,8 +73,8 @@ pub fn retry(recipe: &Recipe, law: Law, effort: &mut StepBudget) -> Option<Breac
 }
 
 impl Recipe {
-    /// The first steps of the current branch, with other actions at some of them, and with the
-    /// rules of some numbers silenced.
+    /// Copies the first `steps` steps of the current branch. `instead` replaces the actions of some steps, and the
+    /// rules whose indices are in `silent` do nothing.
     pub fn of(
         timeline: &Timeline,
         steps: usize,
@@ -113,7 +113,7 @@ struct Retry {
     most: usize,
 }
 
-/// There is no reason to play on.
+/// The signal that a replay should stop.
 struct Enough;
 
 impl Retry {
@@ -135,7 +135,7 @@ impl Retry {
         Ok(())
     }
 
-    /// Whether anything happened.
+    /// Takes one step. Returns `Ok(false)` if nothing is left to happen.
     fn step(&mut self) -> Result<bool, Enough> {
         self.look()?;
         match self.timeline.step() {
@@ -145,13 +145,15 @@ impl Retry {
         }
     }
 
-    /// Stops once the law is broken. A law of the end is judged at the end.
+    /// Returns `Err` once a safety law is broken or the step limit is reached. A liveness law is judged only at the
+    /// end.
     fn look(&self) -> Result<(), Enough> {
         let broken = !self.law.is_of_the_end && self.timeline.index().broken_at(self.law).is_some();
         if broken || self.timeline.len() >= self.most { Err(Enough) } else { Ok(()) }
     }
 
-    /// Waits for all that is due before. An instruction that is refused does nothing.
+    /// Plays the steps that are due before `wait` ends, then executes the instruction. If it is refused, only time
+    /// passes.
     fn give(
         &mut self,
         wait: Span,

@@ -1,8 +1,7 @@
-//! One course of a run: its steps, with a copy of the world and of what is planned every `STRIDE` steps.
+//! One branch of a run: its steps, with a snapshot of the world and the scheduler every `STRIDE` steps.
 //!
-//! Any world in between is rebuilt by replaying at most that many steps on a copy, which shares
-//! what did not change. Records are rebuilt when somebody looks at them, and the last few stretches
-//! stay cached.
+//! A world between snapshots is rebuilt by replaying fewer than `STRIDE` steps on a copy, which shares unchanged data.
+//! Step records are rebuilt on demand, and the most recently used blocks of them are cached.
 
 use std::borrow::Cow;
 use std::cell::RefCell;
@@ -17,8 +16,8 @@ use super::instruction::Instruction;
 use crate::kernel::{Refusal, Seed, Span, Step};
 use crate::protocols::simulation::{Simulation, StepRecord};
 
-/// 100,000 steps keep some 1,500 worlds, and a seek replays at most 63 steps. `make bench` prints
-/// what that costs in time and memory.
+/// The number of steps between snapshots. 100,000 steps keep about 1,500 worlds, and a seek replays at most 63 steps.
+/// `make bench` prints what that costs in time and memory.
 const STRIDE: usize = 64;
 
 const KEPT_STRETCHES: usize = 8;
@@ -31,10 +30,11 @@ pub struct BranchId(pub usize);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum By {
     Director,
-    /// A rule, by its line in the script; 0 for the end of a fault that has a duration.
+    /// A rule, or the automatic end of a timed fault. The value is the rule's line in the script, or 0 if there is
+    /// none, as at the end of a manual fault.
     Rule(u32),
     Hand {
-        /// After this long it is undone.
+        /// The time after which the fault is undone automatically.
         lasts: Option<Span>,
     },
 }
@@ -45,13 +45,13 @@ pub struct Entry {
     pub by: By,
 }
 
-/// The records that follow a kept world, as far as somebody has asked for them.
+/// A cached block of the step records that follow a snapshot, up to the last one that was requested.
 #[derive(Clone)]
 struct Stretch {
-    /// The index of that world.
+    /// The index of the snapshot in `Branch::kept`.
     number: usize,
     records: Vec<Rc<StepRecord>>,
-    /// The world after them.
+    /// The world after the last step in `records`.
     world: Simulation,
 }
 
@@ -74,21 +74,22 @@ impl Kept {
 
 #[derive(Clone)]
 pub struct Branch {
-    /// Empty unless a person named it.
+    /// The name that the user gave the branch, or an empty string.
     pub name: String,
-    /// The branch and the step at which this one left it.
+    /// The parent branch, and the step after which this branch forked from it.
     pub parent: Option<(BranchId, usize)>,
     seed: Seed,
     log: Vec<Entry>,
-    /// After steps 0, `STRIDE`, 2·`STRIDE` and so on.
+    /// The snapshots after steps 0, `STRIDE`, 2·`STRIDE` and so on.
     kept: Vec<Kept>,
     index: Index,
-    /// At the end.
+    /// The scheduler's state after the last step.
     director: Director,
-    /// The record of the last step, which a run that plays asks for each time.
+    /// The record of the last step. It is cached because playback requests it after every step.
     latest: Option<Rc<StepRecord>>,
     records: RefCell<VecDeque<Rc<Stretch>>>,
-    /// Two generations, the newer first. A record that is still asked for outlives its generation.
+    /// A cache of single records in two generations, the newer first. A hit in the older generation is copied to the
+    /// newer.
     singles: RefCell<[LiteMap<usize, Rc<StepRecord>>; 2]>,
 }
 
@@ -109,7 +110,7 @@ impl Branch {
         }
     }
 
-    /// A branch that leaves this one, whose number is `id`, after `step`.
+    /// Creates a branch that shares this one's steps up to `step`. `id` is the id of this branch, the parent.
     pub(super) fn fork(&self, id: BranchId, step: usize) -> Branch {
         Branch {
             name: String::new(),
@@ -141,7 +142,7 @@ impl Branch {
         &self.log
     }
 
-    /// The last step, up to `step`, after which a world is kept.
+    /// Returns the step of the last snapshot at or before `step`.
     pub(super) fn kept_before(step: usize) -> usize {
         step / STRIDE * STRIDE
     }
@@ -150,7 +151,7 @@ impl Branch {
         self.kept[step / STRIDE].world.as_ref().clone()
     }
 
-    /// Takes the world from the moment after step `from` to the one after step `to`.
+    /// Advances `world` from its state after step `from` to its state after step `to`.
     #[doc(hidden)]
     pub fn replay(&self, world: &mut Simulation, from: usize, to: usize) {
         for number in from..to {
@@ -181,7 +182,7 @@ impl Branch {
         }
     }
 
-    /// What was still to come after `step`.
+    /// Returns the scheduler's state after `step`.
     pub(super) fn director(&self, step: usize) -> Cow<'_, Director> {
         if step == self.len() {
             return Cow::Borrowed(&self.director);
@@ -203,13 +204,13 @@ impl Branch {
         self.index.misfired(line, instruction, why);
     }
 
-    /// Indices into [`Index::messages`].
+    /// Returns the messages in flight after `step`, as indices into [`Index::messages`].
     pub fn under_way(&self, step: usize) -> UnderWay {
         let number = step.min(self.len()) / STRIDE;
         self.index.carry(UnderWay::clone(&self.kept[number].under_way), number * STRIDE, step)
     }
 
-    /// Steps count from 1.
+    /// Returns the record of `step`. Steps count from 1.
     pub fn record(&self, step: usize) -> Option<Rc<StepRecord>> {
         let at = step.checked_sub(1).filter(|at| *at < self.len())?;
         match &self.latest {
@@ -218,7 +219,8 @@ impl Branch {
         }
     }
 
-    /// Rebuilds one record. Beyond the stretches that can be kept, it spares those before it.
+    /// Rebuilds one record. For a step beyond the first `KEPT_STRETCHES` blocks, does not build the earlier records of
+    /// its block.
     fn single_record(&self, step: usize) -> Option<Rc<StepRecord>> {
         if !(KEPT_STRETCHES * STRIDE..self.len()).contains(&step) {
             return self.record(step);
@@ -227,8 +229,8 @@ impl Branch {
         self.world(step - 1).apply(&self.log[step - 1].step, rng).ok().map(Rc::new)
     }
 
-    /// Returns a record and caches it by itself: a picture of the whole run needs a few steps from
-    /// more stretches than are kept.
+    /// Returns a record and caches it individually. A picture of the whole run needs a few records from each of many
+    /// blocks, and not all of those blocks fit in the cache.
     #[doc(hidden)]
     pub fn cached_record(&self, step: usize) -> Option<Rc<StepRecord>> {
         let [newer, older] = &mut *self.singles.borrow_mut();
@@ -242,7 +244,7 @@ impl Branch {
         newer.get(&step).cloned()
     }
 
-    /// Rebuilds the records from the `number`-th kept world up to `step` at least.
+    /// Returns the block of records that follows snapshot `number`, rebuilt at least up to `step`.
     fn stretch(&self, number: usize, step: usize) -> Rc<Stretch> {
         let first = number * STRIDE;
         let mut cache = self.records.borrow_mut();

@@ -18,7 +18,7 @@ struct Planned {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Choice {
-    /// What the world does by itself.
+    /// A step that needs no instruction, such as a delivery or a timer.
     Natural(Step),
     /// A rule's instruction, or the end of a fault that has a duration.
     Planned {
@@ -29,15 +29,15 @@ pub enum Choice {
     },
 }
 
-/// The instructions still to come.
+/// The scheduler of a run, with the instructions that are still pending.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Director {
-    /// By time since the start of the run, then in the order of planning.
+    /// The scheduled instructions, sorted by time since the start of the run, then by order of insertion.
     agenda: LiteMap<(Span, u32), Planned>,
     planned: u32,
-    /// Rules that wait for an event, and how often it has happened.
+    /// The rules that wait for an event, each with the number of times that its event has happened.
     waiting: Vec<(Rule, u32)>,
-    /// The crashes that wait for their node to send.
+    /// The mid-step crashes that are waiting for their node to send messages.
     armed: Vec<(NodeId, Planned)>,
     pub(super) slow: SlowWires,
 }
@@ -61,7 +61,7 @@ impl Director {
         self.planned += 1;
     }
 
-    /// Goes on without the faults that were still to come, and counts the time from now.
+    /// Removes the scheduled faults and the slow wires, and makes all times relative to `now`.
     #[must_use]
     pub fn undisturbed(self, now: Span) -> Director {
         let agenda = self.agenda.into_iter().filter(|(_, it)| it.instruction.is_harmless());
@@ -76,7 +76,8 @@ impl Director {
         }
     }
 
-    /// The rules whose event or time has not come, and the crashes that have not struck.
+    /// Lists the pending instructions with their script lines: those that wait for a time or an event, and mid-step
+    /// crashes that have not happened yet.
     pub fn to_come(&self) -> impl Iterator<Item = (u32, &Instruction)> {
         let armed = self.armed.iter().map(|(_, crash)| crash);
         let agenda = self.agenda.values().chain(armed).map(|it| (it.line, &it.instruction));
@@ -91,12 +92,12 @@ impl Director {
         self.agenda.is_empty()
     }
 
-    /// Tells whether a world goes on as it would by itself.
+    /// Returns whether no instruction is scheduled and no slow wire is about to affect `world`.
     pub(super) fn leaves_alone(&self, world: &Simulation) -> bool {
         self.is_idle() && !self.slow.will_disturb(world)
     }
 
-    /// Chooses the next step at time `now`. `None`: nothing more happens by itself.
+    /// Chooses the next step at time `now`. Returns `None` if nothing more happens by itself.
     pub fn choose(&self, world: &Simulation, now: Span) -> Option<Choice> {
         if let Some(delay) = self.slow.next_delay(world) {
             return Some(Choice::Natural(Step::now(delay)));
@@ -114,7 +115,7 @@ impl Director {
         Some(Choice::Natural(Step { wait, action }))
     }
 
-    /// Goes on after a step, at the time `now`.
+    /// Updates the schedule after a step that was taken at time `now`.
     pub fn follow<'e>(
         &mut self,
         entry: &Entry,
@@ -135,7 +136,8 @@ impl Director {
         self.notice(events, now);
     }
 
-    /// Starts the length of the crash that has struck a node in the last step. A node obeys the one that was armed last.
+    /// Schedules the restart of a node that crashed in the middle of the last step, if the crash has a duration. If
+    /// several crashes are armed for the node, the latest one applies.
     pub(super) fn strike(&mut self, crashed: Option<NodeId>, now: Span) {
         if let Some(nth) = self.armed.iter().rposition(|(node, _)| Some(*node) == crashed)
             && let (node, Planned { lasts: Some(lasts), line, .. }) = self.armed.remove(nth)
@@ -144,7 +146,7 @@ impl Director {
         }
     }
 
-    /// Returns how long it lasts.
+    /// Removes the first instruction from the agenda, and returns its duration if it has one.
     fn next_one_is_done(&mut self) -> Option<Span> {
         let first = *self.agenda.keys().next()?;
         self.agenda.remove(&first)?.lasts

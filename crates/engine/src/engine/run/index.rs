@@ -1,5 +1,5 @@
-//! What a timeline remembers of every step, so that drawing it needs no replay: times, events,
-//! messages, and every change of holdings and health.
+//! The data that a timeline stores for every step, so that drawing it needs no replay: times, events, messages, and
+//! every change of claims, bookings and node health.
 
 use litemap::LiteMap;
 
@@ -16,11 +16,11 @@ use crate::protocols::simulation::{Event, Health, Simulation, StepRecord};
 pub struct MessageLine {
     pub from: NodeId,
     pub to: NodeId,
-    /// The step that sent or duplicated it, from 1.
+    /// The step that sent or duplicated the message, counted from 1.
     pub sent: u32,
-    /// Its place among the sends of that step; `None` for a duplicate.
+    /// The message's index among those that its step sent, or `None` for a duplicate.
     pub nth_send: Option<u16>,
-    /// The step at which it left the network, and its fate.
+    /// The step at which the message left the network, and whether it was handled or lost.
     pub ended: Option<(u32, Fate)>,
 }
 
@@ -34,46 +34,46 @@ pub struct Misfire {
     pub why: Refusal,
 }
 
-/// What a node has booked for a payment.
+/// A summary of one node's bookings for one payment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Posting {
     pub at: NodeId,
     pub payment: PaymentId,
-    /// 0 if it is only promised.
+    /// The number of completed bookings, or 0 if the payment is only promised.
     pub times: u32,
 }
 
-/// Steps count from 1. A step's wait belongs to it, and a value kept "since" a step holds from the
-/// moment after it.
+/// The times, events, messages and state changes of a branch, by step. Steps count from 1. A step includes the wait
+/// before it, and a value stored for a step holds from the end of that step.
 #[derive(Clone, Debug)]
 pub struct Index {
     times: Vec<Span>,
     nodes: Vec<Option<NodeId>>,
     events: Vec<(u32, Event)>,
-    /// In the order of sending.
+    /// All messages, in the order in which they were sent.
     messages: Vec<MessageLine>,
     /// Messages that left the network: the step, and the index in `messages`. In the order of
     /// leaving.
     arrivals: Vec<(u32, u32)>,
     under_way: UnderWay,
-    /// Every change of it, so that it can be had for any step without a replay.
+    /// Every change of `under_way`, so that it can be rebuilt for any step without a replay.
     traffic: Vec<(u32, Traffic)>,
     claims: Vec<(u32, Vec<Claim>)>,
     postings: Vec<(u32, Vec<Posting>)>,
-    /// The steps whose node no longer has a payment that it had.
+    /// The steps in which a node dropped a payment that it had booked.
     losses: Vec<u32>,
     healths: Vec<(u32, Vec<Health>)>,
     /// The steps at which laws broke. A law breaks again only after a recovery.
     breaks: Vec<(Law, u32)>,
-    /// The steps at which all was settled that had broken a law about the end, as when a node has come back.
+    /// The steps at which a broken liveness law held again, for example because a node recovered.
     recoveries: Vec<(Law, u32)>,
     misfires: Vec<Misfire>,
     /// The steps in the middle of which a node crashed.
     mid_step_crashes: Vec<(u32, NodeId)>,
-    /// The steps that matter to somebody who looks at the whole run.
+    /// The notable steps, which a summary of the run would show.
     news: Vec<(u32, News)>,
     fresh: FreshSteps,
-    /// At the last step.
+    /// The score after the last step.
     score: Score,
 }
 
@@ -110,7 +110,7 @@ impl Index {
         self.times.is_empty()
     }
 
-    /// Since the start of the run.
+    /// Returns the time of `step` since the start of the run, or zero if there is no such step.
     pub fn time(&self, step: usize) -> Span {
         step.checked_sub(1).and_then(|at| self.times.get(at)).copied().unwrap_or(Span::ZERO)
     }
@@ -123,7 +123,7 @@ impl Index {
         &self.events
     }
 
-    /// Both ends are included.
+    /// Returns the events of the steps `first..=last`.
     pub fn events_between(&self, first: usize, last: usize) -> &[(u32, Event)] {
         between(&self.events, first, last, |(step, _)| *step)
     }
@@ -132,14 +132,14 @@ impl Index {
         &self.messages
     }
 
-    /// Indices of the messages sent or duplicated in the steps `first..=last`.
+    /// Returns the indices of the messages sent or duplicated in the steps `first..=last`.
     pub fn sent_between(&self, first: usize, last: usize) -> std::ops::Range<usize> {
         let start = self.messages.partition_point(|line| (line.sent as usize) < first);
         let end = self.messages.partition_point(|line| line.sent as usize <= last);
         start..end.max(start)
     }
 
-    /// The messages that left the network in the steps `first..=last`: the step, and the index in
+    /// Returns the messages that left the network in the steps `first..=last`, each as its step and its index in
     /// [`Index::messages`].
     pub fn arrivals_between(&self, first: usize, last: usize) -> &[(u32, u32)] {
         between(&self.arrivals, first, last, |(step, _)| *step)
@@ -151,8 +151,8 @@ impl Index {
         self.messages.get(self.arrivals_between(step, step).first()?.1 as usize)
     }
 
-    /// Lists the step that sent the message of `step`. For a reply, also the arrivals of earlier replies to the same
-    /// round of requests: the last vote decides only with the others.
+    /// Lists the step that sent the message that arrives in `step`. For a reply, also lists the arrivals of earlier
+    /// replies to the same round of requests, because the last vote decides only together with the others.
     #[doc(hidden)]
     pub fn causes(&self, step: usize) -> Vec<usize> {
         let Some(line) = self.arrival(step) else { return Vec::new() };
@@ -171,13 +171,14 @@ impl Index {
         self.news.binary_search_by_key(&step, |(step, _)| *step as usize).is_ok()
     }
 
-    /// Counts the repeats in a row that end with a step: heartbeats, polls and retries like earlier ones.
+    /// Counts the consecutive repetitive steps that end at `step`: heartbeats, polls and retries that resemble earlier
+    /// ones.
     #[doc(hidden)]
     pub fn repeats(&self, step: usize) -> usize {
         self.fresh.repeats(step)
     }
 
-    /// Tells whether a step is news, or sends a message whose arrival is.
+    /// Returns whether a step is notable, or sends a message whose arrival is notable.
     #[doc(hidden)]
     pub fn makes_news(&self, step: usize) -> bool {
         let sent = &self.messages[self.sent_between(step, step)];
@@ -196,7 +197,7 @@ impl Index {
         self.times.partition_point(|at| *at <= time) + 1
     }
 
-    /// Tells whether a node ever acts, is written to, or claims something.
+    /// Returns whether a node ever takes a step, is sent a message, or starts with a claim.
     #[doc(hidden)]
     pub fn takes_part(&self, node: NodeId) -> bool {
         self.nodes.contains(&Some(node))
@@ -238,7 +239,7 @@ impl Index {
         &self.breaks
     }
 
-    /// Lists the breaks up to `step` from which the run has not recovered by then.
+    /// Lists the laws that are still broken at `step`, each with the step that broke it.
     #[doc(hidden)]
     pub fn standing_breaks(&self, step: usize) -> impl Iterator<Item = &(Law, u32)> {
         self.breaks.iter().filter(move |(law, broken)| {
@@ -267,7 +268,7 @@ impl Index {
         &self.misfires
     }
 
-    /// The steps that matter to somebody who looks at the whole run, in their order.
+    /// Returns the notable steps, which a summary of the run would show, in order.
     pub fn news(&self) -> &[(u32, News)] {
         &self.news
     }
@@ -292,7 +293,8 @@ impl Index {
         self.mid_step_crashes.extend(record.crashed_mid_step().map(|node| (step, node)));
         let score = world.score();
         for law in world.laws() {
-            // A node that is away may still settle what is open. But what it has not promised by now, nobody will do.
+            // A node that is down may still recover and settle what is open, so a liveness law waits for it. A safety
+            // law does not wait: nobody will do what the node has not promised by now.
             let is_at_rest = || !law.is_of_the_end && world.world().is_at_rest();
             let is_over = || {
                 director.is_idle()
@@ -308,7 +310,7 @@ impl Index {
         }
         let broke = self.breaks.last().is_some_and(|(_, at)| *at == step);
         let news = if broke { Some(News::Broken) } else { News::of(record, &self.score, &score) };
-        // That a wire is slow is news, but not each of its delays.
+        // Slowing a wire is notable, but the individual delays that follow are not.
         let is_routine = by == By::Director && record.moved.is_some();
         let news = news.filter(|_| broke || !is_routine);
         self.fresh.push(step, record, by != By::Director, news.is_some());
@@ -325,7 +327,7 @@ impl Index {
         push_changed(&mut self.healths, step, &healths(world));
     }
 
-    /// The index as it was after `step`, when these messages were `under_way`.
+    /// Returns a copy of the index up to `step`. `under_way` and `score` must be those after that step.
     pub(super) fn until(&self, step: usize, under_way: UnderWay, score: Score) -> Index {
         let keep = |since: &u32| *since as usize <= step;
         let mut index = Index {
@@ -388,7 +390,7 @@ impl Index {
         self.traffic.push((step, traffic));
     }
 
-    /// Takes the messages that are under way after step `from` on to those after step `to`.
+    /// Advances `under_way` from the messages in flight after step `from` to those after step `to`.
     pub(super) fn carry(&self, mut under_way: UnderWay, from: usize, to: usize) -> UnderWay {
         for (_, traffic) in between(&self.traffic, from + 1, to, |(step, _)| *step) {
             under_way.follow(*traffic);
@@ -397,8 +399,8 @@ impl Index {
     }
 }
 
-/// Which message is where: for each link, the indices of its messages in order. Worlds give
-/// messages no numbers, so this follows them from record to record.
+/// The messages in flight: for each link, the indices of its messages in order. A world does not number its messages,
+/// so this tracks them through the step records.
 #[derive(Clone, Debug, Default)]
 pub struct UnderWay {
     links: LiteMap<(NodeId, NodeId), Vec<u32>>,
@@ -408,14 +410,14 @@ pub struct UnderWay {
 /// A change of the messages on a link.
 #[derive(Clone, Copy, Debug)]
 enum Traffic {
-    /// The next number goes to the message at this place.
+    /// A new message enters at this position, and gets the next index.
     Began(InFlight),
     Moved(InFlight, InFlight),
     Ended(InFlight),
 }
 
 impl UnderWay {
-    /// The index, in [`Index::messages`], of the message at a place.
+    /// Returns the index in [`Index::messages`] of the message at position `at`.
     pub fn number(&self, at: InFlight) -> Option<u32> {
         self.links.get(&(at.from, at.to))?.get(usize::from(at.nth)).copied()
     }
@@ -453,7 +455,7 @@ impl UnderWay {
     }
 }
 
-/// The value at `step`. The first change is at 0.
+/// Returns the value that holds after `step`. `changes` must begin with an entry for step 0.
 fn since<T>(changes: &[(u32, T)], step: usize) -> &T {
     let after = changes.partition_point(|(since, _)| *since as usize <= step);
     &changes[after.max(1) - 1].1

@@ -9,7 +9,7 @@ use crate::protocols::simulation::{Event, Simulation};
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Instruction {
     Do(Action),
-    /// Ends a timer, named as in scripts.
+    /// Fires a timer, identified by its name in scripts.
     Fire {
         node: NodeId,
         timer: String,
@@ -28,7 +28,7 @@ impl Instruction {
         }
     }
 
-    /// What undoes this: after `pause worker-a 40s`, a `resume` 40 seconds later.
+    /// Returns the instruction that undoes this one, such as `resume worker-a` for `pause worker-a`.
     pub fn inverse(&self) -> Option<Instruction> {
         let Instruction::Do(action) = self else { return None };
         let inverse = match *action {
@@ -41,7 +41,8 @@ impl Instruction {
         Some(Instruction::Do(inverse))
     }
 
-    /// Tells whether a learner's fault or turn differs from this one only in details.
+    /// Returns whether `made`, a learner's fault or turn, matches this instruction apart from details such as the
+    /// length of a delay.
     #[doc(hidden)]
     pub fn is_met_by(&self, made: Action) -> bool {
         use Action::{Crash, CrashSending, Delay, Drop, Duplicate, Fire};
@@ -64,7 +65,7 @@ impl Instruction {
         Slow::of(*action)
     }
 
-    /// Whether it is work for the protocol, or ends a fault.
+    /// Returns whether this is a request, a wait or the end of a fault.
     pub fn is_harmless(&self) -> bool {
         match self {
             Instruction::Do(Action::Skew(_, rate)) => *rate == crate::kernel::Rate::TRUE,
@@ -81,7 +82,7 @@ impl Instruction {
         }
     }
 
-    /// Points an instruction at another message, if there is one.
+    /// Changes the message that this instruction targets. Does nothing if `message` is `None`.
     pub(in crate::engine) fn about(self, message: Option<InFlight>) -> Instruction {
         let (Instruction::Do(action), Some(at)) = (&self, message) else { return self };
         Instruction::Do(match *action {
@@ -111,7 +112,7 @@ impl Instruction {
 pub struct Anchor {
     pub node: NodeId,
     pub verb: &'static str,
-    /// Counted from 1.
+    /// The occurrence of the event, counted from 1.
     pub nth: u32,
 }
 
@@ -123,9 +124,9 @@ impl Anchor {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Trigger {
-    /// Time since the start of the run.
+    /// Fires at this time since the start of the run.
     At(Span),
-    /// Right after the step with this event.
+    /// Fires right after the step with this event.
     When(Anchor),
 }
 
@@ -134,7 +135,7 @@ pub enum Trigger {
 pub struct Rule {
     pub trigger: Trigger,
     pub instruction: Instruction,
-    /// After this long it is undone.
+    /// The time after which the instruction is undone automatically.
     pub lasts: Option<Span>,
     /// The line in the script, from 1; 0 if none.
     pub line: u32,
@@ -143,24 +144,24 @@ pub struct Rule {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Until {
     Steps(u32),
-    /// This long from now.
+    /// Plays for this duration from the current time.
     For(Span),
-    /// Time since the start of the run.
+    /// Plays until this time since the start of the run.
     Time(Span),
-    /// Counted from the start of the run.
+    /// Plays until this event. Its occurrences are counted from the start of the run.
     Happens(Anchor),
-    /// Until nothing more happens by itself.
+    /// Plays until nothing more happens by itself.
     Quiet,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Move {
     Play(Until),
-    /// By hand, after a wait.
+    /// A manual instruction, executed after `wait`.
     Give {
         wait: Span,
         instruction: Instruction,
-        /// After this long it is undone.
+        /// The time after which the instruction is undone automatically.
         lasts: Option<Span>,
     },
 }

@@ -1,9 +1,10 @@
 //! A run: the [`timeline`] of its steps, and the [`director`] that chooses the next one.
 //!
-//! A step is a wait and an action, so a run has as many steps as things happened.
+//! A step is a wait followed by an action, so idle time needs no steps of its own.
 //!
-//! A run that goes round has ended. A bank in doubt asks for ever: if nobody answers and every node is again as it was,
-//! nothing will change (`World::goes_round`). In a run and in a search alike, what is open then stays open.
+//! A run that loops counts as ended. For example, a bank in doubt asks for ever. If nobody answers and every node
+//! returns to an earlier state, nothing will change (`World::goes_round`). Whatever is unsettled then stays unsettled,
+//! both in a run and in a search.
 
 pub mod branch;
 pub mod director;

@@ -1,4 +1,4 @@
-//! What somebody would tell of a run: most steps are heartbeats, retries and acknowledgements.
+//! Finds the notable steps of a run, called news. Most steps are only heartbeats, retries and acknowledgements.
 
 use crate::kernel::Action;
 use crate::ledger::{Claim, Claimed, Score};
@@ -8,29 +8,29 @@ use crate::protocols::lock::event::{DECLINES, GIVES_UP, KEEPS, REFUSES};
 use crate::protocols::queue::event::{RECOGNISES, RETURNS};
 use crate::protocols::simulation::StepRecord;
 
-/// How much a step matters, the least first.
+/// The importance of a notable step, in ascending order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum News {
-    /// A node got or lost something: a lock, a task, the lead, an entry of the ledger.
+    /// A node gained or lost something, such as a lock, a task, leadership or a ledger entry.
     State,
-    /// Somebody interfered.
+    /// A fault began or ended.
     Fault,
-    /// A payment went on, a customer was shown something, or somebody said no.
+    /// A payment made progress, a customer was shown a value, or a node refused something.
     Money,
     /// A law broke.
     Broken,
 }
 
-/// To say no changes nothing, and may be all that matters.
+/// The events in which a node refuses something. They change no state, but may be the most important part of a run.
 static REFUSALS: [&str; 5] =
     [REFUSES.name, DECLINES.name, RECOGNISES.name, GIVES_UP.name, FENCES.name];
 
-/// Nor do these, but without them nobody knows why the next thing happened.
+/// The events that do not change the score, but explain why the next step happens.
 static REASONS: [&str; 6] =
     [INSERTS.name, KEEPS.name, PUBLISHES.name, READS.name, RETURNS.name, TAKES_OVER.name];
 
 impl News {
-    /// `None` if nobody would miss the step.
+    /// Classifies a step, given the scores before and after it. Returns `None` if the step is not notable.
     pub(super) fn of(record: &StepRecord, before: &Score, after: &Score) -> Option<News> {
         let says = |verbs: &[&str]| record.events.iter().any(|it| verbs.contains(&it.verb.name));
         if matches!(record.step.action, Action::CrashSending { .. }) {
@@ -53,7 +53,7 @@ pub fn is_fault(action: Action) -> bool {
     !matches!(action, Elapse | Deliver(_) | Fire { .. } | Command(_))
 }
 
-/// What was done for customers, and what they were told.
+/// Lists each payment with what its customer was told and how often it was made.
 fn told(score: &Score) -> impl Iterator<Item = impl PartialEq> {
     score.books.payments.iter().map(|payment| (payment.id, payment.settlement, payment.times()))
 }
@@ -71,7 +71,7 @@ fn has_the_same(before: &Score, after: &Score) -> bool {
         && before.removed == after.removed
 }
 
-/// Without what followers think of their leader.
+/// Lists the claims, except those of followers about who their leader is.
 fn own(score: &Score) -> impl Iterator<Item = &Claim> {
     let is_own =
         |claim: &&Claim| !matches!(claim.kind, Claimed::Leads(_)) || claim.lane == claim.whose;

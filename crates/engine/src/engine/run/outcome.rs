@@ -1,6 +1,6 @@
-//! The outcome of a run. Everything that says what became of a run asks here, so that all say the same.
+//! The outcome of a run. All code that reports an outcome uses this module, so that the reports agree.
 //!
-//! The ledger, `why`, `what_if` and the comparisons do, and they play a run again with `replay::played_out`.
+//! That includes the ledger, `why`, `what_if` and the comparisons, which replay a run with `replay::played_out`.
 //! `tests/app/properties.rs` checks on seeded runs that they agree.
 
 use super::instruction::Until;
@@ -8,12 +8,12 @@ use super::timeline::Timeline;
 use crate::engine::script::judge;
 use crate::ledger::{Law, Settlement, Verdict};
 
-/// A run that takes more steps after its last fault has ended may have no end.
+/// The maximum number of steps to play after the last fault has ended. A longer run may be endless.
 const MOST_STEPS: usize = 5_000;
-/// Waiting for faults to end may take so many times as long, since heartbeats go on meanwhile.
+/// The factor by which the step limit is higher while waiting for faults to end, as heartbeats continue meanwhile.
 const WAITING: usize = 4;
 
-/// Laws whose breach leads to the damage, and has cost no customer anything yet.
+/// The laws whose breach can lead to damage, but does not itself cost a customer anything.
 const PRECURSORS: [Law; 3] =
     [Law::AT_MOST_ONE_HOLDER, Law::ONE_LEADER_A_TERM, Law::REPLICAS_NEVER_DISAGREE];
 
@@ -22,7 +22,7 @@ pub fn is_precursor(law: Law) -> bool {
 }
 
 impl Timeline {
-    /// Finds the first breach that harms a customer and still stands at a step.
+    /// Finds the first breach that harms a customer and from which the run has not recovered by `step`.
     #[doc(hidden)]
     pub fn first_damage(&self, step: usize) -> Option<(Law, usize)> {
         let mut breaks = self.index().standing_breaks(step);
@@ -69,7 +69,8 @@ impl Timeline {
             .any(|payment| matches!(payment.settlement, Settlement::Open | Settlement::GivenUp))
     }
 
-    /// Tells whether a viewer would take the current step for the run's result.
+    /// Returns whether the run appears to have its result at the current step: all is settled, a law is broken, or
+    /// nothing more happens.
     pub(in crate::engine) fn looks_decided(&self) -> bool {
         self.position() > 0
             && (!self.is_unsettled() || !self.broken().is_empty() || self.is_quiet())
@@ -88,13 +89,14 @@ impl Timeline {
         self.limit(self.len() + WAITING * steps);
         while !self.is_undisturbed_from_here() && self.step().is_ok() {}
         self.limit(self.len() + steps);
-        // A run that is never quiet is judged as it is.
+        // Ignore the error: an endless run is judged at the step limit.
         let _ = self.play(Until::Quiet);
         self.limit(usize::MAX);
         self.broken().first().map(|(law, _)| *law)
     }
 
-    /// Returns the step that did the most serious damage, or else the current one. A blockage is best seen at the end.
+    /// Returns the step that broke the most serious safety law, or else the current step. A blocked run is easiest to
+    /// understand at its end.
     #[doc(hidden)]
     pub fn telling_step(&self) -> usize {
         let damage = self.broken().into_iter().find(|(law, _)| !law.is_of_the_end);

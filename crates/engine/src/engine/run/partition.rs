@@ -1,6 +1,7 @@
 //! Partitions: two groups of nodes between which nothing passes. The kernel knows only single cuts.
 //!
-//! A partition is recognised in the cuts, so a script's cuts show as a wall too.
+//! Partitions are detected from the set of cut links, so the page also draws a script's single cuts as a partition if
+//! they form one.
 
 use std::ops::Range;
 
@@ -12,12 +13,13 @@ use crate::sorted;
 
 pub type Cut = (NodeId, NodeId);
 
-/// The two groups, the smaller one first.
+/// The two groups of nodes that a partition separates, the smaller one first.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Partition(pub [Vec<NodeId>; 2]);
 
 impl Partition {
-    /// Makes a partition of two groups, unless a machine is left out whose like is in one: that would be some cut wires.
+    /// Creates a partition of two groups. Returns `None` if a group is empty, or if this is only a few cut links: a
+    /// machine of the same kind as a member is in neither group, or there are just two machines, of different kinds.
     pub fn of(mut groups: [Vec<NodeId>; 2], machines: &[Machine]) -> Option<Partition> {
         sorted::sort_by_key(&mut groups, Vec::len);
         let members = groups.concat();
@@ -30,7 +32,8 @@ impl Partition {
         (!groups[0].is_empty() && is_whole && !is_one_wire).then_some(Partition(groups))
     }
 
-    /// Separates a replica from the other replicas, which customers still reach, and any other node from everybody.
+    /// Isolates `node`. A replica is separated only from the other replicas, so customers still reach it. Any other
+    /// node is separated from all nodes.
     pub fn around(node: NodeId, machines: &[Machine]) -> Partition {
         let others = nodes().zip(machines).filter(|(other, _)| *other != node);
         let replicas = others.clone().filter(|(_, kind)| **kind == Machine::Replica);
@@ -63,7 +66,7 @@ impl Partition {
         found
     }
 
-    /// Finds the partition that some instructions make or mend, if they do just that.
+    /// Returns the partition that `instructions` create or heal, if they do nothing else.
     pub fn made_by(instructions: &[Instruction], machines: &[Machine]) -> Option<Partition> {
         let cuts: Vec<Cut> = instructions.iter().filter_map(|it| Some(link(it)?.1)).collect();
         let largest = Partition::among(&cuts, machines).into_iter().next();
@@ -85,7 +88,7 @@ fn nodes() -> impl Iterator<Item = NodeId> + Clone {
     (0..u8::MAX).map(NodeId)
 }
 
-/// Returns whether an instruction cuts or heals, and which link.
+/// Returns the link that an instruction cuts (`true`) or heals (`false`).
 pub(super) fn link(instruction: &Instruction) -> Option<(bool, Cut)> {
     match *instruction {
         Instruction::Do(Action::Cut(from, to)) => Some((true, (from, to))),
@@ -94,7 +97,7 @@ pub(super) fn link(instruction: &Instruction) -> Option<(bool, Cut)> {
     }
 }
 
-/// The change that one gesture makes to several links.
+/// The change that one user action makes to several links.
 #[derive(PartialEq)]
 pub(in crate::engine) enum LinkChange {
     Cut,
@@ -112,7 +115,8 @@ impl LinkChange {
     }
 }
 
-/// Returns the steps that one gesture made: `step` alone, or all that change links in the same way.
+/// Returns the steps that belong to the same user action as `step`: the adjacent steps that change links in the same
+/// way at the same time, or else `step` alone.
 pub fn gesture(log: &[Entry], step: usize) -> Range<usize> {
     let kind = |entry: &Entry| {
         let is_scripted = matches!(entry.by, By::Rule(1..));
@@ -130,7 +134,7 @@ pub fn gesture(log: &[Entry], step: usize) -> Range<usize> {
     step - before..step + 1 + (step + 1..).take_while(goes_on).count()
 }
 
-/// Finds the partition that the gesture of a step makes (`true`) or mends.
+/// Returns the partition that the user action at `step` creates (`true`) or heals (`false`).
 pub fn at(log: &[Entry], step: usize, machines: &[Machine]) -> Option<(bool, Partition)> {
     let entries = gesture(log, step).filter_map(|step| log.get(step.checked_sub(1)?));
     let instructions: Vec<_> = entries.map(|it| Instruction::Do(it.step.action)).collect();

@@ -1,12 +1,13 @@
-//! Repeats: heartbeats, polls and retries that a viewer has seen before, but for their numbers.
+//! Detects repetitive steps: heartbeats, polls and retries that differ from earlier ones only in their numbers.
 
 use crate::kernel::{Action, Fingerprint};
 use crate::protocols::simulation::StepRecord;
 
-/// A viewer remembers so many different steps.
+/// The number of recent distinct steps that a new step is compared with.
 const REMEMBERED: usize = 64;
 
-/// The steps of a run that are no repeats, each with its likeness. A fault or a request has none: after it, all is new.
+/// The steps of a run that are not repeats, each with a fingerprint for comparison. A fault or a request has no
+/// fingerprint, and later steps are not compared with anything before it.
 #[derive(Clone, Debug, Default)]
 pub(super) struct FreshSteps(Vec<(u32, Option<Fingerprint>)>);
 
@@ -23,7 +24,7 @@ impl FreshSteps {
         FreshSteps(self.up_to(step).to_vec())
     }
 
-    /// Counts the repeats in a row that end with a step.
+    /// Counts the consecutive repetitive steps that end at `step`.
     pub(super) fn repeats(&self, step: usize) -> usize {
         step - self.up_to(step).last().map_or(0, |(fresh, _)| *fresh as usize)
     }

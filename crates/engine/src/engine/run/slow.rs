@@ -8,7 +8,7 @@ use crate::kernel::world::LONGEST_ROUND;
 use crate::kernel::{Action, InFlight, NodeId, Protocol, Rng, Span};
 use crate::protocols::simulation::{Simulation, StepRecord};
 
-/// One direction of a wire, and the time that it adds to each message. Zero ends that.
+/// One direction of a wire, and the delay that it adds to each message. A delay of zero restores normal speed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Slow {
     pub from: NodeId,
@@ -36,26 +36,26 @@ impl Slow {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct SlowWires {
     pub(super) wires: Vec<Slow>,
-    /// The places of the messages on these wires that have had their delay.
+    /// The positions of the messages on slow wires that have already been delayed.
     delayed: Vec<InFlight>,
 }
 
 impl SlowWires {
-    /// Returns the delay of the first message that has had none.
+    /// Returns the action that delays the first message on a slow wire that has not been delayed yet.
     pub(super) fn next_delay(&self, world: &Simulation) -> Option<Action> {
         let world = world.world();
         self.wires.iter().find_map(|wire| {
             let mut flights = world.network().flights();
             let (at, flight) =
                 flights.find(|(at, _)| wire.carries(*at) && !self.delayed.contains(at))?;
-            // In a connection, the messages in front hold it up already.
+            // On a FIFO connection, earlier messages already hold this one up. Subtract that time.
             let held = flight.remaining.minus(world.protocol().link(at.from, at.to).latency.1);
             Some(Action::Delay(at, wire.by.minus(held)))
         })
     }
 
-    /// Tells whether a world that is left alone soon sends something over a slow wire. It then does not go round as it
-    /// would by itself: a heartbeat comes late.
+    /// Returns whether `world` will soon send a message over a slow wire. If so, it will not loop as it would without
+    /// the slow wire: for example, a heartbeat will be late.
     pub(super) fn will_disturb(&self, world: &Simulation) -> bool {
         if self.wires.is_empty() {
             return false;
@@ -71,7 +71,7 @@ impl SlowWires {
         false
     }
 
-    /// Tells whether a step can change anything here.
+    /// Returns whether a step with `action` can change the state of the slow wires.
     pub(super) fn is_concerned_by(&self, action: Action) -> bool {
         !self.wires.is_empty() || Slow::of(action).is_some()
     }

@@ -11,14 +11,14 @@ use crate::catalog::Setup;
 use crate::kernel::{Action, Fingerprint, Refusal, Rng, Seed, Span, Step};
 use crate::protocols::simulation::{Simulation, StepRecord};
 
-/// The most steps of a branch.
+/// The maximum number of steps in a branch.
 pub const MOST_STEPS: usize = 200_000;
 
-/// A `play until quiet` that takes more steps has no end. A browser plays so many in half a second.
+/// The number of steps after which `play until quiet` treats a run as endless. A browser plays them in half a second.
 pub const MOST_UNTIL_QUIET: u32 = 10_000;
 
-/// The most messages in flight before the director stops. A node that retries for ever while nobody
-/// hears it fills the network, and every step and every kept world pays for that.
+/// The number of messages in flight at which playing stops. A node that retries for ever while nobody receives fills
+/// the network, which makes every step slower and every snapshot larger.
 pub const MOST_UNDER_WAY: usize = 4_096;
 
 #[derive(Clone)]
@@ -27,7 +27,7 @@ pub struct Timeline {
     rules: Vec<Rule>,
     branches: Vec<Branch>,
     current: BranchId,
-    /// Steps of the current branch up to here.
+    /// The current step: the number of steps of the current branch that `world` has taken.
     position: usize,
     world: Simulation,
     most_steps: usize,
@@ -61,12 +61,12 @@ impl Timeline {
         }
     }
 
-    /// A run that goes on from the moment after `step`, with other latencies and without further faults.
+    /// Creates a run that continues after `step`, with latencies from `seed` and without further faults.
     pub fn undisturbed(&self, step: usize, seed: Seed) -> Timeline {
         self.go_on_from(step, seed, SlowWires::default())
     }
 
-    /// Goes on like [`Timeline::undisturbed`], but a slow wire stays slow, as a cut one stays cut.
+    /// Creates a run like [`Timeline::undisturbed`], but a slow wire stays slow, just as a cut wire stays cut.
     pub(crate) fn without_new_faults(&self, step: usize, seed: Seed) -> Timeline {
         self.go_on_from(step, seed, self.branch().director(step).slow.clone())
     }
@@ -105,7 +105,7 @@ impl Timeline {
         }
     }
 
-    /// Playing stops at this length.
+    /// Sets the number of steps at which playing stops. It cannot exceed `MOST_STEPS`.
     pub fn limit(&mut self, steps: usize) {
         self.most_steps = steps.min(MOST_STEPS);
     }
@@ -122,7 +122,7 @@ impl Timeline {
         &self.world
     }
 
-    /// Whether the current step matters to somebody who looks at the whole run.
+    /// Returns whether the current step is notable enough for a summary of the run.
     pub fn is_at_news(&self) -> bool {
         let here = self.position() as u32;
         self.index().news().binary_search_by_key(&here, |(step, _)| *step).is_ok()
@@ -140,7 +140,7 @@ impl Timeline {
         self.len() == 0
     }
 
-    /// Time since the start of the run.
+    /// Returns the time of the current step since the start of the run.
     pub fn now(&self) -> Span {
         self.index().time(self.position)
     }
@@ -169,7 +169,7 @@ impl Timeline {
         self.stays(|| self.world.world().is_quiet())
     }
 
-    /// Tells whether something is so, and no rule or slow wire will change it.
+    /// Returns whether the condition `is_so` holds, and no scheduled instruction or slow wire will change that.
     fn stays(&self, is_so: impl FnOnce() -> bool) -> bool {
         let director = self.branch().director(self.position);
         director.is_idle() && is_so() && director.leaves_alone(&self.world)
@@ -186,7 +186,7 @@ impl Timeline {
         self.branch().director(self.position).is_idle()
     }
 
-    /// Only then does an open order stay open.
+    /// Returns whether the run has ended for good, so that an order that is open now will stay open.
     pub fn is_over(&self) -> bool {
         self.stays(|| self.world.world().is_over())
     }
@@ -200,8 +200,8 @@ impl Timeline {
         planned.into_iter().chain(self.world.horizon()).min()
     }
 
-    /// Lists the steps that come next, without taking them. Beyond the branch's tip, the list ends where a rule
-    /// is due, and knows of none that an event would start.
+    /// Lists the next steps without taking them. After the branch's last step, the list ends where a rule is due, and
+    /// ignores rules that an event would trigger.
     #[doc(hidden)]
     pub fn steps_ahead(&self) -> impl Iterator<Item = Step> {
         let recorded = self.branch().log()[self.position..].iter().map(|entry| entry.step);
@@ -243,7 +243,7 @@ impl Timeline {
         }
     }
 
-    /// Goes to another branch, to the same step if it has that many.
+    /// Switches to branch `id`, at the same step number, or at its last step if it is shorter.
     pub fn switch(&mut self, id: BranchId) {
         if id != self.current && id.0 < self.branches.len() {
             let position = self.position;
@@ -252,7 +252,7 @@ impl Timeline {
         }
     }
 
-    /// Goes to the moment after `step`, or to the end.
+    /// Moves to the state after `step`, or to the end if the branch is shorter.
     pub fn seek(&mut self, step: usize) {
         let step = step.min(self.len());
         if step != self.position {
@@ -260,8 +260,8 @@ impl Timeline {
         }
     }
 
-    /// Moves the world to the moment after `step`: onward from here, or from the nearest kept
-    /// world.
+    /// Rebuilds the world after `step` from the nearest snapshot. If `onward` is set and the current world is closer,
+    /// continues from that world instead.
     fn find(&mut self, step: usize, onward: bool) {
         let branch = &self.branches[self.current.0];
         let kept = Branch::kept_before(step);
@@ -273,17 +273,17 @@ impl Timeline {
         self.position = step;
     }
 
-    /// Indices into [`Index::messages`].
+    /// Returns the messages in flight after `step`, as indices into [`Index::messages`].
     pub fn under_way(&self, step: usize) -> UnderWay {
         self.branch().under_way(step)
     }
 
-    /// Steps count from 1.
+    /// Returns the record of `step` on the current branch. Steps count from 1.
     pub fn record(&self, step: usize) -> Option<Rc<StepRecord>> {
         self.branch().record(step)
     }
 
-    /// Takes one step: along the branch, or at its tip what the director chooses.
+    /// Takes the next recorded step or, at the end of the branch, the step that the director chooses.
     pub fn step(&mut self) -> Result<(), PlayError> {
         if self.position < self.len() {
             self.seek(self.position + 1);
@@ -309,8 +309,8 @@ impl Timeline {
         taken.map_err(|_| PlayError::StandsStill)
     }
 
-    /// The time of a rule that cannot run still passes. That is a step too, so that steps alone can
-    /// rebuild a run.
+    /// Records that a rule's instruction was refused. Its wait still becomes a step, so that the run can be rebuilt
+    /// from its steps alone.
     fn misfire(
         &mut self,
         wait: Span,
@@ -323,8 +323,8 @@ impl Timeline {
         Ok(())
     }
 
-    /// Carries out an instruction by hand, after a wait. In the past that forks a branch. If it is
-    /// refused, nothing changes.
+    /// Executes a manual instruction after `wait`. Forks a new branch if the current step is not the last. If the
+    /// instruction is refused, nothing changes.
     pub fn give(
         &mut self,
         wait: Span,
@@ -346,8 +346,8 @@ impl Timeline {
         self.take(step, By::Hand { lasts })
     }
 
-    /// Plays until an aim is reached. Fails if the world stops before, unless the aim is
-    /// [`Until::Quiet`].
+    /// Plays until the condition `until` is met. Fails at a limit, or if the world stops before the requested step or
+    /// event. A world that stops satisfies [`Until::Quiet`].
     pub fn play(&mut self, until: Until) -> Result<(), PlayError> {
         let end = match until {
             Until::For(span) => Some(self.now() + span),
@@ -391,13 +391,13 @@ impl Timeline {
         self.take(step, By::Hand { lasts: None }).map_err(|_| PlayError::StandsStill)
     }
 
-    /// The moves that lead from the start to `step`. Steps of the director are counted, those of a
-    /// person named.
+    /// Returns the moves that lead from the start to `step`. Consecutive automatic steps become one `Move::Play`, and
+    /// each manual step becomes a `Move::Give`.
     pub fn moves(&self, step: usize) -> Vec<Move> {
         self.moves_but(step, &[])
     }
 
-    /// The same, but some steps (from 1) are replaced by other actions.
+    /// Returns the moves that lead to `step`, with the actions of the steps in `instead` replaced. Steps count from 1.
     pub fn moves_but(&self, step: usize, instead: &[(u32, Action)]) -> Vec<Move> {
         let mut moves = Vec::new();
         let entries = self.branch().log().iter().take(step);
@@ -420,9 +420,9 @@ impl Timeline {
         moves
     }
 
-    /// What a step did, with a timer's name instead of its number.
+    /// Returns a step's action as an instruction, which identifies a timer by name instead of by number.
     pub(in crate::engine) fn instruction(&self, step: usize, entry: &Entry) -> Instruction {
-        // A record has to be rebuilt, so only a timer asks for it.
+        // Rebuilding a record is expensive, so do it only for a timer.
         let fired = || self.record(step)?.fired.clone();
         match entry.step.action {
             Action::Fire { node, .. } if let Some(timer) = fired() => {

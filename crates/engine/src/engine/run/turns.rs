@@ -1,4 +1,5 @@
-//! Scheduling by hand: who runs the next statement, in a protocol whose nodes [interleave](crate::protocols::actor::System::interleaving).
+//! Manual scheduling: the user chooses which node runs the next statement, in a protocol whose nodes
+//! [interleave](crate::protocols::actor::System::interleaving).
 
 use super::instruction::Instruction;
 use super::timeline::Timeline;
@@ -6,16 +7,16 @@ use crate::kernel::{Action, NodeId, Refusal, Span};
 use crate::protocols::simulation::{Health, Simulation};
 use crate::protocols::wording::next_statement;
 
-/// More steps than any statement and its consequences take.
+/// The step limit of one turn. No statement and its consequences need this many steps.
 const MOST_STEPS: usize = 64;
 
-/// Tells whether a node waits for the moment of its next statement.
+/// Returns whether a node is ready to run its next statement.
 pub fn has_turn(world: &Simulation, node: NodeId) -> bool {
     let name = next_statement().name;
     world.health(node) == Some(Health::Up) && world.timers(node).iter().any(|it| it.name == name)
 }
 
-/// Ends a timer now, and delivers all messages that follow from it, before any other timer ends.
+/// Fires a timer now, and delivers all resulting messages before any other timer fires.
 pub(crate) fn choose(run: &mut Timeline, node: NodeId, timer: String) -> Result<(), Refusal> {
     run.give(Span::ZERO, &Instruction::Fire { node, timer }, None)?;
     for _ in 0..MOST_STEPS {
@@ -30,7 +31,7 @@ pub(crate) fn choose(run: &mut Timeline, node: NodeId, timer: String) -> Result<
     Ok(())
 }
 
-/// Lets a node run its next statement. If everybody then waits, the run plays on until somebody can.
+/// Lets a node run its next statement. If all nodes are then blocked, plays on until one is ready.
 pub fn take_turn(run: &mut Timeline, node: NodeId) -> Result<(), Refusal> {
     choose(run, node, next_statement().name)?;
     for _ in 0..MOST_STEPS {

@@ -1,4 +1,4 @@
-//! Payments that came to an end without their customer, who had given up.
+//! Payments that finished after their customer had given up waiting.
 //!
 //! The law that every payment is settled stays broken, but “never settled” would be untrue of them.
 
@@ -9,11 +9,11 @@ use crate::ledger::{Booked, Fact, Law, Payment, PaymentId, Settlement, settled};
 use crate::text::Text;
 
 const UNANSWERED: Text = Text::new("the customer got no answer", "用户没有得到答复");
-/// “Half done” would be untrue of a transfer of which one part was done twice.
+/// The wording for a transfer of which one part was done twice, where “half done” would be untrue.
 const UNEVEN: Text = Text::new("credit ≠ debit", "扣款与入账不一致");
 
 impl Timeline {
-    /// Words a broken law for what is still wrong at the current step.
+    /// Returns `law` with its breach text adjusted to what is still wrong at the current step.
     #[doc(hidden)]
     pub fn as_it_stands(&self, law: Law) -> Law {
         let is_repeated =
@@ -40,7 +40,7 @@ impl Timeline {
             && guilty((law.facts)(&score, true)).eq(guilty(settled(&score, true)))
     }
 
-    /// Tells whether a payment that its customer has given up was done, or was begun and then called off.
+    /// Returns whether the customer gave up on a payment that has been completed, or begun and then cancelled.
     fn is_unanswered(&self, payment: &Payment) -> bool {
         let is_fine = !(self.setup().entry.arena.outcome)(payment).is_bad;
         let has_ended = payment.booked(Booked::Pending).next().is_none();
@@ -53,7 +53,7 @@ impl Timeline {
             }
     }
 
-    /// Returns for how long a payment was pending, if that ended only after a law about the end had broken.
+    /// Returns how long an unanswered payment was pending, if it stopped being pending only after a liveness law broke.
     pub(crate) fn blocked_for(&self, payment: &Payment) -> Option<Span> {
         if !self.is_unanswered(payment) {
             return None;

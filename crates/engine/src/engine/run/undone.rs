@@ -1,6 +1,6 @@
-//! What the rules of a script asked for and the run did not do.
+//! Finds the rules of a script that the run did not execute.
 //!
-//! Such a run says nothing of the faults that somebody wanted to see, so its laws are no answer.
+//! Such a run has not tested the faults that the user asked for, so its verdicts do not answer the user's question.
 
 use super::instruction::{Instruction, Rule};
 use super::timeline::Timeline;
@@ -12,12 +12,12 @@ pub struct Undone {
     /// The line in the script; 0 if none.
     pub line: u32,
     pub instruction: Instruction,
-    /// The step at which it was refused, and why. `None`: its moment had not come when the run ended.
+    /// The step at which the instruction was refused, and why. `None` if it is still waiting for its trigger.
     pub refused: Option<(u32, Refusal)>,
 }
 
 impl Undone {
-    /// Tells whether it can no longer happen, seen from the run's current step.
+    /// Returns whether the instruction can no longer be executed, as of the run's current step.
     #[doc(hidden)]
     pub fn is_final(&self, run: &Timeline) -> bool {
         self.refused.is_some() || run.is_quiet()
@@ -28,7 +28,8 @@ impl Undone {
         self.line == rule.line && self.instruction == rule.instruction
     }
 
-    /// Tells whether it only waits in vain for the damage of another run, which has this [`Timeline::aftermath`].
+    /// Returns whether the instruction is still pending, and another run executed it only after its damage. `aftermath`
+    /// is that run's [`Timeline::aftermath`].
     #[doc(hidden)]
     pub fn is_excused_by(&self, aftermath: &[Undone]) -> bool {
         self.refused.is_none() && aftermath.iter().any(|late| late.instruction == self.instruction)
@@ -36,13 +37,13 @@ impl Undone {
 }
 
 impl Timeline {
-    /// Up to the current step, in the order of lines. What only ends a fault does not count: if nobody is paused,
-    /// nobody has to resume.
+    /// Lists the instructions that were refused or are still pending at the current step, sorted by line. Leaves out
+    /// those that only end a fault: if no node is paused, none has to resume.
     pub fn undone(&self) -> Vec<Undone> {
         self.undone_at(self.position())
     }
 
-    /// Lists the faults that are still to come when the first law breaks, and that do come.
+    /// Lists the faults that are still pending when the first law breaks, and that are executed later.
     #[doc(hidden)]
     pub fn aftermath(&self) -> Vec<Undone> {
         let Some(broken) = self.index().breaks().iter().map(|(_, step)| *step).min() else {

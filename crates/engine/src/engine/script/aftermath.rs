@@ -1,11 +1,11 @@
-//! The parts of a script that only follow from its damage. With a cure they never come, and that is no error.
+//! Removes the parts of a script that depend on its damage. With a cure they never happen, which is not an error.
 
 use super::Script;
 use crate::engine::instruction::{Move, Until};
 
 impl Script {
-    /// Takes out of a changed script what waits in vain for the damage that `written` does: a lesson's last stop,
-    /// and faults that came only once a law had broken. Any other fault that never comes is still missed.
+    /// Removes from this changed script whatever waits for the damage of the original, `written`: a lesson's last stop,
+    /// and faults that happened only after a law had broken. Any other fault that never happens is still reported.
     #[doc(hidden)]
     pub fn without_aftermath_of(mut self, written: &Script) -> Script {
         let mut played = self.play();

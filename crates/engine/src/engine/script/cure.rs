@@ -12,7 +12,7 @@ use crate::kernel::{Action, Span};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cure {
     pub changes: Vec<Change>,
-    /// What is done in the cured run.
+    /// The moves of the cured run.
     pub moves: Vec<Lined<Move>>,
 }
 
@@ -24,16 +24,16 @@ pub enum Change {
     },
     /// Another protocol, by arena and name.
     Run(&'static str, &'static str),
-    /// What crashes comes back after so long.
+    /// Restarts each crashed node after this time.
     Restart(Span),
-    /// Somebody does one thing more.
+    /// Adds rules to the run.
     Rules(Vec<Rule>),
-    /// Another cure by itself, whose end stands beside that of the first.
+    /// An alternative cure. It is applied separately, and its outcome is shown beside that of the first cure.
     Or(Box<Change>),
 }
 
 impl Script {
-    /// The cured run as a script, which tells and expects nothing.
+    /// Returns the cured run as a script without lesson texts or expectations, or `None` if there is no cure.
     pub fn cured(&self) -> Option<Script> {
         let cure = self.task.cure.as_ref()?;
         let (setup, rules) = (cure.setup(&self.setup), cure.rules(&self.setup, &self.rules));
@@ -41,7 +41,7 @@ impl Script {
         Some(Script { title: self.title.clone(), moves: cure.moves.clone(), ..cured })
     }
 
-    /// Lists this script with each of its other cures in the place of the first.
+    /// Returns a copy of this script for each `cure or` line, with that alternative as its only cure.
     #[doc(hidden)]
     pub fn with_other_cures(&self) -> impl Iterator<Item = Script> {
         let changes = self.task.cure.iter().flat_map(|cure| &cure.changes);
@@ -54,7 +54,7 @@ impl Script {
     }
 }
 
-/// Applies changes to a setup. A setting that it does not have stays out: the script may run under another protocol.
+/// Applies changes to a setup. Ignores settings that the setup lacks, as the script may run under another protocol.
 pub(crate) fn changed(setup: &Setup, changes: &[Change]) -> Setup {
     let mut setup = setup.clone();
     for change in changes {
@@ -116,7 +116,8 @@ impl Change {
     }
 }
 
-/// Reads `cure set fencing on`, `cure run lock/redis`, `cure restart 12s` or `cure at 5s resume worker-a`, each also with `or`.
+/// Parses `cure set fencing on`, `cure run lock/redis`, `cure restart 12s` or `cure at 5s resume worker-a`. Each may
+/// also begin with `cure or`.
 pub(super) fn cure_line(mut phrase: Phrase<'_, '_>, setup: &Setup) -> Result<Change, ScriptError> {
     phrase.words.take();
     if phrase.words.peek_text() != "or" {
@@ -147,7 +148,7 @@ pub(super) fn change(mut phrase: Phrase<'_, '_>, setup: &Setup) -> Result<Change
         }
         "at" | "when" => {
             let rules = super::parse::rule_line(phrase)?;
-            // Rules are compared with their lines, and this one may move.
+            // Clear the line number: it counts when rules are compared, and may change when the script is printed.
             Ok(Change::Rules(rules.into_iter().map(|rule| Rule { line: 0, ..rule }).collect()))
         }
         _ => Err(phrase.words.expected(Want::Change)),

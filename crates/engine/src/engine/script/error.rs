@@ -11,14 +11,14 @@ use crate::text::Lang;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScriptError {
-    /// Counted from 1.
+    /// The line number, counted from 1.
     pub line: u32,
-    /// In characters, from 1; the end is not included.
+    /// The columns of the mistake, in characters from 1. The end is exclusive.
     pub columns: Range<u32>,
     pub kind: ErrorKind,
 }
 
-/// In the order of lines; never empty.
+/// A non-empty list of errors, sorted by line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScriptErrors(pub Vec<ScriptError>);
 
@@ -30,7 +30,8 @@ pub enum ErrorKind {
     TooManyLines,
     Expected {
         want: Want,
-        /// Empty at the end of a line. The name of a part, question or choice stands in its brackets.
+        /// The word that was found, or an empty string at the end of a line. The name of a part, question or choice
+        /// includes its brackets.
         found: String,
     },
     /// The line should end before this word.
@@ -51,9 +52,9 @@ pub enum ErrorKind {
         most: u64,
     },
     Repeated {
-        /// A setting, or a name in its brackets.
+        /// The repeated setting, or the repeated name with its brackets.
         what: String,
-        /// The line that has it first.
+        /// The line of the first occurrence.
         first: u32,
     },
     /// A line belongs further up.
@@ -61,12 +62,12 @@ pub enum ErrorKind {
         section: Section,
         after: Section,
     },
-    /// It belongs directly below such a line, or Fix it needs one.
+    /// The line must come directly below one that begins with `line`. Also used for mistakes in a lesson's Fix it.
     Follows {
         line: &'static str,
     },
     NoRun,
-    /// The protocol has workers of its own.
+    /// The script has a program, but its protocol does not run programs.
     NoProgram,
 }
 
@@ -82,11 +83,11 @@ pub enum Want {
     SignedTime,
     Node,
     Verb,
-    /// `->`.
+    /// The arrow `->`.
     Arrow,
-    /// `->` or `<->`.
+    /// The arrow `->` or `<->`.
     AnyArrow,
-    /// `#2`.
+    /// A position, such as `#2`.
     Ordinal,
     Instruction,
     Timer,
@@ -99,14 +100,14 @@ pub enum Want {
     Amount,
     /// 16 hexadecimal digits.
     Fingerprint,
-    /// What a script can ask.
+    /// The subject of a question, such as `charges`.
     Question,
     Law,
-    /// What a cure does.
+    /// The change that a cure makes, such as `set fencing on`.
     Change,
 }
 
-/// What a word should name.
+/// The kind of thing that a word was expected to name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Name {
     Protocol,
@@ -114,14 +115,14 @@ pub enum Name {
     Node,
     Verb,
     Law,
-    /// Also a command of the protocol.
+    /// A built-in instruction, or a command of the protocol.
     Instruction,
     Order,
     Account,
     Question,
 }
 
-/// In the order of a script.
+/// A section of a script. Sections must appear in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Section {
     Title,

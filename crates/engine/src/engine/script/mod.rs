@@ -3,8 +3,8 @@
 //!
 //! `docs/scripts.md` describes the language. Begin with [`Script::parse`] and [`Script::play`].
 //!
-//! A run is saved as a script: its setup, rules that wait for their moment, and moves. The editor and the session hold
-//! the same text. A script that no longer fits its protocol opens in the editor, with the reason.
+//! A run is saved as a script: its setup, rules that wait for a time or an event, and moves. The editor and the session
+//! hold the same text. A script that is no longer valid for its protocol opens in the editor, with the error.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod aftermath;
@@ -61,10 +61,10 @@ pub const MOST_BYTES: usize = 256 * 1024;
 
 pub const MOST_LINES: usize = 10_000;
 
-/// Something and its line in the script. Comparisons ignore the line.
+/// A value with its line number in the script. Comparisons ignore the line.
 #[derive(Clone, Debug)]
 pub struct Lined<T> {
-    /// Counted from 1; 0 if it is in no line.
+    /// The line number, counted from 1, or 0 if the value does not come from a script's text.
     pub line: u32,
     pub what: T,
 }
@@ -81,7 +81,7 @@ impl<T: Eq> Eq for Lined<T> {}
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Expectation {
     Law(Law, Verdict),
-    /// `None`: at least once.
+    /// An event happens exactly `times` times, or at least once if that is `None`.
     Happens {
         node: NodeId,
         verb: &'static str,
@@ -89,7 +89,7 @@ pub enum Expectation {
     },
     Charged(PaymentId, u32),
     Balance(String, Cents),
-    /// The first 64 bits.
+    /// The first 64 bits of the final world's fingerprint.
     Fingerprint(u64),
 }
 
@@ -99,7 +99,7 @@ pub enum Expectation {
 /// Comparisons ignore line numbers.
 #[derive(Clone, Debug)]
 pub struct Script {
-    /// One line; may be empty.
+    /// The title, as a single line; may be empty.
     pub title: Said,
     pub task: Task,
     pub setup: Setup,
@@ -138,13 +138,13 @@ impl Script {
         parse::parse(text, None, own).map(|(read, _)| read.script)
     }
 
-    /// Reads a script for another setup than it names: the same faults with another setting or
-    /// protocol. The script's own `run`, `set` and `seed` must still be valid.
+    /// Parses a script and replaces its setup with `setup`, to play the same faults with another setting or protocol.
+    /// The script's own `run`, `set` and `seed` must still be valid.
     pub fn parse_in(text: &str, setup: &Setup) -> Result<Script, ScriptErrors> {
         parse::parse(text, Some(setup), &[setup.entry]).map(|(read, _)| read.script)
     }
 
-    /// The script that leads to the current step of a timeline. It expects nothing.
+    /// Creates a script, without expectations, that reproduces `timeline` up to its current step.
     pub fn of(timeline: &Timeline, title: &str) -> Script {
         let (setup, rules) = (timeline.setup().clone(), timeline.rules().to_vec());
         let mut script = Script::new(setup, rules, timeline.moves(timeline.position()));

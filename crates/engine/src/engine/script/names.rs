@@ -7,7 +7,7 @@ use super::error::{ErrorKind, ScriptError, Want};
 use super::words::{Line, Words};
 use super::{Part, sequel};
 
-/// The names of a part, its question, and its written choices. Whatever has no name goes by its number, from 1.
+/// The names of a part, its question, and its written choices. An unnamed item uses its number, counted from 1.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PartNames {
     pub part: String,
@@ -19,7 +19,7 @@ impl PartNames {
     /// Names each of the `parts` that were read from `text`.
     pub fn of_script(text: &str, parts: &[Part]) -> Vec<PartNames> {
         let runs = sequel::split(text);
-        // The nth `say` is that of the nth part with a text, and likewise for questions and choices.
+        // The nth `say` line belongs to the nth part that has a text. The same holds for questions and choices.
         let [mut says, mut asks, mut choices] =
             [Kind::Part, Kind::Question, Kind::Choice].map(|kind| {
                 let of_kind = runs
@@ -47,7 +47,7 @@ impl PartNames {
     }
 }
 
-/// The thing that a line's name is for.
+/// The kind of item that a name in brackets identifies.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Kind {
     Part,
@@ -73,7 +73,7 @@ impl Kind {
 pub(super) struct Taken<'t>(Vec<(Kind, &'t str, u32)>);
 
 impl<'t> Taken<'t> {
-    /// Takes the line's name, if it has one. The name must be free, fit into an address, and be no number.
+    /// Reserves the line's name, if it has one. The name must be unused, be safe in a URL, and begin with a letter.
     pub(super) fn take(&mut self, line: &Words<'t>) -> Result<(), ScriptError> {
         let kind = Kind::of(line.peek_text());
         if kind == Some(Kind::Question) {

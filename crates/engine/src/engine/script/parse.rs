@@ -23,8 +23,8 @@ use crate::text::Said;
 
 const MOST_ERRORS: usize = 100;
 
-/// Reads a script's first run and its further ones. `instead` replaces the first's setup;
-/// `own` are protocols beside the catalog's.
+/// Parses a script's first run and each `then run`. `instead` replaces the first run's setup. `own` lists protocols to
+/// accept in addition to the built-in ones.
 pub(super) fn parse(
     text: &str,
     instead: Option<&Setup>,
@@ -81,7 +81,7 @@ fn read_run<'t>(
         reader.note(program.to(&mut script.setup));
     }
     head.map(|(mut script, body)| match instead {
-        // A cure and a fix change the setup that the script names.
+        // Drop the cure and the fixes: they apply only to the script's own setup.
         Some(setup) => {
             script.setup = setup.clone();
             let cured = body.iter().position(|line| line.peek_text() == "cure");
@@ -111,7 +111,7 @@ fn check_size(text: &str) -> Result<(), ScriptError> {
     Ok(())
 }
 
-/// The section of a line, by its first word.
+/// Returns the section of a line that begins with the word `first`.
 fn section(first: &str) -> Section {
     match first {
         "title" | "teaser" | "task" => Section::Title,
@@ -127,9 +127,10 @@ pub(super) struct Reader {
     pub(super) errors: Vec<ScriptError>,
     reached: Section,
     has_sequels: bool,
-    /// The parts of the runs before this one.
+    /// The number of lesson parts in the runs before the current one.
     earlier_parts: usize,
-    /// `None` under another setup than the script's, which they may not fit.
+    /// The variations parsed so far. `None` if the script's setup is replaced, as they may not be valid for the new
+    /// one.
     variations: Option<Vec<Variation>>,
 }
 
@@ -144,7 +145,8 @@ impl Reader {
         self.errors.truncate(MOST_ERRORS);
     }
 
-    /// Reads title, task, run, settings and seed. `None`: the rest cannot be checked without a protocol.
+    /// Parses the title, task, `run` line, settings and seed, and also returns the remaining lines. Returns `None` if
+    /// there is no valid `run` line, as the rest cannot be checked without a protocol.
     fn head<'l, 't>(
         &mut self,
         lines: &'l [Words<'t>],
@@ -291,7 +293,7 @@ impl Reader {
                     move_line(phrase).map(|read| moves.extend(read.into_iter().map(lined)))
                 }
             };
-            // A line with a mistake may belong to another section than it seems.
+            // Only a valid line advances the section: an invalid one may have been meant for another section.
             if self.note(read).is_some() {
                 self.reached = section;
             }
@@ -300,7 +302,7 @@ impl Reader {
         (script, of_fix_it)
     }
 
-    /// Reads the line with which a variation has `begun`, or one of its further lines.
+    /// Parses a line of a variation. `begun` is `Some` if it is the variation's first line.
     fn vary(&mut self, words: &Words<'_>, begun: Option<VariationUse>, script: &Script) {
         let Some(mut variations) = self.variations.take() else { return };
         let parts = script.task.parts.len();
@@ -327,7 +329,7 @@ impl Reader {
     }
 }
 
-/// From here on the script is about the cured run, which has this setup.
+/// Parses a `cure` line, and returns the setup of the cured run, which the following lines describe.
 fn begin_cure(phrase: Phrase<'_, '_>, script: &mut Script) -> Result<Setup, ScriptError> {
     let cure = script.task.cure.get_or_insert_default();
     let has_begun = !cure.moves.is_empty() || script.task.parts.iter().any(|part| part.cured);
@@ -400,7 +402,7 @@ pub(super) fn rule_line(mut phrase: Phrase<'_, '_>) -> Result<Vec<Rule>, ScriptE
     Ok(told.instructions.into_iter().map(rule).collect())
 }
 
-/// Reads a move; two if a link is cut or healed both ways.
+/// Parses a line into one move, or into two if it changes both directions of a link.
 fn move_line(mut phrase: Phrase<'_, '_>) -> Result<Vec<Move>, ScriptError> {
     if phrase.words.take_if("play") {
         let until = until(&mut phrase)?;

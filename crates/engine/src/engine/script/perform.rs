@@ -12,13 +12,13 @@ use crate::engine::timeline::{
 use crate::kernel::{Action, Fingerprint, Refusal};
 use crate::ledger::{Cents, Law, Verdict};
 
-/// The most alternatives that a [`Halt`] suggests.
+/// The maximum number of alternatives that a [`Halt`] suggests.
 const MOST_OFFERS: usize = 8;
 
 /// The result of [`Script::play`].
 pub struct Performance {
     pub timeline: Timeline,
-    /// The step after each move; the first is 0.
+    /// The run's position at the start, which is 0, and after each move.
     pub stops: Vec<usize>,
     /// The move that failed. Those after it were not tried.
     pub error: Option<Halt>,
@@ -29,23 +29,23 @@ pub struct Performance {
 /// A move that could not be made, with the reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Halt {
-    /// Counted from 0.
+    /// The move's index in the script, counted from 0.
     pub number: usize,
-    /// 0 if it is in no line.
+    /// The move's line in the script, or 0 if it has none.
     pub line: u32,
-    /// As in a script.
+    /// The move in script syntax.
     pub text: String,
     pub why: MoveError,
-    /// What could be written instead.
+    /// Suggested lines to write instead.
     pub instead: Vec<String>,
 }
 
 /// An expectation that the run did not meet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unmet {
-    /// 0 if it is in no line.
+    /// The expectation's line in the script, or 0 if it has none.
     pub line: u32,
-    /// As in a script.
+    /// The expectation in script syntax.
     pub text: String,
     pub found: Found,
 }
@@ -53,10 +53,10 @@ pub struct Unmet {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Found {
     Law(LawReport),
-    /// How often it happened, or how often the order was charged.
+    /// The number of times that the event happened, or that the order was charged.
     Times(u32),
     Balance(Cents),
-    /// There is no such order or account.
+    /// There is no such law, order or account.
     Nothing,
     Fingerprint(Fingerprint),
 }
@@ -66,7 +66,7 @@ pub enum Found {
 pub struct LawReport {
     pub law: Law,
     pub verdict: Verdict,
-    /// The step since which it is broken.
+    /// The step since which the law has been broken.
     pub broken_at: Option<u32>,
 }
 
@@ -90,7 +90,7 @@ impl Script {
         Performance { timeline, stops, error: None, unmet }
     }
 
-    /// The expectations that the run does not meet at its current step.
+    /// Returns the expectations that the run does not meet at its current step.
     pub fn unmet(&self, timeline: &Timeline) -> Vec<Unmet> {
         let vocabulary = Vocabulary::of(&self.setup);
         let unmet = |found, line, expectation| Unmet {
@@ -105,10 +105,10 @@ impl Script {
     }
 }
 
-/// Every law's verdict at the current step.
+/// Returns every law's verdict at the current step.
 ///
-/// A law that must always hold is broken if it ever was. A law about the end is judged here: a run
-/// can stop with an open order, and a person can then still help.
+/// A safety law counts as broken if it was ever broken. A liveness law is judged only by the current state: a run can
+/// stop with an open order, which the user can still settle by undoing a fault.
 pub fn judge(timeline: &Timeline) -> Vec<LawReport> {
     let here = timeline.position();
     let report = |(law, verdict)| {
@@ -122,7 +122,7 @@ pub fn judge(timeline: &Timeline) -> Vec<LawReport> {
 }
 
 impl Expectation {
-    /// What the run shows instead; `None` if the expectation is met.
+    /// Returns the actual value if the expectation is not met, and `None` if it is.
     fn missed(&self, timeline: &Timeline) -> Option<Found> {
         match self {
             Expectation::Law(law, verdict) => {
@@ -162,12 +162,12 @@ impl Expectation {
     }
 }
 
-/// The half that is printed.
+/// Returns the upper 64 bits of a fingerprint, which are the ones that are printed.
 fn leading(fingerprint: Fingerprint) -> u64 {
     (fingerprint.0 >> 64) as u64
 }
 
-/// Up to the current step.
+/// Counts the events with the anchor's node and verb, up to the current step.
 fn count(timeline: &Timeline, anchor: &Anchor) -> u32 {
     let events = timeline.index().events_between(1, timeline.position());
     events.iter().filter(|(_, event)| anchor.is(event)).count() as u32
@@ -195,7 +195,7 @@ impl Halt {
     }
 }
 
-/// Instructions of the same kind that would work.
+/// Lists instructions of the same kind as `instruction` that are possible at the current step.
 fn alternatives(instruction: &Instruction, timeline: &Timeline) -> Vec<Instruction> {
     let world = timeline.world();
     match instruction {

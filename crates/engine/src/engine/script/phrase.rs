@@ -27,9 +27,9 @@ pub(super) const INSTRUCTIONS: [&str; 15] = [
 ];
 
 pub(super) struct Told {
-    /// Two if a link is changed both ways.
+    /// The line's instruction, or two if it changes both directions of a link.
     pub(super) instructions: Vec<Instruction>,
-    /// After this long they are undone.
+    /// The time after which the instructions are undone automatically.
     pub(super) lasts: Option<Span>,
 }
 

@@ -53,7 +53,7 @@ impl fmt::Display for Script {
 }
 
 impl Script {
-    /// The moves of a run, with what is told and asked between them.
+    /// Formats the moves of a run as lines, with the lesson's texts and questions between them.
     fn told(&self, words: &Vocabulary, cured: bool, moves: &[Lined<Move>]) -> Vec<String> {
         let (mut lines, mut made) = (Vec::new(), 0);
         for part in self.task.parts.iter().filter(|part| part.cured == cured) {
@@ -86,7 +86,7 @@ fn write_part(f: &mut fmt::Formatter<'_>, lines: Vec<String>) -> fmt::Result {
 }
 
 impl Vocabulary {
-    /// Without its duration: `pause worker-a`.
+    /// Formats an instruction without its duration, such as `pause worker-a`.
     pub fn say(&self, instruction: &Instruction) -> String {
         match instruction {
             Instruction::Do(action) => self.action(action),
@@ -129,13 +129,13 @@ impl Vocabulary {
         }
     }
 
-    /// `worker-a -> bank #2`.
+    /// Formats the position of a message, such as `worker-a -> bank #2`.
     pub fn in_flight(&self, at: InFlight) -> String {
         let link = format!("{} -> {}", self.name(at.from), self.name(at.to));
         if at.nth == 0 { link } else { format!("{link} #{}", u32::from(at.nth) + 1) }
     }
 
-    /// With its duration; `<->` if the same is done in both directions.
+    /// Formats an instruction with its duration. Uses `<->` if `both_ways` is set.
     fn instruction_line(
         &self,
         instruction: &Instruction,
@@ -204,7 +204,7 @@ impl Vocabulary {
         }
     }
 
-    /// `worker-a acquires #2`.
+    /// Formats a reference to an event, such as `worker-a acquires #2`.
     pub fn anchor(&self, anchor: &Anchor) -> String {
         let event = format!("{} {}", self.name(anchor.node), anchor.verb);
         if anchor.nth == 1 { event } else { format!("{event} #{}", anchor.nth) }
@@ -230,7 +230,7 @@ impl Vocabulary {
     }
 }
 
-/// Whether the second does to the opposite direction what the first does to a link.
+/// Returns whether two instructions make the same change to opposite directions of a link.
 fn is_back(one: &Instruction, other: &Instruction) -> bool {
     match (one, other) {
         (Instruction::Do(Action::Cut(a, b)), Instruction::Do(Action::Cut(c, d)))

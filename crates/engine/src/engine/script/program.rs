@@ -1,4 +1,4 @@
-//! The program at the end of a run: a line `program`, and everything after it as it stands.
+//! Reads the program at the end of a run: the verbatim text after the line `program`.
 
 use super::error::{ErrorKind, ScriptError};
 use super::spelling::words;
@@ -7,12 +7,12 @@ use crate::catalog::Setup;
 use crate::protocols::program::Program;
 
 pub(super) struct Brought<'t> {
-    /// That of `program`.
+    /// The number of the line that says `program`.
     line: u32,
     text: &'t str,
 }
 
-/// The script without its program.
+/// Splits the text of a run into its script and its program, if it has one.
 pub(super) fn split(text: &str, first_line: u32) -> (&str, Option<Brought<'_>>) {
     let mut at = 0;
     for (line, raw) in (first_line..).zip(text.split_inclusive('\n')) {
@@ -29,7 +29,7 @@ pub(super) fn begins(raw: &str) -> bool {
     raw.trim_end().len() <= LONGEST && words(raw.trim_end()) == ["program"]
 }
 
-/// `program`, however it is spelled.
+/// The maximum length of the line `program` in bytes. It allows for other spellings, such as full-width letters.
 const LONGEST: usize = 40;
 
 impl Brought<'_> {
@@ -38,9 +38,9 @@ impl Brought<'_> {
             let kind = ErrorKind::NoProgram;
             return Err(ScriptError { line: self.line, columns: 1..8, kind });
         }
-        // However the file was saved, its lines are the same.
+        // Remove a byte order mark and CRLF line endings, so that it does not matter how the file was saved.
         let text = self.text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
-        // A fence that it has not opened is that of the whole script.
+        // A closing Markdown fence that the program did not open belongs to the pasted script. Remove it.
         let unfenced = text
             .trim_end()
             .rsplit_once('\n')

@@ -1,6 +1,7 @@
 //! `then run commit/saga`: a further run of the same lesson, which inherits nothing from the one before.
 //!
-//! The public [`Script`] cannot gain a field. So [`Script::parse`] checks every run and returns the first.
+//! Adding a field to the public [`Script`] would be a breaking change. So [`Script::parse`] checks every run and
+//! returns only the first.
 
 use super::program::{self, Brought};
 use super::spelling::{lines, words};
@@ -23,7 +24,7 @@ impl Script {
     }
 }
 
-/// Splits a script into its runs. Their lines keep the numbers that they have in the whole.
+/// Splits a script into its runs. Line numbers stay relative to the whole script.
 pub(super) fn split(mut text: &str) -> Vec<RunText<'_>> {
     let (mut runs, mut first_line) = (Vec::new(), 1);
     loop {
@@ -54,7 +55,8 @@ fn first_run_length(text: &str) -> usize {
     length
 }
 
-/// An indented line may belong to a text. A program may say anything, so only a known protocol ends it.
+/// Returns whether `raw` is a `then run` line. An indented line is not, as it may continue a text. A program may
+/// contain any text, so inside one the line must also name a known protocol.
 fn begins_run(raw: &str, is_in_program: bool) -> bool {
     let is_known = |name: &String| {
         name.split_once('/').and_then(|(arena, id)| catalog::find(arena, id)).is_some()

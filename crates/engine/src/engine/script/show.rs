@@ -1,4 +1,4 @@
-//! The line `show timeline`: what the part above it calls in, in place of the rule's choice.
+//! Reads lines such as `show timeline`, which override the default picture for the lesson part above them.
 
 use super::words::{Line, Words};
 use super::{Part, sequel};
@@ -8,16 +8,18 @@ use super::{Part, sequel};
 pub enum Show {
     /// The stage alone.
     Stage,
-    /// A few lines beside the stage: around the first that has this text, or else those that matter now.
+    /// A few lines of code beside the stage: those around the first line that contains this text, or else those that
+    /// matter at the current step.
     Code(String),
-    /// The timeline in the stage's place.
+    /// The timeline instead of the stage.
     Timeline,
-    /// The stage with all veiled that the machine of this name cannot know.
+    /// The stage, hiding everything that the named machine cannot know.
     Only(String),
 }
 
 impl Show {
-    /// Finds the choice for each of the `parts` that were read from `text`. A [`Part`] cannot gain a field.
+    /// Finds the `show` line for each of the `parts` that were parsed from `text`. It is not stored in [`Part`], as a
+    /// new field would be a breaking change.
     pub fn of_script(text: &str, parts: &[Part]) -> Vec<Option<Show>> {
         let mut of_says = Vec::new();
         for line in sequel::split(text).iter().flat_map(|run| &run.lines).map(Line::words) {
@@ -31,7 +33,7 @@ impl Show {
         parts.iter().map(|part| if part.text.is_empty() { None } else { of_says.next()? }).collect()
     }
 
-    /// Reads a line, if it is such a choice. Customers have commands that begin alike, such as `show balance 1`.
+    /// Parses a `show` line. Returns `None` for other lines, including customers' commands such as `show balance 1`.
     pub(super) fn read(line: &Words<'_>) -> Option<Show> {
         if line.peek_text() != "show" {
             return None;

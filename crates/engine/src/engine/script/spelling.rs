@@ -1,30 +1,30 @@
-//! One spelling for what people type and for what their programs make of it: `Run：lock/redis`, `set fencing=off`,
-//! `worker-a → bank`, `for 40 seconds`. Every reader of a script reads these words; texts stay as typed.
+//! Normalises what people type and what their editors turn it into: `Run：lock/redis`, `set fencing=off`,
+//! `worker-a → bank`, `for 40 seconds`. All script parsers work on the normalised words. Free texts stay as typed.
 
 use std::ops::Range;
 
-/// Columns count characters of the line as typed, from 1; the end is not included.
+/// A normalised word. Its columns count characters of the line as typed, from 1; the end is exclusive.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Spelled {
     pub(super) text: String,
     pub(super) columns: Range<u32>,
 }
 
-/// The words of a line, or of an argument such as `--set fencing=off`.
+/// Splits a line, or an argument such as `--set fencing=off`, into normalised words.
 pub fn words(text: &str) -> Vec<String> {
     spelled(text).into_iter().map(|word| word.text).collect()
 }
 
-/// What ends a line, besides `\n`.
+/// The characters that end a line, besides `\n`.
 pub(super) const ENDS: [char; 6] = ['\r', '\u{b}', '\u{c}', '\u{85}', '\u{2028}', '\u{2029}'];
 
-/// The lines of a text, whatever program saved it.
+/// Splits a text into lines, accepting any kind of line ending.
 pub(super) fn lines(text: &str) -> impl Iterator<Item = &str> {
     text.split('\n').flat_map(move |line| line.strip_suffix('\r').unwrap_or(line).split(ENDS))
 }
 
-/// The words of a line, up to a comment. A `#` before a digit starts no comment (`#2` is a position), except at the
-/// start of the line.
+/// Splits a line into normalised words, up to a comment. A `#` before a digit does not start a comment (`#2` is a
+/// position), except at the start of the line.
 pub(super) fn spelled(raw: &str) -> Vec<Spelled> {
     let typed: Vec<(u32, char)> =
         (1..).zip(raw.chars().map(plain)).filter(|(_, c)| *c != INVISIBLE).collect();
@@ -64,10 +64,10 @@ pub(super) fn spelled(raw: &str) -> Vec<Spelled> {
 }
 
 const QUOTE: char = '"';
-/// Takes no room, or only says how letters join.
+/// The placeholder for all zero-width and joining characters, which are ignored.
 const INVISIBLE: char = '\u{200b}';
 
-/// What a character stands for on an English keyboard.
+/// Normalises a character, usually to its lower-case ASCII equivalent.
 fn plain(c: char) -> char {
     match c {
         // Full width, as Chinese and Japanese keyboards type them.
@@ -86,7 +86,8 @@ fn plain(c: char) -> char {
     }
 }
 
-/// An arrow at the start, and how many characters it has: `->`, `-->`, `=>`, `→`, `<->`.
+/// Recognises an arrow at the start of `typed`, such as `->`, `-->`, `=>`, `→` or `<->`. Returns its normal form and
+/// the number of characters typed.
 fn arrow(typed: &[(u32, char)]) -> Option<(&'static str, usize)> {
     let at = |nth: usize| typed.get(nth).map_or(' ', |(_, c)| *c);
     match at(0) {
@@ -135,7 +136,7 @@ impl Splitter {
     }
 }
 
-/// Writes every time as one word: `for 40 seconds` as `40s`.
+/// Joins each duration into one word: `for 40 seconds` becomes `40s`.
 fn times(words: Vec<Spelled>) -> Vec<Spelled> {
     let mut all: Vec<Spelled> = Vec::new();
     for mut word in words {
@@ -164,7 +165,7 @@ fn is_number(text: &str) -> bool {
     !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.')
 }
 
-/// `40sec` as `40s`; other words stay.
+/// Normalises the unit of a duration: `40sec` becomes `40s`. Returns other words unchanged.
 fn time(word: &str) -> String {
     let at = word.find(|c: char| !matches!(c, '0'..='9' | '.' | '+' | '-')).unwrap_or(word.len());
     let (number, rest) = word.split_at(at);

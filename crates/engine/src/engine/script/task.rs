@@ -1,4 +1,4 @@
-//! What a script tells and asks whoever opens it.
+//! The texts and questions that a script shows to its reader.
 
 use super::cure::Cure;
 use super::error::{ErrorKind, Name, ScriptError, Want};
@@ -13,31 +13,31 @@ use crate::text::Said;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Task {
-    /// What a list of lessons says of it.
+    /// The short description that appears in a list of lessons.
     pub teaser: Said,
-    /// What to do, in lines.
+    /// The instructions for the reader, one entry for each `task` line.
     pub text: Vec<Said>,
-    /// Others may try to break this law, with faults of their own.
+    /// The law that the reader is challenged to break with faults of their own.
     pub challenge: Option<Law>,
-    /// Others are to cure it: the page does not say which settings are mistakes.
+    /// Whether the reader must find the cure. The page then does not say which settings are mistakes.
     pub is_to_be_cured: bool,
     pub parts: Vec<Part>,
     pub cure: Option<Cure>,
 }
 
-/// The run has come to a moment; the text says what it means, and a question asks what comes next.
+/// A part of a lesson: a text that explains one moment of the run, and optionally a question about what comes next.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Part {
-    /// Whether it belongs to the cured run, or in a lesson to a `then run`.
+    /// Whether the part belongs to the cured run or, in a lesson, to a `then run`.
     pub cured: bool,
-    /// How many moves of its run come before it.
+    /// The number of moves of the part's run that come before the part.
     pub after: usize,
     pub text: Said,
     /// The sentence for the projector; may be empty.
     pub slide: Said,
-    /// The fault that comes next, as a task for the learner's own hand; may be empty.
+    /// The text that asks the learner to act, usually by injecting the next fault; may be empty.
     pub exercise: Said,
-    /// For whoever speaks.
+    /// The presenter's notes.
     pub notes: Vec<Said>,
     pub question: Option<Question>,
 }
@@ -45,14 +45,14 @@ pub struct Part {
 /// A question, which the next part answers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Question {
-    /// `None`: the author has written the choices.
+    /// The value that the learner must predict, or `None` if the author has written the choices.
     pub about: Option<About>,
-    /// In the author's words; may be empty.
+    /// The question in the author's words; may be empty.
     pub text: Said,
     pub choices: Vec<Choice>,
-    /// What one must know to answer; may be empty.
+    /// The facts that the learner needs to answer; may be empty.
     pub premise: Said,
-    /// The moment that it is about. `None`: that of the next part, or the end.
+    /// The moment that the question is about. `None` means the moment of the next part, or else the end of the run.
     pub moment: Option<Lined<Until>>,
     /// The reason for the answer; may be empty.
     pub reason: Said,
@@ -64,10 +64,10 @@ pub struct Choice {
     pub is_right: bool,
 }
 
-/// What a learner predicts.
+/// The value that a question asks the learner to predict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum About {
-    /// Who the lock service has on record.
+    /// The lock's holder according to the lock service.
     OnRecord,
     /// Who believes they hold the lock.
     Believers,
@@ -78,11 +78,11 @@ pub enum About {
     Told,
     /// Which banks wait for a decision: in doubt, or with money set aside.
     Waits(Claimed),
-    /// Which replicas take themselves for the leader.
+    /// Which replicas believe that they are the leader.
     Leaders,
     /// Which banks have done their part of the transfer.
     Done,
-    /// What all accounts hold together.
+    /// The sum of all account balances.
     Total,
     /// The balance that the cache has.
     Cached,
@@ -92,7 +92,7 @@ pub enum About {
     Proposals,
 }
 
-/// As scripts write them, except balances.
+/// The name of each kind of question in scripts. Questions about balances are named by account instead.
 const NAMED: [(&str, About); 13] = [
     ("charges", About::Charges),
     ("believers", About::Believers),
@@ -109,7 +109,7 @@ const NAMED: [(&str, About); 13] = [
     ("proposals", About::Proposals),
 ];
 
-/// What can be asked about a run: `balance alice` and the like come last.
+/// Lists the questions that can be asked about `world`, with their names. Those like `balance alice` come last.
 pub(super) fn questions(world: &Simulation, verbs: &[&str]) -> Vec<(String, About)> {
     let claims = world.score().claims;
     let makes_sense = |about: &About| match about {
@@ -134,10 +134,11 @@ pub(super) fn questions(world: &Simulation, verbs: &[&str]) -> Vec<(String, Abou
 pub(super) const TELLING: [&str; 10] =
     ["say", "slide", "try", "note", "ask", "choice", "right", "given", "judged", "because"];
 
-/// The lines that may stand between a question and its choices.
+/// The first words of the lines that may come between a question and its choices.
 pub(super) const OF_A_QUESTION: &[&str] = TELLING.split_at(7).1;
 
-/// Reads a line that tells or asks something. `next` is the first word of the next line that is not [`OF_A_QUESTION`].
+/// Parses a line of a lesson's text or question. `next` is the first word of the next line that is not in
+/// [`OF_A_QUESTION`].
 pub(super) fn tell(
     phrase: Phrase<'_, '_>,
     next: &str,
@@ -179,8 +180,8 @@ pub(super) fn tell(
 }
 
 impl Script {
-    /// Under another setup the run may never come to the moments that its texts are about. Without them, the moves
-    /// that only led from one to the next are one.
+    /// Removes the lesson's parts, because under another setup the run may never reach the moments that they describe.
+    /// Also merges the `play` moves directly before a `play until quiet` into that move.
     pub(super) fn forget_lesson(&mut self) {
         if self.task.parts.iter().all(|part| part.text.is_empty()) {
             return;
@@ -198,7 +199,8 @@ impl Script {
         self.moves = moves;
     }
 
-    /// The part at this place that is free for something, or a new one.
+    /// Returns the last part if it is at the current move and `is_free` accepts it. Otherwise adds and returns a new
+    /// part.
     fn part(&mut self, is_free: impl Fn(&Part) -> bool) -> &mut Part {
         let (cured, after) = match &self.task.cure {
             Some(cure) => (true, cure.moves.len()),
@@ -264,7 +266,7 @@ impl Vocabulary {
     }
 }
 
-/// The lines from which it can be read again.
+/// Formats a part as script lines that parse back to the same part.
 pub(super) fn lines(part: &Part, words: &Vocabulary) -> Vec<String> {
     let if_any = |word, text: &Said| if text.is_empty() { Vec::new() } else { said(word, text) };
     let mut lines = if_any("say", &part.text);
@@ -287,7 +289,7 @@ pub(super) fn lines(part: &Part, words: &Vocabulary) -> Vec<String> {
     lines
 }
 
-/// A text after its first word, and its translations.
+/// Formats `text` as a line that begins with `word`, followed by a line for each translation.
 pub(super) fn said(word: &str, text: &Said) -> Vec<String> {
     let line = |word: &str, text: &str| {
         let text = text.trim().replace('\n', "\n\n    ");

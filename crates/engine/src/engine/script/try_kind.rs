@@ -1,4 +1,4 @@
-//! The word in `try[next]`, `try[hold]` and `try[lease]`: which step a lesson's task stands for, and how the learner makes it.
+//! Reads the word in `try[next]`, `try[hold]` and `try[lease]`. It says which step the learner must take, and how.
 
 use super::error::{Name, ScriptError};
 use super::vocabulary::unknown;
@@ -9,14 +9,14 @@ use crate::catalog::Setup;
 /// The kind of move that a `try` asks for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum TryKind {
-    /// The next fault, or else the order of all statements that are left.
+    /// The learner injects the next fault or, if there is none, chooses the order of the remaining statements.
     #[default]
     Plain,
     /// The run's very next step, such as a request or the end of a pause.
     Next,
     /// The next fault, which lasts for as long as a button is held.
     Hold,
-    /// No step: the learner drags the lease, and sees how the run then ends.
+    /// The learner takes no step, but drags the lease's duration and sees how the run then ends.
     Lease,
 }
 
@@ -24,7 +24,8 @@ impl TryKind {
     /// The name of the setting that [`TryKind::Lease`] changes.
     pub const LEASE: &str = "lease";
 
-    /// Finds the kind for each of the `parts` that were read from `text`. A [`Part`] cannot gain a field.
+    /// Finds the kind of `try` for each of the `parts` that were parsed from `text`. It is not stored in [`Part`], as a
+    /// new field would be a breaking change.
     pub fn of_script(text: &str, parts: &[Part]) -> Vec<TryKind> {
         let runs = sequel::split(text);
         let lines = runs.iter().flat_map(|run| &run.lines).map(Line::words);
@@ -36,7 +37,7 @@ impl TryKind {
         parts.iter().map(kind).map(Option::unwrap_or_default).collect()
     }
 
-    /// Refuses a kind that is unknown, and a lease that the protocol does not have.
+    /// Returns an error for an unknown kind, or for `try[lease]` if the protocol has no lease.
     pub(super) fn check(line: &Words<'_>, setup: &Setup) -> Result<(), ScriptError> {
         if TryKind::read(line)? == TryKind::Lease && !setup.settings.offers(TryKind::LEASE) {
             let known = setup.settings.iter().map(|setting| setting.name.to_owned());

@@ -1,6 +1,7 @@
-//! `vary`: a lesson's run once more with a change. A goal is such a run too, with one fault left to the learner.
+//! Variations: `vary` replays a lesson's run with a change. `try[goal]` is a variation in which the learner injects one
+//! fault.
 //!
-//! A [`Part`](super::Part) cannot gain a field, so variations are read from the script's text.
+//! Adding a field to [`Part`](super::Part) would be a breaking change, so variations are read from the script's text.
 
 use super::cure::{Change, Cure, change};
 use super::phrase::Phrase;
@@ -16,18 +17,18 @@ use crate::text::Said;
 /// The purpose of a variation, which its first word names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum VariationUse {
-    /// `vary`: a trainer shows it on demand.
+    /// `vary`: a run that the presenter shows on demand.
     Aside,
-    /// `vary[answer]`: it plays the case that the question above it supposes.
+    /// `vary[answer]`: a run of the hypothetical case in the preceding question.
     Answer,
-    /// `vary[window]`: the last fault at every moment, without the cure and with it.
+    /// `vary[window]`: the last fault is tried at every step, both without and with the cure.
     Window,
-    /// `try[goal]`: the learner places its last fault.
+    /// `try[goal]`: the learner chooses where to inject the run's last fault.
     Goal,
 }
 
 impl VariationUse {
-    /// Reads the line that begins a variation. `None` for any other line.
+    /// Parses the first line of a variation. Returns `None` for any other line.
     pub(super) fn read(line: &Words<'_>) -> Option<Result<VariationUse, ScriptError>> {
         Some(Ok(match (line.peek_text(), line.name()) {
             ("try", Some("goal")) => VariationUse::Goal,
@@ -46,7 +47,7 @@ impl VariationUse {
         }))
     }
 
-    /// Tells whether a line with this first word goes on with the variation.
+    /// Returns whether a line that begins with the word `first` continues the variation.
     pub(super) fn has_line(self, first: &str) -> bool {
         matches!(
             (self, first),
@@ -60,27 +61,27 @@ impl VariationUse {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Variation {
     pub usage: VariationUse,
-    /// The number of parts above it, in all runs.
+    /// The number of lesson parts that precede the variation, across all runs of the script.
     pub parts_above: usize,
-    /// The sentence that stands beside its run.
+    /// The sentence that is shown beside the variation's run.
     pub text: Said,
-    /// A goal's `given` and `because`.
+    /// The text of a goal's `given` line. `reason` has the text of its `because` line.
     pub premise: Said,
     pub reason: Said,
 
-    /// The moment that its sentence tells of, or without which its goal is not won.
+    /// The moment that `text` describes. For a goal, the moment that the run must reach for the learner to win.
     pub stop: Option<Until>,
     setup: Setup,
     rules: Vec<Rule>,
 }
 
 impl Variation {
-    /// Reads the variations of a script. One with mistakes has none.
+    /// Parses the variations of a script. Returns an empty list if the script has errors.
     pub fn of_script(text: &str) -> Vec<Variation> {
         parse::variations(text)
     }
 
-    /// Begins with the setup and the rules of the run that a script has come to.
+    /// Creates a variation with the setup and rules of `script` as parsed so far, including any cure.
     pub(super) fn of(
         script: &Script,
         usage: VariationUse,
@@ -92,7 +93,7 @@ impl Variation {
         Variation { usage, parts_above, text, premise, reason, stop: None, setup, rules }
     }
 
-    /// Reads one of its further lines.
+    /// Parses a line that continues the variation.
     pub(super) fn take(&mut self, words: Words<'_>) -> Result<(), ScriptError> {
         match words.peek_text() {
             "given" => self.premise = words.said(words.tail()),
@@ -107,7 +108,8 @@ impl Variation {
         Ok(())
     }
 
-    /// Applies `with no faults`, or a change as a cure has it. A request that the run has already is moved, the last of several.
+    /// Applies `with no faults`, or a change in the syntax of a cure. If the change adds a request that the run already
+    /// has, it replaces the last such request.
     fn change(&mut self, mut words: Words<'_>) -> Result<(), ScriptError> {
         let is_request =
             |rule: &Rule| matches!(rule.instruction, Instruction::Do(Action::Command(_)));
@@ -132,14 +134,14 @@ impl Variation {
         Ok(())
     }
 
-    /// Plays it until nothing more changes.
+    /// Plays the variation until nothing more changes.
     pub fn play(&self) -> Timeline {
         let mut run = Timeline::new(self.setup.clone(), self.rules.clone());
         run.play_out();
         run
     }
 
-    /// Plays it up to the moment that it names, or else to its damage or its end.
+    /// Plays the variation up to `stop`. If that is not set or not reached, plays to the damage or to the end.
     pub fn play_to_its_point(&self) -> Timeline {
         let mut run = Timeline::new(self.setup.clone(), self.rules.clone());
         if self.stop.is_none_or(|stop| run.play(stop).is_err()) {

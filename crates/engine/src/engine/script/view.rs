@@ -1,4 +1,4 @@
-//! The line `view timeline`: the picture that a script is best watched in.
+//! Reads lines such as `view timeline`, which choose the main picture for a script.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,7 +7,7 @@ use super::sequel;
 use super::vocabulary::unknown;
 use super::words::{Line, Words};
 
-/// The picture that leads on the page. Under the stage alone, the timeline is a strip.
+/// The main picture on the page. With `Stage`, the timeline is only a narrow strip below it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum View {
@@ -20,7 +20,7 @@ impl View {
     #[doc(hidden)]
     pub const ALL: [View; 3] = [View::Stage, View::Both, View::Timeline];
 
-    /// Returns its name in scripts and style sheets.
+    /// Returns the view's name in scripts and style sheets.
     #[doc(hidden)]
     pub const fn name(self) -> &'static str {
         match self {
@@ -30,7 +30,8 @@ impl View {
         }
     }
 
-    /// Finds the choice in a script's text. It changes nothing about the run, so a [`Script`](super::Script) does not hold it.
+    /// Finds the `view` line in a script's text. It does not affect the run, so a [`Script`](super::Script) does not
+    /// store it.
     #[doc(hidden)]
     pub fn of_script(text: &str) -> Option<View> {
         let lines = sequel::split(text).swap_remove(0).lines;

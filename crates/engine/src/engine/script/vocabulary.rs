@@ -10,9 +10,9 @@ use crate::ledger::{Law, PaymentId};
 pub struct Vocabulary {
     pub nodes: Vec<String>,
     pub verbs: Vec<&'static str>,
-    /// What customers can ask for.
+    /// The commands of the workload: the requests that customers can make.
     pub commands: Vec<String>,
-    /// The further commands, which can be given again and again.
+    /// The commands beyond the workload, which can be given repeatedly.
     pub(super) further: Vec<String>,
     pub laws: &'static [Law],
     pub orders: Vec<PaymentId>,
@@ -37,7 +37,7 @@ impl Vocabulary {
         }
     }
 
-    /// The number of a node without a name.
+    /// Returns the name of `node`, or its number if it has no name.
     pub fn name(&self, node: NodeId) -> String {
         self.nodes.get(node.index()).cloned().unwrap_or_else(|| node.to_string())
     }
@@ -82,7 +82,7 @@ impl Vocabulary {
     }
 }
 
-/// With `_` or `-`.
+/// Finds a law by its name, which may be written with `_` or `-`.
 pub(super) fn find_law(laws: &[Law], word: &str) -> Result<Law, ErrorKind> {
     let word = &word.replace('-', "_");
     let found = laws.iter().find(|law| law.name == word);
@@ -97,9 +97,10 @@ pub(super) fn unknown(name: Name, word: &str, known: impl Iterator<Item = String
     ErrorKind::Unknown { name, word: word.to_string(), known, nearest }
 }
 
-/// The most similar name, if at most a third of its letters differ.
+/// Returns the known name that is most similar to `word`, if they differ in at most one character or a third of the
+/// name's characters.
 pub fn nearest<'k>(word: &str, known: impl Iterator<Item = &'k str>) -> Option<&'k str> {
-    /// A longer word is no typo, and comparing it takes long.
+    /// The maximum length of a word to compare. A longer word is not a typo, and comparing it is slow.
     const LONGEST: usize = 64;
     if word.chars().nth(LONGEST).is_some() {
         return None;

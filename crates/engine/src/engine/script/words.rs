@@ -1,4 +1,4 @@
-//! The words of a line, read one after the other. A text may go on below its line, and have translations.
+//! Reads the words of a line one by one. A text may continue on the following lines, and may have translations.
 
 use std::ops::Range;
 
@@ -7,7 +7,7 @@ use super::names::Kind;
 use super::spelling::{Spelled, lines, spelled};
 use crate::text::{Lang, Said};
 
-/// Columns count characters from 1; the end is not included.
+/// A word of a line. Its columns count characters from 1; the end is exclusive.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Word<'t> {
     pub(super) text: &'t str,
@@ -16,14 +16,14 @@ pub(super) struct Word<'t> {
 
 #[derive(Debug)]
 pub(super) struct Line<'t> {
-    /// Counted from 1.
+    /// The line number, counted from 1.
     number: u32,
-    /// As typed.
+    /// The line as it was typed.
     raw: &'t str,
     words: Vec<Spelled>,
-    /// The `lease` of `say[lease]`.
+    /// The name in brackets, such as `lease` in `say[lease]`.
     name: Option<String>,
-    /// Its text goes on in these lines, which are indented.
+    /// The indented lines that continue this line's text.
     below: Vec<&'t str>,
     translated: Vec<(Lang, String)>,
 }
@@ -31,20 +31,20 @@ pub(super) struct Line<'t> {
 /// The words of a line, and how many of them were read.
 #[derive(Clone, Debug)]
 pub(super) struct Words<'t> {
-    /// Counted from 1.
+    /// The line number, counted from 1.
     pub(super) line: u32,
     of: &'t Line<'t>,
     next: usize,
 }
 
-/// The first words of lines that are texts. Those of `LONG` may go on below.
+/// The first words of lines that contain free text. A text whose first word is in `LONG` may span several lines.
 const TEXTS: [&str; 15] = [
     "title", "teaser", "task", "say", "slide", "try", "note", "ask", "choice", "right", "given",
     "because", "goal", "fix", "vary",
 ];
 const LONG: [&str; 8] = ["say", "slide", "try", "note", "given", "because", "zh", "en"];
 
-/// The lines of a script that say something, each with what belongs to it.
+/// Splits a script into statements, each with its continuation lines and translations. Skips blank lines and comments.
 pub(super) fn statements(text: &str, first_line: u32) -> Vec<Line<'_>> {
     let mut read: Vec<Line<'_>> = Vec::new();
     for (number, raw) in (first_line..).zip(lines(text)) {
@@ -70,12 +70,12 @@ pub(super) fn statements(text: &str, first_line: u32) -> Vec<Line<'_>> {
     statements
 }
 
-/// Tells whether a line opens or closes a block of Markdown, as one that was pasted along.
+/// Returns whether a line is a Markdown code fence, which users may paste along with a script.
 pub(super) fn is_fence(line: &str) -> bool {
     ["```", "~~~"].iter().any(|fence| line.trim_start().starts_with(fence))
 }
 
-/// Lines that were wrapped become one again. An empty line begins a paragraph.
+/// Joins wrapped lines into one text. An empty line begins a new paragraph.
 fn unwrapped(first: &str, below: &[&str]) -> String {
     let mut text = first.to_owned();
     let mut begins = false;
@@ -92,7 +92,8 @@ fn unwrapped(first: &str, below: &[&str]) -> String {
     text
 }
 
-/// Chinese has no blanks between its characters, nor beside its punctuation.
+/// Returns whether two lines are joined without a space between `end` and `start`. Chinese has no spaces between its
+/// characters or beside its punctuation.
 fn are_joined(end: char, start: char) -> bool {
     let is_sign = |c: char| matches!(c, '\u{3000}'..='\u{303f}' | '\u{ff00}'..='\u{ffef}');
     let is_chinese =
@@ -103,7 +104,8 @@ fn are_joined(end: char, start: char) -> bool {
         || (is_chinese(end) && is_chinese(start) && !(is_quote(end) && is_quote(start)))
 }
 
-/// Reads the words and the name of a line that has one. The columns of its first word include the name.
+/// Parses a line like `say[lease]` into its words and the name in brackets. The columns of the first word include the
+/// name.
 fn named(raw: &str) -> Option<(Vec<Spelled>, String)> {
     let (first, rest) = raw.split_once(['[', '［', '【'])?;
     let word = first.trim_start().to_ascii_lowercase();
@@ -118,7 +120,7 @@ fn named(raw: &str) -> Option<(Vec<Spelled>, String)> {
 }
 
 impl<'t> Line<'t> {
-    /// `None` if there is nothing but blanks and a comment.
+    /// Splits a line into words. Returns `None` if it has only whitespace or a comment.
     pub(super) fn of(number: u32, raw: &'t str) -> Option<Line<'t>> {
         let (words, name) =
             named(raw).map_or_else(|| (spelled(raw), None), |(words, name)| (words, Some(name)));
@@ -163,7 +165,7 @@ impl<'t> Words<'t> {
         self.of.name.as_deref()
     }
 
-    /// `want` says what the word should be.
+    /// Consumes the next word. At the end of the line, returns an error that asks for `want`.
     pub(super) fn word(&mut self, want: Want) -> Result<Word<'t>, ScriptError> {
         self.take().ok_or_else(|| self.expected(want))
     }
@@ -176,7 +178,7 @@ impl<'t> Words<'t> {
         }
     }
 
-    /// Empty at the end.
+    /// Returns the next word without consuming it, or an empty string at the end of the line.
     pub(super) fn peek_text(&self) -> &'t str {
         self.peek().map_or("", |word| word.text)
     }
@@ -206,23 +208,23 @@ impl<'t> Words<'t> {
         Some((texts.join(" "), columns))
     }
 
-    /// The line as typed, from the next word on, with comments.
+    /// Returns the line as typed from the next word on, including any comment.
     pub(super) fn raw_rest(&self) -> &'t str {
         self.peek().map_or("", |word| self.raw_from(word.columns.start))
     }
 
-    /// The line as typed after its first word (`title `, `title:`), with comments.
+    /// Returns the line as typed after its first word (`title `, `title:`), including any comment.
     pub(super) fn tail(&self) -> &'t str {
         let tail = self.of.words.first().map_or("", |word| self.raw_from(word.columns.end));
         tail.strip_prefix([':', '：', '=', '＝']).unwrap_or(tail).trim()
     }
 
-    /// Whether it is a translation, though no text stands above it.
+    /// Returns the language if this line is a translation. Such a line is left over only if no text precedes it.
     pub(super) fn translates(&self) -> Option<Lang> {
         self.of.translates()
     }
 
-    /// The text of the line, which begins with `own`.
+    /// Returns the text `own` together with this line's continuation lines and translations.
     pub(super) fn said(&self, own: &str) -> Said {
         Said { own: unwrapped(own, &self.of.below), translated: self.of.translated.clone() }
     }
@@ -232,25 +234,25 @@ impl<'t> Words<'t> {
         start.map_or("", |(at, _)| self.of.raw[at..].trim_end())
     }
 
-    /// An error about the next word, which should be something else.
+    /// Creates an error that says that `want` was expected instead of the next word.
     pub(super) fn expected(&self, want: Want) -> ScriptError {
         self.fail(ErrorKind::Expected { want, found: self.peek_text().to_string() })
     }
 
-    /// The same about the word that was read last.
+    /// Creates an error that says that `want` was expected instead of the word that was read last.
     pub(super) fn expected_back(&self, want: Want) -> ScriptError {
         let found = self.last().map_or("", |word| word.text).to_string();
         self.fail_back(ErrorKind::Expected { want, found })
     }
 
-    /// An error about the next word, or about the end of the line.
+    /// Creates an error that points at the next word, or at the end of the line.
     pub(super) fn fail(&self, kind: ErrorKind) -> ScriptError {
         let end = self.of.words.last().map_or(1, |word| word.columns.end);
         let columns = self.peek().map_or(end..end + 1, |word| word.columns);
         self.fail_at(columns, kind)
     }
 
-    /// An error about the word that was read last.
+    /// Creates an error that points at the word that was read last.
     pub(super) fn fail_back(&self, kind: ErrorKind) -> ScriptError {
         self.fail_at(self.last().map_or(1..2, |word| word.columns), kind)
     }

@@ -1,22 +1,22 @@
-//! Aligns two sequences so that the total likeness of the pairs is greatest (Needleman & Wunsch
-//! 1970).
+//! Aligns two sequences so that the total similarity of the paired items is greatest (Needleman & Wunsch 1970).
 
-/// The table has the square of this many entries.
+/// The maximum number of rows, and of columns, in the alignment table.
 const LONGEST: usize = 2_000;
 
 pub(super) struct Aligned {
-    /// In order.
+    /// The indices of the paired items, in ascending order.
     pub(super) pairs: Vec<(usize, usize)>,
-    /// How far each sequence was compared.
+    /// The number of items that were compared in each sequence.
     pub(super) ends: (usize, usize),
-    /// Whether that is all of both.
+    /// Whether both sequences were compared completely.
     pub(super) whole: bool,
 }
 
-/// The likeness of equal items.
+/// The similarity score of two equal items.
 pub(super) const SAME: u16 = 4;
 
-/// `likeness` is 0 for items that cannot be paired, and at most [`SAME`].
+/// Aligns two sequences of the lengths `left` and `right`. `likeness` scores the items at two indices: 0 if they cannot
+/// be paired, and at most [`SAME`].
 pub(super) fn align(left: usize, right: usize, likeness: impl Fn(usize, usize) -> u16) -> Aligned {
     let shorter = left.min(right);
     let head = (0..shorter).take_while(|at| likeness(*at, *at) == SAME).count();
@@ -35,14 +35,14 @@ pub(super) fn align(left: usize, right: usize, likeness: impl Fn(usize, usize) -
     Aligned { pairs, ends: (left, right), whole }
 }
 
-/// The best pairs; of several equally good ones, the earliest.
+/// Returns the pairs with the highest total score. Prefers earlier pairs if there is a tie.
 fn best(
     rows: usize,
     columns: usize,
     likeness: impl Fn(usize, usize) -> u16,
 ) -> Vec<(usize, usize)> {
     let width = columns + 1;
-    // The best total from each place to the end.
+    // The best total score from each cell to the end of both sequences.
     let mut reach = vec![0u16; (rows + 1) * width];
     for at in (0..rows).rev() {
         for to in (0..columns).rev() {

@@ -24,9 +24,9 @@ pub struct Side<'t> {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Comparison {
-    /// In the order of the left run.
+    /// The compared steps, in the order of the left run.
     pub rows: Vec<Row>,
-    /// The first row that differs.
+    /// The index of the first row that differs.
     pub first: Option<usize>,
     /// Whether all steps were compared. If a node's two histories differ too much, only their
     /// beginnings are.
@@ -44,7 +44,7 @@ pub struct Row {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Alike {
     Same,
-    /// The same happened, but messages have other texts.
+    /// The steps did the same, but their messages have different texts, or an event has extra values.
     Reworded,
     Differs,
 }
@@ -54,7 +54,7 @@ impl<'t> Side<'t> {
         Side { timeline, branch: timeline.current() }
     }
 
-    /// An unknown branch means the current one.
+    /// Returns this side's branch, or the timeline's current branch if the id is unknown.
     pub fn run(&self) -> &'t Branch {
         self.timeline.branches().get(self.branch.0).unwrap_or(self.timeline.branch())
     }
@@ -101,7 +101,7 @@ impl Comparison {
         Comparison { rows, first, whole }
     }
 
-    /// The steps that each run has taken by the end of a row.
+    /// Returns the highest step number of each run in the rows up to and including `row`.
     pub fn place(&self, row: usize) -> (u32, u32) {
         let rows = &self.rows[..self.rows.len().min(row + 1)];
         let last = |step: fn(&Row) -> Option<u32>| rows.iter().filter_map(step).max().unwrap_or(0);
@@ -109,7 +109,7 @@ impl Comparison {
     }
 }
 
-/// The steps of each node.
+/// Groups the step numbers by the name of their node.
 fn lanes(signatures: &[Signature]) -> LiteMap<String, Vec<u32>> {
     let mut lanes: LiteMap<String, Vec<u32>> = LiteMap::new();
     for (step, signature) in (1..).zip(signatures) {
@@ -118,7 +118,8 @@ fn lanes(signatures: &[Signature]) -> LiteMap<String, Vec<u32>> {
     lanes
 }
 
-/// The left steps in order. Right steps without a partner come before the next pair.
+/// Builds the rows in the order of the left steps. An unpaired right step goes before the first pair with a later right
+/// step.
 fn rows(
     left: &[u32],
     right: &[u32],

@@ -1,4 +1,4 @@
-//! A step in terms that mean the same in another run: names instead of numbers, and no times.
+//! Describes a step so that it can be compared across runs: with names instead of node ids, and without times.
 
 use super::align::SAME;
 use super::{Alike, Side};
@@ -16,12 +16,12 @@ pub(super) struct Signature {
     text: String,
     fate: Option<Fate>,
     rule: Option<&'static str>,
-    /// Receiver and text.
+    /// The receiver and text of each message that the step sent.
     sent: Vec<(String, String)>,
     happened: Vec<Happened>,
 }
 
-/// Nodes are given by name.
+/// An event, with node names in place of node ids.
 #[derive(PartialEq, Eq)]
 struct Happened {
     verb: &'static str,
@@ -67,7 +67,7 @@ impl Signature {
         self.sent.iter().map(|(to, _)| to.as_str())
     }
 
-    /// How well two steps match; 0 if they cannot be paired.
+    /// Scores how well two steps match. Returns 0 if they cannot be paired.
     pub(super) fn likeness(&self, other: &Signature) -> u16 {
         if self.cause != other.cause {
             return 0;
@@ -108,8 +108,8 @@ impl Happened {
         Happened { verb: event.verb.name, numbers: event.numbers.iter().map(said).collect() }
     }
 
-    /// Whether two events agree as far as both say: one run may have fencing tokens where the other
-    /// has none.
+    /// Returns whether two events have the same verb and agree on the values that both have. One run may have fencing
+    /// tokens where the other has none.
     fn agrees(&self, other: &Happened) -> bool {
         let same = |(key, value): &(&'static str, String)| {
             let theirs = other.numbers.iter().find(|(known, _)| known == key);

@@ -1,4 +1,4 @@
-//! The run that a map is painted on.
+//! The baseline: the run into which a weak-spot map injects its fault.
 
 use std::ops::RangeInclusive;
 
@@ -13,20 +13,20 @@ use crate::engine::{Instruction, Timeline};
 use crate::kernel::{Action, Protocol, Span};
 use crate::protocols::playground::Playground;
 
-/// A map has at most so many steps of a run.
+/// The maximum number of steps that a weak-spot map covers.
 pub const MOST_MAPPED: usize = 60;
 
-/// The part of a run that its baseline lacks.
+/// The part of a run that was removed to make its baseline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Reduction {
     Nothing,
     Faults,
-    /// All but its first request.
+    /// Everything except the run's first request.
     LaterRequests,
 }
 
-/// A run that is played to its end, and unharmed if it can be.
+/// The finished run into which a weak-spot map injects its fault. If possible, it has no damage of its own.
 #[derive(Clone)]
 pub struct Baseline {
     pub run: Timeline,
@@ -36,7 +36,8 @@ pub struct Baseline {
 }
 
 impl Baseline {
-    /// Takes the run itself if it ends unharmed, else the run without its faults, else its first request alone.
+    /// Makes the baseline of `run`. Uses the run itself if it ends unharmed, otherwise the run without its faults. If
+    /// that is harmed too, uses only the first request.
     pub fn of(run: &Timeline) -> Baseline {
         let mut whole = run.until(run.len());
         whole.play_out_within(MOST_PLAYED);
@@ -52,7 +53,7 @@ impl Baseline {
         Baseline { run: calm, lacks, second_request: None }
     }
 
-    /// Makes the baseline for a kind of fault. A second request needs a run that has had only one.
+    /// Makes the baseline for a kind of fault. To try a second request, the baseline must have only one.
     pub fn for_fault(run: &Timeline, fault: SpotFault) -> Baseline {
         match fault {
             SpotFault::SecondRequest if requests(run).len() > 1 => Baseline::of_first_request(run),
@@ -70,7 +71,7 @@ impl Baseline {
         }
     }
 
-    /// Repeats the first request where a customer can, and else takes the workload's next one.
+    /// Chooses the second request: the first one again if the protocol allows that, otherwise the workload's next one.
     fn with_second_request(mut self) -> Baseline {
         let first = requests(&self.run).first().and_then(Interference::action);
         if let Some(Action::Command(nth)) = first
@@ -98,7 +99,7 @@ impl Baseline {
     #[must_use]
     pub fn under(&self, setup: Setup) -> Baseline {
         let mut run = played(&self.run, &interference::list(&self.run, self.run.len()), setup);
-        // A cluster may have been watched for longer than it takes to be quiet.
+        // The original run may have continued after its cluster became quiet. Play this run to the same time.
         while self.run.len() > MOST_MAPPED
             && run.now() < self.run.now()
             && run.len() < 2 * self.run.len()
@@ -118,12 +119,12 @@ impl Baseline {
         is_harmed(&self.run)
     }
 
-    /// Finds the last step up to a time.
+    /// Returns the last step at or before `time`.
     pub fn step_at(&self, time: Span) -> usize {
         self.run.index().first_after(time) - 1
     }
 
-    /// Chooses the steps of a map around one of them.
+    /// Returns the range of steps that a map covers, centred on `step` where possible.
     pub fn steps_around(&self, step: usize) -> RangeInclusive<usize> {
         let last = step.saturating_add(MOST_MAPPED / 2).max(MOST_MAPPED).min(self.run.len());
         last.saturating_sub(MOST_MAPPED) + 1..=last

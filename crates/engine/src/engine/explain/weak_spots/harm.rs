@@ -1,4 +1,4 @@
-//! Judges a run with a fault by what it adds to its baseline.
+//! Judges the effect of a fault by comparing the run that has it with the baseline.
 
 use serde::{Deserialize, Serialize};
 
@@ -8,22 +8,22 @@ use crate::kernel::Span;
 use crate::ledger::Law;
 use crate::protocols::wallet;
 
-/// A run is played for at most so many steps after its last fault has ended.
+/// The maximum number of steps that a run is played after its last fault has ended.
 pub const MOST_PLAYED: usize = 2_000;
-/// Other latencies alone make a run up to this much later, and a tenth of its length.
+/// The delay that random latencies alone can cause, in addition to a tenth of the baseline's duration.
 const JITTER: Span = Span::ms(100);
 
-/// The effect of a fault, the mildest first.
+/// The effect of a fault, ordered from the mildest to the worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SpotOutcome {
     NoHarm,
     Late,
-    /// The run has found no end, or has reached a line that is not simulated.
+    /// The run did not end within the step limit, or reached a line of code that is not simulated.
     NotJudged,
     /// Somebody waits for ever, or has given up.
     Stuck,
-    /// Money is harmed, or another law is broken.
+    /// A law is broken that costs more than time, as with a double charge.
     Harm,
 }
 
@@ -34,7 +34,8 @@ impl SpotOutcome {
 }
 
 impl Baseline {
-    /// Judges a run at its end. Also returns the most serious law that it breaks and the baseline keeps.
+    /// Judges `struck`, a finished run with `fault`. Also returns the most serious law that is broken there but not in
+    /// the baseline.
     pub fn judge(&self, fault: SpotFault, struck: &Timeline) -> (SpotOutcome, Option<Law>) {
         let known = self.run.broken();
         let broken = struck.broken().into_iter().map(|(law, _)| law);
@@ -54,7 +55,8 @@ impl Baseline {
         (outcome, law)
     }
 
-    /// Measures how much later a run has its last booking or answer, if that is more than chance.
+    /// Returns how much later than the baseline `struck` has its last booking or answer. Returns `None` if random
+    /// latencies could explain the difference.
     pub fn lateness(&self, struck: &Timeline) -> Option<Span> {
         let [usual, own] = [&self.run, struck].map(|run| {
             let last = run.index().news().iter().rfind(|(_, news)| *news >= News::Money);
@@ -64,7 +66,7 @@ impl Baseline {
     }
 }
 
-/// Tells whether a run that is played out has broken a law, or has left a customer waiting for ever.
+/// Returns whether a finished run has broken a law, or has left a customer waiting for ever.
 pub(super) fn is_harmed(run: &Timeline) -> bool {
     !run.broken().is_empty() || run.is_stuck()
 }

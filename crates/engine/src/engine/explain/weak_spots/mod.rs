@@ -1,8 +1,8 @@
 //! Weak spots: one more fault, tried at every step of a run.
 //!
-//! Each try is an ordinary run, which can be opened. A try shares its steps before the fault with the [`Baseline`], so a
-//! fault comes exactly where it is painted. Nothing is tried between two steps, and only the baseline's order of events:
-//! a map without harm proves nothing.
+//! Each attempt is an ordinary run, which the user can open. It shares the steps before the fault with the
+//! [`Baseline`], so the fault happens exactly where the map shows it. No fault is tried between two steps, and only the
+//! baseline's order of events is tried. So a map without harm proves nothing.
 
 mod baseline;
 mod harm;

@@ -9,19 +9,20 @@ use crate::kernel::{Action, InFlight, NodeId, Span};
 use crate::protocols::Role;
 use crate::protocols::card::Machine;
 
-/// A fault of a given kind and length, whose moment and victim are open. It may also be a further request.
+/// A fault of a given kind and duration, whose time and target are still to be chosen. It may also be an additional
+/// request.
 #[derive(Clone)]
 pub struct OpenFault {
-    /// The fault as the script makes it, and the last step before that.
+    /// The fault as the script injects it, right after step `after`.
     pub action: Action,
     pub after: usize,
     pub lasts: Option<Span>,
-    /// The run with all other rules, at its end.
+    /// The run without this fault but with all other rules, played to its end.
     pub without: Timeline,
 }
 
 impl OpenFault {
-    /// Takes the last rule out of a run that has been played. `None` if that rule has done nothing.
+    /// Takes the last rule out of a run that has been played. Returns `None` if that rule had no effect.
     pub fn of(run: &Timeline) -> Option<OpenFault> {
         let fault = interference::list(run, 0).pop()?;
         let others = &run.rules()[..run.rules().len() - fault.instructions.len()];
@@ -45,7 +46,7 @@ impl OpenFault {
             || is_crash(action) && is_crash(self.action)
     }
 
-    /// Lists the actions that make it on a machine after a step. There are none where it does not fit.
+    /// Lists the actions that inject this fault at `node` after `step`. The list is empty if that is not possible.
     pub fn on_node(&self, step: usize, node: NodeId) -> Vec<Action> {
         let world = self.without.branch().world(step);
         let mut actions = match self.action {
@@ -76,12 +77,13 @@ impl OpenFault {
         }
     }
 
-    /// Copies the run without it up to a step, to place it there.
+    /// Copies the run without this fault up to `step`, so that the fault can be injected there.
     pub fn run_until(&self, step: usize) -> Timeline {
         self.without.until(step.min(self.without.len()))
     }
 
-    /// Plans its map. Cuts, copies and clocks have none.
+    /// Plans the weak-spot map for this fault. Returns `None` for cuts, duplicated messages, clock faults and pauses
+    /// without a duration.
     pub fn plan(&self) -> Option<SpotPlan> {
         let fault = match self.action {
             Action::Pause(_) => SpotFault::Pause(self.lasts?),
@@ -118,7 +120,7 @@ impl OpenFault {
         Some(self.without.world().machines()[node.index()])
     }
 
-    /// Plays the run with these actions after a step, to its end. `None` if they do not fit there.
+    /// Injects `actions` after `step` and plays the run to its end. Returns `None` if an action is refused.
     pub fn placed(&self, step: usize, actions: &[Action]) -> Option<Timeline> {
         let mut run = self.run_until(step);
         for action in actions {

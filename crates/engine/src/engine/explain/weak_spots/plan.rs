@@ -1,4 +1,4 @@
-//! Decides what a map tries: the fault, the steps, and the fixes below it.
+//! Decides what a weak-spot map tries: the fault, the steps, and the fixes that are shown below the map.
 
 use std::ops::RangeInclusive;
 
@@ -14,7 +14,7 @@ use crate::text::{Lang, Said, Text};
 
 const MOST_FIXES: usize = 4;
 
-/// All that a map follows from.
+/// All inputs that are needed to compute a weak-spot map.
 #[derive(Clone)]
 pub struct SpotPlan {
     pub baseline: Baseline,
@@ -22,24 +22,26 @@ pub struct SpotPlan {
     pub steps: RangeInclusive<usize>,
     /// The role that this kind of fault is known to hurt.
     pub role: Option<Machine>,
-    /// Whether the run has a cure. The first of the fixes is then the run without it, to which the others are applied.
+    /// Whether the run's setup already has a cure. The first entry of `fixes` is then the setup without the cure, and
+    /// the other fixes are applied to that setup.
     pub is_cured: bool,
     pub fixes: Vec<SpotFix>,
 }
 
-/// A setup that is put to the same fault.
+/// An alternative setup that is tested with the same fault.
 #[derive(Clone)]
 pub struct SpotFix {
     pub setup: Setup,
-    /// The plan's fault, unless the fix restarts what crashes.
+    /// The plan's fault. If the fix restarts crashed nodes, a permanent crash becomes a temporary one.
     pub fault: SpotFault,
-    /// Empty if it goes by what it changes.
+    /// The fix's title. If it is empty, the fix is labelled with what it changes.
     pub title: Said,
     pub caveat: Option<Text>,
 }
 
 impl SpotPlan {
-    /// Plans the map of a run around its playhead. Without a `fault`, it takes the lesson's, or the protocol's classic one.
+    /// Plans the map around the run's current step. If `fault` is `None`, uses the lesson's fault, or else the
+    /// protocol's classic one.
     pub fn of(
         run: &Timeline,
         fault: Option<SpotFault>,
@@ -71,7 +73,7 @@ impl SpotPlan {
             is_cured.then(|| SpotFix { setup: bare, fault, title: Said::default(), caveat: None }),
         );
         fixes.truncate(MOST_FIXES);
-        // Only heartbeats follow it.
+        // Only heartbeats follow the last notable step.
         let last_news = baseline.run.index().news().last().map_or(0, |(step, _)| *step as usize);
         let of_its_kind = known.iter().filter(|(known, _)| known.kind() == fault.kind());
         SpotPlan {
@@ -86,7 +88,7 @@ impl SpotPlan {
         }
     }
 
-    /// Lists one fault of each kind, with the length that matters to the protocol.
+    /// Lists one fault of each kind, with a duration that is relevant to the protocol.
     pub fn faults(&self) -> [SpotFault; 6] {
         let known = || Weakness::of(self.baseline.run.setup().entry).map(|known| known.fault);
         let usual = known().find_map(SpotFault::length).unwrap_or(SpotFault::USUAL_LENGTH);
@@ -99,7 +101,8 @@ impl SpotPlan {
         })
     }
 
-    /// Lists the [faults](SpotPlan::faults) with only one of the two crashes: the one that the protocol is known for.
+    /// Lists the [faults](SpotPlan::faults) with only one crash, temporary or permanent: the one that the protocol is
+    /// known to be weak against.
     pub fn kinds(&self) -> Vec<SpotFault> {
         let mut known = Weakness::of(self.baseline.run.setup().entry).map(|known| known.fault);
         let is_for_good = known.find(|fault| distance(*fault, SpotFault::CrashForGood) < 2)
@@ -109,13 +112,13 @@ impl SpotPlan {
         self.faults().into_iter().filter(|fault| !is_other_crash(fault)).collect()
     }
 
-    /// Tells whether the map has all steps of its run.
+    /// Returns whether the map covers all steps of its run.
     pub fn is_whole(&self) -> bool {
         self.steps == (1..=self.baseline.run.len())
     }
 }
 
-/// Returns 0 for faults that differ only in length, 1 for the two crashes, and else 2.
+/// Returns 0 if two faults differ at most in duration, 1 for a temporary and a permanent crash, and 2 otherwise.
 fn distance(one: SpotFault, other: SpotFault) -> u8 {
     if one.kind() == other.kind() {
         (one.length().is_some() != other.length().is_some()).into()
@@ -132,7 +135,7 @@ fn tells_of(lesson: &FixableScript, setup: &Setup) -> bool {
     fixed.chain([own.entry]).any(|entry| std::ptr::eq(entry, setup.entry))
 }
 
-/// Finds a lesson's last fault that has a map, and the role that suffers it.
+/// Finds the lesson's last fault that a map can show, and the role of the node that it hits.
 fn taught(lesson: &FixableScript) -> Option<(SpotFault, Machine)> {
     let (fault, node) =
         lesson.script.rules.iter().rev().find_map(|Rule { instruction, lasts, .. }| {
@@ -152,7 +155,7 @@ fn taught(lesson: &FixableScript) -> Option<(SpotFault, Machine)> {
     Some((fault, *lesson.script.setup.open().machines().get(node.index())?))
 }
 
-/// Returns a setup without any of a lesson's fixes, and with each of them.
+/// Returns `setup` with the lesson's fixes undone, and that setup with each fix applied in turn.
 fn fixes_of_lesson(
     lesson: &FixableScript,
     setup: &Setup,
@@ -167,7 +170,7 @@ fn fixes_of_lesson(
             .iter()
             .filter(|setting| fixed.settings.get(setting.name) != Some(setting.value))
         {
-            // It is a value of that protocol.
+            // This cannot fail: the value comes from the same protocol.
             let _ = bare.settings.set(setting.name, &setting.value.to_string());
         }
     }
@@ -183,7 +186,8 @@ fn fixes_of_lesson(
     Some((bare.clone(), fixes.collect()))
 }
 
-/// Does the same with the remedies for a weakness. Before them come those for other mistakes that somebody has set.
+/// Returns `setup` with the remedies for `weakness` undone, and that setup with each remedy applied in turn. The list
+/// begins with fixes for any other mistakes in `setup`.
 fn fixes_of_protocol(
     weakness: Option<&Weakness>,
     setup: &Setup,
@@ -213,11 +217,12 @@ fn fixes_of_protocol(
     (bare.clone(), fixes.collect())
 }
 
-/// Gives a value to what a remedy changes.
+/// Returns `setup` with the remedy's setting changed to `value`. If the remedy has no setting, `value` names the
+/// protocol to switch to.
 fn changed(setup: &Setup, remedy: &Remedy, value: &str) -> Setup {
     let mut setup = setup.clone();
     match remedy.setting {
-        // Of the protocols that share a remedy, some lack its setting.
+        // Ignore the error: not every protocol that shares this remedy has the setting.
         Some(name) => drop(setup.settings.set(name, value)),
         None => {
             setup = setup.under(catalog::find(setup.entry.arena.id, value).unwrap_or(setup.entry))

@@ -1,6 +1,5 @@
-//! Which earlier steps each step follows from: happened-before (Lamport 1978, "Time, Clocks, and
-//! the Ordering of Events in a Distributed System"), extended by timers and faults. Read from the
-//! records alone.
+//! Finds the earlier steps that each step depends on, from the step records alone. The relation is happened-before
+//! (Lamport 1978, "Time, Clocks, and the Ordering of Events in a Distributed System"), extended by timers and faults.
 
 use litemap::LiteMap;
 
@@ -14,7 +13,7 @@ use crate::sorted;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Tie {
-    /// Both are at the same node.
+    /// Both steps happened at the same node.
     Node,
     /// The earlier step sent the message that the later one received or lost.
     Message,
@@ -23,7 +22,7 @@ pub enum Tie {
     /// The earlier step is a fault that affected the later one: the crash or cut that lost the
     /// message, the delay of the message, or the cut that is now healed.
     Fault,
-    /// The earlier step lost a message of this node, so no reply came before its timer ended.
+    /// The earlier step lost a message to or from this node, so no reply came before the node's timer fired.
     Silence,
     /// The later step is a crash, which destroyed what the earlier one had written: it was not on disk yet.
     Loss,
@@ -31,13 +30,13 @@ pub enum Tie {
     Rule,
 }
 
-/// For each step: its causes, and how it follows from them.
+/// The direct causes of each step, each with the kind of dependency.
 pub struct Causes {
     of: Vec<Vec<(u32, Tie)>>,
 }
 
 impl Causes {
-    /// For the first `steps` steps of the current branch.
+    /// Finds the causes of the first `steps` steps of the current branch.
     pub fn of(timeline: &Timeline, steps: usize) -> Causes {
         let mut scan = Scan::default();
         let records =
@@ -46,14 +45,14 @@ impl Causes {
         Causes { of }
     }
 
-    /// Earliest first. Steps count from 1.
+    /// Returns the direct causes of `step`, earliest first. Steps count from 1.
     pub fn direct(&self, step: u32) -> &[(u32, Tie)] {
         let at = (step as usize).checked_sub(1);
         at.and_then(|at| self.of.get(at)).map_or(&[], Vec::as_slice)
     }
 
-    /// These steps and all that they follow from, in order. `follow` decides, from the later step
-    /// and the tie, which ties count.
+    /// Returns the steps in `of` and all their direct and indirect causes, in order. `follow` receives the later step
+    /// and the kind of each dependency, and decides whether to follow it.
     pub fn past(&self, of: &[u32], follow: impl Fn(u32, Tie) -> bool) -> Vec<u32> {
         let mut seen = vec![false; self.of.len() + 1];
         for step in of {
@@ -83,16 +82,16 @@ struct Scan {
     slow_wires: LiteMap<(NodeId, NodeId), u32>,
     /// The step that last wrote each line of a disk.
     writes: Vec<((NodeId, Phrase), u32)>,
-    /// The last delay of each message, by its index.
+    /// The step that last delayed each message, by the message's index.
     delays: LiteMap<u32, u32>,
-    /// The step, the sender and the receiver.
+    /// The step, sender and receiver of each lost message.
     lost: Vec<(u32, NodeId, NodeId)>,
 }
 
 impl Scan {
     fn step(&mut self, timeline: &Timeline, step: u32, record: &StepRecord) -> Vec<(u32, Tie)> {
         let mut ties: Vec<(u32, Tie)> = Vec::new();
-        // A node knows nothing of a crash that is yet to strike.
+        // Arming a crash is not a step of the node, which notices nothing until the crash happens.
         if !matches!(record.step.action, Action::CrashSending { .. }) {
             let at_node = record.node.and_then(|node| self.nodes.insert(node, step));
             ties.extend(at_node.map(|last| (last, Tie::Node)));
@@ -107,7 +106,7 @@ impl Scan {
         ties
     }
 
-    /// Who sent the message, and which faults affected it.
+    /// Adds to `ties` the step that sent this step's message, and the faults that affected the message.
     fn message(
         &mut self,
         timeline: &Timeline,
@@ -178,7 +177,7 @@ impl Scan {
         }
     }
 
-    /// Which writes the crash destroyed. Any other change of a disk is a write.
+    /// Adds to `ties` the writes that a crash destroyed. Records any other change of a disk as a write.
     fn disk(&mut self, step: u32, record: &StepRecord, ties: &mut Vec<(u32, Tie)>) {
         let Some(node) = record.node else { return };
         let is_crash = matches!(record.step.action, Action::Crash { .. });
@@ -194,7 +193,8 @@ impl Scan {
         }
     }
 
-    /// Who started the timer, and which messages the node lost while it ran.
+    /// Adds to `ties` the step that started the fired timer, and the steps that have since lost a message to or from
+    /// its node. Also records the timers that this step sets or cancels.
     fn timer(&mut self, step: u32, record: &StepRecord, ties: &mut Vec<(u32, Tie)>) {
         let Some(node) = record.node else { return };
         if let Some(fired) = &record.fired
@@ -215,7 +215,7 @@ impl Scan {
     }
 }
 
-/// The step that this step's rule waited for.
+/// Returns the step whose event triggered the rule that `step` executed.
 fn triggered(timeline: &Timeline, step: u32) -> Option<u32> {
     let rule = timeline.rules().get(rule_of(timeline, step)?)?;
     let Trigger::When(anchor) = rule.trigger else { return None };
@@ -224,7 +224,7 @@ fn triggered(timeline: &Timeline, step: u32) -> Option<u32> {
     these.nth((anchor.nth as usize).checked_sub(1)?).map(|(at, _)| *at)
 }
 
-/// The rule behind a step. The end of a fault that has a duration has none.
+/// Returns the index of the rule that `step` executed. The automatic end of a timed fault has no rule.
 pub(super) fn rule_of(timeline: &Timeline, step: u32) -> Option<usize> {
     let at = (step as usize).checked_sub(1)?;
     let entry = timeline.branch().log().get(at)?;

@@ -11,11 +11,11 @@ use crate::engine::timeline::Timeline;
 use crate::kernel::{Action, NodeId, Span};
 use crate::ledger::Law;
 
-/// In steps, over all replays: about a second.
+/// The step budget for all replays together. It takes about a second to use up.
 pub(super) const EFFORT: StepBudget = StepBudget::steps(200_000);
 
-/// If the law breaks no later than this without a step, the step was not needed. Later steps draw
-/// other random numbers then, so messages may take a little longer.
+/// The tolerance for the time of the breach. A step was not needed if the law breaks at most this much later without
+/// it. The replay draws other random numbers, so messages may take a little longer.
 const SLACK: Span = Span::ms(500);
 
 #[derive(Clone, Copy)]
@@ -29,7 +29,7 @@ pub(super) struct Counterfactuals<'t> {
     law: Law,
     breach: Breach,
     effort: StepBudget,
-    /// Whether there was time for every replay.
+    /// Whether the step budget was enough for every replay.
     pub(super) thorough: bool,
 }
 
@@ -38,7 +38,7 @@ impl<'t> Counterfactuals<'t> {
         Counterfactuals { timeline, law, breach, effort: EFFORT, thorough: true }
     }
 
-    /// The steps of the instructions that were needed, and of those that were not.
+    /// Returns the steps of the instructions that are needed to break the law, and the steps of those that are not.
     pub(super) fn instructions(&mut self) -> (Vec<u32>, Vec<u32>) {
         let given = self.given();
         let needed = reduce(given.clone(), |kept| {
@@ -58,7 +58,7 @@ impl<'t> Counterfactuals<'t> {
         (needed, spare)
     }
 
-    /// Every instruction up to the breach.
+    /// Lists the instructions that were executed up to the breach, except waits.
     fn given(&self) -> Vec<Given> {
         let log = self.timeline.branch().log().iter().take(self.breach.step as usize);
         let misfires = self.timeline.index().misfires();
@@ -73,14 +73,15 @@ impl<'t> Counterfactuals<'t> {
         given.filter(|one| misfires.iter().all(|misfire| misfire.step != one.step)).collect()
     }
 
-    /// Whether the breach needed the message that this step handled. The replay loses it.
+    /// Returns whether the breach depends on the message that `step` delivered, by replaying with the message dropped.
+    /// Returns `true` if the step is not a delivery.
     pub(super) fn needs(&mut self, step: u32) -> bool {
         let entry = self.timeline.branch().log().get(step as usize - 1);
         let Some(Action::Deliver(at)) = entry.map(|entry| entry.step.action) else { return true };
         !self.breaks_in_time(&[(step, Action::Drop(at))])
     }
 
-    /// Whether the law does not break, not even later, if this message arrives after the other step.
+    /// Returns whether the law never breaks if the message that `step` delivered arrives after step `other` instead.
     pub(super) fn needs_before(&mut self, step: u32, other: u32) -> bool {
         let entry = self.timeline.branch().log().get(step as usize - 1);
         let Some(Action::Deliver(at)) = entry.map(|entry| entry.step.action) else { return false };
@@ -94,8 +95,8 @@ impl<'t> Counterfactuals<'t> {
         })
     }
 
-    /// Empties a node's steps among `steps`, if turns are given by hand there. A replay would spend them on the
-    /// node's delayed message, which then never comes late.
+    /// Returns no-op replacements for the steps of `node` within `steps`, if that range is scheduled manually.
+    /// Otherwise the replay would use those steps to deliver the node's delayed message, which would then not be late.
     fn turns_of(&self, node: NodeId, steps: Range<u32>) -> Vec<(u32, Action)> {
         let entry = |step: u32| &self.timeline.branch().log()[step as usize - 1];
         let is_turn = |step| {
@@ -115,14 +116,16 @@ impl<'t> Counterfactuals<'t> {
         steps.filter(is_own).map(|step| (step, Action::Elapse)).collect()
     }
 
-    /// Whether the law still breaks, and no later. Also `true` if there is no time left to replay.
+    /// Returns whether the replay still breaks the law, at most `SLACK` later. Also returns `true` if the step budget
+    /// is used up.
     fn breaks_in_time(&mut self, instead: &[(u32, Action)]) -> bool {
         let latest = self.breach.time + SLACK;
         let in_time = |found: Option<Breach>| found.is_some_and(|found| found.time <= latest);
         self.breaks(instead, &[]).is_none_or(in_time)
     }
 
-    /// Where the law breaks in the replay. The outer `None`: there was no time left.
+    /// Replays the run with the steps in `instead` replaced and the rules in `silent` disabled. Returns the breach,
+    /// `Some(None)` if there is none, or `None` if the step budget is used up.
     fn breaks(&mut self, instead: &[(u32, Action)], silent: &[usize]) -> Option<Option<Breach>> {
         let steps = self.breach.step as usize;
         if self.effort.allow(patience(steps)) < patience(steps) {

@@ -1,4 +1,4 @@
-//! The steps that changed the facts which a law is about.
+//! Finds the steps that changed the facts that a law checks.
 
 use litemap::LiteMap;
 
@@ -7,9 +7,9 @@ use crate::ledger::{Fact, Law};
 use crate::protocols::simulation::Simulation;
 use crate::sorted;
 
-/// The steps that broke a law at `step`: every change of a guilty fact since it last had its
-/// initial value, and `step` itself. For example two charges of one order, or two acquisitions that
-/// both still hold.
+/// Returns the steps that together broke `law` at `step`: every change of a violating fact since it last had its
+/// initial value, and `step` itself. Examples are two charges of one order, or two acquisitions of a lock that are both
+/// still held.
 pub(super) fn decisive(timeline: &Timeline, law: Law, step: u32) -> Vec<u32> {
     let mut world = timeline.setup().open();
     let mut facts = facts(&world, law);
@@ -43,7 +43,7 @@ fn facts(world: &Simulation, law: Law) -> Vec<Fact> {
     (law.facts)(&world.score(), true)
 }
 
-/// What became of each fact that changed; 0 if it is gone.
+/// Returns the key and the new value of each fact that changed. A fact that is gone has the value 0.
 fn differences(before: &[Fact], after: &[Fact]) -> Vec<(u64, i64)> {
     let value = |facts: &[Fact], about| {
         facts.iter().find(|fact| fact.about == about).map_or(0, |fact| fact.value)

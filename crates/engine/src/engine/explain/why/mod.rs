@@ -1,10 +1,9 @@
 //! Explains why a law broke: the few steps that caused it, and how they follow from each other.
 //!
-//! Start from the steps that broke the law and take everything that happened before them
-//! ([`causes`]). Replay the run without each cause to see which were needed (`counterfactual`). Then choose
-//! what to tell (`tell`), and confirm it with all other faults in place (`removal`).
-//! A law about the end breaks because something did not happen, so the
-//! account also says where each worker stopped (`standstill`).
+//! Start from the steps that broke the law and take everything that happened before them ([`causes`]). Replay the run
+//! without each cause to see which were needed (`counterfactual`). Then choose the steps to show (`tell`), and confirm
+//! them with all other faults in place (`removal`). A liveness law breaks because something did not happen, so the
+//! explanation also says where each worker stopped (`standstill`).
 
 pub mod causes;
 mod counterfactual;
@@ -26,13 +25,13 @@ use tell::Teller;
 pub struct Account {
     pub law: Law,
     pub step: u32,
-    /// In order; the last one is `step`.
+    /// The steps of the explanation, in order. The last one is `step`.
     pub links: Vec<Link>,
     /// Every earlier step that could have contributed.
     pub past: Vec<u32>,
-    /// Earlier instructions without which the law breaks all the same.
+    /// The steps of earlier instructions without which the law still breaks.
     pub spare: Vec<u32>,
-    /// Whether there was time to replay the run without each cause. If not, the account may contain
+    /// Whether the step budget was enough to replay the run without each cause. If not, the explanation may contain
     /// steps that were not needed.
     pub thorough: bool,
 }
@@ -41,27 +40,27 @@ pub struct Account {
 pub struct Link {
     pub step: u32,
     pub part: Part,
-    /// The steps of this account that it follows from directly, earliest first.
+    /// The steps of the explanation that this step directly depends on, earliest first.
     pub after: Vec<u32>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Part {
-    /// It changed a fact that the law is about.
+    /// The step changed a fact that the law checks.
     Decisive,
     /// An instruction without which the law does not break.
     Needed,
-    /// Had this message arrived after that other step, the law would not have broken.
+    /// The step won a race: the law would hold if its message had arrived after the given step.
     Before(u32),
-    /// The crash in that other step destroyed what it wrote.
+    /// The crash in the given step destroyed what this step wrote.
     Lost(u32),
     /// The last thing that a worker did before it stopped with an order unfinished.
     Standstill,
-    /// It connects the others, or is a cause without which the law breaks in another way.
+    /// The step connects other steps of the explanation, or is a cause without which the law breaks in another way.
     Passage,
 }
 
-/// `None`: the law is not broken at the current step.
+/// Explains why `law` broke. Returns `None` if it is not broken at the current step.
 pub fn why(timeline: &Timeline, law: Law) -> Option<Account> {
     let found = breach(timeline, law).filter(|found| found.step > 0)?;
     let causes = Causes::of(timeline, found.step as usize);
@@ -81,7 +80,8 @@ pub fn why(timeline: &Timeline, law: Law) -> Option<Account> {
 }
 
 impl Account {
-    /// Takes back each claim about a fault that its removal from the whole run refutes.
+    /// Checks the faults that are marked as needed or spare by replaying the whole run without them. Removes the marks
+    /// that turn out to be wrong.
     fn confirmed(mut self, run: &Timeline) -> Account {
         let mut removals = Removals::new(run, self.law, EFFORT);
         if !self.spare.is_empty() && removals.breaks_without_steps(&self.spare) != Some(true) {

@@ -1,7 +1,7 @@
 //! Confirms causes as a person would: removes them from the run's list of faults, and plays all others to the end.
 //!
-//! The replays of `counterfactual` find one set of faults that is enough. Other faults, later ones too, may stand in for
-//! one of that set, and then the law does not depend on it.
+//! The replays of `counterfactual` find one set of faults that is enough to break the law. But another fault, even a
+//! later one, may have the same effect as a member of that set. The breach then does not depend on that member.
 
 use super::causes::rule_of;
 use crate::engine::interference::{self, Interference, Source};
@@ -13,7 +13,7 @@ use crate::ledger::Law;
 pub(super) struct Removals<'t> {
     run: &'t Timeline,
     law: Law,
-    /// Each instruction by itself, with the place of its entry in the list.
+    /// The single instructions, each with the index of its entry in the run's list of interferences.
     instructions: Vec<(usize, Interference)>,
     effort: StepBudget,
 }
@@ -38,13 +38,14 @@ impl<'t> Removals<'t> {
         self.breaks_without(&steps.iter().filter_map(|step| self.place(*step)).collect::<Vec<_>>())
     }
 
-    /// Finds a step's instruction. The list begins with the rules.
+    /// Returns the index in `instructions` of the instruction that `step` executed. Rules come first in that list.
     fn place(&self, step: u32) -> Option<usize> {
         let is_its = |(_, one): &(usize, Interference)| matches!(&one.source, Source::Hand(steps, _) if steps.start == step as usize);
         rule_of(self.run, step).or_else(|| self.instructions.iter().position(is_its))
     }
 
-    /// Returns `None` if there is no time left to play the run again.
+    /// Returns whether the law breaks without the instructions at these indices, or `None` if the step budget is used
+    /// up.
     fn breaks_without(&mut self, places: &[usize]) -> Option<bool> {
         if self.effort.allow(self.run.len()) < self.run.len() {
             return None;

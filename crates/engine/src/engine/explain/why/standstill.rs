@@ -1,9 +1,9 @@
-//! Where workers stopped that could have gone on.
+//! Finds the steps at which workers became blocked.
 //!
-//! A law about the end breaks because something does not happen. The step at which it breaks only
-//! says that somebody has waited for long enough. The reason lies with a worker that is up and has
-//! an unfinished order, but no running timer and no message on its way to it: it waits for ever.
-//! Its last step shows for what. In a deadlock, each waits for what another holds.
+//! A liveness law breaks because something does not happen. The step at which it breaks only shows that somebody has
+//! waited long enough. The cause is a worker that is up and has an unfinished order, but has no running timer and no
+//! incoming message, so it waits for ever. Its last step shows what it waits for. In a deadlock, each worker waits for
+//! something that another holds.
 
 use crate::engine::timeline::Timeline;
 use crate::kernel::NodeId;
@@ -12,8 +12,8 @@ use crate::protocols::Role;
 use crate::protocols::simulation::{Health, Simulation, StepRecord};
 use crate::sorted;
 
-/// For every such worker, its last step with an effect, in order. None if the law is not about the
-/// end.
+/// Returns each blocked worker's last step that had an effect, in order. The list is empty unless `law` is a liveness
+/// law.
 pub(super) fn standstills(timeline: &Timeline, law: Law, step: u32) -> Vec<u32> {
     if !law.is_of_the_end {
         return Vec::new();
@@ -26,7 +26,7 @@ pub(super) fn standstills(timeline: &Timeline, law: Law, step: u32) -> Vec<u32> 
     steps
 }
 
-/// Whether a node has not finished, yet will do nothing unless it receives something.
+/// Returns whether a node has unfinished work, but no timer or incoming message that could wake it.
 fn stands_still(world: &Simulation, id: NodeId) -> bool {
     let Some(node) = world.node(id) else { return false };
     let waits = node.health == Health::Up && node.busy && node.timers.is_empty();
@@ -39,7 +39,7 @@ fn last_of(timeline: &Timeline, id: NodeId, step: u32) -> Option<u32> {
     steps.find(|at| timeline.record(*at as usize).is_some_and(|record| had_an_effect(&record)))
 }
 
-/// Whether a step did more than report. What changed nothing can cause nothing.
+/// Returns whether a step changed state, sent a message or changed a timer. No other step can be a cause.
 pub(super) fn had_an_effect(record: &StepRecord) -> bool {
     !(record.changes.is_empty() && record.sent.is_empty() && record.timers.is_empty())
 }

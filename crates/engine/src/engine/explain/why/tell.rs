@@ -13,13 +13,13 @@ use crate::ledger::Law;
 use crate::protocols::ARENAS;
 use crate::sorted;
 
-/// Optional steps are only added up to this many.
+/// The length of an explanation, in steps, at which no more optional steps are added.
 const FEW: usize = 8;
 
-/// Only the steps nearest to the breach are tried.
+/// The maximum number of connecting steps that are tested by a replay. Those nearest to the breach are chosen.
 const MOST_TRIED: usize = 32;
 
-/// Only the steps nearest to the breach are told.
+/// The maximum number of connecting steps that are shown. Those nearest to the breach are chosen.
 const MOST_PASSAGES: usize = 12;
 
 pub(super) struct Teller<'t> {
@@ -66,7 +66,7 @@ impl Teller<'_> {
         told.iter().map(link).collect()
     }
 
-    /// Adds steps while the account stays short.
+    /// Adds steps from `more` until the explanation has `FEW` steps.
     fn fill(&self, told: &mut Told, more: impl IntoIterator<Item = (u32, Part)>) {
         for (step, part) in more {
             if told.len() < FEW {
@@ -75,7 +75,8 @@ impl Teller<'_> {
         }
     }
 
-    /// Adds where workers stopped: all of them, since a deadlock is only clear as a full circle.
+    /// Adds the last step of every blocked worker, without a limit: a deadlock is only clear if its whole cycle is
+    /// shown.
     fn stand_still(&self, told: &mut Told) {
         for step in self.still.iter().copied() {
             let part = told.entry(step).or_insert(Part::Standstill);
@@ -85,7 +86,7 @@ impl Teller<'_> {
         }
     }
 
-    /// Returns a step's action, or the crash that strikes in it.
+    /// Returns a step's action, or the crash if a node crashed in the middle of the step.
     fn action(&self, step: u32) -> Option<Action> {
         let given = self.timeline.armed_at(step as usize).unwrap_or(step as usize);
         self.timeline.branch().log().get(given - 1).map(|entry| entry.step.action)
@@ -99,7 +100,8 @@ impl Teller<'_> {
         self.timeline.index().node(step as usize)
     }
 
-    /// What needed crashes destroyed before it was on disk: a promise that nobody can keep any more.
+    /// Returns the steps whose unsynced writes a needed crash destroyed. The node has forgotten what it promised in
+    /// them.
     fn losses(&self) -> Vec<(u32, Part)> {
         let lost = |crash: &u32| {
             let ties = self.causes.direct(*crash).iter().filter(|(_, tie)| *tie == Tie::Loss);
@@ -108,8 +110,8 @@ impl Teller<'_> {
         self.needed.iter().flat_map(lost).collect()
     }
 
-    /// Messages that arrived at a node just before another's decisive step there. Had they come
-    /// after it, the node would have seen its effect.
+    /// Finds the messages that reached a node just before an independent decisive step at that node, and that would
+    /// have done no harm if they had arrived after it.
     fn races(&self, counterfactuals: &mut Counterfactuals<'_>) -> Vec<(u32, Part)> {
         let mut races = Vec::new();
         for step in self.past.iter().copied() {
@@ -117,7 +119,7 @@ impl Teller<'_> {
             let later = self.decisive.iter().copied().find(|other| *other > step);
             let later = later.filter(|other| node.is_some() && self.node(*other) == node);
             let Some(later) = later.filter(|_| !self.decisive.contains(&step)) else { continue };
-            // What only follows through this node could as well have come before.
+            // If only their order at this node links the two steps, they could have happened in either order.
             let elsewhere = |of, tie| tie != Tie::Node || self.node(of) != node;
             let apart = !self.causes.past(&[later], elsewhere).contains(&step);
             if apart && counterfactuals.needs_before(step, later) {
@@ -127,8 +129,8 @@ impl Teller<'_> {
         races
     }
 
-    /// Steps in between that changed who holds the lock, and that were needed for it. If one of
-    /// them handles the message of another, the sender is left out.
+    /// Returns the connecting steps that changed a claim, such as who holds the lock, and that the breach needed. If
+    /// one of them handles a message that another sent, the sending step is left out.
     fn passages(&self, told: &Told, counterfactuals: &mut Counterfactuals<'_>) -> Vec<u32> {
         let index = self.timeline.index();
         let changed = |step: &u32| {
@@ -167,7 +169,7 @@ impl Teller<'_> {
         })
     }
 
-    /// The first message that each needed fault lost, and the end of the fault.
+    /// Returns, for each needed fault, the step that ended it and the first step that lost a message because of it.
     fn ends(&self) -> Vec<(u32, Part)> {
         let mut ends = Vec::new();
         for fault in self.needed.iter().copied() {
@@ -186,13 +188,15 @@ impl Teller<'_> {
         ends.into_iter().map(|step| (step, Part::Passage)).collect()
     }
 
-    /// Whether a needed fault is in no decisive step's past. Then it worked by what did not happen.
+    /// Returns whether a needed fault is not among the causes of any decisive step. Such a fault did harm by preventing
+    /// something.
     fn works_by_absence(&self) -> bool {
         let past = self.causes.past(&self.decisive, |_, _| true);
         self.needed.iter().any(|step| !past.contains(step))
     }
 
-    /// Tells whether a step has an event that its protocol adds to the arena's. No law sees those, so none is decisive.
+    /// Returns whether a step has an event that is specific to its protocol, not shared by the arena. Laws do not see
+    /// such events, so the events are never decisive.
     fn is_peculiar(&self, step: u32) -> bool {
         let own = self.timeline.setup().entry.arena;
         let Some(shared) = ARENAS.iter().find(|arena| arena.id == own.id) else { return false };
@@ -200,7 +204,7 @@ impl Teller<'_> {
         events.iter().any(|(_, event)| !shared.verbs.contains(&event.verb))
     }
 
-    /// What each node did for the first time.
+    /// Returns the steps, up to the breach, in which a node emitted a kind of event for the first time.
     fn first_events(&self) -> Vec<(u32, Part)> {
         let last = self.decisive.last().copied().unwrap_or(0);
         let mut seen: Vec<(NodeId, &str)> = Vec::new();
@@ -214,9 +218,9 @@ impl Teller<'_> {
         first
     }
 
-    /// The told steps that a step follows from, with none in between.
+    /// Returns the steps in `told` that `step` depends on with no other step of `told` in between.
     fn nearest(&self, step: u32, told: &[u32]) -> Vec<u32> {
-        // What lies behind a told step belongs to that one.
+        // Stop at each step in `told`: its causes are listed with that step.
         let near = self.causes.past(&[step], |of, _| of == step || !told.contains(&of));
         near.into_iter().filter(|one| *one != step && told.contains(one)).collect()
     }

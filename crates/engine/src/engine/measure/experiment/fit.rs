@@ -1,9 +1,9 @@
-//! The logistic curve that comes closest to measured chances.
+//! Fits a logistic curve to measured probabilities.
 
-/// `1 / (1 + e^-((x - middle) / width))`
+/// The logistic curve `1 / (1 + e^-((x - middle) / width))`.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Logistic {
-    /// Where the chance is one half.
+    /// The value of `x` at which the probability is one half.
     pub middle: f64,
     pub width: f64,
 }
@@ -13,7 +13,8 @@ impl Logistic {
         1.0 / (1.0 + ((self.middle - x) / self.width).exp())
     }
 
-    /// Least squares. Goes downhill from the middle, in smaller and smaller steps.
+    /// Fits a curve to `points` by least squares, using a local search that starts in the middle of their range and
+    /// takes smaller and smaller steps.
     pub fn fit(points: &[(f64, f64)]) -> Option<Logistic> {
         let (first, last) = (points.first()?.0, points.last()?.0);
         let range = last - first;
@@ -37,7 +38,7 @@ impl Logistic {
         Some(best)
     }
 
-    /// How far the points are from the curve: the root of the mean square.
+    /// Returns the root mean square error of the curve at `points`.
     pub fn off(self, points: &[(f64, f64)]) -> f64 {
         let squares = points.iter().map(|(x, y)| (self.at(*x) - y).powi(2));
         (squares.sum::<f64>() / points.len().max(1) as f64).sqrt()

@@ -1,14 +1,14 @@
-//! What an experiment has measured so far, and the rows that other machines' results arrive in.
+//! The results of an experiment so far, and the CSV format in which results from several machines are merged.
 
 use super::{Curve, Experiment, Tally};
 
-/// The columns of a file.
+/// The header line of a CSV file.
 pub const HEAD: &str = "experiment,curve,x,seeds,hits";
 
 #[derive(Clone)]
 pub struct Measured {
     pub experiment: &'static Experiment,
-    /// By curve, then by point.
+    /// The tallies, indexed by curve and then by point.
     pub curves: Vec<Vec<Tally>>,
 }
 
@@ -18,17 +18,17 @@ impl Measured {
         Measured { experiment, curves: vec![curve; experiment.curves.len()] }
     }
 
-    /// Adds what one more seed gave on a curve.
+    /// Adds the results of one more seed to a curve.
     pub fn add(&mut self, curve: usize, tallies: &[Tally]) {
         self.curves[curve].iter_mut().zip(tallies).for_each(|(sum, one)| *sum += *one);
     }
 
-    /// How many seeds every point has.
+    /// Returns the smallest number of seeds that any point has been measured with.
     pub fn seeds(&self) -> u64 {
         self.curves.iter().flatten().map(|tally| tally.seeds).min().unwrap_or(0)
     }
 
-    /// Every point of every curve.
+    /// Lists every point of every curve, with its `x` value and its tally.
     pub fn points(&self) -> impl Iterator<Item = (&'static Curve, u64, Tally)> {
         let Experiment { curves, points, .. } = self.experiment;
         let curves = curves.iter().zip(&self.curves);
@@ -37,7 +37,7 @@ impl Measured {
         })
     }
 
-    /// A row for each point. Files of different seeds can be put one after the other.
+    /// Formats the results as CSV, with a row for each point. Files for different seeds can be concatenated.
     pub fn to_csv(&self) -> String {
         let row = |(curve, x, Tally { seeds, hits }): (&Curve, u64, Tally)| {
             format!("{},{},{x},{seeds},{hits}\n", self.experiment.name, curve.name)
@@ -45,10 +45,10 @@ impl Measured {
         format!("{HEAD}\n{}", self.points().map(row).collect::<String>())
     }
 
-    /// Adds up the rows of an experiment.
+    /// Parses CSV rows of `experiment` and adds them up.
     ///
     /// # Errors
-    /// Names the line that is no row of it.
+    /// Returns a message with the number of the first line that is not a valid row of this experiment.
     pub fn of_csv(experiment: &'static Experiment, text: &str) -> Result<Measured, String> {
         let mut sum = Measured::nothing(experiment);
         let rows = (1..).zip(text.lines()).filter(|(_, row)| !row.is_empty() && *row != HEAD);
@@ -63,7 +63,7 @@ impl Measured {
     }
 }
 
-/// The places of its curve and its point, and what it counts.
+/// Parses a CSV row into the index of its curve, the index of its point, and its tally.
 fn read(experiment: &Experiment, row: &str) -> Option<(usize, usize, Tally)> {
     let [name, curve, x, seeds, hits] = row.split(',').collect::<Vec<_>>()[..] else { return None };
     let curve = experiment.curves.iter().position(|known| known.name == curve)?;

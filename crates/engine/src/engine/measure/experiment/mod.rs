@@ -1,4 +1,4 @@
-//! Chances, measured: the same script in thousands of runs, each with a seed of its own.
+//! Measures probabilities by playing the same script thousands of times, each time with a different seed.
 //!
 //! A seed decides latencies and random waits, and when the fault begins. The same seeds give the same counts on every
 //! machine, and the counts of different seeds can simply be added.
@@ -15,39 +15,40 @@ use crate::engine::script::{Performance, Script};
 use crate::kernel::{Rng, Seed, Span};
 use crate::text::Text;
 
-/// No step of a run has this number, so what is drawn for the script is independent of what is drawn in the run.
+/// The random stream for a script's placeholders. No step has this number, so the stream is independent of the run's.
 const BEFORE_THE_RUN: u64 = u64::MAX;
 
-/// How a chance depends on a number.
+/// An experiment that measures how a probability depends on a parameter.
 pub struct Experiment {
-    /// On the command line.
+    /// The experiment's name on the command line.
     pub name: &'static str,
     pub title: Text,
-    /// What happens in the runs.
+    /// A description of what happens in the runs.
     pub gloss: Text,
-    /// What the curves show.
+    /// The conclusion that the curves support.
     pub finding: Text,
-    /// What is varied, with its unit.
+    /// The label of the x axis: the parameter and its unit.
     pub x: Text,
-    /// What is counted.
+    /// The label of the y axis: the outcome whose probability is measured.
     pub y: Text,
     pub points: &'static [u64],
     pub curves: &'static [Curve],
-    /// What all curves have in common.
+    /// The part of the script that all curves share.
     pub script: &'static str,
-    /// Whether it has happened in a run with this `x`.
+    /// The test of whether the measured outcome happened in a run, given the value of `x`.
     pub happened: fn(&Performance, u64) -> bool,
-    /// Whether a logistic curve is said to fit.
+    /// Whether to fit a logistic curve to the results.
     pub is_logistic: bool,
 }
 
 pub struct Curve {
-    /// In a row of the results.
+    /// The curve's name in CSV rows.
     pub name: &'static str,
     pub title: Text,
-    /// How its script begins and ends, around what all curves have in common.
+    /// The lines that come before the experiment's shared script. Those in `end` come after it.
     ///
-    /// In a script, `{x}` is the point's value, `{x+1}` the next number, and `{0s..5s}` a time in between, drawn for each seed.
+    /// In a script, `{x}` is the point's value and `{x+1}` is that value plus one. `{0s..5s}` is a random time in that
+    /// range, drawn for each seed.
     pub begin: &'static str,
     pub end: &'static str,
 }
@@ -57,7 +58,7 @@ impl Experiment {
         [curve.begin, self.script, curve.end].concat()
     }
 
-    /// The run of one point and seed.
+    /// Plays the curve's script for one value of `x` and one seed. Returns `None` if the script does not parse.
     pub fn run(&self, curve: &Curve, x: u64, seed: u64) -> Option<Performance> {
         let text = self.script(curve).replace("{x}", &x.to_string());
         let text = text.replace("{x+1}", &(x + 1).to_string());
@@ -67,7 +68,7 @@ impl Experiment {
         Some(script.play())
     }
 
-    /// Whether it happens at each point, with one seed.
+    /// Measures every point of `curve` with one seed.
     pub fn measure(&self, curve: &Curve, seed: u64) -> Vec<Tally> {
         let varies = self.script(curve).contains("{x}");
         // If the script is the same for all points, so is the run.
@@ -80,20 +81,20 @@ impl Experiment {
         self.points.iter().map(tally).collect()
     }
 
-    /// The logistic curve through a curve's chances, if one is said to fit and there is a rise.
+    /// Fits a logistic curve to `tallies`, if `is_logistic` is set and the probability rises past one half.
     pub fn fit(&self, tallies: &[Tally]) -> Option<Logistic> {
         let chances = self.chances(tallies);
         let rises = chances.first()?.1 < 0.5 && chances.last()?.1 > 0.5;
         if self.is_logistic && rises { Logistic::fit(&chances) } else { None }
     }
 
-    /// Each point with its measured chance.
+    /// Returns each point's `x` value with its measured probability.
     pub fn chances(&self, tallies: &[Tally]) -> Vec<(f64, f64)> {
         self.points.iter().zip(tallies).map(|(x, tally)| (*x as f64, tally.share())).collect()
     }
 }
 
-/// Puts a time in place of each `{0s..5s}`.
+/// Replaces each range such as `{0s..5s}` with a random time in that range.
 fn drawn(text: &str, rng: &mut Rng) -> String {
     let mut parts = text.split(['{', '}']);
     let mut drawn = parts.next().unwrap_or_default().to_owned();

@@ -1,11 +1,11 @@
-//! How often something happened, and how sure that is.
+//! Counts how often an outcome happened, and computes its confidence interval.
 
 use std::ops::AddAssign;
 
-/// 95 % of a normal distribution are within so many standard deviations.
+/// The z-score for 95 % confidence, in standard deviations of a normal distribution.
 const SURE: f64 = 1.96;
 
-/// Tallies of different seeds can simply be added.
+/// The number of runs, and how many of them had the measured outcome. Tallies of different seeds can be added.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tally {
     pub seeds: u64,
@@ -17,7 +17,8 @@ impl Tally {
         self.hits as f64 / self.seeds.max(1) as f64
     }
 
-    /// Where the true chance is with a confidence of 95 %: Wilson's interval, which is right for chances near 0 and 1, too.
+    /// Returns the 95 % confidence interval of the probability. Uses Wilson's interval, which is also accurate near 0
+    /// and 1.
     pub fn interval(self) -> (f64, f64) {
         if self.seeds == 0 {
             return (0.0, 1.0);

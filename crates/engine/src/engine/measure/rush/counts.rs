@@ -1,38 +1,40 @@
-//! Adds up the dots of a row.
+//! Adds up the outcomes of the customers in one row of a rush hour.
 
 use super::{Dot, Kind};
 use crate::kernel::Span;
 use crate::ledger::Cents;
 use crate::sorted;
 
-/// The customers of one kind.
+/// The totals for all customers with the same kind of outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Counter {
     pub kind: Kind,
     pub customers: usize,
-    /// The money that their harm concerns.
+    /// The amount of money that is affected by the harm to these customers.
     pub cost: Cents,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
-    /// The kinds that occur, in their order.
+    /// One counter for each kind of outcome that occurs, sorted by kind.
     pub counters: Vec<Counter>,
-    /// The median of the waits for an answer, and their 99th percentile. An endless one is `None`.
+    /// The median and the 99th percentile of the wait for an answer, once any customer has an outcome. An inner `None`
+    /// is an endless wait.
     pub waits: Option<[Option<Span>; 2]>,
-    /// The same two among the customers who got an answer.
+    /// The median and the 99th percentile of the wait, among the customers who got an answer.
     pub waits_of_answered: [Option<Span>; 2],
     /// The number of customers who never get an answer.
     pub endless_waits: usize,
-    /// The runs in which two held the lock, without damage.
+    /// The number of runs that broke a law without damage, as when two workers held the lock.
     pub near_misses: usize,
-    /// The messages and payments of those who are no longer under way.
+    /// The number of messages for the customers who have an outcome. `payments` covers the same customers.
     messages: u64,
     payments: u64,
 }
 
 impl Counts {
-    /// Counts customers who have arrived: at a time, or without one in the end.
+    /// Counts the outcomes at time `now`, or the final outcomes if it is `None`. `dots` are the customers who have
+    /// arrived.
     pub fn of(dots: &[Dot], now: Option<Span>) -> Counts {
         let (mut counts, mut waits) = (Counts::default(), Vec::new());
         for dot in dots {
@@ -74,12 +76,12 @@ impl Counts {
         self.counters.iter().map(|counter| counter.customers).sum()
     }
 
-    /// Lists the counters of the red dots.
+    /// Lists the counters of harmed customers, who are shown as red dots.
     pub fn harmed(&self) -> impl Iterator<Item = &Counter> {
         self.counters.iter().filter(|counter| counter.kind.is_harm())
     }
 
-    /// Returns the messages for each payment, in tenths.
+    /// Returns the average number of messages per payment, times ten and rounded.
     pub fn tenths_of_messages(&self) -> Option<u64> {
         (10 * self.messages + self.payments / 2).checked_div(self.payments)
     }

@@ -1,4 +1,4 @@
-//! What became of one customer, and when.
+//! The outcome of one customer's run, which the page shows as a dot.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,10 +7,10 @@ use crate::engine::{Timeline, is_precursor};
 use crate::kernel::Span;
 use crate::ledger::{Booked, Books, Law, Payment, PaymentId, Settlement};
 
-/// An answer within this time came at once.
+/// The longest wait for which an answer counts as immediate.
 pub const AT_ONCE: Span = Span::s(10);
 
-/// How things stand for a customer.
+/// The status of a customer's requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Kind {
     UnderWay,
@@ -21,12 +21,12 @@ pub enum Kind {
     Unanswered,
     /// A payment was made, and its customer never heard of it.
     Untold,
-    /// The law at this place of [`Row::laws`](super::Row::laws) is broken, and that costs money.
+    /// The law at this index in [`Row::laws`](super::Row::laws) is broken, and that costs money.
     Broken(u8),
 }
 
 impl Kind {
-    /// Tells whether its dot is red.
+    /// Returns whether the customer was harmed, which is shown as a red dot.
     pub fn is_harm(self) -> bool {
         self >= Kind::Untold
     }
@@ -37,16 +37,16 @@ impl Kind {
 pub struct Dot {
     /// The answer that the customer saw.
     answer: Kind,
-    /// `None`: some request is open for ever.
+    /// The time at which the last request was answered or given up, or `None` if a request stays open for ever.
     answered: Option<u64>,
-    /// The law that has done harm first, and when.
+    /// The index of the first law whose breach did harm, and the time of the breach.
     broken: Option<(u8, u64)>,
     ends: u64,
     /// The longest wait for an answer, if each request had one.
     pub(super) wait: Option<u64>,
-    /// The cents that the harm concerns.
+    /// The amount of money that is affected by the harm, in cents.
     pub(super) cost: i64,
-    /// Whether two held the lock, and no damage came of it.
+    /// Whether a law broke without damage, as when two workers held the lock.
     pub(super) is_near_miss: bool,
     pub(super) messages: u32,
     pub(super) payments: u32,
@@ -88,7 +88,8 @@ impl Dot {
         }
     }
 
-    /// Tells how things stand at a time after the customer's arrival, or without one in the end.
+    /// Returns the customer's status at `now`, or the final status if it is `None`. `now` counts from the start of the
+    /// rush hour, and should not be before the customer's arrival.
     pub fn kind(&self, now: Option<Span>) -> Kind {
         let is_past =
             |time: Option<u64>| now.is_none_or(|now| time.is_some_and(|time| time <= now.as_us()));
@@ -112,7 +113,8 @@ fn is_pending(payment: &Payment) -> bool {
     payment.booked(Booked::Pending).next().is_some()
 }
 
-/// Sums the cents that a breach has moved too often, has taken beyond the balance, has lost, or leaves stuck.
+/// Returns the cost of a breach in cents. That is the first non-zero amount among repeated payments, overdrafts, money
+/// lost or created, and the last payment.
 fn cost(law: Law, books: &Books) -> i64 {
     if law == Law::A_STATUS_NEVER_GOES_BACK {
         return 0;
@@ -129,7 +131,7 @@ fn cost(law: Law, books: &Books) -> i64 {
     sums.into_iter().find(|cents| *cents != 0).map_or(0, i64::abs)
 }
 
-/// Follows a run, and notes when each of its payments is answered.
+/// A record of when each payment of a run was requested and answered.
 pub(super) struct Answers<'a> {
     requests: &'a [Request],
     payments: Vec<Awaited>,
@@ -147,12 +149,12 @@ impl<'a> Answers<'a> {
         Answers { requests, payments: Vec::new() }
     }
 
-    /// Looks at the step that a run has just taken.
+    /// Records the changes to payments in the step that `run` has just taken.
     pub(super) fn note(&mut self, run: &Timeline) {
         let now = run.now();
         for payment @ &Payment { id, .. } in &run.index().score().books.payments {
             let settlement = match payment.settlement {
-                // A scheduled job answers nobody. Its charge is the answer.
+                // A scheduled job sends no answer, so its charge counts as the answer.
                 Settlement::NotSubmitted if payment.times() > 0 => Settlement::Acknowledged,
                 told => told,
             };

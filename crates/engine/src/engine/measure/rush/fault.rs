@@ -8,10 +8,10 @@ use crate::sorted;
 
 /// The longest random pause, in seconds: twice the usual lease.
 const LONGEST_PAUSE: u64 = 60;
-/// A fault waits for the event of at most so many customers.
+/// The maximum number of customers whose runs are searched for the event that a fault waits for.
 const MOST_WATCHED: usize = 50;
 
-/// The effect of a fault. Nodes go by name, so that it fits the second row's protocol too.
+/// The effect of a fault. Nodes are identified by name, so that the fault also applies to the second row's protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Harm {
     Pause(String),
@@ -23,16 +23,17 @@ pub enum Harm {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fault {
     pub harm: Harm,
-    /// The time since the rush hour began.
+    /// The fault's start, as the time since the rush hour began.
     pub at: Span,
-    /// `None`: for ever.
+    /// The fault's duration, or `None` if it is permanent.
     pub lasts: Option<Span>,
-    /// A node and a verb. The fault then waits until that happens to a customer who arrives after `at`.
+    /// An optional event, as a node and a verb. The fault waits for that event in the run of a customer who arrives at
+    /// `at` or later.
     pub when: Option<(String, String)>,
 }
 
 impl Harm {
-    /// Names the node that it hits, or the two ends of its link.
+    /// Returns the name of the affected node, or the names of both ends of the affected link.
     pub fn nodes(&self) -> Vec<&str> {
         match self {
             Harm::Pause(node) | Harm::Crash(node) => vec![node],
@@ -40,7 +41,7 @@ impl Harm {
         }
     }
 
-    /// `None` if a node is not among these.
+    /// Returns the action that injects the fault, or `None` if one of its nodes is not in `names`.
     pub(super) fn action(&self, names: &[String]) -> Option<Action> {
         let find =
             |name: &String| Some(NodeId(names.iter().position(|known| known == name)? as u8));
@@ -57,7 +58,7 @@ impl Fault {
         self.lasts.map(|lasts| self.at + lasts)
     }
 
-    /// Tells whether it is in force at a time. Both ends count.
+    /// Returns whether the fault is active at `time`, including the moments of its start and end.
     pub fn covers(&self, time: Span) -> bool {
         self.at <= time && self.ends().is_none_or(|end| time <= end)
     }
@@ -81,7 +82,8 @@ impl fmt::Display for Fault {
 }
 
 impl RushHour {
-    /// Lists all faults by their final times, the random pauses too.
+    /// Lists all faults, including random pauses, sorted by start time. A fault that waits for an event gets that
+    /// event's time.
     pub(super) fn schedule(&self) -> Vec<Fault> {
         let mut planned: Vec<Fault> =
             self.faults.iter().cloned().chain(self.random_pauses()).collect();
@@ -109,7 +111,8 @@ impl RushHour {
         })
     }
 
-    /// Finds the moment just after an event, in the run of the first customer from `start` on who has it.
+    /// Returns the time just after an event, in the run of the first customer who arrives at `start` or later and has
+    /// that event.
     pub(super) fn moment_after(
         &self,
         (node, verb): &(String, String),

@@ -1,10 +1,11 @@
 //! Rush hour: many customers under one schedule of faults.
 //!
-//! Each customer is a run of its own, with its own seed. A shared fault is shifted by the customer's arrival, and one
-//! that began earlier is given at 0 s for the rest of its length. So customers share faults, but no capacity.
+//! Each customer has a separate run with its own seed. The time of a shared fault is made relative to the customer's
+//! arrival. A fault that began earlier is injected at 0 s for the rest of its duration. So customers share faults, but
+//! do not compete for capacity.
 //!
-//! A [`RushHour`] is the plan, a [`Row`] plays its customers, a [`Dot`] is what became of one, and [`Counts`] adds
-//! them up. The same plan gives the same counts on every machine.
+//! A [`RushHour`] is the plan, a [`Row`] plays its customers under one setup, a [`Dot`] is one customer's outcome, and
+//! [`Counts`] adds the outcomes up. The same plan gives the same counts on every machine.
 
 mod counts;
 mod dot;
@@ -26,20 +27,20 @@ use crate::protocols::Role;
 use crate::protocols::playground::Playground;
 use crate::protocols::settings::Value;
 
-/// No further customer arrives after so many.
+/// The maximum number of customers in a rush hour.
 pub const MOST_CUSTOMERS: usize = 10_000;
 pub const MOST_FAULTS: usize = 20;
-/// The restart that is offered as a fix.
+/// The time after which the offered "restart" fix brings a crashed node back.
 const RESTART: Span = Span::s(12);
 
 /// The plan of a rush hour.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RushHour {
     setup: Setup,
-    /// The values, in the order of [`Dial::ALL`].
+    /// The value of each parameter, in the order of [`Dial::ALL`].
     dials: [u32; Dial::ALL.len()],
     pub faults: Vec<Fault>,
-    /// The changes of the second row. Without any, there is no such row.
+    /// The changes that the second row applies to the setup. If this is empty, there is no second row.
     pub fix: Vec<Change>,
 }
 
@@ -50,7 +51,7 @@ impl RushHour {
             && !entry.knobs.run_programs()
     }
 
-    /// Plans 1,000 customers without a fault.
+    /// Plans 1,000 customers without faults. Returns `None` if the protocol has no rush hour.
     pub fn of(setup: &Setup) -> Option<RushHour> {
         RushHour::is_offered(setup.entry).then(|| RushHour {
             setup: Setup { seed: Seed::Number(1), ..setup.clone() },
@@ -73,7 +74,7 @@ impl RushHour {
         self.dials[dial as usize]
     }
 
-    /// Sets a dial to the nearest value that it has. A fault after the new last customer goes.
+    /// Sets a parameter, clamped to its range. Removes the faults that would now start after customers stop arriving.
     pub fn turn(&mut self, dial: Dial, value: u32) {
         self.dials[dial as usize] = value.clamp(*dial.range().start(), *dial.range().end());
         let length = self.length();
@@ -88,7 +89,7 @@ impl RushHour {
         self.expected().min(MOST_CUSTOMERS)
     }
 
-    /// Tells whether the limit on customers ends it early.
+    /// Returns whether `MOST_CUSTOMERS` ends the rush hour early.
     pub fn is_cut_short(&self) -> bool {
         self.expected() > MOST_CUSTOMERS
     }
@@ -98,12 +99,12 @@ impl RushHour {
         self.slot(self.customers())
     }
 
-    /// Returns the beginning of the time in which a customer arrives.
+    /// Returns the start of the time slot in which customer `nth` arrives.
     fn slot(&self, nth: usize) -> Span {
         Span::ms(nth as u64 * 1000 / u64::from(self.dial(Dial::Rate)))
     }
 
-    /// Returns when a customer arrives. They count from 0, in the order of arrival.
+    /// Returns the arrival time of customer `nth`. Customers count from 0, in the order of arrival.
     pub fn arrival(&self, nth: usize) -> Span {
         let width = self.slot(nth + 1).minus(self.slot(nth));
         self.slot(nth) + Span::ms(draw(self.seed(nth + 1), Draw::Arrival, width.as_ms()))
@@ -116,12 +117,13 @@ impl RushHour {
         next.find(|nth| self.arrival(*nth) > time).unwrap_or(self.customers())
     }
 
-    /// Returns the seed of the customer with this number. Number 0 stands for what all share.
+    /// Returns the seed of a customer, counted from 1. Number 0 gives the seed for the choices that all customers
+    /// share.
     fn seed(&self, number: usize) -> Seed {
         Seed::Number(u64::from(self.dial(Dial::Seed) - 1) * 100_000 + number as u64)
     }
 
-    /// Names the nodes that can have a fault: all but the customer's.
+    /// Returns the names of the nodes that can pause or crash: all except gateways.
     pub fn machines(&self) -> Vec<String> {
         let world = self.setup.open();
         let nodes = (0..).map(NodeId).zip(world.names());
@@ -154,7 +156,7 @@ impl RushHour {
             .collect()
     }
 
-    /// Tells whether changes turn a switch to its famous mistake.
+    /// Returns whether `changes` set a switch to a value that is marked as a mistake.
     pub fn is_mistake(&self, changes: &[Change]) -> bool {
         let settings = changed(&self.setup, changes).settings;
         changes.iter().any(|change| {
@@ -163,7 +165,7 @@ impl RushHour {
         })
     }
 
-    /// Prepares the row as it is, and the one with the fix if there is one.
+    /// Creates the row for the unchanged setup, and a second row for the fix if there is one.
     pub fn rows(&self) -> Vec<Row> {
         let schedule = self.schedule();
         let fixed = (!self.fix.is_empty()).then(|| Row::new(self, &schedule, &self.fix));
@@ -175,12 +177,12 @@ impl RushHour {
 #[derive(Clone, Copy)]
 enum Draw {
     Arrival,
-    /// The time before a customer's further request.
+    /// The time between a customer's arrival and one of their later requests.
     Gap(u64),
     PausedNode(u64),
     PauseStart(u64),
     PauseLength(u64),
-    /// Whether a message is lost. It is named by its link and its number there.
+    /// Whether a message is lost. The value identifies the message by its link and its sequence number on that link.
     Loss(u64),
     IsLate(u64),
     Delay(u64),
@@ -198,7 +200,7 @@ fn draw(seed: Seed, choice: Draw, bound: u64) -> u64 {
         Draw::IsLate(message) => (7, message),
         Draw::Delay(message) => (8, message),
     };
-    // The lower streams belong to the steps of a run.
+    // The lower stream numbers are used by the steps of a run.
     let stream: u64 = kind << 48 | nth;
     seed.rng(stream).span((Span::ZERO, Span::us(bound.saturating_sub(1)))).as_us()
 }

@@ -8,7 +8,7 @@ use crate::engine::script::{Change, changed};
 use crate::kernel::Span;
 use crate::protocols::settings::SettingError;
 
-/// The reason why options are refused. Texts are those that were typed.
+/// The reason why options are rejected. It quotes the invalid text as the user typed it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum OptionError {
     NotOffered(String),
@@ -16,10 +16,10 @@ pub enum OptionError {
     OutOfRange(Dial, String),
     Setting(SettingError),
     NoFault(String),
-    /// A node, and those that can have the fault.
+    /// The named node cannot have the fault. The list has the nodes that can.
     NoMachine(String, Vec<String>),
     NoEvent(String, String),
-    /// A fault's time, and the rush hour's length.
+    /// A fault starts after the rush hour. The values are the fault's start and the rush hour's duration.
     TooLate(Span, Span),
     TooManyFaults,
     NoFix(String),
@@ -29,16 +29,16 @@ const SET: &str = "set";
 const FAULT: &str = "fault";
 const FIX: &str = "fix";
 
-/// A number of a rush hour.
+/// A numeric parameter of a rush hour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dial {
-    /// Customers a second.
+    /// The number of customers per second.
     Rate,
-    /// The time during which they arrive.
+    /// The time during which customers arrive, in seconds.
     Seconds,
     /// Lost messages, in percent.
     Loss,
-    /// The most seconds by which one message in ten is late.
+    /// The maximum delay of a late message, in seconds. One message in ten is late.
     Delay,
     /// The number of random pauses.
     Pauses,
@@ -133,7 +133,8 @@ impl RushHour {
     pub fn with_options(setup: &Setup, options: &[(&str, &str)]) -> Result<RushHour, OptionError> {
         let mut plan =
             RushHour::of(setup).ok_or_else(|| OptionError::NotOffered(protocol(setup)))?;
-        // Settings decide which nodes there are, and dials for how long.
+        // Apply the options in this order: a fault is checked against the nodes, which depend on the settings, and
+        // against the duration, which depends on the dials.
         let known: Vec<_> =
             [SET].into_iter().chain(Dial::ALL.map(Dial::name)).chain([FAULT, FIX]).collect();
         if let Some((name, _)) = options.iter().find(|(name, _)| !known.contains(name)) {
@@ -192,7 +193,7 @@ impl RushHour {
         Ok(())
     }
 
-    /// Reads a change for the second row. `None`: the words have the form of none.
+    /// Parses a change for the second row. Returns `Ok(None)` if the words do not describe one.
     fn read_fix(&self, words: &[&str]) -> Result<Option<Change>, OptionError> {
         let arena = self.setup.entry.arena.id;
         Ok(match *words {

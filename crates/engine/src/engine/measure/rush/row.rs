@@ -8,13 +8,14 @@ use crate::engine::{Instruction, Rule, Timeline, Trigger};
 use crate::kernel::{Action, NodeId, Rng, Seed, Span, Step};
 use crate::ledger::Law;
 
-/// A run that is not quiet by then is judged as it stands.
+/// The step limit of a customer's run. A run that reaches it is judged in its state at that step.
 const MOST_STEPS: usize = 5_000;
-/// A customer's further request comes within this time of the first.
+/// The maximum time between a customer's first request and each later one.
 pub(crate) const LONGEST_GAP: Span = Span::s(10);
-/// Messages are lost and late for this long after a customer arrives. Later ones are no part of the rush hour.
+/// The time after a customer's arrival during which messages can be lost or delayed. After it, the rush hour is over
+/// for that customer.
 const UNRELIABLE_FOR: Span = Span::s(300);
-/// One message in so many is late.
+/// The number of messages per late message, on average.
 const LATE_ONE_IN: u64 = 10;
 
 /// All customers under one setup.
@@ -26,18 +27,19 @@ pub struct Row {
     pub faults: Vec<Fault>,
     /// The nodes that have a fault in the schedule, but are not in this row's protocol.
     pub missing: Vec<String>,
-    /// The laws in the protocol's own words. A dot names one by its place here.
+    /// The laws, worded for this protocol. A `Dot` refers to a law by its index here.
     pub laws: Vec<Law>,
     names: Vec<String>,
     /// The customer's commands, each with the node that takes it.
     requests: Vec<(u16, NodeId)>,
 }
 
-/// A customer's request, in the time of their run.
+/// A customer's request. Its times count from the start of that customer's run.
 #[derive(Clone, Copy)]
 pub(super) struct Request {
     pub(super) wanted: Span,
-    /// Later if its node is away, and `None` if that never comes back.
+    /// The time at which the request is made. It is later than `wanted` if the node is down or paused, and `None` if
+    /// the node never recovers.
     pub(super) made: Option<Span>,
     command: u16,
 }
@@ -57,7 +59,7 @@ impl Row {
                 fault.lasts = fault.lasts.into_iter().chain(restart).min();
             }
             let nodes = fault.harm.nodes();
-            // A node that is away cannot fail again.
+            // A node or link that has an active fault cannot fail again.
             let is_away = |other: &Fault| other.harm.nodes() == nodes && other.covers(fault.at);
             match nodes.iter().find(|node| !names.iter().any(|name| name == *node)) {
                 Some(node) if missing.iter().any(|known| known == node) => {}
@@ -91,7 +93,8 @@ impl Row {
         (alike > 1).then(|| self.names[asked].as_str())
     }
 
-    /// Counts the first dots of an earlier row that are the same in this one: their runs were over before the two differ.
+    /// Returns how many leading `dots` of the `earlier` row can be reused in this row. Their runs ended before the
+    /// first fault in which the rows differ.
     pub fn keeps(&self, earlier: &Row, dots: &[Dot]) -> usize {
         if (&self.plan, &self.setup) != (&earlier.plan, &earlier.setup) {
             return 0;
@@ -137,7 +140,7 @@ impl Row {
         (run, dot)
     }
 
-    /// Times a customer's requests. One whose node is away is made as soon as that is back.
+    /// Schedules a customer's requests. A request to a crashed or paused node is made as soon as the node recovers.
     fn requests_from(&self, arrival: Span, seed: Seed) -> Vec<Request> {
         let request = |(nth, &(command, node)): (u64, &(u16, NodeId))| {
             let gap = if nth == 0 { 0 } else { draw(seed, Draw::Gap(nth), LONGEST_GAP.as_ms()) };
@@ -177,7 +180,8 @@ impl Row {
     }
 }
 
-/// Names a message by its link and its number there, so that both rows lose the same ones as long as their runs agree.
+/// Identifies a message by its link and its sequence number on that link, so that both rows lose the same messages as
+/// long as their runs agree.
 fn name_of_message(run: &Timeline, number: usize) -> u64 {
     let messages = run.index().messages();
     let link = (messages[number].from, messages[number].to);

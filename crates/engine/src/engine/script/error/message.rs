@@ -5,7 +5,8 @@ use crate::engine::script::{MOST_BYTES, MOST_LINES};
 use crate::text::{Lang, Short, Text, fill};
 
 impl ErrorKind {
-    /// Says the cause and the remedy. The English has no capital and no full stop, as it may follow the line's number.
+    /// Describes the error and how to fix it. The English text starts in lower case and has no full stop, as it may
+    /// follow a line number.
     pub(crate) fn say(&self, lang: Lang) -> String {
         if let Some(text) = self.about_fix_it() {
             return text.say(lang).into();
@@ -183,7 +184,7 @@ impl Want {
 }
 
 impl Name {
-    /// Returns the noun. Its English plural adds an s.
+    /// Returns the noun for this kind of name. Callers form the English plural by adding an "s".
     const fn text(self) -> Text {
         match self {
             Name::Protocol => Text::new("protocol", "协议"),

@@ -1,7 +1,7 @@
-//! The mistakes that only Fix it can have.
+//! The script errors that are specific to a lesson's Fix it exercise.
 //!
-//! The public [`ErrorKind`] cannot gain a variant. So each travels as an [`ErrorKind::Follows`] that names the line
-//! which the script lacks.
+//! Adding a variant to the public [`ErrorKind`] would be a breaking change. So each error is encoded as an
+//! [`ErrorKind::Follows`] that names the missing line.
 
 use crate::engine::script::ErrorKind;
 use crate::text::Text;
@@ -16,7 +16,7 @@ pub(super) const NUMBER_OF_FIXES: ErrorKind = ErrorKind::Follows { line: "fix TI
 pub(in crate::engine::script) const BESIDE_SEQUELS: ErrorKind = ErrorKind::Follows { line: "run" };
 
 impl ErrorKind {
-    /// Explains a mistake that only Fix it can have.
+    /// Returns the message for an error that is specific to Fix it, or `None` for any other error.
     pub(crate) fn about_fix_it(&self) -> Option<Text> {
         let (en, zh) = match *self {
             NO_GOAL => (

@@ -1,7 +1,7 @@
 //! Fix it: the fixes that a lesson offers, and the attack that judges them.
 //!
-//! These lines change nothing about the run, and the public [`Script`] cannot gain a field. So [`Script::parse`] only
-//! checks them, and a [`FixableScript`] holds them.
+//! The lines of Fix it do not affect the run, and adding a field to the public [`Script`] would be a breaking change.
+//! So [`Script::parse`] only checks them, and a [`FixableScript`] holds them.
 
 mod flaw;
 mod read;
@@ -20,20 +20,20 @@ use crate::kernel::Span;
 use crate::ledger::Law;
 use crate::text::Said;
 
-/// A script with its Fix it.
+/// A script with its Fix it exercise, if it has one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FixableScript {
     pub script: Script,
     pub fix_it: Option<FixIt>,
 }
 
-/// A lesson's candidate fixes, and the terms on which all of them are judged.
+/// A lesson's candidate fixes, and the goal and attack by which all of them are judged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FixIt {
     pub goal: Goal,
     pub(crate) attack: Attack,
     pub remains: Vec<Remains>,
-    /// Two to four, as written.
+    /// The two to four candidate fixes, in the script's order.
     pub fixes: Vec<Fix>,
 }
 
@@ -45,36 +45,37 @@ pub struct Goal {
     pub text: Said,
 }
 
-/// The search that each fix must stand.
+/// The search that each fix must survive.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Attack {
     pub(crate) faults: AllowedFaults,
     /// The `attack set` lines.
     pub(crate) settings: Vec<Change>,
-    /// Whether a crash may last for ever, and blocking fails.
+    /// Whether a crash may last for ever. A fix then fails if it blocks.
     pub(crate) blocking: bool,
-    /// The steps of the lesson's run that come before the search.
+    /// The number of steps of the lesson's run that are played before the search starts.
     pub(crate) after: Option<u32>,
 }
 
 /// The faults of a search: `1 pause crash of worker-a`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct AllowedFaults {
-    /// The limit for all kinds together.
+    /// The maximum number of faults of all kinds together.
     pub(crate) most: u8,
-    /// The kinds as written. If the line names none, all but those of clocks.
+    /// The kinds of faults that the line names. If it names none, all kinds except clock faults.
     pub(crate) kinds: Vec<Fault>,
-    /// Nodes by name, as a fix's protocol may number them otherwise or lack some. Empty for all.
+    /// The nodes that may fail, or an empty list if all may. They are given by name, as a fix's protocol may number
+    /// them differently or lack some.
     pub(crate) victims: Vec<String>,
 }
 
 /// A problem that a good fix may leave, as it is another lesson's subject.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remains {
-    /// That lesson's id. The engine knows no lessons, so it may name none.
+    /// The id of the lesson about this problem. The engine cannot check that such a lesson exists.
     pub lesson: String,
     pub(crate) law: Law,
-    /// `None` for the attack's own.
+    /// The faults with which to search for the problem, or `None` to use those of the attack.
     pub(crate) faults: Option<AllowedFaults>,
 }
 
@@ -87,11 +88,11 @@ pub struct Fix {
     /// One or more of [`Change::Set`], [`Change::Run`] and [`Change::Restart`].
     pub(crate) changes: Vec<Change>,
     pub expected: Option<Expected>,
-    /// The reason for its answer, and its cost; may be empty.
+    /// The explanation of the fix's result and of its cost; may be empty.
     pub because: Said,
 }
 
-/// The answer that an author expects for a fix. A learner gets the search's instead.
+/// The result that the author expects for a fix. The learner is shown the search's actual result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Expected {
     Fails,
@@ -120,7 +121,8 @@ impl Fix {
         })
     }
 
-    /// Returns the lesson and the terms on which the fix is judged. With a restart, no crash lasts for ever.
+    /// Returns the script and the exercise by which this fix is judged. If the fix restarts nodes, both are changed so
+    /// that no crash lasts for ever.
     pub fn terms(&self, lesson: &Script, fix_it: &FixIt) -> (Script, FixIt) {
         let Some(after) = self.restart() else { return (lesson.clone(), fix_it.clone()) };
         let cure = Cure { changes: vec![Change::Restart(after)], moves: Vec::new() };
@@ -142,7 +144,7 @@ impl Expected {
     const ALL: [Expected; 4] =
         [Expected::Fails, Expected::Broken, Expected::Remains, Expected::Holds];
 
-    /// Returns the word after `answer`.
+    /// Returns the word that follows `answer` in a script.
     pub const fn name(self) -> &'static str {
         match self {
             Expected::Fails => "fails",

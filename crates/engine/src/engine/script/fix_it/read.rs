@@ -15,7 +15,7 @@ use crate::ledger::Law;
 
 const MOST_FIXES: usize = 4;
 
-/// No search of more faults would end.
+/// The maximum number of faults in an attack. A search with more would not finish.
 const MOST_FAULTS: u64 = 9;
 
 type Read<T> = Result<T, ScriptError>;
@@ -27,12 +27,13 @@ pub(in crate::engine::script) struct Lines<'t> {
     fixes: Vec<Words<'t>>,
     /// The `goal`, `attack` and `remains` lines.
     terms: Vec<Words<'t>>,
-    /// Whether a `because` would be a fix's, not a question's.
+    /// Whether the previous line belongs to a fix. A `because` line then belongs to that fix, not to a question.
     is_in_fix: bool,
 }
 
 impl<'t> Lines<'t> {
-    /// Takes a line if it is one of Fix it. A protocol's own command may begin with the same word, and stays a move.
+    /// Stores `line` and returns `true` if it belongs to Fix it. A protocol's command that begins with the same word is
+    /// still a move.
     pub(in crate::engine::script) fn take(&mut self, line: &Words<'t>, known: &Vocabulary) -> bool {
         let first = line.peek_text();
         let is_of_fix =
@@ -46,7 +47,7 @@ impl<'t> Lines<'t> {
         is_taken
     }
 
-    /// Reads the lines that were taken, if any. Mistakes go to the `reader`.
+    /// Parses the stored lines, if there are any. Reports errors to `reader`.
     pub(in crate::engine::script) fn read(
         &self,
         setup: &Setup,
@@ -127,7 +128,7 @@ impl<'t> Lines<'t> {
     }
 }
 
-/// The things that may be said only once, each with the line that has said it.
+/// The items that may appear only once, each with the line on which it appeared.
 #[derive(Default)]
 struct Given(Vec<(String, u32)>);
 
@@ -141,7 +142,7 @@ impl Given {
     }
 }
 
-/// The terms that have been read so far.
+/// The `goal`, `attack` and `remains` lines that have been parsed so far.
 #[derive(Default)]
 struct Terms {
     /// The lesson's setup, and then that of each fix.
@@ -206,7 +207,7 @@ fn subject(change: &Change) -> &str {
     }
 }
 
-/// Skips words that only make a line read better. Tells whether the line goes on.
+/// Skips the words in `fillers`, which only make a line easier to read. Returns whether any words are left.
 fn skip(words: &mut Words<'_>, fillers: &[&str]) -> bool {
     while fillers.contains(&words.peek_text()) {
         words.take();
