@@ -1,6 +1,6 @@
 //! Work on several threads, where there are any.
 
-/// One in a browser.
+/// Returns the number of threads available, which is 1 in a browser.
 pub fn all_threads() -> usize {
     #[cfg(target_arch = "wasm32")]
     return 1;
@@ -13,7 +13,7 @@ pub fn for_each<T>(_: usize, items: impl Iterator<Item = T>, work: impl Fn(T)) {
     items.for_each(work);
 }
 
-/// Each thread takes the next item when it is done with one.
+/// Calls `work` on every item, using up to `threads` threads. Each thread takes the next item as soon as it is free.
 #[cfg(not(target_arch = "wasm32"))]
 pub fn for_each<T>(threads: usize, items: impl Iterator<Item = T> + Send, work: impl Fn(T) + Sync) {
     use std::sync::{Mutex, PoisonError};

@@ -5,13 +5,13 @@ use std::fmt::Display;
 use crate::kernel::Span;
 use crate::text::Text;
 
-/// Something to be read.
+/// A text for the user that can be rendered in any language.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Phrase {
-    /// The same in every language: a number, a name, a key.
+    /// Text that is the same in every language, such as a number, a name or a key.
     Data(String),
     Time(Span),
-    /// Words, and what stands for each `{}`.
+    /// A translated template, and the value for each `{}` in it.
     Words(Text, Vec<Phrase>),
 }
 
@@ -21,7 +21,7 @@ impl<T: Display> From<T> for Phrase {
     }
 }
 
-/// Compiled once, not once a type.
+/// Converts `data` to a string. Takes a trait object, so that the code is compiled once and not for each type.
 #[inline(never)]
 pub fn printed(data: &dyn Display) -> String {
     data.to_string()
@@ -34,13 +34,13 @@ impl From<Text> for Phrase {
 }
 
 impl Text {
-    /// Puts values into it, one for each `{}`.
+    /// Creates a phrase from this template and one value for each `{}`.
     pub fn with<const N: usize>(self, values: [Phrase; N]) -> Phrase {
         Phrase::Words(self, values.into())
     }
 }
 
-/// A phrase in English and in Chinese, with a value for each `{}`.
+/// Creates a phrase from an English template, a Chinese template and one value for each `{}`.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! phrase {

@@ -3,8 +3,8 @@
 //! `slice::sort` is compiled anew for each type and each closure, some 5 KB every time. So is the sort behind a
 //! `LiteMap`'s `collect` and `extend`. Code that is part of the page's program calls these functions instead.
 //!
-//! That program is compiled for size, the laboratory's for speed. For size too, its small maps are sorted vectors
-//! (`litemap`).
+//! The page's program is optimised for size, whereas the web worker's is optimised for speed. Code size is also the
+//! reason why small maps are sorted vectors (`litemap`).
 
 use std::cmp::Ordering;
 
@@ -26,7 +26,7 @@ pub fn sort_by<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
     }
 }
 
-/// Lists for each place, from the first, the place to swap it with.
+/// Returns the swaps that sort the items: for each index in ascending order, the index to swap it with.
 fn swaps(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
     let mut from: Vec<usize> = (0..count).collect();
     from.sort_by(|one, other| compare(*one, *other));
@@ -39,14 +39,14 @@ fn swaps(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize>
     from
 }
 
-/// Collects pairs into a map. Of those with the same key, the last one stays.
+/// Collects pairs into a map. If a key occurs several times, its last value wins.
 pub fn map<K: Ord, V>(pairs: impl IntoIterator<Item = (K, V)>) -> LiteMap<K, V> {
     let mut map = LiteMap::new();
     extend(&mut map, pairs);
     map
 }
 
-/// Inserts pairs into a map, each in place of the one with its key.
+/// Inserts pairs into `map`, replacing the values of existing keys.
 pub fn extend<K: Ord, V>(map: &mut LiteMap<K, V>, pairs: impl IntoIterator<Item = (K, V)>) {
     for (key, value) in pairs {
         map.insert(key, value);
@@ -57,7 +57,7 @@ pub fn extend<K: Ord, V>(map: &mut LiteMap<K, V>, pairs: impl IntoIterator<Item 
 mod tests {
     use super::*;
 
-    /// Every list of up to five keys from 0 to 4, each with its place.
+    /// Returns every list of up to five keys from 0 to 4. Each key is paired with its index.
     fn lists() -> impl Iterator<Item = Vec<(u32, u32)>> {
         let list = |length, digits: u32| (0..length).map(move |at| (digits / 5u32.pow(at) % 5, at));
         (0..=5)

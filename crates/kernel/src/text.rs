@@ -23,10 +23,10 @@ pub enum Lang {
 }
 
 impl Lang {
-    /// In the order in which they are offered.
+    /// All languages, in the order in which they are offered to the user.
     pub const ALL: [Lang; 2] = [Lang::En, Lang::Zh];
 
-    /// The BCP 47 tag, for the page's `lang` attribute.
+    /// Returns the BCP 47 tag, for the page's `lang` attribute.
     pub const fn tag(self) -> &'static str {
         match self {
             Lang::En => "en",
@@ -34,7 +34,7 @@ impl Lang {
         }
     }
 
-    /// As scripts write it.
+    /// Returns the two-letter language code that scripts use.
     pub const fn short(self) -> &'static str {
         match self {
             Lang::En => "en",
@@ -49,7 +49,7 @@ impl Lang {
         }
     }
 
-    /// Where there is room for nothing longer.
+    /// Returns a label of one or two characters, for places where the language's name does not fit.
     pub const fn sign(self) -> &'static str {
         match self {
             Lang::En => "EN",
@@ -57,7 +57,7 @@ impl Lang {
         }
     }
 
-    /// The language for a browser's tag such as `zh-CN`.
+    /// Returns the language for a browser's tag such as `zh-CN`, or `None` if it is not supported.
     pub fn of_tag(tag: &str) -> Option<Lang> {
         let primary = tag.split(['-', '_']).next()?.to_ascii_lowercase();
         match primary.as_str() {
@@ -88,7 +88,7 @@ impl Text {
     }
 }
 
-/// What somebody has written in their own language, with translations, if there are any.
+/// A text in its author's language, with optional translations.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Said {
     pub own: String,
@@ -112,7 +112,7 @@ impl From<&str> for Said {
     }
 }
 
-/// Puts values into a sentence: one for each `{}` in order, or the one that a number names, from `{0}`.
+/// Fills the placeholders in `sentence`. `{}` takes the next value, and `{0}`, `{1}` and so on select a value by index.
 pub fn fill(sentence: &str, values: &[impl AsRef<str>]) -> String {
     let mut filled = String::with_capacity(sentence.len() + 16);
     let (mut rest, mut next) = (sentence, 0);
@@ -126,7 +126,7 @@ pub fn fill(sentence: &str, values: &[impl AsRef<str>]) -> String {
     filled + rest
 }
 
-/// `law: holds`
+/// Joins `label` and `value` with the language's colon, as in `law: holds`.
 pub fn labelled(lang: Lang, label: &str, value: &str) -> String {
     fill(Text::new("{}: {}", "{}：{}").say(lang), &[label, value])
 }
@@ -146,7 +146,7 @@ pub fn escaped(text: &str) -> String {
     escaped
 }
 
-/// What somebody else wrote, cut to fit a message.
+/// A wrapper that prints at most 40 characters of a text, for quoting a user's input in a message.
 pub struct Short<'t>(pub &'t str);
 
 impl fmt::Display for Short<'_> {

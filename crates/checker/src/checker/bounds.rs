@@ -1,18 +1,18 @@
 //! Bounds of a search.
 
-/// Where a search gives up. A verdict that a bound prevents is
+/// The limits at which a search stops. If a limit prevents a verdict, the result is
 /// [`Unfinished`](super::Verdict::Unfinished), never `Holds`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Bounds {
-    /// States this many actions away from the start are checked, but not expanded.
+    /// The maximum depth. States this many actions away from the start are checked, but not expanded.
     pub depth: u32,
-    /// The most distinct states.
+    /// The maximum number of distinct states.
     pub states: u32,
-    /// The most memory.
+    /// The maximum memory use, as the search estimates it.
     pub bytes: u64,
 }
 
 impl Bounds {
-    /// States are numbered with 32 bits, and the last number stands for "none".
+    /// The widest possible bounds. States are numbered with 32 bits, and the last number is reserved for "no state".
     pub const NONE: Bounds = Bounds { depth: u32::MAX, states: u32::MAX, bytes: u64::MAX };
 }

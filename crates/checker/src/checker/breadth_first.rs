@@ -1,8 +1,8 @@
 //! Breadth-first search: every counterexample is a shortest one.
 //!
-//! It goes in rounds. Each round expands a block of states on all threads and drops successors that
-//! earlier rounds have seen. Of the others, equal ones are admitted once: the first in the order of
-//! parents and actions. So the result is that of a single thread.
+//! The search runs in rounds. Each round expands a block of states on all threads and drops the successors that earlier
+//! rounds have seen. If several new successors are equal, it keeps the first in the order of parents and actions. So
+//! the result is the same as on a single thread.
 
 use std::collections::VecDeque;
 
@@ -13,7 +13,7 @@ use super::table::Table;
 use super::{Bounds, Model, Statistics, Why};
 use crate::parallel::for_each;
 
-/// What a search works with.
+/// The model, properties and options that every search strategy needs.
 pub(super) struct Context<'a, M: Model> {
     pub(super) model: &'a M,
     pub(super) judge: &'a mut Judge<M>,
@@ -22,16 +22,16 @@ pub(super) struct Context<'a, M: Model> {
     pub(super) threads: usize,
 }
 
-/// States expanded in a round.
+/// The maximum number of states expanded in one round.
 const ROUND: usize = 4096;
 
-/// Fewer states than this are not worth a second thread.
+/// The minimum number of states for which a round uses more than one thread.
 const WORTH_A_THREAD: usize = 256;
 
-/// Each table of fingerprints is filled by one thread.
+/// The number of fingerprint tables. In a breadth-first round, each table is filled by one thread.
 pub(super) const SHARDS: usize = 16;
 
-/// The table of a fingerprint. (Its low bits say where in the table.)
+/// Returns the index of the table that stores `fingerprint`. Uses the high bits, as the low bits select the slot.
 pub(super) fn shard(fingerprint: u128) -> usize {
     (fingerprint >> 124) as usize
 }
@@ -55,8 +55,7 @@ pub(super) struct BreadthFirst<M: Model> {
     /// the number of the first state of `level`.
     expanded: u32,
     waiting_bytes: u64,
-    /// Memory of the last round besides what waits: the expanded states and the duplicates among their
-    /// successors.
+    /// The last round's temporary memory: the expanded states and the duplicates among their successors.
     passing_bytes: u64,
     /// Successors of the last round, not admitted yet.
     parts: Vec<Part<M>>,
@@ -64,11 +63,11 @@ pub(super) struct BreadthFirst<M: Model> {
     pub(super) statistics: Statistics,
 }
 
-/// What one table admitted in a round: candidates as (part, position in the part).
+/// The candidates that one table accepted as new in a round, each as (part, position in the part).
 #[derive(Default)]
 struct Admitted {
     places: Vec<(u32, u32)>,
-    /// Those that decide a property, with its number.
+    /// The accepted candidates that decide a property, each as (part, position, index of the property).
     decisive: Vec<(u32, u32, usize)>,
 }
 
@@ -141,7 +140,7 @@ impl<M: Model> BreadthFirst<M> {
         self.expanded += states.len() as u32;
     }
 
-    /// Admits the new states of the last round.
+    /// Deduplicates the last round's successors, checks the new states and queues them for expansion.
     fn admit(&mut self, cx: &mut Context<'_, M>) -> Option<End> {
         let candidates: usize = self.parts.iter().map(|part| part.candidates.len()).sum();
         let threads = if candidates < WORTH_A_THREAD { 1 } else { cx.threads };
@@ -227,7 +226,7 @@ impl<M: Model> BreadthFirst<M> {
 }
 
 impl Admitted {
-    /// Picks the candidates of this table that it has not seen.
+    /// Inserts the candidates of `shard` into `seen`. Records which are new, and which properties they decide.
     fn choose<M: Model>(
         &mut self,
         model: &M,

@@ -2,8 +2,8 @@
 
 use std::collections::VecDeque;
 
-/// A directed graph. Nodes are numbered in the order of [`begin`](Graph::begin). Edges may point to
-/// nodes that never began.
+/// A directed graph. Nodes are numbered in the order in which [`begin`](Graph::begin) adds them. Edges may point to
+/// nodes that were never added.
 #[derive(Default)]
 pub(super) struct Graph {
     /// Where the edges of each node start in `edges`.
@@ -38,7 +38,7 @@ impl Graph {
         &self.edges[begin..end]
     }
 
-    /// A shortest cycle through the first node that is on one, starting there.
+    /// Finds the lowest-numbered node that is on a cycle, and returns a shortest cycle that starts at that node.
     pub(super) fn nearest_cycle(&self) -> Option<Vec<u32>> {
         let components = self.components();
         let nodes = 0..self.len() as u32;
@@ -49,7 +49,7 @@ impl Graph {
         nodes.into_iter().find(is_on_cycle).map(|node| self.cycle_through(node))
     }
 
-    /// The strongly connected component of each node: Tarjan, *Depth-First Search and Linear Graph
+    /// Returns the strongly connected component of each node. Follows Tarjan, *Depth-First Search and Linear Graph
     /// Algorithms* (1972), with an explicit stack.
     fn components(&self) -> Vec<u32> {
         let mut tarjan = Tarjan {
@@ -67,7 +67,7 @@ impl Graph {
         tarjan.component
     }
 
-    /// `node` must be on a cycle.
+    /// Returns a shortest cycle through `node`, which must be on a cycle.
     fn cycle_through(&self, node: u32) -> Vec<u32> {
         let mut from = vec![UNVISITED; self.len()];
         let mut queue = VecDeque::from([node]);
@@ -92,9 +92,9 @@ impl Graph {
 }
 
 struct Tarjan {
-    /// When each node was visited.
+    /// Each node's position in the order of visits.
     order: Vec<u32>,
-    /// The earliest node known to be reachable in the same component.
+    /// Each node's low link: the lowest `order` known to be reachable from it in the same component.
     low: Vec<u32>,
     component: Vec<u32>,
     /// Nodes whose component is not complete yet.
@@ -143,7 +143,7 @@ impl Tarjan {
         *low = to.min(*low);
     }
 
-    /// The first node of a component completes it.
+    /// Finishes the visit of `node`. If it is the root of a component, pops that component off the stack.
     fn leave(&mut self, node: u32) {
         if self.low[node as usize] == self.order[node as usize] {
             while let Some(member) = self.open.pop() {

@@ -1,8 +1,8 @@
 //! Depth-first search (Tarjan, *Depth-First Search and Linear Graph Algorithms*, SIAM Journal on Computing, 1972):
 //! besides the fingerprints seen, each thread keeps only one run in memory.
 //!
-//! A thread without work takes over half of what another one has left where its run began. Which run reaches a
-//! state first then depends on the threads, but not which states there are.
+//! An idle thread steals half of another thread's untried actions, at the state nearest to the start that has any.
+//! Thread timing can change which run reaches a state first, but not the set of states.
 
 use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
 use std::sync::{Mutex, PoisonError};
@@ -16,13 +16,13 @@ use super::table::Table;
 use super::{Model, Statistics, Why};
 use crate::parallel::for_each;
 
-/// Actions that a thread tries in a round. Between two rounds the threads share their work.
+/// The maximum number of steps that a thread takes in one round. Work is redistributed between rounds.
 const ROUND: usize = 4096;
 
 pub(super) struct DepthFirst<M: Model> {
     initial: std::vec::IntoIter<M::State>,
     seen: Seen,
-    /// One for each thread.
+    /// The search stack of each thread.
     runs: Vec<Run<M>>,
     pub(super) statistics: Statistics,
 }
@@ -30,19 +30,20 @@ pub(super) struct DepthFirst<M: Model> {
 /// All states that were reached.
 struct Seen {
     symmetry: bool,
-    /// Several, as one that grows is there twice, and threads rarely want the same one.
+    /// The fingerprints, in shards. Sharding reduces lock contention, and also peak memory, as a table is
+    /// copied when it grows.
     tables: Vec<Mutex<Table<()>>>,
     distinct: AtomicU32,
-    /// The most distinct states.
+    /// The maximum number of distinct states.
     most: u32,
 }
 
-/// What a thread has under way, and what it has seen.
+/// One thread's search stack, findings and counters.
 struct Run<M: Model> {
     frames: Vec<Frame<M>>,
     held: MemoryUse,
     spare: Vec<Vec<M::Action>>,
-    /// States that decide a property, with its number.
+    /// The properties decided in this round: each property's index, and the path that decides it.
     decided: Vec<(usize, Path<M>)>,
     expanded: u64,
     generated: u64,
@@ -54,7 +55,7 @@ struct Run<M: Model> {
 struct Frame<M: Model> {
     state: M::State,
     actions: Vec<M::Action>,
-    /// The last action tried leads to the frame above.
+    /// The number of actions tried. The last of them leads to the next frame on the stack.
     tried: usize,
 }
 
@@ -127,7 +128,7 @@ impl<M: Model> DepthFirst<M> {
 }
 
 impl Seen {
-    /// Whether a state is reached for the first time. `None`: there are too many.
+    /// Marks `state` as seen and returns whether it is new. Returns `None` if it would exceed the limit on states.
     fn admit<M: Model>(&self, model: &M, state: &M::State) -> Option<bool> {
         let fingerprint = fingerprint(model, self.symmetry, state);
         let mut table =
@@ -180,7 +181,7 @@ impl<M: Model> Run<M> {
         let mut decided = Vec::new();
         judge.check(model, &state, |claim| decided.push(claim));
         for claim in decided {
-            // The first path is enough, and the judge hears of it only after the round.
+            // Keep only the first path. The judge reports the property as undecided until the round ends.
             if !self.decided.iter().any(|(known, _)| *known == claim) {
                 self.decided.push((claim, self.path(&state)));
             }
@@ -209,7 +210,7 @@ impl<M: Model> Run<M> {
         }
     }
 
-    /// The run to a successor of the state on top.
+    /// Returns the path to `last`, a successor of the state on top of the stack.
     fn path(&self, last: &M::State) -> Path<M> {
         let mut states = self.frames.iter().map(|frame| &frame.state).chain([last]).cloned();
         let tried = self.frames.iter().map(|frame| frame.actions[frame.tried - 1].clone());
@@ -217,13 +218,14 @@ impl<M: Model> Run<M> {
         Path { initial, steps: tried.zip(states).collect() }
     }
 
-    /// How many steps from the start something is left to try.
+    /// Returns the depth of the first frame that has untried actions, or `usize::MAX` if there is none.
     fn nearest_choice(&self) -> usize {
         let place = self.frames.iter().position(|frame| frame.tried < frame.actions.len());
         place.unwrap_or(usize::MAX)
     }
 
-    /// Gives away half of what is left to try there, with the run that leads there.
+    /// Removes half of the untried actions from the first frame that has any. Returns them as a stack for another
+    /// thread, including the frames that lead there.
     fn split(&mut self) -> Option<Vec<Frame<M>>> {
         let nearest = self.nearest_choice();
         let (before, from) = self.frames.split_at_mut_checked(nearest)?;

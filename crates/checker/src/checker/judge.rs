@@ -5,11 +5,11 @@ use super::{Counterexample, Expectation, Finding, Model, Path, Property, Verdict
 /// The properties of a model, and the runs that decided them.
 pub(super) struct Judge<M: Model> {
     claims: Vec<Claim<M>>,
-    /// Those that no state has decided yet.
+    /// The indices of the `Always` and `Reachable` properties that no state has decided yet.
     open: Vec<usize>,
 }
 
-/// One state can break what should always hold, or witness what should be reachable.
+/// A property and the path that decided it, if any: a counterexample for `Always`, or a witness for `Reachable`.
 struct Claim<M: Model> {
     property: Property<M>,
     decided: Option<Path<M>>,
@@ -38,7 +38,7 @@ impl<M: Model> Judge<M> {
         Judge { claims, open }
     }
 
-    /// Reports the open properties that a state decides.
+    /// Calls `decided` with the index of each undecided property that `state` decides.
     pub(super) fn check(&self, model: &M, state: &M::State, mut decided: impl FnMut(usize)) {
         for &claim in &self.open {
             if self.claims[claim].is_decided_by(model, state) {
@@ -47,7 +47,7 @@ impl<M: Model> Judge<M> {
         }
     }
 
-    /// Stores the run that decides a property. Returns whether it breaks it.
+    /// Stores the path that decides a property, unless it is already decided. Returns whether this is a new violation.
     pub(super) fn decide(&mut self, claim: usize, path: impl FnOnce() -> Path<M>) -> bool {
         let Some(at) = self.open.iter().position(|open| *open == claim) else {
             return false;
@@ -58,7 +58,7 @@ impl<M: Model> Judge<M> {
         claim.property.expectation == Expectation::Always
     }
 
-    /// Decides what a state can decide. Returns whether it breaks a property.
+    /// Checks `state` against the undecided properties and stores the results. Returns whether it violates one.
     pub(super) fn judge(
         &mut self,
         model: &M,
@@ -70,7 +70,8 @@ impl<M: Model> Judge<M> {
         decided.into_iter().fold(false, |broken, claim| self.decide(claim, &path) | broken)
     }
 
-    /// The findings, if the search of the states ended like this.
+    /// Returns a finding for each property, given how the search ended and how many states were outside the
+    /// model's bounds.
     pub(super) fn findings(&self, end: End, outside: u64) -> Vec<Finding<M>> {
         let finding = |claim: &Claim<M>| Finding {
             property: claim.property.name,
@@ -82,7 +83,7 @@ impl<M: Model> Judge<M> {
 }
 
 impl<M: Model> Claim<M> {
-    /// Single states say nothing about what should hold eventually.
+    /// Returns the property's verdict. `Eventually` is always `Unfinished` here, as no single state can decide it.
     fn verdict(&self, end: End, outside: u64) -> Verdict<M> {
         let Claim { property, decided } = self;
         match (property.expectation, decided, end) {

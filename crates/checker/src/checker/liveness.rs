@@ -4,8 +4,8 @@
 //! round a cycle there. So only these states are searched, breadth-first, and the graph of their steps
 //! is searched for cycles.
 //!
-//! That graph needs every step, so sleep sets cannot be used. Symmetry can: going round a cycle of
-//! orbits often enough makes a cycle of states.
+//! That graph needs every step, so sleep sets cannot be used. Symmetry reduction can be: repeating a cycle of orbits
+//! (classes of symmetric states) often enough gives a cycle of states.
 
 use std::collections::VecDeque;
 
@@ -16,7 +16,7 @@ use super::successors::fingerprint;
 use super::table::Table;
 use super::{Bounds, Counterexample, Model, Path, Verdict, Why};
 
-/// States expanded in a round.
+/// The maximum number of states expanded in one round.
 const ROUND: usize = 1024;
 
 pub(super) struct Liveness<M: Model> {
@@ -68,7 +68,7 @@ impl<M: Model> Liveness<M> {
         (kept + self.held.bytes()) as u64
     }
 
-    /// Returns the verdict after the last round.
+    /// Runs one round. Returns the verdict if the search is over.
     pub(super) fn step(&mut self, model: &M, bounds: Bounds) -> Option<Verdict<M>> {
         for _ in 0..ROUND {
             let Some(state) = self.waiting.pop_front() else {
@@ -86,7 +86,7 @@ impl<M: Model> Liveness<M> {
         None
     }
 
-    /// Returns the run to the state if it is a dead end.
+    /// Adds the successors of `state` to the graph. Returns the path to `state` if it is a dead end.
     fn expand(&mut self, model: &M, bounds: Bounds, state: &M::State) -> Option<Path<M>> {
         let parent = self.graph.len() as u32;
         if parent == self.next_level {
@@ -120,7 +120,7 @@ impl<M: Model> Liveness<M> {
         is_dead_end.then(|| self.links.path(model, parent))
     }
 
-    /// The number of the state, unless the property holds in it.
+    /// Returns the number of `state`, and queues the state if it is new. Returns `None` if the property holds in it.
     fn reach(&mut self, model: &M, state: M::State, link: Link) -> Option<u32> {
         if (self.holds)(model, &state) {
             return None;
@@ -145,7 +145,7 @@ impl<M: Model> Liveness<M> {
         }
     }
 
-    /// The shortest run to the first state of the cycle, then round it until a state repeats.
+    /// Builds a counterexample that takes the shortest path to `cycle`, then follows the cycle until a state repeats.
     fn lasso(&self, model: &M, cycle: &[u32]) -> Counterexample<M> {
         let mut path = self.links.path(model, cycle[0]);
         let stem = path.len();
@@ -162,7 +162,7 @@ impl<M: Model> Liveness<M> {
         }
     }
 
-    /// The first action that leads from a state to the one with this number.
+    /// Returns the first action that leads from `state` to the state numbered `number`, and the resulting state.
     fn step_to(&self, model: &M, state: &M::State, number: u32) -> (M::Action, M::State) {
         let mut actions = Vec::new();
         model.actions(state, &mut actions);

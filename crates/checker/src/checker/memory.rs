@@ -1,9 +1,9 @@
-//! Memory that grows and shrinks.
+//! Estimates the memory use of a changing collection.
 
-/// The memory of some values.
+/// An estimate of the total memory that a collection of values uses.
 ///
-/// A value's size can change while it is held: what it shares with others falls to those that stay. So
-/// each removed value counts as an average one, and when none is left, the sum is zero.
+/// A value's size can change while it is stored, because shared memory is counted for the values that remain. So
+/// removing a value subtracts the average size, and the total is zero when no value is left.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct MemoryUse {
     many: usize,

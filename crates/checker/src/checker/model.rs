@@ -10,44 +10,44 @@ use crate::kernel::Fingerprint;
 /// A search is deterministic if these functions are: it tries initial states and actions in the order
 /// given.
 pub trait Model: Clone + Sync {
-    /// It holds no history, so that states with equal futures merge.
+    /// A state of the system. It should hold no history, so that states with the same future behaviour are merged.
     type State: Clone + Eq + Hash + Send + Sync;
     type Action: Clone + Debug + PartialEq + Send + Sync;
 
     fn initial_states(&self) -> Vec<Self::State>;
 
-    /// Adds what can happen in a state to `actions`.
+    /// Appends the actions that are enabled in `state` to `actions`.
     fn actions(&self, state: &Self::State, actions: &mut Vec<Self::Action>);
 
-    /// `None` if the action cannot happen after all.
+    /// Returns the state after `action`, or `None` if the action turns out to be disabled.
     fn next_state(&self, state: &Self::State, action: &Self::Action) -> Option<Self::State>;
 
     fn properties(&self) -> Vec<Property<Self>>;
 
-    /// Whether the search goes on from a state. States outside are checked, but not expanded.
+    /// Returns whether a state is within the model's own bounds. States outside are checked, but not expanded.
     fn within_bounds(&self, _state: &Self::State) -> bool {
         true
     }
 
-    /// States with equal fingerprints are taken to be the same.
+    /// Returns the fingerprint of `state`. The search treats states with equal fingerprints as the same state.
     fn fingerprint(&self, state: &Self::State) -> Fingerprint {
         Fingerprint::of(state)
     }
 
-    /// The memory of a state, with all it owns: for [`Bounds::bytes`](super::Bounds::bytes). It may
-    /// depend on what else is held.
+    /// Returns the size of a state and all that it owns, for [`Bounds::bytes`](super::Bounds::bytes). The size may
+    /// depend on which other states share memory with it.
     fn bytes(&self, _state: &Self::State) -> usize {
         size_of::<Self::State>()
     }
 
-    /// The canonical form under symmetry: the same state for all that differ only in the names of
-    /// interchangeable parts. `None` if the model declares no symmetry.
+    /// Returns the canonical form of a state, which is the same for all states that differ only in the names of
+    /// interchangeable parts. Returns `None` if the model declares no symmetry.
     fn canonical(&self, _state: &Self::State) -> Option<Self::State> {
         None
     }
 
-    /// Whether two enabled actions are independent: neither enables or disables the other, and both
-    /// orders lead to the same state. If in doubt, `false`.
+    /// Returns whether two enabled actions are independent: neither enables or disables the other, and both orders lead
+    /// to the same state. `false` is always a safe answer.
     fn independent(
         &self,
         _state: &Self::State,
@@ -60,16 +60,16 @@ pub trait Model: Clone + Sync {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Expectation {
-    /// It holds in every reachable state.
+    /// The property holds in every reachable state.
     Always,
-    /// Every maximal run reaches a state in which it holds.
+    /// Every maximal run reaches a state in which the property holds.
     Eventually,
-    /// It holds in some reachable state.
+    /// The property holds in at least one reachable state.
     Reachable,
 }
 
 pub struct Property<M: Model> {
-    /// A sentence.
+    /// The property as a sentence, such as "a value is chosen".
     pub name: &'static str,
     pub expectation: Expectation,
     pub holds: fn(&M, &M::State) -> bool,

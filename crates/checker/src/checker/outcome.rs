@@ -1,28 +1,28 @@
-//! What a search has found.
+//! The results of a search.
 
 use super::{Expectation, Model, Path};
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Verdict<M: Model> {
-    /// In the whole state space.
+    /// The property holds in the whole state space.
     Holds,
     /// A state that should be reachable was reached by this run.
     Witnessed(Path<M>),
     Broken(Counterexample<M>),
-    /// The search ended before it could tell.
+    /// The search ended before it could decide the property.
     Unfinished(Why),
 }
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Counterexample<M: Model> {
-    /// A run to a state that breaks what should always hold.
+    /// A run to a state that violates an `Always` property.
     Path(Path<M>),
-    /// A run that cannot go on and has not reached what should hold eventually.
+    /// A run that cannot continue and has never satisfied an `Eventually` property.
     DeadEnd(Path<M>),
-    /// A run that ends where it was after `back_to` actions, and can repeat for ever without reaching
-    /// what should hold eventually.
+    /// A run that returns to the state that it had after `back_to` actions. It can repeat this loop for ever without
+    /// satisfying an `Eventually` property.
     Lasso { path: Path<M>, back_to: usize },
-    /// No state is the one that should be reachable.
+    /// No reachable state satisfies a `Reachable` property.
     Nowhere,
 }
 
@@ -37,14 +37,14 @@ impl<M: Model> Counterexample<M> {
     }
 }
 
-/// Why a search ended before it could tell.
+/// The reason why a search ended before it could decide a property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Why {
     /// Some states lie beyond the bound on depth.
     Depth,
     States,
     Memory,
-    /// Some states lie outside the model's own bounds, and what follows them matters here.
+    /// Some states lie outside the model's own bounds, and their successors could change the verdict.
     OutsideBounds,
     /// The search stopped because another property is broken.
     AnotherIsBroken,
@@ -60,17 +60,17 @@ pub struct Finding<M: Model> {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Statistics {
     pub distinct: u64,
-    /// Initial states and all successors, duplicates included, as TLC counts them.
+    /// The number of initial states and successors, duplicates included, as the model checker TLC counts them.
     pub generated: u64,
-    /// The length of the longest run; breadth-first, of the longest shortest run.
+    /// The length of the longest run searched. In a breadth-first search, this is the distance to the farthest state.
     pub depth: u32,
-    /// States that wait to be expanded.
+    /// The number of states that are waiting to be expanded.
     pub frontier: u64,
-    /// States expanded again in search of liveness violations.
+    /// The number of states expanded again to look for liveness violations.
     pub followed: u64,
-    /// States outside the model's own bounds, which were checked, but not expanded.
+    /// The number of states outside the model's own bounds. They were checked, but not expanded.
     pub outside: u64,
-    /// The peak.
+    /// The estimated peak memory use.
     pub bytes: u64,
 }
 
@@ -79,7 +79,7 @@ pub struct Report<M: Model> {
     pub statistics: Statistics,
 }
 
-/// A report in a word.
+/// The overall result of a search, across all properties.
 pub enum Outcome<'a, M: Model> {
     Holds,
     Broken { property: &'static str, by: &'a Counterexample<M> },
@@ -87,7 +87,7 @@ pub enum Outcome<'a, M: Model> {
 }
 
 impl<M: Model> Report<M> {
-    /// The first broken property, else the first unfinished one.
+    /// Returns the first broken property, or else the reason of the first unfinished one, or else `Holds`.
     pub fn outcome(&self) -> Outcome<'_, M> {
         let broken = self.findings.iter().find_map(|finding| match &finding.verdict {
             Verdict::Broken(by) => Some(Outcome::Broken { property: finding.property, by }),
@@ -102,7 +102,7 @@ impl<M: Model> Report<M> {
         broken.or_else(unfinished).unwrap_or(Outcome::Holds)
     }
 
-    /// Whether the whole state space was searched and every property holds.
+    /// Returns whether every property holds or has a witness, so that none is broken or unfinished.
     pub fn holds(&self) -> bool {
         matches!(self.outcome(), Outcome::Holds)
     }

@@ -28,7 +28,7 @@ impl<M: Model> Path<M> {
         self.steps.iter().map(|(action, _)| action)
     }
 
-    /// Includes the initial state.
+    /// Returns the states in order, starting with the initial state.
     pub fn states(&self) -> impl Iterator<Item = &M::State> {
         std::iter::once(&self.initial).chain(self.steps.iter().map(|(_, state)| state))
     }
@@ -79,12 +79,12 @@ impl Links {
         }
     }
 
-    /// The run to a state: back through its parents, then forwards with the model.
+    /// Rebuilds the path to `state` by following its parents back to the start and replaying the actions.
     pub(super) fn path<M: Model>(&self, model: &M, state: u32) -> Path<M> {
         Path::of(model, self.ordinals(state))
     }
 
-    /// The initial state's position, then the position of each action taken.
+    /// Returns the path to `state` as indices: first that of the initial state, then that of each action taken.
     pub(super) fn ordinals(&self, state: u32) -> Vec<u32> {
         let mut ordinals = Vec::new();
         let mut at = state;
@@ -99,7 +99,7 @@ impl Links {
 }
 
 impl<M: Model> Path<M> {
-    /// The run with these [`ordinals`](Links::ordinals).
+    /// Builds a path by replaying its [`ordinals`](Links::ordinals) on `model`.
     pub(super) fn of(model: &M, ordinals: Vec<u32>) -> Path<M> {
         let mut ordinals = ordinals.into_iter().map(|ordinal| ordinal as usize);
         let first = ordinals.next().unwrap_or_default();

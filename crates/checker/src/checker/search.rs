@@ -1,4 +1,4 @@
-//! A search: its strategy, its slices and its report.
+//! Configures a search, runs it in slices and reports its result.
 
 use super::breadth_first::{BreadthFirst, Context};
 use super::depth_first::DepthFirst;
@@ -9,27 +9,26 @@ use super::{Bounds, Expectation, Model, Property, Report, Statistics, Verdict, W
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Strategy {
-    /// Nearest states first, on several threads: every counterexample is a shortest one.
+    /// Breadth-first search on several threads. Every counterexample is a shortest one.
     BreadthFirst {
         /// Whether states with the same [`Model::canonical`] form are searched once.
         symmetry: bool,
     },
-    /// Nearest states first, but only one order of independent actions ([`Model::independent`]): the
-    /// same states in fewer steps. On one thread.
+    /// Breadth-first search on one thread that tries only one order of independent actions ([`Model::independent`]). It
+    /// reaches the same states in fewer steps.
     ///
-    /// Liveness is searched without sleep sets, as it needs every step. Symmetry cannot be combined
-    /// with them: sleeping actions have names, and symmetry changes names.
+    /// Liveness is checked without sleep sets, as it needs every step. Sleep sets cannot be combined with symmetry
+    /// reduction, which renames the parts that the sleeping actions refer to.
     SleepSets,
-    /// One run as far as it goes, then the next, on several threads: needs little memory besides the
-    /// fingerprints. With a bound on depth it is breadth-first, as only a shortest run tells whether a state
-    /// lies within the bound.
+    /// Depth-first search on several threads, which needs little memory besides the fingerprints. With a bound on
+    /// depth, breadth-first search is used instead, as only a shortest run shows whether a state is within the bound.
     DepthFirst {
         /// Whether states with the same [`Model::canonical`] form are searched once.
         symmetry: bool,
     },
 }
 
-/// How to search a model: [`Checker::start`] makes a [`Search`].
+/// The configuration of a search. [`Checker::start`] turns it into a [`Search`].
 #[derive(Clone, Debug)]
 pub struct Checker<M: Model> {
     pub(super) model: M,
@@ -40,7 +39,7 @@ pub struct Checker<M: Model> {
 }
 
 impl<M: Model> Checker<M> {
-    /// Breadth-first, without bounds, on all threads, until a property is broken.
+    /// Creates a checker that searches breadth-first, without bounds and on all threads, until a property is broken.
     pub fn new(model: M) -> Checker<M> {
         Checker {
             model,
@@ -59,12 +58,13 @@ impl<M: Model> Checker<M> {
         Checker { bounds, ..self }
     }
 
-    /// Whether to go on after a property is broken.
+    /// Sets whether the search continues after a property is broken.
     pub fn go_on(self, go_on: bool) -> Checker<M> {
         Checker { stop_at_break: !go_on, ..self }
     }
 
-    /// The result does not depend on the number of threads.
+    /// Sets the number of threads. A breadth-first result does not depend on it. A depth-first search may visit the
+    /// states in another order, and so find other paths.
     pub fn threads(self, threads: usize) -> Checker<M> {
         Checker { threads: threads.max(1), ..self }
     }
@@ -123,7 +123,7 @@ impl<M: Model> States<M> {
         }
     }
 
-    /// With the number of states expanded.
+    /// Returns the statistics and the number of states expanded.
     fn statistics(&self) -> (Statistics, u64) {
         match self {
             States::BreadthFirst(search) => (search.statistics, search.expanded()),
@@ -135,7 +135,7 @@ impl<M: Model> States<M> {
 
 enum Stage<M: Model> {
     States(States<M>),
-    /// Checking what should hold eventually, one property at a time.
+    /// The liveness check, which takes one `Eventually` property at a time.
     Runs {
         claim: usize,
         runs: Liveness<M>,
@@ -152,7 +152,7 @@ pub struct Search<M: Model> {
     statistics: Statistics,
     /// Liveness properties still to be checked, with their numbers.
     eventually: std::vec::IntoIter<(usize, Property<M>)>,
-    /// Verdicts of those that were.
+    /// The verdicts of the liveness properties already checked or skipped, with their numbers.
     verdicts: Vec<(usize, Verdict<M>)>,
 }
 
@@ -196,7 +196,7 @@ impl<M: Model> Search<M> {
         Report { findings, statistics: self.statistics }
     }
 
-    /// One round. Returns how many states it expanded.
+    /// Runs one round and returns how many states it expanded.
     fn step(&mut self) -> u64 {
         match &mut self.stage {
             Stage::States(states) => {
@@ -239,7 +239,7 @@ impl<M: Model> Search<M> {
         }
     }
 
-    /// Turns to the next liveness property.
+    /// Starts checking the next liveness property, or ends the search if there is none.
     fn follow_next(&mut self, end: End) {
         let symmetry = self.checker.symmetry();
         self.stage = match self.eventually.next() {
@@ -263,7 +263,7 @@ impl<M: Model> Search<M> {
 }
 
 impl<M: Model> Checker<M> {
-    /// The bounds for checking liveness. If all states were seen, only memory is bounded: the run to a
+    /// Returns the bounds for the liveness check. If all states were seen, only memory is bounded, because the run to a
     /// liveness violation can be longer than the shortest run to any state.
     fn bounds_after(&self, end: End) -> Bounds {
         match end {

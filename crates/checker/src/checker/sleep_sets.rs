@@ -27,7 +27,7 @@ use super::path::{Link, Links, ROOT};
 use super::table::Table;
 use super::{Model, Statistics, Why};
 
-/// Visits in a round.
+/// The maximum number of visits in one round.
 const ROUND: usize = 1024;
 
 /// A state to be expanded.
@@ -43,7 +43,7 @@ struct Visit<M: Model> {
 pub(super) struct SleepSets<M: Model> {
     numbers: Table<u32>,
     links: Links,
-    /// What sleeps in each state.
+    /// The sleep set of each state, indexed by the state's number.
     asleep: Vec<Vec<M::Action>>,
     asleep_bytes: usize,
     level: VecDeque<Visit<M>>,
@@ -178,7 +178,7 @@ impl<M: Model> SleepSets<M> {
         None
     }
 
-    /// A state was reached again. Actions that slept before and do not now must be tried after all.
+    /// Handles a state that is reached again: queues a visit for the actions that slept before but are not in `asleep`.
     fn wake(&mut self, model: &M, number: u32, state: M::State, asleep: &[M::Action]) {
         let sleeping = &mut self.asleep[number as usize];
         if sleeping.iter().all(|action| asleep.contains(action)) {

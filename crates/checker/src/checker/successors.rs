@@ -1,22 +1,22 @@
-//! The successors of some states: what one thread computes at a time.
+//! Computes the successors of a batch of states. A batch, called a part, is one thread's unit of work.
 
 use super::Model;
 use super::breadth_first::{SHARDS, shard};
 use super::path::Link;
 use super::table::Table;
 
-/// States per part.
+/// The maximum number of states that one `Part` expands.
 pub(super) const PART: usize = 128;
 
-/// Fingerprints are looked up in batches, so that their cache misses overlap.
+/// The number of states whose successors are looked up together, so that the cache misses overlap.
 const AT_ONCE: usize = 32;
 
 pub(super) struct Candidate<S> {
     pub(super) state: S,
     pub(super) link: Link,
-    /// How many successors its part had generated, this one included.
+    /// The candidate's position among all successors that its `Part` generated, counted from 1.
     pub(super) nth: u32,
-    /// Whether it is the first to reach the state.
+    /// Whether this candidate is the first to reach its state.
     pub(super) is_new: bool,
 }
 
@@ -24,15 +24,15 @@ pub(super) struct Part<M: Model> {
     actions: Vec<M::Action>,
     /// Successors that were not looked up yet.
     fresh: Vec<Candidate<M::State>>,
-    /// Of `fresh`.
+    /// The fingerprints of the states in `fresh`, in the same order.
     fingerprints: Vec<u128>,
     /// Successors that no earlier round has seen.
     pub(super) candidates: Vec<Candidate<M::State>>,
-    /// Their fingerprints and positions, by table.
+    /// The fingerprint and index of each of the `candidates`, grouped by shard.
     pub(super) by_shard: [Vec<(u128, u32)>; SHARDS],
-    /// Including duplicates.
+    /// The number of successors generated, including duplicates.
     pub(super) generated: u32,
-    /// States outside the model's bounds.
+    /// The number of states that were not expanded because they are outside the model's bounds.
     pub(super) outside: u32,
 }
 
@@ -57,7 +57,7 @@ impl<M: Model> Part<M> {
             + by_shard * size_of::<(u128, u32)>()
     }
 
-    /// `first` is the number of the first state.
+    /// Expands `states` and keeps the successors that are not in `seen`. `first` is the number of `states[0]`.
     pub(super) fn expand(
         &mut self,
         model: &M,
@@ -87,7 +87,7 @@ impl<M: Model> Part<M> {
         model.actions(state, &mut actions);
         for (ordinal, action) in (0u32..).zip(&actions) {
             match model.next_state(state, action) {
-                // Back in the same state: nothing to look up.
+                // The action did not change the state, so no lookup is needed.
                 Some(next) if next == *state => self.generated += 1,
                 Some(next) => self.add(model, symmetry, next, Link { parent, ordinal }),
                 None => {}
@@ -119,7 +119,7 @@ impl<M: Model> Part<M> {
     }
 }
 
-/// The fingerprint of a state, or of its canonical form under symmetry.
+/// Returns the fingerprint of `state`, or of its canonical form if `symmetry` is set.
 ///
 /// Searches go on from the state itself in both cases, so the runs that they find are runs of the
 /// model.

@@ -3,7 +3,7 @@
 /// Marks an empty slot; see [`key`].
 const EMPTY: u128 = 0;
 
-/// The highest load: four fifths.
+/// The maximum load factor, as numerator and denominator.
 const FULL: (usize, usize) = (4, 5);
 
 /// How many fingerprints fit a cache line.
@@ -16,10 +16,10 @@ struct Line([u128; LINE]);
 /// A hash table from fingerprints to small values, with open addressing and linear probing (Knuth, *The
 /// Art of Computer Programming* 3, section 6.4, algorithm L), a cache line at a time.
 ///
-/// A fingerprint is a good hash already: its low bits, scaled to the size of the table, give its slot.
-/// This keeps fingerprints in order, so growing walks through the old and the new table in step, and
-/// the size need not be a power of two, so the table grows by half only. With 128 bits, a search of 10⁹
-/// states confuses two of them with a probability below 2⁻⁶⁸.
+/// A fingerprint is already a good hash: its low bits, scaled to the size of the table, select its line.
+/// Scaling preserves order, so growing the table reads and writes memory sequentially. It also allows sizes
+/// other than powers of two, so the table grows by only 50%. With 128 bits, the probability of a collision
+/// among 10⁹ states is below 2⁻⁶⁸.
 pub(super) struct Table<V> {
     lines: Vec<Line>,
     values: Vec<[V; LINE]>,
@@ -65,7 +65,7 @@ impl<V: Copy + Default> Table<V> {
         self.find(key(fingerprint)).ok().map(|(line, place)| self.values[line][place])
     }
 
-    /// Returns the old value.
+    /// Inserts `value` under `fingerprint` and returns the previous value, if any.
     pub(super) fn put(&mut self, fingerprint: u128, value: V) -> Option<V> {
         let key = key(fingerprint);
         match self.find(key) {
@@ -80,12 +80,12 @@ impl<V: Copy + Default> Table<V> {
         }
     }
 
-    /// The line where the search for a key starts.
+    /// Returns the line at which probing for `key` starts.
     fn first(&self, key: u128) -> usize {
         ((u64::from(key as u32) * self.lines.len() as u64) >> 32) as usize
     }
 
-    /// The slot of a key, or else the free slot where it belongs.
+    /// Returns `Ok` with the slot that holds `key`, or `Err` with the free slot where it belongs.
     fn find(&self, key: u128) -> Result<Place, Place> {
         let mut line = self.first(key);
         loop {
@@ -120,7 +120,7 @@ impl<V: Copy + Default> Table<V> {
     }
 }
 
-/// Zero marks an empty slot, so fingerprint 0 is stored as 1.
+/// Returns the key under which `fingerprint` is stored. Zero marks an empty slot, so fingerprint 0 is stored as 1.
 fn key(fingerprint: u128) -> u128 {
     fingerprint.max(1)
 }

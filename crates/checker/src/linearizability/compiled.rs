@@ -1,11 +1,12 @@
 //! The checks of the common models, compiled with this crate.
 //!
-//! A generic function is compiled with its caller, and `cargo install` does not optimise the command line.
+//! A generic function is compiled in its caller's crate, and `cargo install` does not optimise the command
+//! line's crate.
 
 use super::models::{Account, FencedLock, FifoQueue, Kv, Mutex, Register, Text};
 use super::{History, Interrupted, Model, Verdict, check_while};
 
-/// A model whose check is as fast from an unoptimised crate as from this one.
+/// A model whose check is compiled in this crate, so that it is fast even when called from an unoptimised crate.
 pub trait CompiledModel: Model {
     /// Calls [`check_while`].
     fn check_while(

@@ -10,9 +10,9 @@
 //! is searched on its own (`search`). If a history is linearizable, so is each of its prefixes; bisection finds
 //! the longest that is.
 //!
-//! The problem is NP-complete (Gibbons and Korach, "Testing Shared Memories", 1997), so some histories take
-//! too long: an account that more than about five clients move at once, or one key that dozens of clients use
-//! with few distinct values. [`check_while`] stops when told to.
+//! The problem is NP-complete (Gibbons and Korach, "Testing Shared Memories", 1997), so some histories take too long:
+//! an account that more than about five clients update concurrently, or one key that dozens of clients use with few
+//! distinct values. [`check_while`] lets the caller stop the check.
 
 use std::collections::BTreeMap;
 
@@ -41,23 +41,23 @@ pub enum Verdict {
 /// Why a history is not linearizable.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refutation {
-    /// The operation that completes right after the longest linearizable prefix. If an operation fails there
-    /// instead, this one completed before, and has no place unless the failed one took effect.
+    /// The operation that completes right after the longest linearizable prefix. If the event after the prefix is a
+    /// failure, this is an earlier operation whose result is possible only if the failed operation took effect.
     pub cannot_place: OperationId,
     /// The length of the longest linearizable prefix, in events.
     pub events: usize,
-    /// An order that explains that prefix.
+    /// A valid order of the operations in the longest linearizable prefix.
     pub before: Vec<OperationId>,
 }
 
 /// The check was stopped before it was done.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Interrupted {
-    /// Whether the history is known not to be linearizable, though not yet where it goes wrong.
+    /// Whether the history is already known not to be linearizable, although the offending operation is not yet known.
     pub is_refuted: bool,
 }
 
-/// Whether a history of objects, each with a key, is linearizable.
+/// Checks whether `history` is linearizable. Each key identifies an independent object that follows `model`.
 pub fn check<K: Clone + Ord, M: Model>(
     model: &M,
     history: &History<(K, M::Input), M::Output>,
@@ -65,7 +65,7 @@ pub fn check<K: Clone + Ord, M: Model>(
     check_while(model, history, &|| true).expect("nothing interrupts it")
 }
 
-/// The same, for as long as `go_on` returns true.
+/// Checks whether `history` is linearizable. Polls `go_on`, and stops with `Interrupted` if that returns `false`.
 pub fn check_while<K: Clone + Ord, M: Model>(
     model: &M,
     history: &History<(K, M::Input), M::Output>,
@@ -82,7 +82,7 @@ pub fn check_while<K: Clone + Ord, M: Model>(
     }
 }
 
-/// The operations on each key.
+/// Groups the operations of `history` by key.
 pub fn parts<K: Clone + Ord, I, O>(history: &History<(K, I), O>) -> BTreeMap<K, Vec<OperationId>> {
     let mut parts: BTreeMap<K, Vec<OperationId>> = BTreeMap::new();
     for (id, operation) in history.operations().iter().enumerate() {
@@ -99,14 +99,15 @@ struct Check<'c, K, M: Model> {
 }
 
 impl<K: Clone + Ord, M: Model> Check<'_, K, M> {
-    /// An order that explains the first so many events.
+    /// Returns a linearization of the history's first `events` events, if there is one.
     fn order(&self, events: usize) -> Result<Option<Vec<OperationId>>, Stopped> {
         let orders = self.parts.values().map(|part| self.order_part(part, events, events));
         let orders: Option<Vec<_>> = orders.collect::<Result<_, Stopped>>()?;
         Ok(orders.map(|orders| self.merge(&orders, events)))
     }
 
-    /// The same for one object, if it is known which operations fail in the first `failures` events.
+    /// Returns a linearization of one object's operations in the first `events` events, if there is one. Leaves out the
+    /// operations that fail within the first `failures` events.
     fn order_part(
         &self,
         part: &[OperationId],
@@ -133,7 +134,7 @@ impl<K: Clone + Ord, M: Model> Check<'_, K, M> {
         }
     }
 
-    /// Says where a history goes wrong that has no order.
+    /// Finds the point at which the history stops being linearizable. The history must not be linearizable.
     fn refute(&self) -> Result<Refutation, Stopped> {
         let mut wrong = self.history.events();
         for part in self.parts.values() {
@@ -153,7 +154,7 @@ impl<K: Clone + Ord, M: Model> Check<'_, K, M> {
         Ok(Refutation { cannot_place, events: wrong - 1, before })
     }
 
-    /// The length of an object's shortest prefix without an order; `most` if none is shorter.
+    /// Returns the length of one object's shortest non-linearizable prefix, or `most` if none is shorter than that.
     fn shortest_wrong(
         &self,
         part: &[OperationId],
@@ -175,8 +176,8 @@ impl<K: Clone + Ord, M: Model> Check<'_, K, M> {
         Ok(wrong)
     }
 
-    /// Merges the orders of the objects into one: whenever an operation completes, its object's order follows
-    /// up to there.
+    /// Merges the objects' orders into one. Takes the operations in order of completion, and for each appends its
+    /// object's order up to and including that operation.
     fn merge(&self, orders: &[Vec<OperationId>], events: usize) -> Vec<OperationId> {
         let mut completed: Vec<(usize, usize, usize)> = Vec::new();
         for (object, order) in orders.iter().enumerate() {

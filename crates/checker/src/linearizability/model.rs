@@ -1,10 +1,11 @@
-//! What a single-threaded object does, told backwards.
+//! The sequential specification of an object, written as weakest preconditions.
 
 use std::hash::Hash;
 
 use super::{OperationId, Task};
 
-/// An object, told backwards: what must hold before an operation so that something else holds after it.
+/// The sequential specification of an object. It works backwards: given a condition that must hold after an operation,
+/// it returns the condition that must hold before.
 ///
 /// ```
 /// use faultline_checker::linearizability::{History, Model, Verdict, check};
@@ -42,19 +43,19 @@ use super::{OperationId, Task};
 /// assert_eq!(check(&Counter, &history), Verdict::Linearizable(vec![other, one]));
 /// ```
 pub trait Model {
-    /// What must hold of the object at some moment: a condition, not a value.
+    /// A condition that the object's value must meet at some moment.
     type State: Clone + Eq + Hash;
     type Input: Clone + Eq + Hash;
     type Output: Clone + Eq + Hash;
 
-    /// The condition that every state meets.
+    /// Returns the condition that every value meets.
     fn anything(&self) -> Self::State;
 
-    /// Whether a new object meets the condition.
+    /// Returns whether a new object meets the condition `state`.
     fn holds_at_first(&self, state: &Self::State) -> bool;
 
-    /// The weakest condition under which the operation can return `output` and leave `after` true. `None` if
-    /// there is none. Without an output, any will do.
+    /// Returns the weakest condition under which the operation can return `output` and leave `after` true, or `None` if
+    /// that is impossible. If `output` is `None`, the operation may return anything.
     fn before(
         &self,
         after: &Self::State,
@@ -62,12 +63,13 @@ pub trait Model {
         output: Option<&Self::Output>,
     ) -> Option<Self::State>;
 
-    /// Whether the operation never changes the object. This makes the search shorter.
+    /// Returns whether the operation never changes the object. Knowing this shortens the search.
     fn only_reads(&self, _input: &Self::Input, _output: Option<&Self::Output>) -> bool {
         false
     }
 
-    /// A shortcut that needs no search: `Some(None)` if there is no order, `None` if it cannot tell.
+    /// Tries to order the operations without a search. Returns `Some(None)` if there is no valid order, and `None` if
+    /// the search must decide.
     fn order(&self, _tasks: &[Task<'_, Self>]) -> Option<Option<Vec<OperationId>>>
     where
         Self: Sized,

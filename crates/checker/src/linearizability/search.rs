@@ -18,24 +18,24 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 use super::sources::Sources;
 use super::{Model, OperationId};
 
-/// How many failed configurations are remembered before all are forgotten, which costs only time.
+/// The maximum number of failed configurations to cache. A full cache is cleared, which costs only time.
 const MOST_SEEN: usize = 1 << 20;
 
-/// How many steps are taken between two questions whether to go on.
+/// The number of steps between two calls of `go_on`.
 const STEPS: usize = 256;
 
-/// How many operations before a dead end are first searched again with open operations.
+/// The minimum number of operations to backtrack from a dead end before retrying with open operations.
 const BACK: usize = 16;
 
 /// An operation to be placed.
 pub struct Task<'h, M: Model> {
     pub id: OperationId,
     pub input: &'h M::Input,
-    /// `None` if it is open; then it need not be placed.
+    /// The operation's result, or `None` if the operation is open and so need not be placed.
     pub output: Option<&'h M::Output>,
-    /// How many events before the end it completed; 0 if it is open.
+    /// The completion time, in events before the end of the history, or 0 if the operation is open.
     pub begin: usize,
-    /// How many events before the end it was invoked.
+    /// The invocation time, in events before the end of the history.
     pub due: usize,
 }
 
@@ -52,28 +52,28 @@ impl<M: Model> Task<'_, M> {
 /// The search was told to stop.
 pub(super) struct Stopped;
 
-/// What must hold, which operations can be placed now, and how many of these, up to the last one that could be
-/// hidden.
+/// The cache key of a point in the search: the condition that must hold, the operations that can be placed now, and the
+/// length of that list up to the last operation that could be hidden.
 type Configuration<S> = (S, Box<[u32]>, usize);
 
-/// A point on the path from the end.
+/// A frame of the search stack, which starts at the end of the history.
 struct Step<S> {
     state: S,
     /// The operation that is due first.
     urgent: usize,
-    /// The latest moment at which nothing had to hold.
+    /// The most recent moment on this path at which any state was allowed. Blind operations can be hidden there.
     horizon: usize,
-    /// What is left to try, the best last.
+    /// The untried choices, with the best one last.
     choices: Vec<Choice>,
     taken: Option<Choice>,
-    /// To be remembered if this fails; `None` if there was no choice.
+    /// The key to cache if this step fails, or `None` if the step had at most one choice.
     configuration: Option<Configuration<S>>,
 }
 
 #[derive(Clone, Copy)]
 enum Choice {
     Place(usize),
-    /// At the horizon, or nowhere if it is open.
+    /// Places the operation at the step's `horizon`, or leaves it out if it is open.
     Hide(usize),
 }
 
@@ -88,22 +88,22 @@ impl Choice {
 pub(super) struct Search<'s, M: Model> {
     model: &'s M,
     anything: M::State,
-    /// In the order in which they are due.
+    /// The operations to place, sorted by `due`.
     tasks: &'s [Task<'s, M>],
-    /// A number for each pair of input and output.
+    /// The kind of each task. Tasks with the same input and output have the same kind.
     kinds: Vec<usize>,
     blind: Vec<bool>,
     sources: Sources,
-    /// What is not placed, by `begin`.
+    /// The unplaced tasks, as (`begin`, index).
     left: BTreeSet<(usize, u32)>,
     placed: Vec<bool>,
     path: Vec<Step<M::State>>,
     seen: HashSet<Configuration<M::State>>,
-    /// Whether open operations are tried while this one is urgent.
+    /// Whether open operations are tried while a given task is urgent, indexed by task.
     tries_open: Vec<bool>,
     /// The last operation that was urgent on any path.
     farthest: usize,
-    /// Open operations are tried from this one to the farthest.
+    /// The start of the range of tasks, ending at `farthest`, in which open operations are tried.
     open_from: usize,
 }
 
@@ -136,7 +136,7 @@ impl<'s, M: Model> Search<'s, M> {
         }
     }
 
-    /// An order, if there is one.
+    /// Runs the search and returns a valid order, if there is one.
     pub(super) fn run(
         &mut self,
         go_on: &dyn Fn() -> bool,
@@ -185,7 +185,7 @@ impl<'s, M: Model> Search<'s, M> {
         self.sources.take_back(one);
     }
 
-    /// Goes back from a dead end.
+    /// Backtracks from a dead end, and caches the failed configuration.
     fn leave(&mut self) {
         let Some(Step { configuration, .. }) = self.path.pop() else { return };
         if self.seen.len() == MOST_SEEN {
@@ -198,8 +198,9 @@ impl<'s, M: Model> Search<'s, M> {
         self.widen();
     }
 
-    /// Open operations multiply the choices, and few of them took effect. So they are tried only near the
-    /// farthest point that was reached, and farther back each time that fails.
+    /// Widens the range in which open operations are tried, once the search has backtracked far enough. Open operations
+    /// multiply the choices, and few of them took effect. So they are first tried only near the farthest point reached,
+    /// and farther back after each failure.
     fn widen(&mut self) {
         let tried = self.farthest + 1 - self.open_from;
         let near = self.path.last().map_or(0, |step| step.urgent);
@@ -216,7 +217,7 @@ impl<'s, M: Model> Search<'s, M> {
         }
     }
 
-    /// Adds a point to the path, with what can be tried from there.
+    /// Pushes a new step onto the path, with its choices.
     fn enter(&mut self, state: M::State, from: usize, horizon: usize) {
         let urgent = (from..self.tasks.len()).find(|&one| !self.placed[one]);
         let urgent = urgent.unwrap_or(self.tasks.len());
@@ -248,7 +249,7 @@ impl<'s, M: Model> Search<'s, M> {
         self.blind[one] && self.tasks[one].begin < horizon
     }
 
-    /// What can come right before, the best last.
+    /// Returns the choices for the operation that comes right before `state`, with the best one last.
     fn choose(&self, state: &M::State, urgent: usize, horizon: usize, left: &[u32]) -> Vec<Choice> {
         let is_free = *state == self.anything;
         let mut ones: Vec<usize> = Vec::new();
@@ -279,7 +280,7 @@ impl<'s, M: Model> Search<'s, M> {
         choices
     }
 
-    /// The operations on the path, in real time.
+    /// Returns the operations on the path in chronological order.
     fn order(&self) -> Vec<OperationId> {
         let (mut order, mut hidden) = (Vec::new(), Vec::new());
         for step in self.path.iter().rev() {

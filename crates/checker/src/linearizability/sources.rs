@@ -1,9 +1,9 @@
-//! Which operations can give another what it needs.
+//! Tracks which operations can establish the precondition of another operation.
 //!
-//! A read of 3 needs a write of 3 before it, and no other write in between. That write is its *source*. In
-//! general: take all operations that change whether the condition holds which an operation needs. The last of
-//! them before the operation is its source. So the source was invoked before the operation completed, and it did
-//! not complete before another of them began that itself completed before the operation was invoked.
+//! A read of 3 needs a write of 3 before it, and no other write in between. That write is the read's *source*. In
+//! general, an operation's source is the last operation before it that affects its precondition. So a source must be
+//! invoked before the operation completes. Also, no other operation that affects the precondition may lie entirely
+//! between the source's completion and the operation's invocation.
 //!
 //! An operation that has no possible source left cannot be placed. That finds most wrong results at once, and
 //! keeps the search from using up a source that another operation will need.
@@ -12,14 +12,14 @@ use super::Model;
 use super::search::Task;
 
 pub(super) struct Sources {
-    /// For each operation, how many possible sources have no place yet; `None` if it needs none.
+    /// The number of unplaced possible sources of each operation, or `None` if the operation needs no source.
     left: Vec<Option<u32>>,
-    /// For each operation, those whose source it can be.
+    /// The operations for which each operation is a possible source.
     gives: Vec<Vec<u32>>,
 }
 
 impl Sources {
-    /// Of tasks in the order in which they are due.
+    /// Finds the possible sources of each task. `tasks` must be sorted by `due`.
     pub(super) fn of<M: Model>(model: &M, tasks: &[Task<'_, M>]) -> Self {
         let anything = model.anything();
         let changes = |&one: &usize| !model.only_reads(tasks[one].input, tasks[one].output);
@@ -38,7 +38,7 @@ impl Sources {
                 continue;
             };
             let begun = |time: usize| done.partition_point(|&other| tasks[other].begin <= time);
-            // The source does not complete before this.
+            // The earliest time at which a source can have completed, counted back from the end of the history.
             let mut end = usize::MAX;
             for other in done[begun(one.due)..].iter().map(|&other| &tasks[other]) {
                 if other.begin >= end {
@@ -65,7 +65,7 @@ impl Sources {
         sources
     }
 
-    /// Whether an operation has no possible source from the start.
+    /// Returns whether some operation needs a source but has no possible one. Call this before placing any operation.
     pub(super) fn are_missing(&self) -> bool {
         self.left.contains(&Some(0))
     }

@@ -1,4 +1,4 @@
-//! The checker against a search that tries every order, and on long histories of objects that work.
+//! Compares the linearizability checker with a brute-force search, and runs it on long histories of correct objects.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
@@ -20,7 +20,7 @@ use faultline_tiers::by_tier;
 use rand::RngExt;
 use rand_pcg::Pcg32;
 
-/// What became of the objects after some of a history's operations.
+/// The state of the objects after some of a history's operations have been applied.
 #[derive(Clone)]
 struct Walk<'h, O: Object> {
     history: &'h Keyed<O>,
@@ -33,13 +33,13 @@ impl<'h, O: Object> Walk<'h, O> {
         Walk { history, objects: BTreeMap::new(), placed: BTreeSet::new() }
     }
 
-    /// The operations that completed and have no place yet.
+    /// Returns the completed operations that are not placed yet.
     fn missing(&self) -> impl Iterator<Item = &Operation<(u64, O::Input), O::Output>> {
         let all = self.history.operations().iter().enumerate();
         all.filter(|(id, one)| one.is_ok() && !self.placed.contains(id)).map(|(_, one)| one)
     }
 
-    /// The same with this operation next, if it can be.
+    /// Returns the state after placing operation `id` next, or `None` if it cannot be next.
     fn then(&self, id: OperationId) -> Option<Self> {
         let Operation { input: (key, input), invoked, outcome } = &self.history.operations()[id];
         let output = match outcome {
@@ -54,7 +54,7 @@ impl<'h, O: Object> Walk<'h, O> {
         (is_in_time && next.placed.insert(id)).then_some(next)
     }
 
-    /// Tries every order.
+    /// Returns whether the remaining operations have a valid order, by trying every order.
     fn can_end(&self) -> bool {
         self.missing().next().is_none()
             || (0..self.history.operations().len())
@@ -62,7 +62,7 @@ impl<'h, O: Object> Walk<'h, O> {
     }
 }
 
-/// Whether the order is one in which the objects give the same results.
+/// Returns whether `order` is a valid linearization of `history`.
 fn explains<O: Object>(history: &Keyed<O>, order: &[OperationId]) -> bool {
     let end = order.iter().try_fold(Walk::<O>::of(history), |walk, &id| walk.then(id));
     end.is_some_and(|end| end.missing().next().is_none())
@@ -72,7 +72,7 @@ fn prefix<O: Object>(history: &Keyed<O>, events: usize) -> Keyed<O> {
     replay(history, events, |_, output| output.clone())
 }
 
-/// Compares a verdict with that of trying every order. Returns whether there is one.
+/// Asserts that the checker agrees with a brute-force search. Returns whether `history` is linearizable.
 fn agrees_on<O: Object, M>(model: &M, history: &Keyed<O>) -> bool
 where
     M: Model<Input = O::Input, Output = O::Output>,
@@ -102,7 +102,7 @@ where
     longest == history.events()
 }
 
-/// A small history in which operations return anything.
+/// Generates a small history whose operations return random results.
 fn scribble<I, O>(seed: u64, ask: fn(&mut Pcg32) -> (I, O)) -> History<(u64, I), O> {
     let mut dice = Pcg32::new(seed, 3);
     let keys = if seed.is_multiple_of(4) { 2 } else { 1 };
@@ -180,7 +180,7 @@ fn a_mutex_is_judged_as_by_trying_every_order() {
 #[test]
 fn a_fenced_lock_is_judged_as_by_trying_every_order() {
     agrees::<Fence, _>(&FencedLock, |dice| {
-        // Far from 0, at which the object begins, so that it can have given unknown tokens before.
+        // Start far above the object's initial 0, to leave room for earlier tokens whose values are unknown.
         let token = dice.random_range(100..104i64);
         let told = (dice.random_range(0..3u8) > 0).then_some(token);
         match dice.random_range(0..2u8) {
@@ -215,7 +215,7 @@ fn an_account_is_judged_as_by_trying_every_order() {
     });
 }
 
-/// Histories of an object that works are linearizable, and one wrong result is found.
+/// Asserts that histories of a correct object are linearizable, and that the checker detects one wrong result.
 fn works<O: Object, M>(
     model: &M,
     ask: fn(&mut Pcg32, u64) -> O::Input,

@@ -1,4 +1,4 @@
-//! The search and the check of linearizability, against published results and against trying everything.
+//! Tests the model checker and the linearizability checker against published results and brute-force searches.
 
 mod histories;
 mod linearizability;

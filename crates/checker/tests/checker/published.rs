@@ -52,8 +52,8 @@ const ETCD_000: &str = "0 i r; 3 i r; 2 i w 4; 1 i w 2; 4 i w 3; 3 o r nil; 0 o 
      w; 8 t w; 10 i c 0 1; 12 t c; 10 f c; 21 i c 3 3; 21 f c; 19 i r; 19 o r 4; 13 i c 2 2; 17 i c 4 \
      4; 13 t c; 17 t c; 10 i r; 10 o r 1";
 
-/// Porcupine refuses it, too, though it takes a failed cas for one that found another value. Here, and in Jepsen, it
-/// says nothing.
+/// Porcupine also rejects this history, but it assumes that a failed cas found another value. Here, as in Jepsen, a
+/// failed cas says nothing about the value.
 #[test]
 fn what_porcupine_refuses_of_etcd_is_refused() {
     let history = register_history(ETCD_000);

@@ -16,7 +16,7 @@ fn counts<M: Model>(report: &Report<M>) -> (u64, u64) {
     (report.statistics.distinct, report.statistics.generated)
 }
 
-/// Distinct and generated states, from 3 managers on.
+/// The expected numbers of distinct and generated states, for 3 to 7 managers.
 const TWO_PHASE: [(u64, u64); 5] =
     [(288, 1_146), (1_568, 8_258), (8_832, 58_146), (50_816, 402_306), (296_448, 2_744_706)];
 
@@ -74,7 +74,7 @@ impl Maze {
         (mixed ^ mixed >> 15) % self.size
     }
 
-    /// The fewest steps to every reachable number, found without the model checker.
+    /// Returns the distance to every reachable number, computed without the model checker.
     fn distances(&self) -> BTreeMap<u32, u32> {
         let mut distances = BTreeMap::from([(0, 0)]);
         let mut queue = VecDeque::from([0]);
@@ -116,7 +116,7 @@ impl Model for Maze {
     }
 }
 
-/// A maze whose goal is as far away as any number.
+/// Returns a maze whose goal is its farthest reachable number, and the distance to that goal.
 fn maze(seed: u32) -> (Maze, u32) {
     let mut maze = Maze { seed, size: 30_000, goal: u32::MAX };
     let distances = maze.distances();
@@ -125,7 +125,7 @@ fn maze(seed: u32) -> (Maze, u32) {
     (maze, *far)
 }
 
-/// Whether a path is a run of the model.
+/// Returns whether `path` is a valid run of `model`.
 fn is_a_run<M: Model>(model: &M, path: &Path<M>) -> bool {
     let mut state = path.initial.clone();
     model.initial_states().contains(&state)
@@ -181,7 +181,7 @@ fn the_number_of_threads_and_of_slices_changes_nothing() {
     }
 }
 
-/// Which thread comes to a state first differs from run to run, but not which states there are.
+/// Thread timing can change which thread reaches a state first, but not the set of states.
 #[test]
 fn threads_that_share_their_work_see_the_same_states() {
     let (maze, _) = maze(3);
@@ -282,7 +282,7 @@ fn sleep_sets_leave_out_steps_and_no_state() {
     }
 }
 
-/// Two ways to the end that meet before it, only one of them through the goal; and a loop.
+/// A graph given by its edges, in which every run from node 0 should eventually reach node 9.
 #[derive(Clone, Debug, PartialEq)]
 struct Roads {
     roads: &'static [(u8, u8)],
@@ -329,7 +329,7 @@ fn a_run_that_ends_or_goes_round_before_the_goal_breaks_what_should_hold_eventua
         panic!("one way does not pass 9");
     };
     assert_eq!(states(&path), [0, 1, 2]);
-    // Round from 1 to 2 for ever, although there is always a way out.
+    // A run can loop between 1 and 2 for ever, although it could leave the loop at 2.
     let Verdict::Broken(Counterexample::Lasso { path, back_to }) =
         passes(&[(0, 1), (1, 2), (2, 1), (2, 9)])
     else {

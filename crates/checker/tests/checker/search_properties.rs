@@ -17,11 +17,11 @@ const PLACES: u8 = 4;
 struct Machines {
     machines: usize,
     program: Vec<Instruction>,
-    /// States are within bounds up to this sum of positions.
+    /// The maximum sum of the machines' positions for which a state is within bounds.
     most: u8,
 }
 
-/// Moves from one position to another, if a cell has a value, and sets a cell.
+/// A move between two positions, which may require one cell to have a given value and may write one cell.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Instruction {
     from: u8,
@@ -46,7 +46,7 @@ struct State {
     cells: [u8; CELLS],
 }
 
-/// Which machine runs which instruction.
+/// An action in which one machine runs one instruction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Act {
     machine: usize,
@@ -146,7 +146,7 @@ fn machines() -> impl Strategy<Value = Machines> {
     })
 }
 
-/// The truth, found in the simplest way.
+/// The reference result: the whole state graph, built by a naive search.
 struct Truth {
     /// Every state with its successors; states that are not expanded have none.
     graph: BTreeMap<State, Vec<State>>,
@@ -185,15 +185,15 @@ impl Truth {
         Truth { graph, distances }
     }
 
-    /// The distance to the nearest state in which `is` holds.
+    /// Returns the distance to the nearest state that satisfies `is`.
     fn nearest(&self, is: impl Fn(&State) -> bool) -> Option<usize> {
         let found = self.distances.iter().filter(|(state, _)| is(state));
         found.map(|(_, distance)| *distance).min()
     }
 
-    /// Whether every run reaches a state in which `is` holds, if runs that leave the bounds do so (or
-    /// do not). It is the least set that has every such state, and every state that can go on, but only
-    /// to states of the set.
+    /// Returns whether every run reaches a state that satisfies `is`. `outside` is the answer assumed for runs that
+    /// leave the bounds. Computes a least fixed point: a state is good if it satisfies `is`, or if it has successors
+    /// and all of them are good.
     fn all_runs_come_to(
         &self,
         model: &Machines,
@@ -240,7 +240,7 @@ fn is_shortest(order: Order) -> bool {
     !matches!(order, Order::DepthFirst { .. })
 }
 
-/// Compares a verdict with the truth.
+/// Asserts that `verdict` agrees with the reference result.
 fn judge(
     model: &Machines,
     truth: &Truth,

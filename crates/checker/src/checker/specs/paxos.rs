@@ -6,7 +6,7 @@ use crate::checker::{Expectation, Model, Property};
 const SERVERS: usize = 3;
 const MAJORITY: u32 = 2;
 
-/// What fits a state.
+/// The maximum number of clients that a state has room for.
 const MOST_CLIENTS: usize = 4;
 
 /// Three servers agree by Paxos (Lamport, *The Part-Time Parliament*, ACM Transactions on Computer
@@ -21,14 +21,14 @@ pub struct Paxos {
 }
 
 impl Paxos {
-    /// With at most 4 clients.
+    /// Creates the model. `clients` is capped at 4.
     pub fn new(clients: usize) -> Paxos {
         Paxos { clients: clients.min(MOST_CLIENTS) }
     }
 }
 
-/// Servers are 0 to 2; clients follow. A client's number is also the value that it puts, and as a value
-/// 0 means none.
+/// The number of a server (0 to 2) or a client (3 and up). Each client writes its own number, so this type also stands
+/// for a value of the register, where 0 means no value.
 type Actor = u8;
 
 /// A round and its leader; 0 means none.
@@ -75,10 +75,10 @@ pub struct Envelope {
 struct Server {
     ballot: Ballot,
     proposal: Actor,
-    /// Bits: who has promised. `prepares` has what each had accepted.
+    /// A bit set of the servers that have promised. `prepares` holds the vote that each of them had accepted.
     prepared_by: u8,
     prepares: [Vote; SERVERS],
-    /// Bits: who has accepted.
+    /// A bit set of the servers that have accepted the proposal.
     accepted_by: u8,
     accepted: Vote,
     is_decided: bool,
@@ -88,12 +88,12 @@ struct Server {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 struct Client {
     complete: u8,
-    /// How many operations of each other client were complete when its read began.
+    /// The number of operations that each other client had completed when this client's read began.
     seen: [u8; MOST_CLIENTS],
     read: Actor,
 }
 
-/// `network` is sorted.
+/// The state of the servers, the clients and the messages in flight. `network` is kept sorted.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PaxosState {
     servers: [Server; SERVERS],
@@ -189,7 +189,7 @@ impl PaxosState {
         }
     }
 
-    /// Whether the receiver acts on a message.
+    /// Returns whether the receiver would act on `envelope` now.
     fn is_received(&self, envelope: &Envelope) -> bool {
         let Envelope { to, kind, ballot, .. } = *envelope;
         let Some(server) = self.servers.get(usize::from(to)) else {
@@ -208,10 +208,10 @@ impl PaxosState {
         }
     }
 
-    /// Whether the operations have an order in which each read gets the latest write and no operation
-    /// comes before one that was complete when it began. Incomplete operations may be left out (Herlihy
-    /// and Wing, *Linearizability*, ACM Transactions on Programming Languages and Systems 12, 1990).
-    /// `placed` operations of each client are already in order.
+    /// Returns whether the operations have an order in which each read gets the latest write and no operation comes
+    /// before one that was complete when it began. Incomplete operations may be left out (Herlihy and Wing,
+    /// *Linearizability*, ACM Transactions on Programming Languages and Systems 12, 1990). `placed` counts each
+    /// client's operations that are already ordered, and `value` is the register's value after them.
     fn is_linearizable(&self, placed: [u8; MOST_CLIENTS], value: Actor) -> bool {
         let mut clients = self.clients.iter().zip(placed);
         if clients.all(|(client, placed)| placed >= client.complete) {
@@ -276,7 +276,7 @@ impl Model for Paxos {
                 name: "linearizable",
                 expectation: Expectation::Always,
                 holds: |model, state| {
-                    // Absent clients have nothing to put in order.
+                    // Count both operations of an unused client slot as already placed.
                     let absent = |n| if n < model.clients { 0 } else { 2 };
                     state.is_linearizable(std::array::from_fn(absent), 0)
                 },
@@ -301,8 +301,8 @@ impl Model for Paxos {
 mod tests {
     use super::*;
 
-    /// The history of two clients. For each: how many operations are complete, how many of the other's
-    /// were complete when its read began, and what it read.
+    /// Checks a history of two clients. Each tuple holds the number of operations that a client completed, the number
+    /// that the other client had completed when the read began, and the value read.
     fn is_linearizable(histories: [(u8, u8, Actor); 2]) -> bool {
         let mut state = Paxos::new(2).initial_states().swap_remove(0);
         for (n, (complete, seen, read)) in histories.into_iter().enumerate() {
@@ -336,8 +336,8 @@ mod tests {
 
     #[test]
     fn a_write_that_came_before_cannot_come_after() {
-        // The second client reads its own value, although the first had already read its own, after
-        // both had written. The other way round, the first reads before the second writes.
+        // In the first history, both clients write, and then each reads its own value, which is impossible. In the
+        // second, the first client can read before the second client writes.
         assert!(!is_linearizable([(2, 1, 3), (2, 2, 4)]));
         assert!(is_linearizable([(2, 0, 3), (2, 2, 4)]));
     }

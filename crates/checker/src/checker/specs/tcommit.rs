@@ -14,9 +14,9 @@ pub struct TCommit {
 pub enum Decision {
     /// `Prepare`: a working manager prepares.
     Prepare(usize),
-    /// `Decide`: a prepared manager commits, as all may.
+    /// `Decide`: a prepared manager commits, provided that every manager is prepared or committed.
     Commit(usize),
-    /// `Decide`: a manager aborts, as none has committed.
+    /// `Decide`: a manager aborts, provided that no manager has committed.
     Abort(usize),
 }
 

@@ -12,11 +12,11 @@ pub struct TwoPhase {
     managers: usize,
 }
 
-/// What fits a state.
+/// The maximum number of resource managers that a state has room for.
 const MOST: usize = 8;
 
 impl TwoPhase {
-    /// With at most 8 resource managers.
+    /// Creates the model. `managers`, the number of resource managers, is capped at 8.
     pub fn new(managers: usize) -> TwoPhase {
         TwoPhase { managers: managers.min(MOST) }
     }
@@ -26,7 +26,7 @@ impl TwoPhase {
     }
 }
 
-/// `rmState` of one manager.
+/// The state of one resource manager (`rmState` in the TLA+ specification).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ResourceManager {
     #[default]
@@ -36,7 +36,7 @@ pub enum ResourceManager {
     Aborted,
 }
 
-/// `tmState`.
+/// The state of the transaction manager (`tmState` in the TLA+ specification).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum TransactionManager {
     #[default]
@@ -45,7 +45,7 @@ pub enum TransactionManager {
     Aborted,
 }
 
-/// Resource managers, one bit each.
+/// A bit set of resource managers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Set(pub u8);
 
@@ -61,17 +61,17 @@ impl Set {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct TwoPhaseState {
-    /// `rmState`.
+    /// The state of each resource manager (`rmState` in TLA+).
     pub managers: [ResourceManager; MOST],
-    /// `tmState`.
+    /// The state of the transaction manager (`tmState` in TLA+).
     pub transaction: TransactionManager,
-    /// `tmPrepared`: those that the transaction manager knows to be prepared.
+    /// The resource managers that the transaction manager knows to be prepared (`tmPrepared` in TLA+).
     pub heard: Set,
-    /// In `msgs`: who has sent `Prepared`.
+    /// The resource managers that have sent `Prepared` (part of `msgs` in TLA+).
     pub sent: Set,
-    /// In `msgs`: whether `Commit` was sent.
+    /// Whether `Commit` was sent (part of `msgs` in TLA+).
     pub commit_sent: bool,
-    /// In `msgs`: whether `Abort` was sent.
+    /// Whether `Abort` was sent (part of `msgs` in TLA+).
     pub abort_sent: bool,
 }
 
@@ -90,7 +90,7 @@ use TwoPhaseAction::{
 };
 
 impl TwoPhaseAction {
-    /// `None` if the transaction manager acts.
+    /// Returns the resource manager that acts, or `None` if the transaction manager acts.
     fn resource_manager(self) -> Option<usize> {
         match self {
             RMPrepare(n) | RMChooseToAbort(n) | RMRcvCommitMsg(n) | RMRcvAbortMsg(n) => Some(n),
@@ -186,7 +186,7 @@ impl Model for TwoPhase {
         ]
     }
 
-    /// Sorts the managers by everything that belongs to them.
+    /// Sorts the resource managers by their state and their bits in `heard` and `sent`.
     fn canonical(&self, state: &TwoPhaseState) -> Option<TwoPhaseState> {
         let mut managers: [_; MOST] = std::array::from_fn(|n| {
             (state.managers[n], state.heard.contains(n), state.sent.contains(n))

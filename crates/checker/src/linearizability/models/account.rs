@@ -5,7 +5,7 @@ use crate::linearizability::Model;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum AccountInput {
     Deposit(u64),
-    /// Completes only if there is enough; otherwise it must have failed.
+    /// A withdrawal. It can complete only if the balance covers it; otherwise the history must record a failure.
     Withdraw(u64),
     Balance,
 }
@@ -14,7 +14,7 @@ pub enum AccountInput {
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Account;
 
-/// What the balance must be.
+/// A condition on the balance.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Level {
     Is(i128),

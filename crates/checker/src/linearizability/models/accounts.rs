@@ -4,7 +4,7 @@ use crate::linearizability::Model;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum AccountsInput {
-    /// Adds to the first accounts, in order.
+    /// Adds each amount to the account with the same index. Any further accounts stay unchanged.
     Add(Vec<i64>),
     Read,
 }
@@ -14,7 +14,7 @@ pub enum AccountsInput {
 pub struct Accounts(pub Vec<i64>);
 
 impl Model for Accounts {
-    /// What the balances must be, if that matters.
+    /// The required balances, or `None` if any are allowed.
     type State = Option<Vec<i64>>;
     type Input = AccountsInput;
     type Output = Vec<i64>;

@@ -1,14 +1,15 @@
-//! A queue of distinct values needs no search.
+//! Linearizes a queue's history without a search, if all enqueued values are distinct.
 //!
 //! An enqueue and the dequeue that returned its value form an *item*. Enqueues and dequeues take effect in the
 //! same order, so it is enough to order the items. One item can come before another unless the other's enqueue
 //! completed before the first's was invoked, or the same is true of their dequeues, or the other's dequeue
 //! completed before the first's enqueue was invoked.
 //!
-//! Of the items left, take the enqueue and the dequeue that complete first. If the item of that dequeue can be
-//! next, it is: everything that could come before it could as well come after it. Otherwise the item of that
-//! enqueue must be next. A dequeue that found the queue empty is placed as soon as it can be. Only moving another
-//! dequeue past it can be a mistake, so if the order gets stuck before it is placed, the search must decide.
+//! Among the remaining items, consider the enqueue and the dequeue that complete first. If that dequeue's item can be
+//! next, it is placed next: any item that could come before it could also come after it. Otherwise that enqueue's item
+//! must be next. A dequeue that found the queue empty is placed as early as possible. The only choice that can be wrong
+//! is to move another dequeue ahead of such an empty dequeue. So if the algorithm then gets stuck before it has placed
+//! the empty dequeue, the general search must decide.
 
 use std::collections::HashMap;
 use std::hash::Hash;
@@ -18,7 +19,7 @@ use crate::linearizability::{OperationId, Task};
 
 const NEVER: usize = usize::MAX;
 
-/// When an operation was invoked and completed.
+/// The interval from an operation's invocation to its completion.
 #[derive(Clone, Copy, Debug)]
 struct Window {
     began: usize,
@@ -33,7 +34,7 @@ struct Item {
     is_placed: bool,
 }
 
-/// The windows that are left, the first to complete last.
+/// The remaining enqueues, or the remaining dequeues, as (completion time, item). The earliest is at the end.
 struct Lane(Vec<(usize, usize)>);
 
 impl Lane {
@@ -45,7 +46,8 @@ impl Lane {
         Lane(lane)
     }
 
-    /// When the first completes, and its item.
+    /// Returns the earliest completion time among the unplaced items, and that item. The time is `NEVER` if
+    /// none is left.
     fn first(&mut self, items: &[Item]) -> (usize, usize) {
         while self.0.last().is_some_and(|&(_, item)| items[item].is_placed) {
             self.0.pop();
@@ -54,7 +56,7 @@ impl Lane {
     }
 }
 
-/// As [`Model::order`](crate::linearizability::Model::order).
+/// Implements [`Model::order`](crate::linearizability::Model::order) for a queue whose values are distinct.
 pub(super) fn order_distinct<V: Clone + Eq + Hash>(
     tasks: &[Task<'_, FifoQueue<V>>],
 ) -> Option<Option<Vec<OperationId>>> {
@@ -90,7 +92,8 @@ pub(super) fn order_distinct<V: Clone + Eq + Hash>(
     for place in (1..soonest.len()).rev() {
         soonest[place - 1] = soonest[place - 1].min(soonest[place]);
     }
-    // To be sorted: how many dequeues found the queue empty before it, its earliest moment, whether it dequeues.
+    // The sort key of each operation: the number of empty dequeues before it, its earliest possible time, whether it is
+    // a dequeue, and its insertion order.
     let mut order: Vec<(usize, usize, bool, usize, OperationId)> = Vec::new();
     let (mut found, mut put_at, mut take_at, mut latest, mut passed) = (0, 0, 0, 0, 0);
     loop {

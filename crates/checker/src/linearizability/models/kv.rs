@@ -18,7 +18,7 @@ pub enum KvInput {
 pub struct Kv;
 
 impl Model for Kv {
-    /// What the string must be, if that matters.
+    /// The required string, or `None` if any is allowed.
     type State = Option<Text>;
     type Input = KvInput;
     type Output = Text;

@@ -2,7 +2,7 @@
 
 use crate::linearizability::Model;
 
-/// `T` is the token that a release gives back, if the lock has tokens.
+/// An operation on a lock. `T` is the token passed to a release, if the lock has tokens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum LockInput<T = ()> {
     Acquire,
@@ -14,7 +14,7 @@ pub enum LockInput<T = ()> {
 pub struct Mutex;
 
 impl Model for Mutex {
-    /// Whether it must be held, if that matters.
+    /// Whether the lock must be held or free, or `None` if either is allowed.
     type State = Option<bool>;
     type Input = LockInput;
     type Output = ();
@@ -44,13 +44,13 @@ impl Model for Mutex {
 #[derive(Clone, Copy, Debug, Default)]
 pub struct FencedLock;
 
-/// What the last token must be.
+/// A condition on the last token issued.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Token {
-    /// There may have been none.
+    /// Any token, or no token at all.
     Any,
     Is(i64),
-    /// Or there may have been none.
+    /// A token less than this value, or no token at all.
     Below(i64),
 }
 
@@ -65,7 +65,7 @@ impl Token {
 }
 
 impl Model for FencedLock {
-    /// Whether it must be held, if that matters, and the last token.
+    /// Whether the lock must be held or free (`None` allows either), and the condition on the last token.
     type State = (Option<bool>, Token);
     type Input = LockInput<Option<i64>>;
     type Output = Option<i64>;

@@ -1,4 +1,4 @@
-//! Common objects.
+//! Models of common objects.
 
 mod account;
 mod accounts;

@@ -23,14 +23,15 @@ impl<V> Default for FifoQueue<V> {
     }
 }
 
-/// What must be in the queue: `known` up to one of the `ends`, or all of it and any `more`.
+/// A condition on the queue's contents. The queue must be a prefix of `known` whose length `ends` allows or, if `more`
+/// is set, start with all of `known`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Contents<V> {
-    /// From the front; `None` may be any value.
+    /// The required values, from the front of the queue. `None` matches any value.
     known: Vec<Option<V>>,
-    /// Whether the queue may end before each of these, and after the last.
+    /// Whether the queue may have exactly `n` values, for each `n` from 0 to `known.len()`.
     ends: Vec<bool>,
-    /// Whether anything may follow.
+    /// Whether any further values may follow `known`.
     more: bool,
 }
 
@@ -39,8 +40,9 @@ impl<V: Clone> Contents<V> {
         self.ends[0] || self.more && self.known.is_empty()
     }
 
-    /// Equal conditions get equal forms: nothing is known beyond the last end, and with `more` the last place is
-    /// not an end of its own.
+    /// Creates a condition in normal form, so that equivalent conditions compare equal. With `more`, clears the
+    /// redundant last flag of `ends`; otherwise truncates `known` to the longest allowed length. Returns `None` if no
+    /// queue meets the condition.
     fn of(mut known: Vec<Option<V>>, mut ends: Vec<bool>, more: bool) -> Option<Self> {
         if more {
             ends[known.len()] = false;

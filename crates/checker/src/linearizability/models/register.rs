@@ -9,8 +9,8 @@ use crate::linearizability::Model;
 pub enum RegisterInput<V> {
     Read,
     Write(Option<V>),
-    /// Replaces the first value by the second. Completes only if it found the first; otherwise it must have
-    /// failed.
+    /// Replaces the first value with the second. It can complete only if the register holds the first value; otherwise
+    /// the history must record a failure.
     Cas(Option<V>, Option<V>),
 }
 
@@ -25,7 +25,7 @@ impl<V> Default for Register<V> {
 }
 
 impl<V: Clone + Eq + Hash> Model for Register<V> {
-    /// What the value must be, if that matters.
+    /// The required value, or `None` if any is allowed.
     type State = Option<Option<V>>;
     type Input = RegisterInput<V>;
     type Output = Option<V>;

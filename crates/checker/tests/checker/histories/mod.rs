@@ -1,4 +1,4 @@
-//! Objects that work, and histories of many clients that use them.
+//! Correct implementations of objects, and generated histories of clients that use them concurrently.
 #![allow(unreachable_pub, reason = "a module of several test crates")]
 #![allow(dead_code, reason = "not every test crate needs everything")]
 
@@ -12,15 +12,16 @@ use rand_pcg::Pcg32;
 
 pub use objects::*;
 
-/// A single-threaded object. The checker's models say backwards what these do forwards.
+/// A single-threaded reference implementation. It runs forwards, whereas the checker's models work backwards.
 pub trait Object: Clone + Default {
     type Input: Clone;
     type Output: Clone + PartialEq;
 
-    /// `None` if the operation fails.
+    /// Applies an operation and returns its result, or `None` if the operation fails.
     fn answer(&mut self, input: &Self::Input) -> Option<Self::Output>;
 
-    /// What becomes of it if the operation returns `output`, which is unknown for `None`.
+    /// Returns the object after the operation, or `None` if the operation cannot return `output`. An `output` of `None`
+    /// matches any result.
     fn after(&self, input: &Self::Input, output: Option<&Self::Output>) -> Option<Self> {
         let mut next = self.clone();
         let answer = next.answer(input)?;
@@ -31,13 +32,13 @@ pub trait Object: Clone + Default {
 /// A history of objects, each with a key.
 pub type Keyed<O> = History<(u64, <O as Object>::Input), <O as Object>::Output>;
 
-/// How a history is made.
+/// The parameters of a generated history.
 #[derive(Clone, Copy)]
 pub struct Plan {
     pub clients: usize,
     pub operations: usize,
     pub keys: u64,
-    /// Of a thousand operations, how many never return.
+    /// The number of operations per thousand that never return.
     pub lost: u64,
     pub seed: u64,
 }
@@ -49,8 +50,8 @@ enum Phase {
     Return,
 }
 
-/// Clients that do one operation after the other, each of which takes effect at any time while it is under way.
-/// `ask` chooses the next; it gets the operation's number.
+/// Generates a history of clients that each run one operation at a time. An operation takes effect at a random time
+/// between its invocation and its return. `ask` chooses each operation, given its number.
 pub fn simulate<O: Object>(plan: &Plan, ask: fn(&mut Pcg32, u64) -> O::Input) -> Keyed<O> {
     let mut dice = Pcg32::new(plan.seed, 11);
     let mut history = History::default();
@@ -91,7 +92,7 @@ pub fn simulate<O: Object>(plan: &Plan, ask: fn(&mut Pcg32, u64) -> O::Input) ->
     history
 }
 
-/// The first events of a history, with what `output` makes of each result.
+/// Copies the first `events` events of `history`, mapping each result with `output`.
 pub fn replay<I: Clone, O: Clone>(
     history: &History<I, O>,
     events: usize,
@@ -116,7 +117,7 @@ pub fn replay<I: Clone, O: Clone>(
     replayed
 }
 
-/// The same history with one wrong result in its second half, where `wrong` finds one.
+/// Copies `history` with one wrong result: the first in its second half for which `wrong` returns a replacement.
 pub fn with_a_mistake<I: Clone, O: Clone>(
     history: &History<I, O>,
     wrong: impl Fn(&I, &O) -> Option<O>,

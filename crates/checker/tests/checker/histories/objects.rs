@@ -1,4 +1,4 @@
-//! The objects that the checker has models of, and what clients ask of them.
+//! Reference implementations of the checker's models, and generators of random operations on them.
 
 use std::collections::VecDeque;
 
@@ -28,7 +28,7 @@ impl Object for Cell {
     }
 }
 
-/// Every value is written once.
+/// Returns a random read or write. No value is written twice.
 pub fn read_or_write(dice: &mut Pcg32, number: u64) -> RegisterInput<u64> {
     match dice.random_range(0..2u8) {
         0 => RegisterInput::Read,
@@ -36,7 +36,7 @@ pub fn read_or_write(dice: &mut Pcg32, number: u64) -> RegisterInput<u64> {
     }
 }
 
-/// Five values, as in Jepsen's tests.
+/// Returns a random read, write or compare-and-set over five values, as in Jepsen's tests.
 pub fn read_write_or_cas(dice: &mut Pcg32, _: u64) -> RegisterInput<u64> {
     let mut value = || Some(dice.random_range(0..5));
     let (old, new) = (value(), value());
@@ -98,7 +98,7 @@ pub fn acquire_or_release<T: Default>(dice: &mut Pcg32, _: u64) -> LockInput<T> 
 #[derive(Clone, Default)]
 pub struct Fence {
     is_held: bool,
-    /// The last token, or the least that it can be.
+    /// The last token issued, or its lower bound if `is_known` is false.
     last: i64,
     is_known: bool,
 }
@@ -146,7 +146,7 @@ impl Object for Line {
     }
 }
 
-/// Every value is enqueued once.
+/// Returns a random enqueue or dequeue. No value is enqueued twice.
 pub fn enqueue_or_dequeue(dice: &mut Pcg32, number: u64) -> QueueInput<u64> {
     match dice.random_range(0..2u8) {
         0 => QueueInput::Enqueue(number),

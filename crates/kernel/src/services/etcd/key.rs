@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 pub type Key = Arc<str>;
 
-/// How many transactions have changed the store, up to this one. A new store is at 1.
+/// A version of the whole store. It starts at 1, and each transaction that changes a key adds 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Revision(pub u64);
 
@@ -35,11 +35,11 @@ impl fmt::Display for LeaseId {
 pub struct KeyValue {
     pub key: Key,
     pub value: Key,
-    /// The revision of its creation.
+    /// The revision at which the key was created.
     pub create_revision: Revision,
-    /// The revision of its last put.
+    /// The revision at which the key was last written.
     pub mod_revision: Revision,
-    /// How often it was put since its creation.
+    /// The number of writes to the key, including the one that created it.
     pub version: u64,
     pub lease: Option<LeaseId>,
 }
@@ -63,7 +63,7 @@ impl Keys {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Event {
     Put(KeyValue),
-    /// By a client, or with its lease.
+    /// The key was deleted, either by a client or because its lease ended.
     Delete {
         key: Key,
         mod_revision: Revision,

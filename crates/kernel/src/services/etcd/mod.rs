@@ -25,11 +25,11 @@
 //! Neither half holds a time. The caller provides [`Deadlines`], and calls [`Server::expire`] when one
 //! is over. When the server starts, every lease gets its full time again.
 //!
-//! # Decided here
-//! Lease ids count from 1; etcd draws them at random. A member's term rises with every start, as in a
-//! cluster of one. Keys and values are text. The keys of a lease are listed in order; etcd has no order
-//! for them. A transaction that deletes all keys and puts one is refused, as etcd refuses it for any
-//! smaller range; it overlooks this case.
+//! # Modelling choices
+//! Lease ids count from 1, whereas etcd picks them at random. A member's term increases with every start, as in a
+//! single-member cluster. Keys and values are text. The keys of a lease are listed in sorted order, which etcd does not
+//! promise. A transaction that deletes all keys and also puts one is rejected: etcd rejects this for any smaller range,
+//! but overlooks this case.
 //!
 //! # What it does not model
 //! Clusters of several members, compaction (all history is kept, so every revision can be watched),

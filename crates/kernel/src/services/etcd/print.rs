@@ -101,7 +101,7 @@ impl Display for Request {
     }
 }
 
-/// The texts of etcd's errors.
+/// Prints etcd's own error messages.
 impl Display for Error {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         f.write_str(match self {

@@ -5,9 +5,9 @@ use super::key::{Key, KeyValue, Keys, LeaseId, Revision};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Sort {
     ByKey,
-    /// By creation.
+    /// Ascending order of `create_revision`.
     OldestFirst,
-    /// By last creation.
+    /// Descending order of `create_revision`.
     NewestFirst,
 }
 
@@ -16,7 +16,7 @@ pub struct Range {
     pub keys: Keys,
     pub sort: Sort,
     pub limit: Option<u32>,
-    /// No key created after this revision.
+    /// A filter that excludes the keys created after this revision.
     pub max_create_revision: Option<Revision>,
 }
 
@@ -26,13 +26,13 @@ impl Range {
         Range { keys, sort: Sort::ByKey, limit: None, max_create_revision: None }
     }
 
-    /// The oldest key with a prefix.
+    /// Creates a query for the oldest key that starts with `prefix`.
     pub fn oldest(prefix: Key) -> Range {
         let keys = Keys::Prefix(prefix);
         Range { keys, sort: Sort::OldestFirst, limit: Some(1), max_create_revision: None }
     }
 
-    /// The newest key with a prefix, up to a revision.
+    /// Creates a query for the newest key that starts with `prefix` and was created no later than revision `up_to`.
     pub fn newest(prefix: Key, up_to: Revision) -> Range {
         let keys = Keys::Prefix(prefix);
         let max_create_revision = Some(up_to);
@@ -40,7 +40,8 @@ impl Range {
     }
 }
 
-/// What a transaction compares. A missing key has revisions and version 0, and no value.
+/// The field of a key that a transaction compares, and the value to compare it with. A missing key has no value, and
+/// its revisions and version are 0.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Target {
     CreateRevision(Revision),
@@ -71,7 +72,7 @@ pub enum Op {
     Delete(Keys),
 }
 
-/// If all comparisons hold, `success` runs, else `failure`, at one revision.
+/// An atomic transaction. It runs `success` if all comparisons hold and `failure` otherwise, at a single revision.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Txn {
     pub compare: Vec<Compare>,
@@ -84,28 +85,28 @@ pub enum Request {
     Op(Op),
     Txn(Txn),
     LeaseGrant(u32),
-    /// Restarts the lease's time.
+    /// Resets the lease's time to live.
     LeaseKeepAlive(LeaseId),
     LeaseRevoke(LeaseId),
     LeaseTimeToLive(LeaseId),
     Watch {
         keys: Keys,
-        /// `None`: from now on.
+        /// The first revision to report, or `None` to report only future changes.
         from: Option<Revision>,
     },
-    /// By the number of the request that started the watch.
+    /// Cancels the watch that was started by the request with this number.
     CancelWatch(u32),
 }
 
-/// What a cluster agrees on. The leader has already decided everything that members could decide
-/// differently.
+/// A command that the cluster agrees on. The leader has already made every choice, such as a lease's id, so all members
+/// apply it in the same way.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Proposal {
     Op(Op),
     Txn(Txn),
-    /// The lease's time is in seconds.
+    /// Creates a lease with this time to live, in seconds.
     Grant(LeaseId, u32),
-    /// Revoked by a client, or expired.
+    /// Removes a lease and its keys, because a client revoked it or it expired.
     Revoke(LeaseId),
 }
 
@@ -132,17 +133,17 @@ pub enum Response {
         succeeded: bool,
         done: Vec<Done>,
     },
-    /// With its time in seconds.
+    /// The new lease and its time to live, in seconds.
     Granted(LeaseId, u32),
-    /// With its time in seconds; `None` if the lease is over.
+    /// The lease and its renewed time to live in seconds, or `None` if the lease no longer exists.
     KeptAlive(LeaseId, Option<u32>),
     Revoked,
-    /// `None` if the lease is over.
+    /// The status of a lease, or `None` if the lease no longer exists.
     TimeToLive(Option<TimeToLive>),
     Watching,
 }
 
-/// In seconds.
+/// The status of a lease: its remaining and granted time to live, in seconds, and its keys.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct TimeToLive {
     pub left: u64,

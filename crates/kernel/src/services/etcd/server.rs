@@ -1,4 +1,4 @@
-//! The serving half: watches, replies and the deadlines of leases.
+//! The part of etcd that is local to one member: watches, replies and the deadlines of leases.
 
 use litemap::LiteMap;
 
@@ -10,22 +10,22 @@ use super::state::State;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ClientId(pub u8);
 
-/// When leases expire. The server holds no times; the caller owns the clocks.
+/// The expiry timers of leases. The caller provides them, as the server has no clock.
 pub trait Deadlines {
-    /// Replaces any earlier deadline.
+    /// Sets `lease` to expire in `seconds`, replacing any previous deadline.
     fn start(&mut self, lease: LeaseId, seconds: u32);
 
     fn stop(&mut self, lease: LeaseId);
 
-    /// In whole seconds.
+    /// Returns the time until `lease` expires, in whole seconds.
     fn left(&self, lease: LeaseId) -> u64;
 }
 
-/// Precedes every response.
+/// The metadata sent with every response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Header {
     pub revision: Revision,
-    /// Rises with every start of the server.
+    /// The Raft term, which increases every time the server starts.
     pub raft_term: u64,
 }
 
@@ -53,14 +53,14 @@ pub struct Server {
 }
 
 impl Server {
-    /// Starts with a new state or the one on disk, in a term never used before. Watches do not survive
-    /// a restart; leases do, and their time starts again.
+    /// Starts a server from a new or saved `state`. `raft_term` must not have been used before. Watches do not survive
+    /// a restart. Leases do, and get their full time to live again.
     pub fn start(state: State, raft_term: u64, deadlines: &mut dyn Deadlines) -> Server {
         state.leases().for_each(|(lease, seconds)| deadlines.start(lease, seconds));
         Server { state, raft_term, watches: LiteMap::new() }
     }
 
-    /// Must be on disk before the server answers.
+    /// Returns the state, which the caller must write to disk before it sends the server's responses.
     pub fn state(&self) -> &State {
         &self.state
     }
@@ -73,7 +73,7 @@ impl Server {
         self.watches.iter().map(|((client, _), watching)| (*client, watching))
     }
 
-    /// The client numbers its requests.
+    /// Handles a request and returns the messages to send. `number` is the id that the client gave the request.
     pub fn receive(
         &mut self,
         client: ClientId,
@@ -138,7 +138,7 @@ impl Server {
         }))
     }
 
-    /// Answers, and sends the events since the revision that was asked for.
+    /// Registers a watch. Returns its confirmation and any past events from revision `from` on.
     fn watch(
         &mut self,
         client: ClientId,
@@ -156,7 +156,7 @@ impl Server {
         out
     }
 
-    /// The events after a revision, for everybody who watches.
+    /// Returns the messages that notify every watcher of the events after revision `since`.
     fn tell(&self, since: Revision) -> Outbox {
         let watches = self.watches.iter();
         watches
@@ -164,7 +164,7 @@ impl Server {
             .collect()
     }
 
-    /// The events that a watch reports from a revision on, if any.
+    /// Returns a message with one watch's events from revision `from` on, or `None` if there are none.
     fn events(
         &self,
         (client, number): (ClientId, u32),

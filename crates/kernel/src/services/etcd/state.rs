@@ -14,7 +14,7 @@ use crate::sorted;
 pub struct State {
     revision: Revision,
     keys: LiteMap<Key, KeyValue>,
-    /// With their time in seconds.
+    /// The granted time to live of each lease, in seconds.
     leases: LiteMap<LeaseId, u32>,
     next_lease: LeaseId,
     /// Every event, in order.
@@ -38,17 +38,17 @@ impl State {
         self.revision
     }
 
-    /// A number that no lease has had.
+    /// Returns a lease id that has never been used.
     pub fn next_lease(&self) -> LeaseId {
         self.next_lease
     }
 
-    /// With their time in seconds.
+    /// Returns each lease with its granted time to live, in seconds.
     pub fn leases(&self) -> impl Iterator<Item = (LeaseId, u32)> {
         self.leases.iter().map(|(lease, seconds)| (*lease, *seconds))
     }
 
-    /// The time of a lease in seconds.
+    /// Returns the granted time to live of `lease` in seconds, or `None` if there is no such lease.
     pub fn lease(&self, lease: LeaseId) -> Option<u32> {
         self.leases.get(&lease).copied()
     }
@@ -61,13 +61,13 @@ impl State {
         self.keys.values()
     }
 
-    /// The events from a revision on, included.
+    /// Returns the events at or after `revision`.
     pub fn since(&self, revision: Revision) -> &[Event] {
         let first = self.history.partition_point(|event| event.revision() < revision);
         self.history.get(first..).unwrap_or_default()
     }
 
-    /// A refused proposal changes nothing.
+    /// Applies `proposal`. On an error, the state is unchanged.
     pub fn apply(&mut self, proposal: &Proposal) -> Result<Response, Error> {
         match proposal {
             Proposal::Op(op) => {
@@ -108,7 +108,7 @@ impl State {
         Ok(Response::Txn { succeeded, done })
     }
 
-    /// Runs all operations at one revision, or none.
+    /// Runs all of `ops` at one revision. Runs none of them if one refers to a missing lease.
     fn all(&mut self, ops: &[Op]) -> Result<Vec<Done>, Error> {
         let mut leases = ops.iter().filter_map(|op| match op {
             Op::Put { lease, .. } => *lease,
@@ -145,7 +145,7 @@ impl State {
         }
     }
 
-    /// The revision `at` is reached only if there are keys to delete.
+    /// Deletes `keys` at revision `at` and returns their number. If there are none, the revision does not advance.
     fn delete(&mut self, keys: Vec<Key>, at: Revision) -> u64 {
         let mut deleted = 0;
         for key in keys {
@@ -200,7 +200,7 @@ impl State {
     }
 }
 
-/// A key has at most one event per revision.
+/// Fails if `ops` put a key twice, or both put and delete it. A key may have only one event per revision.
 fn no_key_twice(ops: &[Op]) -> Result<(), Error> {
     let puts = || {
         ops.iter().enumerate().filter_map(|(at, op)| match op {

@@ -1,10 +1,10 @@
-//! What the manual promises, as stories.
+//! Tests of the behaviour that the etcd manual promises.
 
 use std::collections::BTreeMap;
 
 use super::*;
 
-/// The leases' times that run.
+/// The running lease timers, in seconds.
 #[derive(Default)]
 struct Clocks(BTreeMap<LeaseId, u32>);
 
@@ -33,7 +33,7 @@ impl House {
         House { server: Server::start(State::default(), 1, &mut clocks), clocks }
     }
 
-    /// What is said to whom, when client 1 asks.
+    /// Sends `request` as client 1, and returns the server's messages as `recipient: text`.
     fn ask(&mut self, request: Request) -> Vec<String> {
         self.hear(1, request)
     }

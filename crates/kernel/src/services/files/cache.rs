@@ -1,9 +1,8 @@
 //! The attribute cache of an NFS client.
 //!
-//! An NFS client keeps the attributes of a file for some seconds (`acregmin` to `acregmax`, nfs(5)) and
-//! answers `stat` from memory meanwhile. Opening or changing a file always asks the server
-//! (close-to-open consistency). Here that time is one span, `actimeo`, which the caller counts. That a
-//! file does not exist is cached too.
+//! An NFS client keeps the attributes of a file for some seconds (`acregmin` to `acregmax`, nfs(5)) and answers `stat`
+//! from memory meanwhile. Opening or changing a file always asks the server (close-to-open consistency). This model has
+//! a single time-out, `actimeo`, which the caller tracks. The absence of a file is cached too.
 
 use litemap::LiteMap;
 
@@ -15,8 +14,8 @@ pub struct AttributeCache {
 }
 
 impl AttributeCache {
-    /// What the cache says about a path that it asked about `since_ms` ago. The age of a file grows
-    /// meanwhile.
+    /// Returns the cached result of `stat` for `path`. Adds `since_ms`, the time since it was cached, to
+    /// the file's age.
     pub fn stat(&self, path: &Path, since_ms: u64) -> Option<Answer> {
         let mut answer = self.known.get(path)?.clone();
         if let Ok(Done::Stat(Stat::File { age_ms, .. })) = &mut answer {
@@ -25,7 +24,8 @@ impl AttributeCache {
         Some(answer)
     }
 
-    /// Stores what `stat` said, and forgets what the client itself has changed or opened.
+    /// Updates the cache after a system call: stores the result of `stat`, and invalidates the paths that
+    /// any other call names.
     pub fn learn(&mut self, call: &Call, answer: &Answer) {
         match call {
             Call::Stat(path) => {

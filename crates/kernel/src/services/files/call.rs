@@ -21,14 +21,14 @@ pub struct Flags {
     pub create: bool,
     /// `O_EXCL`: with `O_CREAT`, fail if it exists.
     pub exclusive: bool,
-    /// `O_TRUNC`: delete its content.
+    /// `O_TRUNC`: truncate the file to length 0.
     pub truncate: bool,
     /// `O_APPEND`: every write goes to the end.
     pub append: bool,
 }
 
 impl Flags {
-    /// Opens only what exists.
+    /// Returns flags that open an existing file without creating or truncating it.
     pub const fn existing(access: Access) -> Flags {
         Flags { access, create: false, exclusive: false, truncate: false, append: false }
     }
@@ -38,46 +38,38 @@ impl Flags {
 pub enum Call {
     /// `open`, with mode 0644.
     Open(Path, Flags),
-    /// `close`
     Close(Fd),
     /// Reads at most this many bytes.
     Read(Fd, u32),
-    /// `write`
     Write(Fd, Vec<u8>),
     /// `lseek` by 0: returns the position.
     Tell(Fd),
-    /// `stat`
     Stat(Path),
-    /// `fstat`
     Fstat(Fd),
-    /// `rename`
     Rename(Path, Path),
-    /// `link`
     Link(Path, Path),
-    /// `unlink`
     Unlink(Path),
     /// `mkdir`, with mode 0755.
     Mkdir(Path),
-    /// `rmdir`
     Rmdir(Path),
-    /// `utimensat` to now.
+    /// `utimensat`: sets the modification time to now.
     Touch(Path),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Stat {
     File {
-        /// `st_ino`
+        /// The inode number (`st_ino`).
         inode: Inode,
-        /// `st_size`
+        /// The size in bytes (`st_size`).
         size: u64,
-        /// `st_nlink`
+        /// The number of hard links (`st_nlink`).
         links: u32,
         /// `now - st_mtime`, in milliseconds.
         age_ms: u64,
     },
     Directory {
-        /// `st_ino`
+        /// The inode number (`st_ino`).
         inode: Inode,
     },
 }
@@ -86,16 +78,16 @@ pub enum Stat {
 pub enum Done {
     Nothing,
     Opened(Fd),
-    /// A number of bytes, or a position.
+    /// The number of bytes written, or the file position.
     Count(u64),
-    /// Empty at the end of the file.
+    /// The bytes read, which are empty at the end of the file.
     Read(Vec<u8>),
     Stat(Stat),
 }
 
 pub type Answer = Result<Done, Errno>;
 
-/// `O_WRONLY|O_CREAT|O_EXCL`
+/// Prints the flags as in C, such as `O_WRONLY|O_CREAT|O_EXCL`.
 impl fmt::Display for Flags {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self.access {

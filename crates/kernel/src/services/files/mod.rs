@@ -40,19 +40,19 @@ use litemap::LiteMap;
 
 use opened::Opened;
 
-/// Unique while the file or directory exists.
+/// The number of a file or directory. It may be reused once that is deleted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Inode(pub u32);
 
-/// Knows how long ago files were written.
+/// A record of how long ago each file was last modified.
 pub trait Ages {
-    /// In milliseconds. It may stop growing when nobody asks any more.
+    /// Returns the milliseconds since `file` was modified. An implementation may cap the age once it no longer matters.
     fn age_ms(&self, file: Inode) -> u64;
 
-    /// The file was written now.
+    /// Resets the age of `file` to zero, because it has just been modified.
     fn restart(&mut self, file: Inode);
 
-    /// The file is gone; its number may be reused.
+    /// Stops tracking a deleted file, whose inode number may be reused.
     fn forget(&mut self, file: Inode);
 }
 
@@ -66,12 +66,12 @@ pub struct FileSystem {
 enum Node {
     File {
         data: Vec<u8>,
-        /// How many names it has.
+        /// The number of hard links to the file.
         links: u32,
     },
     Directory {
         entries: LiteMap<String, Inode>,
-        /// Whether it still has its name.
+        /// Whether the directory is still in the tree, and has not been removed.
         linked: bool,
     },
 }
@@ -117,12 +117,12 @@ impl FileSystem {
         let fds: Vec<Fd> =
             self.opened.keys().filter(|(owner, _)| *owner == process).map(|(_, fd)| *fd).collect();
         for fd in fds {
-            // It is open, so closing cannot fail.
+            // The descriptor is open, so closing it cannot fail.
             let _ = self.close(ages, process, fd);
         }
     }
 
-    /// The files in the root directory: name, number, link count and content. For views.
+    /// Returns the name, inode, link count and content of each file in the root directory, for display.
     pub fn iter(&self) -> impl Iterator<Item = (&str, Inode, u32, &[u8])> {
         let entries = match self.nodes.get(&ROOT) {
             Some(Node::Directory { entries, .. }) => Some(entries),
@@ -157,7 +157,7 @@ impl FileSystem {
         )
     }
 
-    /// Removes a file or directory that has no name and is not open.
+    /// Frees `inode` if it has no links and no process has it open.
     fn reap(&mut self, ages: &mut dyn Ages, inode: Inode) {
         let named = match self.nodes.get(&inode) {
             Some(Node::File { links, .. }) => *links > 0,

@@ -10,7 +10,7 @@ impl FileSystem {
         self.parent_and_child(path)?.1.ok_or(Errno::Enoent)
     }
 
-    /// The directory that a path's last name belongs in, and what it names there.
+    /// Returns the inode of the parent directory of `path`, and the inode of `path` itself if it exists.
     pub(super) fn parent_and_child(&self, path: &Path) -> Result<(Inode, Option<Inode>), Errno> {
         let parent = self.parent(path)?;
         Ok((parent, self.look_up(parent, path.split().1)?))
@@ -103,7 +103,7 @@ impl FileSystem {
         Ok(Done::Nothing)
     }
 
-    /// Atomic: others see either the old name or the new one.
+    /// Renames `from` to `to` atomically: other processes see either the old name or the new one.
     pub(super) fn rename(&mut self, ages: &mut dyn Ages, from: &Path, to: &Path) -> Answer {
         let (from_parent, to_parent) = (self.parent(from)?, self.parent(to)?);
         let moved = self.look_up(from_parent, from.split().1)?.ok_or(Errno::Enoent)?;
@@ -137,7 +137,7 @@ impl FileSystem {
         }
     }
 
-    /// Whether `below` is `directory` or lies in it.
+    /// Returns whether `below` is `directory` or one of its descendants.
     fn is_above(&self, directory: Inode, below: Inode) -> bool {
         let inside = |entries: &LiteMap<String, Inode>| {
             entries.values().any(|child| self.is_above(*child, below))

@@ -9,7 +9,7 @@ pub struct Process(pub u32);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Fd(pub u32);
 
-/// 0 to 2 are standard input, output and error.
+/// The lowest descriptor that `open` returns. 0 to 2 are standard input, output and error.
 const FIRST: u32 = 3;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -3,14 +3,15 @@
 use super::parse::{Data, Stop, parse};
 use super::{Cache, Deadlines};
 
-/// Without a line break after so many bytes it is no request, unless it asks for many keys.
+/// The maximum length of an unfinished line, in bytes, beyond which the connection closes. `get` and `gets` have the
+/// higher limit `MOST_KEYS_BYTES`.
 const LONGEST_LINE: usize = 2048;
 const MOST_KEYS_BYTES: usize = 1 << 20;
 
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct Connection {
     unread: Vec<u8>,
-    /// Bytes still to come of a value that was refused.
+    /// The number of bytes still to discard from the last request's value, which was already read or was rejected.
     to_skip: usize,
     closed: bool,
 }
@@ -73,7 +74,7 @@ fn is_too_long(line: &[u8]) -> bool {
     line.len() > if asks_for_keys { MOST_KEYS_BYTES } else { LONGEST_LINE }
 }
 
-/// Classic commands that change something can ask for no reply, not even an error.
+/// Returns whether `words` is a classic write command with `noreply`, which suppresses even its errors.
 fn is_quiet(words: &[&[u8]]) -> bool {
     let never = [&b"get"[..], b"gets", b"mg", b"ms", b"md"];
     words.len() > 2 && words.ends_with(&[b"noreply"]) && !never.contains(&words[0])

@@ -12,7 +12,7 @@ impl Lines {
     }
 }
 
-/// All in one line.
+/// Prints the lines as one line, separated by spaces.
 impl fmt::Display for Lines {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&String::from_utf8_lossy(&line(&self.0)))

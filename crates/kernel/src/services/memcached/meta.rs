@@ -4,7 +4,7 @@ use super::request::{Content, Flag};
 use super::{Bytes, Item, Key, Mark, Open, Reply};
 
 impl Open<'_> {
-    /// `mg key flags*`: flags take effect in their order.
+    /// Handles `mg key flags*`. The flags take effect in the order given.
     pub(super) fn meta_get(&mut self, key: &Key, flags: &[Flag]) -> Reply {
         let missed = self.item(key).is_none();
         if missed {
@@ -49,12 +49,12 @@ impl Open<'_> {
         }
     }
 
-    /// In whole seconds; one that has begun counts.
+    /// Returns the remaining time to live of `key` in seconds, rounded up.
     fn left_s(&self, key: &Key) -> Option<u64> {
         self.deadlines.remaining_ms(key).map(|ms| ms.div_ceil(1_000))
     }
 
-    /// `ms key length flags*`
+    /// Handles `ms key length flags*`.
     pub(super) fn meta_set(&mut self, key: &Key, value: &Bytes, flags: &[Flag]) -> Reply {
         let content = Content {
             value: value.clone(),
@@ -82,7 +82,7 @@ impl Open<'_> {
         }
     }
 
-    /// `md key flags*`
+    /// Handles `md key flags*`.
     pub(super) fn meta_delete(&mut self, key: &Key, flags: &[Flag]) -> Reply {
         let if_cas = flags.iter().find_map(Flag::if_cas);
         match self.item(key) {

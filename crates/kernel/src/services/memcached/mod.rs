@@ -14,9 +14,9 @@
 //! compares all of it with a real server.
 //!
 //! # Time
-//! A [`Cache`] holds no times. The caller provides [`Deadlines`], as for Redis. memcached counts whole seconds of
-//! its own clock; here every item's seconds begin when it is stored. Where there is no calendar, a date counts from
-//! 1970.
+//! A [`Cache`] stores no times. The caller provides [`Deadlines`], as for Redis. Real memcached expires items on the
+//! whole seconds of its own clock; here an item's time to live starts exactly when it is stored. Without a wall clock,
+//! the current Unix time is taken to be 0.
 //!
 //! # What it does not model
 //! Eviction, slabs and statistics, `append`, `prepend`, `replace`, `gat`, `flush_all`, the meta commands `ma`, `me`
@@ -45,26 +45,26 @@ use number::{number, unsigned};
 pub use reply::{Mark, Reply, Value};
 pub use request::{Content, Flag, Request};
 
-/// Longer times are dates, in seconds since 1970.
+/// The largest relative expiry time, in seconds. A larger value is a Unix timestamp.
 const LONGEST_TIME_S: i32 = 30 * 24 * 60 * 60;
 
 /// The items of a memcached server, without deadlines.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Cache {
     items: LiteMap<Key, Item>,
-    /// The last `cas` number given to an item. They rise over all items.
+    /// The last `cas` number given to an item. All items share this counter.
     last_cas: u64,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Item {
     pub value: Bytes,
-    /// Clients remember here how they have encoded the value.
+    /// Opaque flags, in which clients record how they encoded the value.
     pub client_flags: u32,
-    /// Changes whenever the item does.
+    /// The compare-and-swap version, which changes whenever the item is written or marked as stale.
     pub cas: u64,
     pub stale: bool,
-    /// Somebody has won the right to fill or renew it.
+    /// Whether a client has been given the lease (`W`) to fill or refresh the item.
     pub token_sent: bool,
 }
 
@@ -87,8 +87,7 @@ impl Cache {
         }
     }
 
-    /// Removes an expired item and returns whether it existed. The caller, who has just seen its deadline pass,
-    /// forgets the deadline.
+    /// Removes an expired item and returns whether it existed. The caller must clear the item's deadline.
     pub fn expire(&mut self, key: &Key) -> bool {
         self.items.remove(key).is_some()
     }
@@ -98,12 +97,12 @@ impl Cache {
         Open { cache: self, deadlines }.remove(key);
     }
 
-    /// Even if it has expired. For views: clients use `get`.
+    /// Returns the item at `key`, even if it has expired. This is for display; clients use `get`.
     pub fn item(&self, key: &[u8]) -> Option<&Item> {
         self.items.get(key)
     }
 
-    /// In the order of the keys.
+    /// Returns all items, sorted by key.
     pub fn iter(&self) -> impl Iterator<Item = (&Key, &Item)> {
         self.items.iter()
     }
@@ -128,7 +127,7 @@ impl Open<'_> {
         self.deadlines.clear(key);
     }
 
-    /// A new item, which keeps the deadline.
+    /// Stores a new item at `key`, leaving the key's deadline unchanged.
     fn put(&mut self, key: &Key, value: Bytes, client_flags: u32) {
         let item = Item { value, client_flags, cas: 0, stale: false, token_sent: false };
         self.cache.items.insert(key.clone(), item);
@@ -141,7 +140,7 @@ impl Open<'_> {
         items.get_mut(key).into_iter().for_each(|item| item.cas = *last_cas);
     }
 
-    /// 0 is for ever, and whatever is negative has expired.
+    /// Sets the deadline of `key`. An `exptime` of 0 means never, and a negative one expires the item at once.
     fn expire_in(&mut self, key: &Key, exptime: i32) {
         match u64::try_from(exptime) {
             Ok(0) => self.deadlines.clear(key),
@@ -193,7 +192,8 @@ impl Open<'_> {
         Reply::Deleted
     }
 
-    /// Shorter numbers are filled up with spaces, in the same item. A longer one needs a new item.
+    /// Handles `incr` and `decr`. A result that fits is written in place and padded with spaces. A longer result is
+    /// stored as a new item.
     fn count(&mut self, key: &Key, change: impl FnOnce(u64) -> u64) -> Reply {
         let Some(item) = self.item(key) else { return Reply::NotFound };
         let Some(old) = number(&item.value).and_then(unsigned) else { return Reply::NonNumeric };

@@ -1,12 +1,12 @@
-//! Requests in memcached's text protocol, with its errors in its order.
+//! Parses memcached's text protocol, with the same error messages and the same precedence among them.
 
 use super::number::{number, signed_32, unsigned, unsigned_32};
 use super::{Bytes, Content, Flag, Key, Request};
 
 const LONGEST_KEY: usize = 250;
-/// About what memcached stores by default: 1 MB with the key and all else.
+/// The maximum size of a value, in bytes. It approximates memcached's default of 1 MB, which includes key and metadata.
 const LONGEST_VALUE: usize = (1 << 20) - 512;
-/// In a line with a meta command.
+/// The maximum number of words in a meta command, including its name.
 const MOST_WORDS: usize = 19;
 
 const BAD_FORMAT: &str = "CLIENT_ERROR bad command line format";
@@ -17,13 +17,13 @@ const COMMANDS_NOT_MODELLED: &str = " append cache_memlimit flush_all gat gats l
     me mn prepend replace slabs stats verbosity watch ";
 const FLAGS_NOT_MODELLED: &[u8] = b"bhklqsuDJLMOP";
 
-/// Why there is no request for the cache.
+/// The reason why parsing produced no request to execute.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Stop {
     /// The value has not arrived yet.
     Incomplete,
     Answer(String),
-    /// The value is too large. Its item, if there is one, must go: what it holds is no longer true.
+    /// The value is too large. If a key is given, its item must be removed, because the old value is now out of date.
     TooLarge(Option<Key>),
     Close,
 }
@@ -40,10 +40,10 @@ fn not_modelled<T>(what: &[u8]) -> Parsed<T> {
     Err(Stop::Answer(format!("SERVER_ERROR '{what}' is not modelled by Faultline")))
 }
 
-/// The bytes after a line.
+/// The input that follows a command line, where a storage command has its value.
 pub(super) struct Data<'a> {
     pub(super) arrived: &'a [u8],
-    /// How many belong to the request, whether they have arrived or not.
+    /// The number of bytes that belong to the request, including those that have not arrived yet.
     pub(super) length: usize,
 }
 
@@ -112,7 +112,7 @@ fn length(word: Word) -> Parsed<usize> {
     length.map_or_else(|| refuse(BAD_FORMAT), Ok)
 }
 
-/// `set key flags exptime length`, and `cas` with one more number.
+/// Parses `set` or `add` with `key flags exptime length`, or `cas`, which also takes the expected `cas` number.
 fn store(name: Word, operands: &[Word], data: &mut Data) -> Parsed<Request> {
     let bad = || Stop::Answer(BAD_FORMAT.to_owned());
     let key = key(operands[0])?;
@@ -136,7 +136,7 @@ fn store(name: Word, operands: &[Word], data: &mut Data) -> Parsed<Request> {
     })
 }
 
-/// The word after the key was a time once; 0 is still allowed.
+/// Parses `delete`. Old versions of memcached took a time after the key, so a 0 is still accepted there.
 fn delete(operands: &[Word]) -> Parsed<Request> {
     match operands[1..] {
         [] | [b"0"] | [b"noreply"] | [b"0", b"noreply"] => Ok(Request::Delete(key(operands[0])?)),
@@ -152,7 +152,7 @@ fn meta_get(operands: &[Word]) -> Parsed<Request> {
     Ok(Request::MetaGet(key, flags(&operands[1..])?))
 }
 
-/// The value is skipped if a flag is wrong.
+/// Parses `ms`. If a flag is invalid, the value that follows is skipped.
 fn meta_set(operands: &[Word], data: &mut Data) -> Parsed<Request> {
     let key = key(operands[0])?;
     let length_at = operands.get(1).map_or_else(|| refuse(BAD_FORMAT), Ok)?;

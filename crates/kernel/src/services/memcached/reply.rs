@@ -7,26 +7,26 @@ use super::{Bytes, Key};
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Reply {
-    /// Of those keys that are there.
+    /// The items that `get` or `gets` found. Missing keys are left out.
     Values(Vec<Value>),
     Stored,
     NotStored,
-    /// The item has changed.
+    /// `cas` failed because the item has changed.
     Exists,
     NotFound,
     Deleted,
     Touched,
     Number(u64),
     NonNumeric,
-    /// A meta command has done what it was asked to.
+    /// A meta command succeeded and returns no value.
     Hd(Vec<Mark>),
-    /// The same, with the value.
+    /// `mg` succeeded and returns the value.
     Va(Bytes, Vec<Mark>),
-    /// To `mg`: there is no such item.
+    /// `mg` found no such item.
     En,
-    /// To `ms` and `md` with `C`: the item has changed.
+    /// `ms` or `md` with the flag `C` failed because the item has changed.
     Ex,
-    /// To `ms` with `C` and to `md`: there is no such item.
+    /// `md`, or `ms` with the flag `C`, found no such item.
     Nf,
 }
 
@@ -39,25 +39,25 @@ pub struct Value {
     pub cas: Option<u64>,
 }
 
-/// What `mg` tells about an item.
+/// A flag in the reply to `mg`, which describes the item.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Mark {
     Cas(u64),
     ClientFlags(u32),
     /// The seconds left, or none if the item never expires.
     Ttl(Option<u64>),
-    /// `W`: this client, and no other, is to fill or renew the item.
+    /// `W`: this client has won the exclusive right to fill or refresh the item.
     Won,
-    /// `X`
+    /// `X`: the item was invalidated, and its value is out of date.
     Stale,
-    /// `Z`: another client has won.
+    /// `Z`: the right to fill or refresh the item has already been given to a client.
     AlreadySent,
 }
 
 impl Reply {
     pub(super) const HD: Self = Self::Hd(Vec::new());
 
-    /// What `mg` tells about the item besides its value.
+    /// Returns the flags of a reply to `mg`. Other replies have none.
     pub fn marks(&self) -> &[Mark] {
         match self {
             Self::Hd(marks) | Self::Va(_, marks) => marks,
@@ -65,7 +65,7 @@ impl Reply {
         }
     }
 
-    /// As sent to a client.
+    /// Encodes the reply in memcached's text protocol.
     pub fn to_bytes(&self) -> Vec<u8> {
         self.lines().to_bytes()
     }
@@ -124,7 +124,7 @@ impl fmt::Display for Mark {
     }
 }
 
-/// In one line: `VA 6 c12 W 100.00`.
+/// Prints the reply on one line, such as `VA 6 c12 W 100.00`.
 impl fmt::Display for Reply {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.lines().fmt(f)

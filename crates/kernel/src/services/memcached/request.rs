@@ -8,16 +8,16 @@ use super::{Bytes, Key};
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Request {
     Get(Vec<Key>),
-    /// Asks for the `cas` numbers too.
+    /// Reads items together with their `cas` numbers.
     Gets(Vec<Key>),
     Set(Key, Content),
-    /// Only if there is no such item.
+    /// Stores an item only if the key does not exist.
     Add(Key, Content),
-    /// Only if the item still has this number.
+    /// Replaces an item only if it still has this `cas` number.
     Cas(Key, Content, u64),
     Delete(Key),
     Incr(Key, u64),
-    /// Stops at 0.
+    /// Decrements a number, but not below 0.
     Decr(Key, u64),
     Touch(Key, i32),
     MetaGet(Key, Vec<Flag>),
@@ -25,16 +25,16 @@ pub enum Request {
     MetaDelete(Key, Vec<Flag>),
 }
 
-/// What a classic command stores.
+/// The value and metadata that `set`, `add` or `cas` stores.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Content {
     pub value: Bytes,
     pub client_flags: u32,
-    /// In seconds from now; 0 is for ever. More than 30 days are a date.
+    /// The time to live in seconds, or 0 for no expiry. A value above 30 days is a Unix timestamp.
     pub exptime: i32,
 }
 
-/// What a meta command is to do or to return. A command ignores the flags of others.
+/// An option of a meta command. Each command ignores the flags that do not apply to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Flag {
     /// `v`: return the value.
@@ -45,18 +45,18 @@ pub enum Flag {
     ClientFlags,
     /// `t`: return the seconds left.
     Ttl,
-    /// `N`, for `mg`: on a miss, make an empty item for so long, and win.
+    /// `N`, for `mg`: on a miss, create an empty item with this time to live, and give the client the right to fill it.
     Vivify(i32),
-    /// `R`, for `mg`: win if the item has less time left.
+    /// `R`, for `mg`: ask for the right to refresh the item if fewer than this many seconds remain.
     Recache(i32),
     /// `T`: set the time to live.
     Exptime(i32),
-    /// `F`, for `ms`.
+    /// `F`, for `ms`: store these client flags with the item.
     SetClientFlags(u32),
-    /// `C`, for `ms` and `md`: only if the item still has this number.
+    /// `C`, for `ms` and `md`: act only if the item still has this `cas` number.
     IfCas(u64),
-    /// `I`: for `md`, mark as stale instead of deleting. For `ms` with `C`, an older number will do, but the item
-    /// stays stale.
+    /// `I`: for `md`, mark the item as stale instead of deleting it. For `ms` with `C`, also accept an older `cas`
+    /// number, but then mark the item as stale.
     Invalidate,
 }
 
@@ -92,7 +92,7 @@ impl Flag {
 }
 
 impl Request {
-    /// As sent to a server.
+    /// Encodes the request in memcached's text protocol.
     pub fn to_bytes(&self) -> Vec<u8> {
         self.lines().to_bytes()
     }
@@ -145,7 +145,7 @@ fn with_flags(mut words: Vec<Bytes>, flags: &[Flag]) -> Vec<Bytes> {
     words
 }
 
-/// In one line, with the value at its end: `set balance:alice 0 30 6 100.00`.
+/// Prints the request on one line with the value last, such as `set balance:alice 0 30 6 100.00`.
 impl fmt::Display for Request {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.lines().fmt(f)

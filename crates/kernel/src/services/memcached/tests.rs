@@ -1,4 +1,4 @@
-//! What the manual promises, as stories.
+//! Tests of the behaviour that the memcached manual promises.
 
 use super::*;
 
@@ -10,7 +10,7 @@ struct Server {
 }
 
 impl Server {
-    /// Lines end in the reply with `|`.
+    /// Sends a request and returns the reply. In both, `|` stands for a line break.
     fn ask(&mut self, line: &str) -> String {
         let request = line.replace('|', "\r\n") + "\r\n";
         let Self { cache, calendar, connection } = self;

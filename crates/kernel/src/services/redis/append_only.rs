@@ -11,20 +11,20 @@ use super::reply::Reply;
 use super::request::Request;
 use super::resp::parse_reply;
 
-/// `appendfsync`: when writes to the file become durable.
+/// The `appendfsync` setting, which decides when writes to the append-only file become durable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Appendfsync {
-    /// Before the reply is sent: acknowledged writes are never lost.
+    /// Syncs before each reply, so acknowledged writes are never lost.
     Always,
-    /// Once a second: if the machine crashes, the last second is lost.
+    /// Syncs once a second, so a crash of the machine can lose the last second of writes.
     Everysec,
-    /// When the operating system decides.
+    /// Leaves syncing to the operating system.
     No,
 }
 
 impl Appendfsync {
-    /// The longest time until a write is durable; `None` if that is before the reply. Linux writes back
-    /// what is older than 30 s (`vm.dirty_expire_centisecs`).
+    /// Returns the longest time until a write is durable, or `None` if it is durable before the reply. For `No`, this
+    /// is the 30 s after which Linux writes dirty pages back (`vm.dirty_expire_centisecs`).
     pub fn delay_ms(self) -> Option<u64> {
         match self {
             Self::Always => None,
@@ -34,15 +34,15 @@ impl Appendfsync {
     }
 }
 
-/// The end of the file that a server writes to.
+/// An encoder of effects for the append-only file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Appender {
-    /// Whether the file has selected the database yet.
+    /// Whether `SELECT 0` has been written yet.
     selected: bool,
 }
 
 impl Appender {
-    /// What to append for these effects. Only replicas are told what was published.
+    /// Returns the bytes to append for `effects`. Leaves out `PUBLISH`, which is sent only to replicas.
     pub fn append(&mut self, effects: &Effects, now_ms: u64) -> Vec<u8> {
         if effects.0.iter().all(|effect| effect.published().is_some()) {
             return Vec::new();
@@ -55,15 +55,15 @@ impl Appender {
     }
 }
 
-/// The file cannot be loaded: there is no command at this position. (A file that ends within a command
-/// is not damaged: a crash can leave it so.)
+/// The error for an append-only file that has no valid command at byte `at`. A truncated last command is not an error,
+/// because a crash can cause it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Damaged {
     pub at: usize,
 }
 
-/// The effects in a file, and where its last complete command or transaction ends: Redis cuts off the
-/// rest.
+/// Parses an append-only file. Returns its effects, and the offset at which its last complete command or transaction
+/// ends. Redis truncates the file there.
 pub fn read(file: &[u8]) -> Result<(Vec<Effects>, usize), Damaged> {
     let (mut told, mut whole) = (Vec::new(), 0);
     let mut transaction: Option<Effects> = None;
@@ -86,8 +86,7 @@ pub fn read(file: &[u8]) -> Result<(Vec<Effects>, usize), Damaged> {
     Ok((told, whole))
 }
 
-/// The keyspace of a server that starts with this file. Keys that have expired meanwhile are still
-/// there, until somebody looks them up.
+/// Rebuilds a keyspace by replaying `file`. Keys that have expired in the meantime remain until they are looked up.
 pub fn load(file: &[u8], deadlines: &mut dyn Deadlines) -> Result<Keyspace, Damaged> {
     let mut keyspace = Keyspace::default();
     for effects in read(file)?.0 {
@@ -96,8 +95,8 @@ pub fn load(file: &[u8], deadlines: &mut dyn Deadlines) -> Result<Keyspace, Dama
     Ok(keyspace)
 }
 
-/// The first command and its length; `None` if the bytes end within it. A request has the form of a
-/// reply that is an array of byte strings.
+/// Returns the first command and its length in bytes, or `None` if it is incomplete. Uses the parser of replies, as a
+/// command is encoded like an array of bulk strings.
 fn command(bytes: &[u8]) -> Result<Option<(Vec<Bytes>, usize)>, ()> {
     let word = |item| match item {
         Reply::Bulk(Some(word)) => Ok(word),

@@ -5,24 +5,24 @@ use std::fmt;
 use std::ops::Deref;
 use std::sync::Arc;
 
-/// Immutable and cheap to clone, because keyspaces are cloned at every step of a run.
+/// An immutable byte string. It is cheap to clone, because keyspaces are cloned at every step of a run.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Bytes(Arc<[u8]>);
 
 pub type Key = Bytes;
 
 impl Bytes {
-    /// The bytes up to the first NUL. Redis treats option names and error texts as C strings.
+    /// Returns the bytes before the first NUL. Redis treats option names and error texts as C strings.
     pub(super) fn as_c_string(&self) -> &[u8] {
         self.0.split(|&byte| byte == 0).next().unwrap_or_default()
     }
 
-    /// Whether this is the option `word`, ignoring case as Redis does.
+    /// Returns whether these bytes are the option `word`, ignoring case as Redis does.
     pub(super) fn is_option(&self, word: &str) -> bool {
         self.as_c_string().eq_ignore_ascii_case(word.as_bytes())
     }
 
-    /// In double quotes, escaped as redis-cli does.
+    /// Writes the bytes in double quotes, with the escapes that redis-cli uses.
     pub(super) fn write_quoted(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("\"")?;
         for &byte in self.0.iter() {
@@ -47,7 +47,7 @@ impl Bytes {
     }
 }
 
-/// As typed at a prompt: bare if that is unambiguous, else quoted and escaped.
+/// Prints the bytes as they would be typed into redis-cli, with quotes and escapes only if needed.
 impl fmt::Display for Bytes {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.can_be_typed_bare() {

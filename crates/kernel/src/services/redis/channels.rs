@@ -1,6 +1,6 @@
-//! Channels: whoever has subscribed to one hears what is published there.
+//! Publish/subscribe: a message published on a channel goes to all of its subscribers.
 //!
-//! A message is an effect like any other: replicas are told, and the server that has the clients passes it on.
+//! A published message is recorded as an effect. So it is replicated, and each server delivers it to its own clients.
 
 use std::hash::{Hash, Hasher};
 
@@ -11,7 +11,7 @@ use super::effect::Effects;
 use super::reply::Reply;
 use super::request::Request;
 
-/// Who has subscribed to what, in this order. `C` identifies clients.
+/// The subscriptions as (client, channel), oldest first. `C` identifies clients.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Channels<C>(Vec<(C, Bytes)>);
 
@@ -21,7 +21,7 @@ impl<C> Default for Channels<C> {
     }
 }
 
-/// Without subscribers a server hashes as before there were channels.
+/// Hashes nothing if there are no subscriptions, so that fingerprints from releases without channels stay valid.
 impl<C: Hash> Hash for Channels<C> {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         if !self.0.is_empty() {
@@ -31,7 +31,8 @@ impl<C: Hash> Hash for Channels<C> {
 }
 
 impl<C: Clone + PartialEq> Channels<C> {
-    /// Answers `SUBSCRIBE channel` and `UNSUBSCRIBE channel`. Other requests are for the keyspace.
+    /// Handles `SUBSCRIBE channel` and `UNSUBSCRIBE channel`. Returns `None` for other requests, which go
+    /// to the keyspace.
     pub fn answer(&mut self, client: C, request: &Request) -> Option<Reply> {
         let [name, channel] = request.arguments() else { return None };
         let name = name.to_ascii_lowercase();
@@ -48,7 +49,7 @@ impl<C: Clone + PartialEq> Channels<C> {
         Some(Reply::Array(vec![Reply::bulk(name), Reply::bulk(channel), Reply::Integer(left)]))
     }
 
-    /// Who hears what, of that which a command has done.
+    /// Returns a notification for each subscriber of each message published in `effects`.
     pub fn deliver(&self, effects: &Effects) -> Vec<(C, Reply)> {
         let published = effects.0.iter().filter_map(|effect| effect.published());
         let heard = published.flat_map(|(channel, message)| {
@@ -62,7 +63,7 @@ impl<C: Clone + PartialEq> Channels<C> {
     }
 }
 
-/// `PUBLISH channel message`: returns how many hear it. A keyspace on its own has no subscribers.
+/// Handles `PUBLISH channel message`. Always reports 0 receivers, because the keyspace does not know the subscribers.
 pub(super) fn publish(database: &mut Database<'_>, _: &Call<'_>) -> Answer {
     database.propagate();
     Ok(Reply::Integer(0))

@@ -9,20 +9,21 @@ use super::reply::Reply;
 use super::script_cache;
 use super::{channels, eval, expiry, generic, sets, strings};
 
-/// `Err` is an error reply, so that `?` can end a command early.
+/// The result of a command. `Err` holds an error reply, so that `?` can end a command early.
 pub(super) type Answer = Result<Reply, Reply>;
 
 pub(super) struct Call<'a> {
-    /// In lower case, as in Redis's errors.
+    /// The command's name in lower case, as Redis writes it in errors.
     pub(super) name: &'static str,
-    /// Everything that the client sent, the name first. The arity has been checked, and keys have their names in the keyspace.
+    /// The command's name and arguments. The arity has been checked, and keys outside database 0 have been given their
+    /// database's prefix.
     pub(super) arguments: &'a [Bytes],
-    /// The same with keys as the client names them.
+    /// The command's name and arguments as the client sent them, without database prefixes.
     pub(super) as_sent: &'a [Bytes],
 }
 
 impl Call<'_> {
-    /// The arguments from `first` on, which must come in pairs.
+    /// Returns the arguments from index `first` on, or an arity error if their number is odd.
     pub(super) fn pairs_from(&self, first: usize) -> Result<&[Bytes], Reply> {
         let pairs = &self.arguments[first..];
         if pairs.len().is_multiple_of(2) { Ok(pairs) } else { Err(Reply::wrong_arity(self.name)) }
@@ -37,7 +38,8 @@ struct Command {
     run: Handler,
 }
 
-/// Whether a replica's clients may use it. They may run scripts; the calls in them are checked.
+/// Whether a command writes, and so is rejected on a replica. Scripts count as reads, as each of their
+/// calls is checked.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
     Reads,
@@ -158,7 +160,7 @@ const REDIS_7_0: &str = "\
     zremrangebyscore zrevrange zrevrangebylex zrevrangebyscore zrevrank zscan zscore zunion \
     zunionstore";
 
-/// Those of them that scripts may not call.
+/// The commands that scripts may not call.
 const NOT_IN_SCRIPTS: &str = "\
     acl auth bgrewriteaof bgsave blmove blpop brpop brpoplpush bzpopmax bzpopmin client cluster \
     config debug discard eval eval_ro evalsha evalsha_ro exec failover fcall fcall_ro function \
@@ -166,17 +168,18 @@ const NOT_IN_SCRIPTS: &str = "\
     role save script shutdown slaveof ssubscribe subscribe sunsubscribe sync unsubscribe unwatch \
     wait watch";
 
-/// The commands that [`super::Keyspace::execute`] answers as Redis does.
+/// Returns the names of the commands that [`super::Keyspace::execute`] implements.
 pub fn modelled_commands() -> impl Iterator<Item = &'static str> {
     MODELLED.iter().map(|command| command.name)
 }
 
-/// Whether there is such a command and it takes so many arguments.
+/// Checks that the command is modelled and has a valid number of arguments.
 pub(super) fn check(arguments: &[Bytes]) -> Result<(), Reply> {
     find(arguments).map(drop)
 }
 
-/// Refuses what a user's program may mean for a later Redis than 7.0, or for a module.
+/// Rejects unknown commands and newer `SET` options as not modelled. Redis 7.0's own error could be misleading, because
+/// a user's program may be written for a later version or for a module.
 pub(super) fn check_for_program(arguments: &[Bytes]) -> Result<(), Reply> {
     let name = arguments.first().map(|name| name.to_ascii_lowercase()).unwrap_or_default();
     if !modelled_commands().any(|modelled| modelled.as_bytes() == name) {
@@ -189,7 +192,7 @@ pub(super) fn check_for_program(arguments: &[Bytes]) -> Result<(), Reply> {
     }
 }
 
-/// Whether `key` is one of the keys of a command.
+/// Returns whether the command in `arguments` has `key` as one of its keys.
 pub(super) fn names(arguments: &[Bytes], key: &Key) -> bool {
     find(arguments)
         .is_ok_and(|command| command.keys.places(arguments.len()).any(|at| arguments[at] == *key))
@@ -227,7 +230,7 @@ pub(super) fn run(database: &mut Database<'_>, as_sent: &[Bytes]) -> Answer {
     answer
 }
 
-/// The same for a script, which hears less of what is wrong.
+/// Runs a command that a script calls. As in Redis, some commands are forbidden and some errors are less detailed.
 pub(super) fn run_in_script(database: &mut Database<'_>, arguments: &[Bytes]) -> Answer {
     let is = |name: &str| arguments[0].eq_ignore_ascii_case(name.as_bytes());
     if NOT_IN_SCRIPTS.split(' ').any(is) {
@@ -246,7 +249,7 @@ pub(super) fn run_in_script(database: &mut Database<'_>, arguments: &[Bytes]) ->
         }
     })?;
     match run(database, arguments)? {
-        // A script gets a list, and what it does could depend on the order.
+        // Redis does not define the order of a set's members, and the script's behaviour could depend on it.
         Reply::Array(members) if is("smembers") && members.len() > 1 => {
             Err(Reply::not_modelled("the order of smembers in a script"))
         }

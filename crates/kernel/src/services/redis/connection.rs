@@ -17,11 +17,11 @@ pub struct Connection {
     transaction: Transaction,
 }
 
-/// For `INFO`.
+/// The counts of keys that `INFO` reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub struct Statistics {
     pub keys: usize,
-    /// Keys with a deadline.
+    /// The number of keys that have a deadline.
     pub expires: usize,
 }
 
@@ -30,7 +30,7 @@ pub enum Outcome {
     Reply(Reply),
     Close(Option<Reply>),
     ForKeyspace,
-    /// These are for the keyspace, one right after the other. Their replies form one array.
+    /// The requests that the caller must run atomically on the keyspace. Their replies form one array.
     Transaction(Vec<Request>),
 }
 
@@ -55,7 +55,7 @@ const CLIENT_SUBCOMMANDS: [&str; 15] = [
 const COMMAND_SUBCOMMANDS: [&str; 4] = ["getkeys", "getkeysandflags", "help", "info"];
 
 impl Connection {
-    /// `id` is unique on the server.
+    /// Creates a connection. `id` must be unique on the server.
     pub fn new(id: u64) -> Self {
         Self { id, name: None, transaction: Transaction::None }
     }
@@ -64,7 +64,7 @@ impl Connection {
         self.id
     }
 
-    /// Answers requests about the connection or the server; others are for the keyspace.
+    /// Handles a request about the connection, the server or a transaction. Returns `ForKeyspace` for other requests.
     pub fn handle(
         &mut self,
         request: &Request,
@@ -153,7 +153,7 @@ impl Connection {
         }
     }
 
-    /// An empty name removes it.
+    /// Sets the connection's name, or clears it if `name` is empty.
     fn rename(&mut self, name: &Bytes) -> Result<(), Reply> {
         if !name.iter().all(u8::is_ascii_graphic) {
             return Err(Reply::error(
@@ -169,8 +169,8 @@ impl Connection {
     }
 }
 
-/// `COMMAND`: clients ask for tables of commands, for completion and routing. Ours are empty, as no
-/// client needs them, but the count and the list say what is modelled.
+/// Handles `COMMAND`, which clients use for completion and routing. The detailed tables are empty, as no client needs
+/// them. `COUNT` and `LIST` report the modelled commands.
 fn command_tables(arguments: &[Bytes]) -> Result<Reply, Reply> {
     let Some((subcommand, operands)) = arguments.split_first() else {
         return Ok(Reply::Array(Vec::new()));
@@ -185,7 +185,7 @@ fn command_tables(arguments: &[Bytes]) -> Result<Reply, Reply> {
     }
 }
 
-/// The answer to one that this model lacks. `known` are those that Redis has.
+/// Returns the error for a subcommand that this model lacks. `known` lists the subcommands that real Redis has.
 pub(super) fn unknown_subcommand(command: &str, subcommand: &Bytes, known: &[&str]) -> Reply {
     match known.iter().find(|name| subcommand.eq_ignore_ascii_case(name.as_bytes())) {
         Some(name) => Reply::not_modelled(&format!("{}|{name}", command.to_ascii_lowercase())),
@@ -198,7 +198,7 @@ pub(super) fn unknown_subcommand(command: &str, subcommand: &Bytes, known: &[&st
     }
 }
 
-/// As a Redis with a single database.
+/// Handles `SELECT` like a Redis server that has only database 0.
 fn select(arguments: &[Bytes]) -> Result<Reply, Reply> {
     let [index] = arguments else {
         return Err(Reply::wrong_arity("select"));
@@ -209,7 +209,7 @@ fn select(arguments: &[Bytes]) -> Result<Reply, Reply> {
     if index == 0 { Ok(Reply::ok()) } else { Err(Reply::error("DB index is out of range")) }
 }
 
-/// The requested sections, or all.
+/// Returns the text of `INFO` for `sections`, or for all sections if none is given.
 fn info(sections: &[Bytes], statistics: Statistics) -> String {
     let Statistics { keys, expires } = statistics;
     let databases = if keys == 0 {

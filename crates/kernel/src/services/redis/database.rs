@@ -9,20 +9,20 @@ use super::entry::Entry;
 use super::reply::Reply;
 use super::value::Value;
 
-/// Who runs commands. It decides what happens to expired keys.
+/// The origin of a command, which decides how expired keys are treated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Role {
-    /// A master's clients: looking up an expired key removes it, and the removal is replicated.
+    /// A client of a master. Looking up an expired key removes it, and the removal is replicated.
     Master,
-    /// A user's program: a master's client that has selected this database.
+    /// A user's program, which is a client of a master and has selected database `db`.
     Program { db: u8 },
-    /// A replica's clients: they see no expired keys, but only the master removes them.
+    /// A client of a replica. Expired keys are hidden from it, but only the master removes them.
     Replica,
-    /// Replayed effects: they apply whatever the clock says.
+    /// The replication stream or the append-only file. Its commands also apply to expired keys.
     Replay,
 }
 
-/// All access goes through here, so that no command sees an expired key.
+/// A keyspace together with its deadlines. All commands access keys through it, so that no client sees an expired key.
 pub(super) struct Database<'a> {
     values: &'a mut LiteMap<Key, Entry>,
     deadlines: &'a mut dyn Deadlines,
@@ -30,7 +30,7 @@ pub(super) struct Database<'a> {
     effects: Effects,
     /// Whether the running command has changed anything.
     changed: bool,
-    /// How to replicate the command, if not as it came.
+    /// The effect to replicate in place of the running command, if the command must be rewritten.
     propagated_as: Option<Effect>,
     weight_read: usize,
 }
@@ -57,7 +57,6 @@ impl<'a> Database<'a> {
         self.role
     }
 
-    /// Whether clients may only read.
     pub(super) fn is_read_only(&self) -> bool {
         self.role == Role::Replica
     }
@@ -66,7 +65,8 @@ impl<'a> Database<'a> {
         self.role == Role::Replay
     }
 
-    /// `None` if the key is missing or expired. A master removes an expired key (lazy expiry).
+    /// Returns the entry at `key`, or `None` if it is missing or expired. A master removes an expired key
+    /// (lazy expiry).
     pub(super) fn lookup(&mut self, key: &Key) -> Option<Entry> {
         if self.role != Role::Replay && self.deadlines.remaining_ms(key) == Some(0) {
             if self.role == Role::Replica {
@@ -82,7 +82,7 @@ impl<'a> Database<'a> {
         Some(entry.clone())
     }
 
-    /// Sums up the [weights](Entry::weight) of all that was looked up. A command copies each value that it works on.
+    /// Returns the total [weight](Entry::weight) of the entries looked up. It measures work, as each lookup copies one.
     pub(super) fn weight_read(&self) -> usize {
         self.weight_read
     }
@@ -91,7 +91,7 @@ impl<'a> Database<'a> {
         self.lookup(key).is_some()
     }
 
-    /// The same for commands that work on strings only.
+    /// Returns the string at `key`, if any. Fails with `WRONGTYPE` if the key holds another type.
     pub(super) fn string(&mut self, key: &Key) -> Result<Option<Bytes>, Reply> {
         let Some(entry) = self.lookup(key) else { return Ok(None) };
         match entry.into_plain() {
@@ -100,7 +100,7 @@ impl<'a> Database<'a> {
         }
     }
 
-    /// Keeps the key's deadline.
+    /// Stores `value` at `key`, leaving the key's deadline unchanged.
     pub(super) fn store(&mut self, key: &Key, value: impl Into<Entry>) {
         self.changed = true;
         self.values.insert(key.clone(), value.into());
@@ -119,12 +119,12 @@ impl<'a> Database<'a> {
         self.values.clear();
     }
 
-    /// For an existing key; `None` if it has no deadline.
+    /// Returns the time to live of an existing key, or `None` if it has no deadline.
     pub(super) fn remaining_ms(&self, key: &Key) -> Option<i64> {
         self.deadlines.remaining_ms(key).map(|ms| i64::try_from(ms).unwrap_or(i64::MAX))
     }
 
-    /// A deadline in the past leaves the key expired.
+    /// Sets `key` to expire in `ms`. If `ms` is not positive, the key is expired but not yet removed.
     pub(super) fn expire_in(&mut self, key: &Key, ms: i64) {
         self.changed = true;
         self.deadlines.set(key, u64::try_from(ms).unwrap_or(0));
@@ -135,12 +135,12 @@ impl<'a> Database<'a> {
         self.deadlines.clear(key);
     }
 
-    /// `None` in a world without dates.
+    /// Returns the current Unix time in milliseconds, or `None` if there is no wall clock.
     pub(super) fn unix_ms(&self) -> Option<i64> {
         self.deadlines.unix_ms().map(|ms| i64::try_from(ms).unwrap_or(i64::MAX))
     }
 
-    /// Replicates the running command as this, if it changes anything.
+    /// Replicates `effect` in place of the running command, provided that the command changes something.
     pub(super) fn propagate_as(&mut self, effect: Effect) {
         self.propagated_as = Some(effect);
     }

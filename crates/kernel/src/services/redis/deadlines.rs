@@ -1,4 +1,4 @@
-//! When keys expire. The keyspace holds no times; the caller owns the clocks.
+//! The expiry times of keys. The caller keeps them, as the keyspace has no clock.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,25 +6,26 @@ use super::bytes::Key;
 
 /// The remaining time to live of keys.
 pub trait Deadlines {
-    /// `None` if the key has no deadline, `Some(0)` if it has expired. The keyspace treats an expired
-    /// key as gone.
+    /// Returns the time to live of `key`: `None` if it has no deadline, and `Some(0)` if it has expired. The keyspace
+    /// treats an expired key as missing.
     fn remaining_ms(&self, key: &Key) -> Option<u64>;
 
-    /// Replaces any earlier deadline.
+    /// Sets `key` to expire in `ms`, replacing any previous deadline.
     fn set(&mut self, key: &Key, ms: u64);
 
-    /// The key may have no deadline.
+    /// Removes the deadline of `key`, if it has one.
     fn clear(&mut self, key: &Key);
 
-    /// Milliseconds since 1970; `None` in a simulated world, which has no dates. There the options
-    /// `EXAT` and `PXAT` are refused.
+    /// Returns the current Unix time in milliseconds, or `None` if there is no wall clock, as in a simulation. In that
+    /// case the options `EXAT` and `PXAT` are rejected.
     fn unix_ms(&self) -> Option<u64>;
 }
 
-/// A date for worlds without dates. Effects contain dates, and any will do if both ends agree.
+/// An arbitrary Unix time in milliseconds, for replaying effects without a wall clock. Any value works, as long as the
+/// same one is used to write a timestamp and to read it.
 pub(super) const SOME_DAY: u64 = 1_700_000_000_000;
 
-/// Deadlines with a fixed date.
+/// A wrapper around `Deadlines` that reports `now_ms` as the current Unix time.
 pub(super) struct Dated<'a> {
     pub(super) deadlines: &'a mut dyn Deadlines,
     pub(super) now_ms: u64,
@@ -48,7 +49,7 @@ impl Deadlines for Dated<'_> {
     }
 }
 
-/// Deadlines as dates, with a clock that the owner sets: for servers in real time and for tests.
+/// Deadlines stored as Unix times, with a clock that the caller sets. Real-time servers and tests use this.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct Calendar {
     now_ms: u64,
@@ -57,12 +58,12 @@ pub struct Calendar {
 }
 
 impl Calendar {
-    /// In milliseconds since 1970.
+    /// Creates an empty calendar whose clock shows `now_ms`, a Unix time in milliseconds.
     pub fn at(now_ms: u64) -> Self {
         Self { now_ms, ..Self::default() }
     }
 
-    /// The clock may go back, as a computer's can.
+    /// Sets the clock. Like a real system clock, it may go backwards.
     pub fn set_now(&mut self, now_ms: u64) {
         self.now_ms = now_ms;
     }
@@ -75,7 +76,7 @@ impl Calendar {
         self.due_at.is_empty()
     }
 
-    /// Removes the earliest entry that is due, so that the keyspace can expire the key.
+    /// Removes the earliest deadline if it has passed, and returns its key so that the caller can expire it.
     pub fn take_due(&mut self) -> Option<Key> {
         let (due_at, key) = self.in_order.first()?;
         if *due_at > self.now_ms {

@@ -1,9 +1,9 @@
 //! The effects of commands, as Redis writes them to its append-only file and to its replicas.
 //!
-//! Redis does not propagate what a client sent, but what it did, so that replaying it gives the same
-//! keyspace. `SET k v EX 10` becomes `SET k v PXAT date`, and a script becomes its commands. A key
-//! found expired becomes a `DEL` before the command that found it. (Redis 7.0, as its append-only file
-//! shows; `tests/fidelity/redis` compares.)
+//! Redis propagates what a command did rather than what the client sent, so that a replay gives the same keyspace.
+//! `SET k v EX 10` becomes `SET k v PXAT date`, and a script becomes its commands. If a command finds an expired key, a
+//! `DEL` is propagated before it. Source: the append-only file of Redis 7.0, which `tests/fidelity/redis` compares with
+//! this model's.
 
 use std::fmt;
 
@@ -15,14 +15,14 @@ use super::request::Request;
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Effect {
     words: Vec<Bytes>,
-    /// A date to insert, if the original command had none.
+    /// The expiry timestamp to insert into `words`, unless the command needs none or already contains it.
     date: Option<Date>,
 }
 
-/// Stored as the time left, since a keyspace knows no dates.
+/// An expiry timestamp in a command. It is stored as the time left, because a keyspace has no wall clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 struct Date {
-    /// Its position among the words.
+    /// The index at which the timestamp is inserted into the command's words.
     place: usize,
     left_ms: i64,
 }
@@ -32,34 +32,34 @@ impl Effect {
         Self { words: words.to_vec(), date: None }
     }
 
-    /// `DEL key`
+    /// Creates the effect `DEL key`.
     pub(super) fn delete(key: &Key) -> Self {
         Self { words: vec!["DEL".into(), key.clone()], date: None }
     }
 
-    /// `SET key value`
+    /// Creates the effect `SET key value`.
     pub(super) fn set(key: &Key, value: &Bytes) -> Self {
         Self { words: vec!["SET".into(), key.clone(), value.clone()], date: None }
     }
 
-    /// `SET key value PXAT date`
+    /// Creates the effect `SET key value PXAT date`, with a date `left_ms` from now.
     pub(super) fn set_until(key: &Key, value: &Bytes, left_ms: i64) -> Self {
         let words = vec!["SET".into(), key.clone(), value.clone(), "PXAT".into()];
         Self { words, date: Some(Date { place: 4, left_ms }) }
     }
 
-    /// `PEXPIREAT key date [condition ...]`
+    /// Creates the effect `PEXPIREAT key date [condition ...]`, with a date `left_ms` from now.
     pub(super) fn expire_at(key: &Key, left_ms: i64, conditions: &[Bytes]) -> Self {
         let words = [&["PEXPIREAT".into(), key.clone()], conditions].concat();
         Self { words, date: Some(Date { place: 2, left_ms }) }
     }
 
-    /// `PERSIST key`
+    /// Creates the effect `PERSIST key`.
     pub(super) fn persist(key: &Key) -> Self {
         Self { words: vec!["PERSIST".into(), key.clone()], date: None }
     }
 
-    /// The channel and the message, if this is no change of a key but something published.
+    /// Returns the channel and the message if this effect is a `PUBLISH`.
     pub fn published(&self) -> Option<(&Bytes, &Bytes)> {
         match &self.words[..] {
             [name, channel, message] if name.eq_ignore_ascii_case(b"PUBLISH") => {
@@ -69,7 +69,7 @@ impl Effect {
         }
     }
 
-    /// Whether this changed a key, as `WATCH` sees it. `existed` is of the time before.
+    /// Returns whether `WATCH` counts this effect as a change of `key`. `existed` says whether the key existed before.
     pub(super) fn touches(&self, key: &Key, existed: bool) -> bool {
         let Some(name) = self.words.first() else { return false };
         match name.to_ascii_lowercase().as_slice() {
@@ -79,18 +79,18 @@ impl Effect {
         }
     }
 
-    /// The time left until the date that the command contains, if any.
+    /// Returns the time left until the effect's expiry, if it stores a relative one.
     pub fn left_ms(&self) -> Option<i64> {
         self.date.map(|date| date.left_ms)
     }
 
-    /// The same effect, with this much time left.
+    /// Replaces the time left until the effect's expiry, if it stores a relative one.
     pub fn with_left_ms(mut self, left_ms: i64) -> Self {
         self.date = self.date.map(|date| Date { left_ms, ..date });
         self
     }
 
-    /// The command at the time `now_ms`.
+    /// Converts the effect to a command, computing its expiry timestamp from the Unix time `now_ms`.
     pub fn request(&self, now_ms: u64) -> Request {
         let mut words = self.words.clone();
         if let Some(Date { place, left_ms }) = self.date {
@@ -100,7 +100,7 @@ impl Effect {
     }
 }
 
-/// As typed at a prompt, with the time left in place of a date.
+/// Prints the command with the time left in place of a timestamp, such as `SET k v PXAT +500ms`.
 impl fmt::Display for Effect {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (n, word) in self.words.iter().enumerate() {
@@ -125,7 +125,7 @@ impl fmt::Display for Effect {
 pub struct Effects(pub Vec<Effect>);
 
 impl Effects {
-    /// A key was removed because it had expired.
+    /// Creates the `DEL` that is propagated when `key` expires.
     pub fn of_expiry(key: &Key) -> Self {
         Self(vec![Effect::delete(key)])
     }
@@ -134,7 +134,7 @@ impl Effects {
         self.0.is_empty()
     }
 
-    /// The commands to propagate at the time `now_ms`.
+    /// Returns the commands to propagate, computing their expiry timestamps from the Unix time `now_ms`.
     pub fn requests(&self, now_ms: u64) -> Vec<Request> {
         let told = self.0.iter().map(|effect| effect.request(now_ms));
         if self.0.len() < 2 {

@@ -1,5 +1,5 @@
-//! A key's content as the keyspace stores it. [`Value`] is public and cannot gain variants, so the other types are
-//! lists with a mark.
+//! A key's content as the keyspace stores it. [`Value`] is public and cannot gain variants, so sets and general hashes
+//! are stored as lists with a type tag.
 
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -17,7 +17,7 @@ pub(super) struct Entry {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Meaning {
     Plain,
-    /// A hash with a value that is no integer. The list has each field, followed by its value.
+    /// A hash with at least one non-integer value. The list alternates between fields and their values.
     Fields,
     /// A set. The list is sorted.
     Members,
@@ -38,12 +38,12 @@ impl Entry {
         Entry { value: Value::List(sorted), meaning: Meaning::Members }
     }
 
-    /// Shows a set, or a hash that holds more than counters, as a list.
+    /// Returns the stored value. A set, or a hash with a non-integer value, appears as a list.
     pub(super) fn view(&self) -> &Value {
         &self.value
     }
 
-    /// Returns a string, a list, or a hash of counters.
+    /// Returns the value if it is a string, a list or a hash of integers.
     pub(super) fn plain(&self) -> Option<&Value> {
         (self.meaning == Meaning::Plain).then_some(&self.value)
     }
@@ -72,7 +72,7 @@ impl Entry {
         }
     }
 
-    /// Estimates the work of copying it, in items of a list.
+    /// Estimates the cost of copying the entry, where one list element costs 1.
     pub(super) fn weight(&self) -> usize {
         match &self.value {
             Value::String(text) => text.len() / 256,
@@ -82,7 +82,7 @@ impl Entry {
         }
     }
 
-    /// Names the type as `TYPE` does.
+    /// Returns the name of the entry's type, as `TYPE` reports it.
     pub(super) fn kind(&self) -> &'static str {
         match self.meaning {
             Meaning::Plain => self.value.kind(),
@@ -92,10 +92,10 @@ impl Entry {
     }
 }
 
-/// A plain entry hashes as its value, because links have fingerprints of those.
+/// Hashes a plain entry exactly like its value, so that the fingerprints in shared links to runs stay valid.
 impl Hash for Entry {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        // No string has these lengths.
+        // A string's hash starts with its length, which can never equal these tags.
         match self.meaning {
             Meaning::Plain => self.value.hash(hasher),
             Meaning::Fields => (usize::MAX - 2, &self.value).hash(hasher),

@@ -1,5 +1,5 @@
-//! `EVAL`. The scripts that our locks use are functions that make the same calls: a search runs them often, and a browser
-//! has no interpreter for the others until somebody brings a program.
+//! The `EVAL` command. The scripts that our locks use are implemented as Rust functions that make the same calls,
+//! because a search runs them often, and a browser loads the Lua interpreter only for a user's program.
 
 use super::bytes::Bytes;
 use super::commands::{self, Answer, Call};
@@ -29,7 +29,7 @@ pub(super) fn eval(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     }
 }
 
-/// The keys, and the arguments after them.
+/// Splits the operands of `EVAL` or `EVALSHA` into the script's keys and its arguments.
 pub(super) fn operands(arguments: &[Bytes]) -> Result<(&[Bytes], &[Bytes]), Reply> {
     let key_count = integer(&arguments[2])?;
     let Ok(key_count) = usize::try_from(key_count) else {
@@ -46,7 +46,7 @@ fn too_many_keys() -> Reply {
     Reply::error("Number of keys can't be greater than number of args")
 }
 
-/// A running script. It may have got fewer keys and arguments than it uses: they are nil in Lua.
+/// A running built-in script. Keys and arguments that the client left out are treated as nil, as in Lua.
 struct Running<'a, 'd> {
     text: &'a Bytes,
     keys: &'a [Bytes],
@@ -136,14 +136,14 @@ impl Running<'_, '_> {
         }
     }
 
-    /// `redis.call("get",KEYS[1]) == ARGV[1]`. A missing value is false in Lua and a missing argument
-    /// nil, which are not equal.
+    /// Evaluates `redis.call("get",KEYS[1]) == ARGV[1]`. In Lua a missing value is `false` and a missing argument is
+    /// `nil`, so the two are not equal.
     fn holds_own_value(&mut self) -> Result<bool, Reply> {
         let value = self.call(0, &[Some("get".into()), self.key(1)])?;
         Ok(self.argument(1).is_some_and(|expected| value == Reply::bulk(expected)))
     }
 
-    /// The same for a number that Lua hands on.
+    /// Runs a command like `call`, but rounds an integer reply through a double, as Lua does.
     fn number(&mut self, index: usize, arguments: &[Option<Bytes>]) -> Answer {
         Ok(match self.call(index, arguments)? {
             Reply::Integer(number) => Reply::Integer(whole(number as f64)),
@@ -151,7 +151,7 @@ impl Running<'_, '_> {
         })
     }
 
-    /// `redis.call(...)`, the `index`th in the script. An error ends the script and names the line.
+    /// Runs the script's `redis.call` number `index`, counted from 0. Adds the script's hash and line to an error.
     fn call(&mut self, index: usize, arguments: &[Option<Bytes>]) -> Answer {
         let answer = match arguments.iter().cloned().collect::<Option<Vec<_>>>() {
             Some(arguments) => commands::run(self.database, &arguments),

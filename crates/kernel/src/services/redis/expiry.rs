@@ -52,7 +52,8 @@ impl Conditions {
         Ok(self)
     }
 
-    /// A missing deadline counts as later than any other.
+    /// Returns whether the conditions allow the `proposed` time to live. No deadline counts as an infinite
+    /// time to live.
     fn hold(&self, remaining: Option<i64>, proposed: i64) -> bool {
         let blocked = self.without_deadline && remaining.is_some()
             || self.with_deadline && remaining.is_none()
@@ -102,17 +103,17 @@ fn set_deadline(form: Form, database: &mut Database<'_>, call: &Call<'_>) -> Ans
     Ok(Reply::Integer(1))
 }
 
-/// `TTL key`: seconds, rounded to the nearest.
+/// Handles `TTL key`, which returns the time to live rounded to the nearest second.
 pub(super) fn ttl(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     remaining(database, call, |ms| ms.saturating_add(500) / 1000)
 }
 
-/// `PTTL key`: milliseconds.
+/// Handles `PTTL key`, which returns the time to live in milliseconds.
 pub(super) fn pttl(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     remaining(database, call, |ms| ms)
 }
 
-/// -2 for a missing key, -1 for one without a deadline.
+/// Returns the key's time to live converted by `in_unit`, or -2 if the key is missing, or -1 if it has no deadline.
 fn remaining(database: &mut Database<'_>, call: &Call<'_>, in_unit: fn(i64) -> i64) -> Answer {
     let key = &call.arguments[1];
     let answer = match (database.contains(key), database.remaining_ms(key)) {

@@ -30,7 +30,7 @@ pub(super) fn decrby(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     add(database, &call.arguments[1], increment)
 }
 
-/// A missing key counts as 0. The deadline stays.
+/// Adds `increment` to the integer at `key`, and keeps its deadline. A missing key counts as 0.
 fn add(database: &mut Database<'_>, key: &Bytes, increment: i64) -> Answer {
     let value = match database.string(key)? {
         Some(value) => parse_integer(&value).ok_or_else(Reply::not_an_integer)?,
@@ -47,7 +47,7 @@ pub(super) fn sum(value: i64, increment: i64) -> Result<i64, Reply> {
         .ok_or_else(|| Reply::error("increment or decrement would overflow"))
 }
 
-/// `DEL key [key ...]` and `UNLINK key [key ...]`: return how many existed.
+/// Handles `DEL key [key ...]` and `UNLINK key [key ...]`, which return the number of keys deleted.
 pub(super) fn del(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     count(call, |key| {
         let existed = database.contains(key);

@@ -11,7 +11,7 @@ use super::reply::Reply;
 
 type Fields = Vec<(Bytes, Bytes)>;
 
-/// A missing key is an empty hash.
+/// Returns the fields and values of the hash at `key`. A missing key counts as an empty hash.
 fn hash(database: &mut Database<'_>, key: &Key) -> Result<Fields, Reply> {
     let Some(entry) = database.lookup(key) else { return Ok(Vec::new()) };
     entry.fields().ok_or_else(Reply::wrong_type)
@@ -25,7 +25,7 @@ fn named_value(database: &mut Database<'_>, call: &Call<'_>) -> Result<Option<By
     Ok(value_of(&hash(database, &call.arguments[1])?, &call.arguments[2]))
 }
 
-/// Writes fields, each followed by its value, and returns how many are new. The deadline stays.
+/// Writes `pairs` (alternating fields and values) to a hash, and keeps its deadline. Returns the number of new fields.
 fn put(database: &mut Database<'_>, key: &Key, pairs: &[Bytes]) -> Answer {
     let mut fields = hash(database, key)?;
     let before = fields.len();
@@ -68,7 +68,7 @@ pub(super) fn hincrby(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     Ok(Reply::Integer(sum))
 }
 
-/// `HDEL key field [field ...]`: the key goes with its last field.
+/// Handles `HDEL key field [field ...]`. Deleting the last field deletes the key.
 pub(super) fn hdel(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     let key = &call.arguments[1];
     let mut fields = hash(database, key)?;

@@ -2,9 +2,9 @@
 
 use super::bytes::Bytes;
 
-/// Splits a line into words at white space. Double quotes support the escapes `\n`, `\r`, `\t`,
-/// `\b`, `\a` and `\xHH`; single quotes only `\'`. `None` if quotes do not balance, or if white
-/// space does not follow a closing quote.
+/// Splits a line into words at white space. Double quotes support the escapes `\n`, `\r`, `\t`, `\b`, `\a`
+/// and `\xHH`; single quotes support only `\'`. Returns `None` if a quote is not closed, or if a word
+/// continues after its closing quote.
 pub(super) fn split(line: &[u8]) -> Option<Vec<Bytes>> {
     let mut words = Vec::new();
     let mut rest = skip_space(line);
@@ -21,13 +21,13 @@ fn skip_space(line: &[u8]) -> &[u8] {
     &line[start..]
 }
 
-/// C's `isspace`, which unlike Rust's includes the vertical tab.
+/// Tests for white space like C's `isspace`, which, unlike `is_ascii_whitespace`, includes the vertical tab.
 fn is_space(byte: u8) -> bool {
     byte.is_ascii_whitespace() || byte == 0x0b
 }
 
-/// Removes the first word of a line that does not begin with white space. Quotes can open within a
-/// word.
+/// Returns the first word of `line` and the rest. `line` must not begin with white space. A quote may open in the
+/// middle of a word.
 fn take_word(line: &[u8]) -> Option<(Vec<u8>, &[u8])> {
     let mut word = Vec::new();
     let mut rest = line;

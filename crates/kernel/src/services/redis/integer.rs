@@ -3,8 +3,8 @@
 use super::bytes::Bytes;
 use super::reply::Reply;
 
-/// A signed 64-bit integer in canonical form: no plus sign, leading zero or space. Redis is as strict
-/// (`string2ll`), so that a stored number reads back unchanged.
+/// Parses a signed 64-bit integer in canonical form: no plus sign, leading zero or space. Redis's `string2ll` is
+/// equally strict, so that a stored number reads back unchanged.
 pub(super) fn parse_integer(bytes: &[u8]) -> Option<i64> {
     let digits = bytes.strip_prefix(b"-").unwrap_or(bytes);
     let canonical = match digits.first()? {
@@ -18,7 +18,7 @@ pub(super) fn parse_integer(bytes: &[u8]) -> Option<i64> {
     std::str::from_utf8(bytes).ok()?.parse().ok()
 }
 
-/// The integer, or Redis's error.
+/// Parses an integer argument, or returns Redis's error reply.
 pub(super) fn integer(argument: &Bytes) -> Result<i64, Reply> {
     parse_integer(argument).ok_or_else(Reply::not_an_integer)
 }

@@ -2,26 +2,27 @@
 
 use super::bytes::{Bytes, Key};
 
-/// The name under which a keyspace keeps a key of the database `db`: `<db1>lock` for `lock` in database 1.
+/// Returns the name under which the keyspace stores `key` of database `db`. For example, the key `lock` of database 1
+/// becomes `<db1>lock`. Keys of database 0 have no prefix.
 pub fn key_in(db: u8, key: &[u8]) -> Key {
     if db == 0 { key.into() } else { [format!("<db{db}>").as_bytes(), key].concat().into() }
 }
 
-/// The places of a command's keys among the words after its name.
+/// The positions of the keys among a command's arguments.
 #[derive(Clone, Copy)]
 pub(super) enum Keys {
-    /// A script has none either: the commands that it calls have.
+    /// No argument is a key. This includes `EVAL`, whose keys are handled in the commands that the script calls.
     NoKey,
     First,
     FirstTwo,
     All,
     AllButLast,
-    /// Each is followed by its value.
+    /// The arguments alternate between keys and values.
     EveryOther,
 }
 
 impl Keys {
-    /// Counts the command's name as place 0.
+    /// Returns the indices of the keys in a command of length `words`. The command's name has index 0.
     pub(super) fn places(self, words: usize) -> impl Iterator<Item = usize> {
         let (end, step) = match self {
             Self::NoKey => (0, 1),

@@ -30,8 +30,8 @@ impl Form {
     }
 }
 
-/// The time from now in milliseconds, negative for a date in the past. Amounts that are not positive,
-/// or too large for a date, are errors that name the command.
+/// Converts an expiry argument to milliseconds from now, which are negative for a timestamp in the past. Fails with an
+/// error that names `command` if `amount` is not positive or is too large.
 pub(super) fn lifetime_ms(
     form: Form,
     amount: &Bytes,
@@ -44,7 +44,7 @@ pub(super) fn lifetime_ms(
     signed_lifetime_ms(form, amount, database, command)
 }
 
-/// The same for commands that accept any amount.
+/// Converts an expiry argument to milliseconds from now. Unlike `lifetime_ms`, accepts zero and negative amounts.
 pub(super) fn signed_lifetime_ms(
     form: Form,
     amount: &Bytes,
@@ -70,8 +70,8 @@ pub(super) fn signed_lifetime_ms(
     }
 }
 
-/// Redis stores deadlines as signed dates, and refuses durations beyond the last one. Without dates we
-/// count from 1970: 292 million years are enough.
+/// Fails if the deadline would overflow a signed 64-bit Unix time, as Redis does. Without a wall clock, the current
+/// time counts as 0, which hardly changes the limit of 292 million years.
 fn require_a_date(ms_from_now: i64, database: &Database<'_>, command: &str) -> Result<(), Reply> {
     match ms_from_now.checked_add(database.unix_ms().unwrap_or(0)) {
         Some(_) => Ok(()),

@@ -1,7 +1,7 @@
 //! The commands for lists, which queues are made of.
 //!
-//! The blocking ones answer here as if they had waited in vain. Who waits for an element is the business of
-//! [`super::waiting`].
+//! Blocking commands never block here: on an empty list they reply as if they had timed out. [`super::waiting`]
+//! implements the blocking.
 
 use super::bytes::{Bytes, Key};
 use super::commands::{Answer, Call};
@@ -33,7 +33,7 @@ impl End {
         }
     }
 
-    /// Of a list that is not empty.
+    /// Removes and returns the element at this end of `items`, which must not be empty.
     fn pop(self, items: &mut Vec<Bytes>) -> Bytes {
         items.remove(if self == End::Left { 0 } else { items.len() - 1 })
     }
@@ -51,7 +51,7 @@ fn list(database: &mut Database<'_>, key: &Key) -> Result<Option<Vec<Bytes>>, Re
     }
 }
 
-/// The key of an empty list is removed.
+/// Stores the list at `key`, or removes the key if the list is empty.
 fn keep(database: &mut Database<'_>, key: &Key, items: Vec<Bytes>) {
     if items.is_empty() { database.remove(key) } else { database.store(key, Value::List(items)) }
 }
@@ -66,7 +66,7 @@ pub(super) fn rpush(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     push(database, call, End::Right)
 }
 
-/// One after the other: `LPUSH` leaves the last one leftmost.
+/// Pushes the elements one at a time, so `LPUSH` leaves its last argument at the left end.
 fn push(database: &mut Database<'_>, call: &Call<'_>, end: End) -> Answer {
     let key = &call.arguments[1];
     let mut items = list(database, key)?.unwrap_or_default();
@@ -116,7 +116,7 @@ pub(super) fn llen(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     Ok(Reply::count(list(database, &call.arguments[1])?.map_or(0, |items| items.len())))
 }
 
-/// `LRANGE key start stop`: both are included, and count from the right if they are negative.
+/// Handles `LRANGE key start stop`. Both indices are inclusive, and a negative index counts from the end.
 pub(super) fn lrange(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     let [start, stop] = [integer(&call.arguments[2])?, integer(&call.arguments[3])?];
     let items = list(database, &call.arguments[1])?.unwrap_or_default();
@@ -150,8 +150,8 @@ fn between(items: &[Bytes], start: i64, stop: i64) -> impl Iterator<Item = &Byte
     (0..).zip(items).filter(move |(index, _)| wanted.contains(index)).map(|it| it.1)
 }
 
-/// `LREM key count element`: removes the first so many from the left, from the right if `count` is negative,
-/// or all if it is 0.
+/// Handles `LREM key count element`. Removes up to `abs(count)` occurrences, from the left if `count` is positive and
+/// from the right if it is negative. A `count` of 0 removes all of them.
 pub(super) fn lrem(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     let [key, element] = [&call.arguments[1], &call.arguments[3]];
     let wanted = integer(&call.arguments[2])?;
@@ -189,7 +189,7 @@ pub(super) fn rpoplpush(database: &mut Database<'_>, call: &Call<'_>) -> Answer 
     shift(database, [&call.arguments[1], &call.arguments[2]], [End::Right, End::Left])
 }
 
-/// Source and destination may be the same list, which is then rotated.
+/// Moves one element from the source list to the destination list. They may be the same list, which allows rotating it.
 fn shift(database: &mut Database<'_>, keys: [&Key; 2], [from, to]: [End; 2]) -> Answer {
     let [source, destination] = keys;
     let Some(mut items) = list(database, source)? else {
@@ -219,7 +219,7 @@ pub(super) fn brpop(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     pop_first(database, call, End::Right)
 }
 
-/// From the first list that has something.
+/// Pops an element from the first of the given lists that is not empty.
 fn pop_first(database: &mut Database<'_>, call: &Call<'_>, end: End) -> Answer {
     let (timeout, keys) = call.arguments[1..].split_last().ok_or_else(Reply::syntax_error)?;
     timeout_ms(timeout)?;
@@ -254,13 +254,13 @@ pub(super) fn brpoplpush(database: &mut Database<'_>, call: &Call<'_>) -> Answer
     Ok(if moved == Reply::NIL { Reply::NoArray } else { moved })
 }
 
-/// How long to wait, in seconds; 0 is for ever.
+/// Parses a time-out in seconds and returns it in milliseconds. 0 means no time-out.
 pub(super) fn timeout_ms(argument: &Bytes) -> Result<u64, Reply> {
     let text = std::str::from_utf8(argument).ok();
     let seconds: Option<f64> = text.and_then(|text| text.parse().ok());
     let ms = seconds.filter(|seconds| !seconds.is_nan()).map(|seconds| (seconds * 1_000.0).ceil());
     let ms = ms.ok_or_else(|| Reply::error("timeout is not a float or out of range"))?;
-    // A longer time overflows in Redis.
+    // In Redis, a time-out beyond `i64::MAX` overflows and is reported as negative.
     if ms < 0.0 || ms >= i64::MAX as f64 {
         return Err(Reply::error("timeout is negative"));
     }

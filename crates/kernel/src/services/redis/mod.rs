@@ -1,11 +1,10 @@
 //! A Redis server as a pure state machine: request in, reply out.
 //!
 //! # What it models
-//! Strings with times to live, as locks, counters and caches use them, lists, as queues use them, hashes and sets.
-//! It answers exactly as Redis 7.0 does: the same replies, the same error texts,
-//! the same precedence among errors. The commands are those of [`modelled_commands`]. `EVAL` runs a script in [`lua`] as
-//! one step, as Redis does. So does `EXEC` with what a client has queued since `MULTI`. `tests/fidelity/redis.rs`
-//! compares all of it with a real server.
+//! Strings with times to live (for locks, counters and caches), lists (for queues), hashes and sets. The model answers
+//! exactly as Redis 7.0 does: the same replies, the same error texts, the same precedence among errors. The commands
+//! are those of [`modelled_commands`]. As in Redis, `EVAL` runs a script in [`lua`] as one atomic step, and `EXEC` does
+//! the same for the requests queued since `MULTI`. `tests/fidelity/redis.rs` compares the model with a real server.
 //!
 //! Source: the Redis manual (<https://redis.io/docs/latest/commands/>), and where that is silent the
 //! behaviour of `redis-server` 7.0.15.
@@ -18,11 +17,10 @@
 //! gone, which is the only consistent reading for durations.
 //!
 //! # What it does not model
-//! Other types, subscriptions over the network, snapshots on disk, eviction, access control, and in scripts random numbers,
-//! coroutines, `bit`, `cjson`, `cmsgpack` and `struct`. Only the `session` of a user's program has `WATCH` and
-//! databases other than 0.
-//! Real commands that this model lacks are refused with an error that says so; nothing is answered wrongly. Without a
-//! calendar, options that name a date are refused too.
+//! Other types, subscriptions over the network, snapshots on disk, eviction and access control. Scripts have no random
+//! numbers, coroutines, `bit`, `cjson`, `cmsgpack` or `struct`. Only the `session` of a user's program has `WATCH` and
+//! databases other than 0. Real commands that this model lacks are refused with an error that says so; nothing is
+//! answered wrongly. Without a wall clock, options that take a Unix time are refused too.
 //!
 //! # Reading order
 //! [`Request`] and [`Reply`]; [`Deadlines`]; the commands, one function each, in `strings`, `lists`, `hashes`, `sets`,
@@ -110,14 +108,14 @@ impl Keyspace {
         self.run(deadlines, request, Role::Replica).0
     }
 
-    /// Applies effects from elsewhere, or from before a restart. Keys that have expired stay: their
-    /// removal will be replicated, or done by the master.
+    /// Applies effects from a master or from the append-only file. Does not remove expired keys: the master removes
+    /// them later, and replicates that.
     pub fn replay(&mut self, deadlines: &mut dyn Deadlines, effects: &Effects) {
         let now = deadlines.unix_ms();
         let mut dated = Dated { deadlines, now_ms: now.unwrap_or(SOME_DAY) };
         for effect in &effects.0 {
             let request = effect.request(dated.now_ms);
-            // It succeeded on the master, so it cannot fail here.
+            // The command succeeded on the master, so it cannot fail here.
             self.run(&mut dated, &request, Role::Replay);
         }
     }
@@ -133,13 +131,12 @@ impl Keyspace {
         (answer.unwrap_or_else(|error| error), database.into_effects())
     }
 
-    /// Removes an expired key and returns whether it existed. The caller, who has just seen its
-    /// deadline pass, forgets the deadline.
+    /// Removes an expired key and returns whether it existed. The caller must clear the key's deadline.
     pub fn expire(&mut self, key: &Key) -> bool {
         self.values.remove(key).is_some()
     }
 
-    /// The string at a key, even if that has expired. For views: clients use `GET`.
+    /// Returns the string at `key`, even if it has expired. This is for display; clients use `GET`.
     pub fn get(&self, key: &[u8]) -> Option<&Bytes> {
         match self.values.get(key)?.plain()? {
             Value::String(value) => Some(value),
@@ -147,7 +144,7 @@ impl Keyspace {
         }
     }
 
-    /// The same for a list.
+    /// Returns the list at `key`, even if it has expired.
     pub fn list(&self, key: &[u8]) -> Option<&[Bytes]> {
         match self.values.get(key)?.plain()? {
             Value::List(items) => Some(items),
@@ -155,7 +152,7 @@ impl Keyspace {
         }
     }
 
-    /// The same for a hash whose values are all integers.
+    /// Returns the hash at `key` if all its values are integers, even if it has expired.
     pub fn hash(&self, key: &[u8]) -> Option<&[(Bytes, i64)]> {
         match self.values.get(key)?.plain()? {
             Value::Hash(fields) => Some(fields),
@@ -173,13 +170,13 @@ impl Keyspace {
         self.values.get(key)?.members()
     }
 
-    /// Lists all keys in order. A set shows as a list of its members, and a hash that holds more than integers as a list of
-    /// its fields and values, as `HGETALL` has them.
+    /// Returns all keys in order, with their values. A set appears as a list of its members. A hash with a non-integer
+    /// value appears as a list of alternating fields and values, as in `HGETALL`.
     pub fn iter(&self) -> impl Iterator<Item = (&Key, &Value)> {
         self.values.iter().map(|(key, entry)| (key, entry.view()))
     }
 
-    /// Lists all keys in order, each with its content for people.
+    /// Returns all keys in order, with their values in printable form.
     #[doc(hidden)]
     pub fn shown(&self) -> impl Iterator<Item = (&Key, &impl std::fmt::Display)> {
         self.values.iter()

@@ -4,15 +4,15 @@ use std::fmt;
 
 use super::bytes::Bytes;
 
-/// The five types of RESP2.
+/// A reply in RESP2, Redis's wire format.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Reply {
     /// A short fixed word, such as `OK`.
     Status(Bytes),
-    /// The first word is the error's code, mostly `ERR`.
+    /// An error message. Its first word is the error code, usually `ERR`.
     Error(Bytes),
     Integer(i64),
-    /// `None` is nil.
+    /// A byte string, or nil if `None`.
     Bulk(Option<Bytes>),
     Array(Vec<Reply>),
     /// Nil in place of an array.
@@ -30,12 +30,12 @@ impl Reply {
         Self::Bulk(Some(value.into()))
     }
 
-    /// An error with code `ERR`.
+    /// Creates an error reply with the code `ERR`.
     pub fn error(text: impl AsRef<[u8]>) -> Self {
         Self::Error([b"ERR ", &one_line(text.as_ref())[..]].concat().into())
     }
 
-    /// The value, if it is a byte string.
+    /// Returns the bytes if the reply is a bulk string other than nil.
     pub fn as_bulk(&self) -> Option<&Bytes> {
         if let Self::Bulk(value) = self { value.as_ref() } else { None }
     }
@@ -44,12 +44,12 @@ impl Reply {
         matches!(self, Self::Error(_))
     }
 
-    /// Says what is not modelled, or which limit of ours was reached, if this reply or one inside it is such a refusal.
-    /// A script that meets one ends with it, whatever it catches.
+    /// Returns the message of the first *gap* in this reply or in a nested one. A gap is an error that reports a
+    /// feature that is not modelled, or a limit of Faultline's own. It aborts a script, which cannot catch it.
     #[doc(hidden)]
     pub fn gap(&self) -> Option<String> {
         match self {
-            // Only our own errors have our name in them.
+            // Real Redis errors do not contain the word "Faultline".
             Self::Error(text) => {
                 let text = String::from_utf8_lossy(text.strip_prefix(b"ERR ")?);
                 text.contains("Faultline").then(|| format!("in Redis, {text}"))
@@ -83,17 +83,17 @@ impl Reply {
         Self::error(format!("wrong number of arguments for '{command}' command"))
     }
 
-    /// For a client that tries to write to a replica.
+    /// Creates the error for a write to a replica.
     pub(super) fn read_only() -> Self {
         Self::Error("READONLY You can't write against a read only replica.".into())
     }
 
-    /// A gap: something real that this model lacks.
+    /// Creates the error for a feature of Redis that this model lacks. `gap` recognises it.
     pub(super) fn not_modelled(what: &str) -> Self {
         Self::error(format!("'{what}' is not modelled by Faultline"))
     }
 
-    /// A gap: `what` exceeds a limit that Redis does not have.
+    /// Creates the error for exceeding a limit that Faultline has and Redis does not. `gap` recognises it.
     pub(super) fn too_much(what: &str) -> Self {
         Self::error(format!("{what}, which is more than Faultline allows"))
     }
@@ -111,7 +111,8 @@ impl Reply {
     }
 }
 
-/// Line breaks would end a reply on the wire. As in Redis, they are trimmed at the ends and become spaces elsewhere.
+/// Trims line breaks from both ends of `text` and replaces the others with spaces, as Redis does. A line break would
+/// end the reply on the wire.
 pub(super) fn one_line(text: &[u8]) -> Bytes {
     let is_break = |byte: &u8| matches!(byte, b'\r' | b'\n');
     let start = text.iter().position(|byte| !is_break(byte)).unwrap_or(text.len());
@@ -132,7 +133,7 @@ fn write_items(f: &mut fmt::Formatter<'_>, items: &[Reply], indent: usize) -> fm
     Ok(())
 }
 
-/// As redis-cli prints it: `OK`, `(nil)`, `(integer) 1`, `"value"`, `(error) ERR ...`.
+/// Prints the reply as redis-cli does: `OK`, `(nil)`, `(integer) 1`, `"value"`, `(error) ERR ...`.
 impl fmt::Display for Reply {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.write_indented(f, 0)

@@ -15,7 +15,7 @@ impl Request {
         Self(arguments.into_iter().map(Into::into).collect())
     }
 
-    /// Words separated by spaces: `Request::words("SET lock:order:42 7f3a NX PX 30000")`.
+    /// Creates a request by splitting `line` at white space: `Request::words("SET lock:order:42 7f3a NX PX 30000")`.
     pub fn words(line: &str) -> Self {
         Self::new(line.split_ascii_whitespace())
     }
@@ -29,8 +29,8 @@ impl Request {
         &self.0
     }
 
-    /// The known script that this request runs with the right number of keys, and the words after that
-    /// number.
+    /// Returns the built-in script that this request runs, with its keys and arguments. Returns `None` for other
+    /// requests, or if the number of keys is wrong.
     fn as_named_script(&self) -> Option<(Script, &[Bytes])> {
         let [command, text, key_count, operands @ ..] = self.0.as_slice() else {
             return None;
@@ -43,7 +43,7 @@ impl Request {
     }
 }
 
-/// As typed at a prompt: `SET lock:order:42 7f3a NX PX 30000`.
+/// Prints the request as it would be typed into redis-cli: `SET lock:order:42 7f3a NX PX 30000`.
 ///
 /// A known script prints as its name, without its text and number of keys: `EVAL compare-and-delete
 /// lock:order:42 7f3a`.

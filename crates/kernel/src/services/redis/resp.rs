@@ -1,8 +1,8 @@
 //! RESP2, Redis's wire format (<https://redis.io/docs/latest/develop/reference/protocol-spec/>).
 //!
-//! [`RequestParser`] is the server's side: bytes arrive in pieces of any size and requests come out, or
-//! Redis's error for what is not one. [`parse_reply`] is the client's side. Neither reserves memory for
-//! data that was only announced, so a short message cannot claim much of it.
+//! [`RequestParser`] is the server's side: it takes bytes in chunks of any size and returns requests, or Redis's error
+//! for invalid input. [`parse_reply`] is the client's side. Neither allocates memory for data that has not arrived, so
+//! a short message cannot cause a large allocation.
 //!
 //! Redis allows 512 MB per argument and 2^31 arguments. Our limits are [`MAX_BULK`], the lowest that
 //! Redis can be configured to (`proto-max-bulk-len`), and [`MAX_REQUEST`]. The errors are the same.
@@ -20,13 +20,13 @@ pub const MAX_BULK: usize = 1 << 20;
 /// The largest request: the length of its arguments, plus [`ARGUMENT_OVERHEAD`] for each. Redis closes
 /// a connection that exceeds its own limit (`client-query-buffer-limit`) without an answer.
 pub const MAX_REQUEST: usize = 16 << 20;
-/// About the memory that an argument takes besides its bytes.
+/// The approximate memory that an argument uses in addition to its content, in bytes.
 pub const ARGUMENT_OVERHEAD: usize = 64;
 /// The longest inline command or length line.
 const MAX_LINE: usize = 64 * 1024;
 const MAX_DEPTH: usize = 16;
 
-/// The bytes are no request. The connection cannot be used any further.
+/// The error for input that is not a valid request. The connection must then be closed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ProtocolError {
     /// The number of arguments is invalid or too large.
@@ -35,11 +35,11 @@ pub enum ProtocolError {
     InvalidBulkLength,
     /// An argument begins with this byte instead of `$`.
     ExpectedBulk(u8),
-    /// The line with the number of arguments does not end.
+    /// The line with the number of arguments is too long.
     TooBigMultibulkCount,
-    /// The line with the length of an argument does not end.
+    /// The line with the length of an argument is too long.
     TooBigBulkCount,
-    /// An inline command does not end.
+    /// An inline command is too long.
     TooBigInlineRequest,
     /// Quotes in an inline command do not balance.
     UnbalancedQuotes,
@@ -48,12 +48,12 @@ pub enum ProtocolError {
 }
 
 impl ProtocolError {
-    /// What the client is told before its connection is closed.
+    /// Returns the error reply to send before closing the connection.
     pub fn reply(self) -> Reply {
         Reply::error(self.text())
     }
 
-    /// Bytes, because the unexpected one need not be text.
+    /// Returns the error message as bytes, because it may quote a byte that is not valid UTF-8.
     fn text(self) -> Vec<u8> {
         let reason: &[u8] = match self {
             Self::InvalidMultibulkLength => b"invalid multibulk length",
@@ -103,7 +103,7 @@ impl RequestParser {
         self.buffer.extend_from_slice(bytes);
     }
 
-    /// `None` until more bytes arrive. After an error, every call returns that error.
+    /// Returns the next request, or `None` if more bytes are needed. After an error, every call returns that error.
     pub fn next_request(&mut self) -> Result<Option<Request>, ProtocolError> {
         if let Some(failure) = self.failure {
             return Err(failure);
@@ -182,7 +182,7 @@ impl RequestParser {
         Ok(complete.map(|multibulk| multibulk.arguments))
     }
 
-    /// The length of the current argument; `None` if there is none or it has not arrived.
+    /// Returns the length of the current argument, or `None` if no argument is left or its length has not arrived.
     fn next_argument_length(&mut self) -> Result<Option<usize>, ProtocolError> {
         match &self.multibulk {
             Some(Multibulk { length: Some(length), .. }) => return Ok(Some(*length)),
@@ -233,7 +233,7 @@ impl RequestParser {
     }
 }
 
-/// The position of `end`, unless a NUL comes first: Redis uses C's `strchr`.
+/// Returns the index of `end`, or `None` if it is missing or a NUL comes first, because Redis uses C's `strchr`.
 fn find(end: u8, bytes: &[u8]) -> Option<usize> {
     bytes.iter().position(|&byte| byte == end || byte == 0).filter(|&at| bytes[at] == end)
 }
@@ -293,7 +293,7 @@ impl fmt::Display for InvalidReply {
 
 impl std::error::Error for InvalidReply {}
 
-/// Parses the first reply in `bytes` and returns its length; `None` if it is incomplete.
+/// Returns the first reply in `bytes` and its encoded length, or `None` if it is incomplete.
 pub fn parse_reply(bytes: &[u8]) -> Result<Option<(Reply, usize)>, InvalidReply> {
     let mut rest = bytes;
     let reply = take_reply(&mut rest, MAX_DEPTH)?;

@@ -18,8 +18,8 @@ use super::sha1::sha1_hex;
 pub struct ScriptCache(LiteMap<Bytes, Bytes>);
 
 impl ScriptCache {
-    /// Keeps the script that a request brings, and names the text of the one that it only refers to: `EVALSHA` becomes
-    /// `EVAL`.
+    /// Caches the script of an `EVAL` or `SCRIPT LOAD`, and rewrites an `EVALSHA` of a cached script as `EVAL`. Returns
+    /// every other request unchanged.
     pub fn resolve(&mut self, request: &Request) -> Request {
         let arguments = request.arguments();
         if let Some(text) = brought(arguments) {
@@ -39,7 +39,7 @@ impl ScriptCache {
     }
 }
 
-/// The text of a script, if Redis gets as far as to compile it.
+/// Returns the script of an `EVAL` or `SCRIPT LOAD`, unless Redis would reject the request before compiling it.
 fn brought(arguments: &[Bytes]) -> Option<&Bytes> {
     match arguments {
         [name, text, _, ..] if name.eq_ignore_ascii_case(b"EVAL") => {
@@ -56,7 +56,7 @@ fn is_script(text: &Bytes) -> Result<(), Reply> {
     if Script::recognise(text).is_some() { Ok(()) } else { lua::compile(text) }
 }
 
-/// `EVALSHA sha1 key-count [key ...] [argument ...]` of a script that is not in the cache.
+/// Handles `EVALSHA sha1 key-count [key ...] [argument ...]` for a script that is not in the cache.
 pub(super) fn evalsha(_: &mut Database<'_>, call: &Call<'_>) -> Answer {
     if call.arguments[1].len() == 40 {
         eval::operands(call.arguments)?;

@@ -9,8 +9,8 @@ else
     return 0
 end"#;
 
-/// Extends a lock only if the caller still owns it (the same page, "Making the algorithm more reliable:
-/// Extending the lock").
+/// Extends a lock only if the caller still owns it (Redis manual, "Distributed Locks with Redis", section "Making the
+/// algorithm more reliable: Extending the lock").
 pub const COMPARE_AND_EXPIRE: &str = r#"if redis.call("get",KEYS[1]) == ARGV[1] then
     return redis.call("pexpire",KEYS[1],ARGV[2])
 else
@@ -25,8 +25,8 @@ else
     return false
 end"#;
 
-/// Takes a lock that counts how often its owner holds it, in a hash, or returns how long somebody else's still lives.
-/// (These four do what Redisson's `RLock` and `RFencedLock` do.)
+/// Acquires a reentrant lock, whose hold count is stored in a hash. If another owner holds the lock, returns its time
+/// to live. This script, `FENCED_LOCK`, `UNLOCK` and `RENEW` follow Redisson's `RLock` and `RFencedLock`.
 pub const LOCK: &str = r#"if redis.call("exists",KEYS[1]) == 1 and redis.call("hexists",KEYS[1],ARGV[1]) == 0 then
     return redis.call("pttl",KEYS[1])
 end
@@ -34,7 +34,8 @@ redis.call("hincrby",KEYS[1],ARGV[1],1)
 redis.call("pexpire",KEYS[1],ARGV[2])
 return false"#;
 
-/// The same with the next fencing token. What there is not is -1.
+/// Acquires a reentrant lock and the next fencing token. Returns `{-1, token}` on success, or `{ttl, -1}` if another
+/// owner holds the lock.
 pub const FENCED_LOCK: &str = r#"if redis.call("exists",KEYS[1]) == 1 and redis.call("hexists",KEYS[1],ARGV[1]) == 0 then
     return {redis.call("pttl",KEYS[1]),-1}
 end
@@ -42,7 +43,8 @@ redis.call("hincrby",KEYS[1],ARGV[1],1)
 redis.call("pexpire",KEYS[1],ARGV[2])
 return {-1,redis.call("incr",KEYS[2])}"#;
 
-/// Gives one hold back. With the last one the lock is free, and those who wait are told.
+/// Decrements the hold count of a reentrant lock. At zero, deletes the lock and publishes a message for
+/// waiting clients.
 pub const UNLOCK: &str = r#"if redis.call("hexists",KEYS[1],ARGV[1]) == 0 then
     return false
 end
@@ -112,7 +114,7 @@ impl Script {
         }
     }
 
-    /// Ignores white space between tokens.
+    /// Returns the built-in script whose source is `text`, ignoring white space between tokens.
     pub fn recognise(text: &[u8]) -> Option<Self> {
         let same_text = |script: &Self| script.text().as_bytes() == text;
         Self::ALL.into_iter().find(same_text).or_else(|| {
@@ -129,7 +131,7 @@ fn has_tokens(text: &str, expected: &[Token<'_>]) -> bool {
     })
 }
 
-/// The line of the `index`th `redis.call` in `text`, for errors.
+/// Returns the line of `redis.call` number `index` (counted from 0) in `text`, for error messages.
 pub(super) fn line_of_call(text: &[u8], index: usize) -> usize {
     let calls = tokens(text).unwrap_or_default();
     calls.iter().filter(|token| token.text == b"(").nth(index).map_or(1, |token| token.line)
@@ -141,9 +143,9 @@ struct Token<'a> {
     line: usize,
 }
 
-/// Splits Lua into the tokens that the known scripts use: names, numbers, short strings and
-/// punctuation. `None` for anything else, and for a call whose parenthesis opens on a new line, which
-/// Lua 5.1 refuses as ambiguous.
+/// Splits Lua source into the tokens that the known scripts use: names, numbers, short strings and
+/// punctuation. Returns `None` for an unclosed string, and for a call whose parenthesis opens on a new
+/// line, which Lua 5.1 rejects as ambiguous.
 fn tokens(text: &[u8]) -> Option<Vec<Token<'_>>> {
     let mut tokens: Vec<Token<'_>> = Vec::new();
     let mut rest = text;

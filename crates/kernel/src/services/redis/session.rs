@@ -1,6 +1,7 @@
 //! One connection of a user's program: its database, its `MULTI` queue and the keys that it `WATCH`es.
 //!
-//! What a session cannot answer as every Redis since 7.0 would is a gap: see [`Reply::gap`].
+//! If a session cannot give the reply that every Redis since 7.0 would give, it returns a "not modelled" error: see
+//! [`Reply::gap`].
 
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
@@ -22,13 +23,14 @@ use super::waiting::{without_waiting, would_wait};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Session {
     transaction: Transaction,
-    /// Sorted, each with whether it exists: deleting a missing key does not touch it.
+    /// The watched keys in sorted order, each with whether it exists. Deleting a missing key does
+    /// not count as a change.
     watched: Vec<(Key, bool)>,
     /// Whether a watched key was touched, so that `EXEC` will run nothing.
     is_spoilt: bool,
 }
 
-/// The server as one request finds it, and what the request has changed so far.
+/// The server's data during one request, and the effects that the request has had so far.
 struct Server<'a> {
     keyspace: &'a mut Keyspace,
     deadlines: &'a mut dyn Deadlines,
@@ -42,7 +44,7 @@ impl Server<'_> {
         reply
     }
 
-    /// Takes the key's name in the keyspace, and removes the key if it has expired.
+    /// Returns whether `key` exists, and removes it if it has expired. `key` must already have its database's prefix.
     fn has(&mut self, key: &Key) -> bool {
         self.run(0, &Request::new([&"EXISTS".into(), key])) == Reply::Integer(1)
     }
@@ -63,7 +65,7 @@ impl Session {
         (reply, server.effects)
     }
 
-    /// Takes note of what another session has changed, or of a key that has expired.
+    /// Makes the next `EXEC` fail if `effects`, such as another session's write or an expiry, change a watched key.
     pub fn notice(&mut self, effects: &Effects) {
         let is_touched = |(key, exists): &(Key, bool)| {
             effects.0.iter().any(|effect| effect.touches(key, *exists))
@@ -74,7 +76,7 @@ impl Session {
         }
     }
 
-    /// Whether nothing is watched and no `MULTI` is open.
+    /// Returns whether no key is watched and no `MULTI` is open.
     pub fn is_idle(&self) -> bool {
         *self == Self::default()
     }
@@ -132,7 +134,7 @@ impl Session {
     }
 
     fn exec(&self, db: u8, server: &mut Server<'_>, requests: &[Request]) -> Reply {
-        // A key can have expired without anybody noticing.
+        // A watched key may have expired without having been removed yet.
         if self.is_spoilt || self.watched.iter().any(|(key, exists)| server.has(key) != *exists) {
             return Reply::NoArray;
         }

@@ -1,4 +1,4 @@
-//! The commands for sets, in which programs note what they have done.
+//! The commands for sets, which programs use to record the work that they have already done.
 
 use super::bytes::{Bytes, Key};
 use super::commands::{Answer, Call};
@@ -6,14 +6,14 @@ use super::database::Database;
 use super::entry::Entry;
 use super::reply::Reply;
 
-/// A missing key is an empty set.
+/// Returns the members of the set at `key`. A missing key counts as an empty set.
 fn set(database: &mut Database<'_>, key: &Key) -> Result<Vec<Bytes>, Reply> {
     let Some(entry) = database.lookup(key) else { return Ok(Vec::new()) };
     entry.members().map(<[Bytes]>::to_vec).ok_or_else(Reply::wrong_type)
 }
 
-/// `SADD key member [member ...]` and `SREM key member [member ...]`: return how many came or went. The key goes with its
-/// last member.
+/// Handles `SADD key member [member ...]` and `SREM key member [member ...]`, which return the number of members added
+/// or removed. Removing the last member deletes the key.
 pub(super) fn change(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     let key = &call.arguments[1];
     let mut members = set(database, key)?;

@@ -38,7 +38,7 @@ impl<'a> Options<'a> {
         lifetime: Lifetime::Unmentioned,
     };
 
-    /// Options can come in any order and be repeated; the last `EX` counts.
+    /// Parses the options of `SET`. They may come in any order and be repeated; if `EX` is repeated, the last one wins.
     fn of_set(mut arguments: &'a [Bytes]) -> Result<Self, Reply> {
         let mut options = Self::NONE;
         while let Some((option, rest)) = arguments.split_first() {
@@ -85,7 +85,7 @@ impl<'a> Options<'a> {
 }
 
 impl<'a> Lifetime<'a> {
-    /// Two different options about the lifetime exclude each other.
+    /// Returns `other`, or a syntax error if a different kind of expiry option was already given.
     fn replaced_by(self, other: Self) -> Result<Self, Reply> {
         let compatible = match (self, other) {
             (Self::Unmentioned, _) => true,
@@ -95,7 +95,7 @@ impl<'a> Lifetime<'a> {
         if compatible { Ok(other) } else { Err(Reply::syntax_error()) }
     }
 
-    /// `None` if no amount was given.
+    /// Returns the requested time to live in milliseconds, or `None` if no expiry time was given.
     fn remaining_ms(self, database: &Database<'_>, command: &str) -> Result<Option<i64>, Reply> {
         match self {
             Self::Given(form, amount) => lifetime_ms(form, amount, database, command).map(Some),
@@ -136,7 +136,7 @@ pub(super) fn set(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     })
 }
 
-/// The command without `GET`, which only affects its reply.
+/// Returns the `SET` to replicate, without its `GET` option, which affects only the reply.
 fn without_get(call: &Call<'_>) -> Effect {
     let (operands, options) = call.arguments.split_at(3);
     let options = options.iter().filter(|option| !option.is_option("GET"));
@@ -201,7 +201,7 @@ pub(super) fn getdel(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
 pub(super) fn getex(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     let options = Options::of_getex(&call.arguments[2..])?;
     let key = &call.arguments[1];
-    // A missing key hides a bad amount, as in Redis.
+    // As in Redis, a missing key returns nil even if the expiry time is invalid.
     let Some(value) = database.string(key)? else {
         return Ok(Reply::NIL);
     };
@@ -239,7 +239,7 @@ pub(super) fn mset(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     Ok(Reply::ok())
 }
 
-/// `MSETNX key value [key value ...]`: all or none.
+/// Handles `MSETNX key value [key value ...]`, which sets the keys only if none of them exists.
 pub(super) fn msetnx(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     if call.pairs_from(1)?.iter().step_by(2).any(|key| database.contains(key)) {
         return Ok(Reply::Integer(0));
@@ -252,7 +252,7 @@ pub(super) fn strlen(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     Ok(Reply::count(database.string(&call.arguments[1])?.map_or(0, |value| value.len())))
 }
 
-/// `APPEND key value`: the deadline stays.
+/// Handles `APPEND key value`, which keeps the key's deadline.
 pub(super) fn append(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     let [key, end] = [&call.arguments[1], &call.arguments[2]];
     let start = database.string(key)?.unwrap_or_default();

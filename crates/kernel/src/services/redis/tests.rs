@@ -1,4 +1,4 @@
-//! What can be tested without a real server: times to the millisecond, and worlds without dates.
+//! Tests that need no real server, such as expiry to the millisecond and behaviour without a wall clock.
 
 use proptest::prelude::*;
 
@@ -205,7 +205,7 @@ fn reply() -> impl Strategy<Value = Reply> {
     leaf.prop_recursive(4, 20, 5, |item| prop::collection::vec(item, 0..5).prop_map(Reply::Array))
 }
 
-/// Bytes that look enough like requests to reach every corner of the parser.
+/// Generates bytes that resemble requests closely enough to reach every branch of the parser.
 fn nearly_requests() -> impl Strategy<Value = Vec<u8>> {
     let piece = prop_oneof![
         prop::sample::select(vec![

@@ -1,13 +1,13 @@
 //! `MULTI`, `EXEC` and `DISCARD`: a client queues requests, and the server runs them as one step.
 //!
-//! Nothing is undone. If one of the requests fails, the others take effect all the same.
+//! There is no rollback. If one of the requests fails, the others still take effect.
 
 use super::commands;
 use super::connection::Outcome;
 use super::reply::Reply;
 use super::request::Request;
 
-/// What a client has sent since `MULTI`.
+/// The state of a client's transaction, with the requests queued since `MULTI`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) enum Transaction {
     #[default]
@@ -70,7 +70,7 @@ impl Transaction {
         Reply::Status("QUEUED".into())
     }
 
-    /// Answers a request that cannot be queued.
+    /// Marks the open transaction, if any, as failed, and returns `error`.
     pub(super) fn refuse(&mut self, error: Reply) -> Reply {
         if self.is_open() {
             *self = Self::Spoilt;

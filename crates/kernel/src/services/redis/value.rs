@@ -5,19 +5,19 @@ use std::hash::{Hash, Hasher};
 
 use super::bytes::Bytes;
 
-/// A string, a list, or a hash of counters. For other hashes and for sets, see [`Keyspace::fields`](super::Keyspace::fields)
-/// and [`Keyspace::members`](super::Keyspace::members).
+/// A string, a list, or a hash of integers. For other hashes and for sets, see
+/// [`Keyspace::fields`](super::Keyspace::fields) and [`Keyspace::members`](super::Keyspace::members).
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Value {
     String(Bytes),
-    /// From left to right. It is never empty: Redis removes the key with the last element.
+    /// The elements from left to right. A list is never empty, because Redis deletes the key with the last element.
     List(Vec<Bytes>),
-    /// Fields and their numbers, the oldest first. It is never empty either.
+    /// The fields and their integer values, in insertion order. A hash is never empty.
     Hash(Vec<(Bytes, i64)>),
 }
 
 impl Value {
-    /// As `TYPE` says it.
+    /// Returns the name of the value's type, as `TYPE` reports it.
     pub(super) fn kind(&self) -> &'static str {
         match self {
             Value::String(_) => "string",
@@ -27,12 +27,12 @@ impl Value {
     }
 }
 
-/// A string hashes as its bytes: links have fingerprints from before there were lists.
+/// Hashes a string as just its bytes, so that fingerprints in shared links from releases without lists stay valid.
 impl Hash for Value {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         match self {
             Value::String(value) => value.hash(hasher),
-            // No string has these lengths.
+            // A string's hash starts with its length, which can never equal these tags.
             Value::List(items) => (usize::MAX, items).hash(hasher),
             Value::Hash(fields) => (usize::MAX - 1, fields).hash(hasher),
         }
@@ -45,7 +45,7 @@ impl From<Bytes> for Value {
     }
 }
 
-/// The elements of a list stand between spaces, and so do the fields of a hash, each with its number.
+/// Prints a list's elements, or a hash's `field=number` pairs, separated by spaces.
 impl fmt::Display for Value {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -1,7 +1,7 @@
-//! Clients that wait for an element of a list: `BLPOP`, `BRPOP`, `BLMOVE` and `BRPOPLPUSH` on lists that are not there.
+//! Clients that are blocked on an empty list by `BLPOP`, `BRPOP`, `BLMOVE` or `BRPOPLPUSH`.
 //!
-//! Whoever has waited longest for a list is served first. A client that is served by `BLMOVE` can fill
-//! another list. Those who wait for that one are served when the first has no elements or clients left.
+//! The client that has waited longest for a list is served first. Serving a `BLMOVE` can fill a second list. That
+//! list's clients are served once the first list has no elements or no waiting clients left.
 
 use super::Keyspace;
 use super::bytes::{Bytes, Key};
@@ -11,10 +11,10 @@ use super::lists::timeout_ms;
 use super::reply::Reply;
 use super::request::Request;
 
-/// `C` identifies clients.
+/// The clients that are blocked on empty lists. `C` identifies clients.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Waiting<C> {
-    /// In the order in which they began to wait.
+    /// The blocked clients and their requests, oldest first.
     clients: Vec<(C, Request)>,
 }
 
@@ -24,12 +24,13 @@ impl<C> Default for Waiting<C> {
     }
 }
 
-/// What a request led to.
+/// The replies and effects that result from a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Served<C> {
-    /// Replies, to this client and to those who waited. If it has none itself, it waits.
+    /// The replies to the requesting client and to the clients that it unblocked. If there is none for the requesting
+    /// client, that client is now blocked.
     pub replies: Vec<(C, Reply)>,
-    /// Those of each command that took effect, in order.
+    /// The effects of each command or transaction that ran, in order.
     pub effects: Vec<Effects>,
 }
 
@@ -51,7 +52,7 @@ impl<C: Clone + PartialEq> Waiting<C> {
         self.serve(keyspace, deadlines, Vec::new(), served)
     }
 
-    /// Runs a client's transaction, in which nobody waits.
+    /// Runs a client's transaction, in which commands never block. Then serves the clients that it unblocks.
     pub fn transact(
         &mut self,
         keyspace: &mut Keyspace,
@@ -71,7 +72,7 @@ impl<C: Clone + PartialEq> Waiting<C> {
         self.serve(keyspace, deadlines, filled, served)
     }
 
-    /// Serves those who wait for the lists that were filled.
+    /// Serves the blocked clients whose lists now have elements.
     fn serve(
         &mut self,
         keyspace: &mut Keyspace,
@@ -95,7 +96,7 @@ impl<C: Clone + PartialEq> Waiting<C> {
         }
     }
 
-    /// Adds the lists that somebody waits for and that are there by now.
+    /// Adds to `filled` each list that has both elements and a blocked client.
     fn find_filled(&self, keyspace: &Keyspace, filled: &mut Vec<Key>) {
         for key in self.clients.iter().flat_map(|(_, request)| keys(request)) {
             if keyspace.list(key).is_some() && !filled.contains(key) {
@@ -104,7 +105,7 @@ impl<C: Clone + PartialEq> Waiting<C> {
         }
     }
 
-    /// The client has waited for long enough, or has gone. Returns what it is told, if it was waiting.
+    /// Unblocks a client that has timed out or disconnected. Returns its reply, or `None` if it was not blocked.
     pub fn give_up(&mut self, client: &C) -> Option<Reply> {
         let nth = self.clients.iter().position(|(waiting, _)| waiting == client)?;
         self.clients.remove(nth);
@@ -116,18 +117,19 @@ impl<C: Clone + PartialEq> Waiting<C> {
     }
 }
 
-/// How long a request that waits may do so; `None` is for ever.
+/// Returns the time-out of a blocking request, or `None` if it may wait for ever.
 pub fn patience_ms(request: &Request) -> Option<u64> {
     let timeout = request.arguments().last()?;
     timeout_ms(timeout).ok().filter(|ms| *ms > 0)
 }
 
-/// Whether a client waits in place of getting this reply from the keyspace.
+/// Returns whether the client should block instead of receiving the keyspace's `reply`.
 pub(super) fn would_wait(request: &Request, reply: &Reply) -> bool {
     *reply == Reply::NoArray && !keys(request).is_empty()
 }
 
-/// The reply for a client that may not wait. A move has another nil then than after waiting in vain.
+/// Adjusts `reply` for a client that may not block. `BLMOVE` and `BRPOPLPUSH` then return a nil string, whereas after a
+/// time-out they return a nil array.
 pub(super) fn without_waiting(request: &Request, reply: Reply) -> Reply {
     if is_move(request) && reply == Reply::NoArray { Reply::NIL } else { reply }
 }
@@ -137,7 +139,7 @@ fn is_move(request: &Request) -> bool {
     matches!(name.as_deref(), Some(b"BLMOVE" | b"BRPOPLPUSH"))
 }
 
-/// The lists that a request would wait for; none if it never waits.
+/// Returns the keys of the lists that `request` can block on. A non-blocking command has none.
 fn keys(request: &Request) -> &[Bytes] {
     let [name, operands @ ..] = request.arguments() else { return &[] };
     match name.to_ascii_uppercase().as_slice() {
@@ -147,8 +149,8 @@ fn keys(request: &Request) -> &[Bytes] {
     }
 }
 
-/// What a client that has waited is served with: the same request for one list. Redis writes the ends of lists
-/// in lower case then.
+/// Rewrites a blocked client's request so that it reads only the list at `key`. Also converts `LEFT` and `RIGHT` to
+/// lower case, as Redis does when it propagates such a request.
 fn for_list(request: &Request, key: &Key) -> Request {
     match request.arguments() {
         [name, source, destination, from, to, timeout] if name.eq_ignore_ascii_case(b"BLMOVE") => {

@@ -6,7 +6,7 @@ use std::fmt;
 pub enum Code {
     /// This operation of a `multi` was not tried, because an earlier one failed.
     RuntimeInconsistency,
-    /// Not modelled, or not enabled in ZooKeeper either.
+    /// The operation is not modelled, or is disabled in real ZooKeeper too.
     Unimplemented,
     /// An invalid path.
     BadArguments,

@@ -15,12 +15,12 @@ pub enum ToServer {
         session: Option<SessionId>,
         /// The session ends after this long without a packet.
         timeout_ms: u32,
-        /// The last transaction that the client has seen. A server that is behind hangs up: the client
-        /// would otherwise see older state than before.
+        /// The last transaction that the client has seen. A server that has not reached it closes the connection, so
+        /// that the client never sees older state than before.
         last_seen: Zxid,
     },
     Request {
-        /// The reply has the same number.
+        /// The request's id, which the reply repeats.
         xid: i32,
         request: Request,
     },
@@ -33,10 +33,10 @@ pub enum ToClient {
     /// The session is open, new or resumed.
     Connected {
         session: SessionId,
-        /// As granted by the server.
+        /// The session time-out that the server granted.
         timeout_ms: u32,
     },
-    /// The session to resume is over.
+    /// The session that the client asked to resume has expired or was closed.
     Expired,
     Reply {
         /// The number of the request.

@@ -15,9 +15,9 @@ struct Words<'a> {
 }
 
 impl Request {
-    /// Reads a command of zkCli: `create -e -s /locks/lock-`, `delete -v 3 /a`, `get -w /a`. Several
-    /// become one as `multi create /a; check -v 3 /b`, which zkCli cannot say. `""` is empty data,
-    /// which is not the same as none.
+    /// Parses a zkCli command, such as `create -e -s /locks/lock-`, `delete -v 3 /a` or `get -w /a`. Also
+    /// accepts `multi create /a; check -v 3 /b`, for which zkCli has no syntax. `""` means empty data,
+    /// which differs from no data.
     pub fn parse(line: &str) -> Result<Request, String> {
         let mut words = Words { line, words: line.split_ascii_whitespace().peekable() };
         let request = match words.next("a command")? {

@@ -6,28 +6,28 @@ pub type Path = Arc<str>;
 
 pub(super) const ROOT: &str = "/";
 
-/// Empty for a child of the root; `None` without a slash.
+/// Returns the parent's path, which is empty for a child of the root. Returns `None` if `path` has no slash.
 pub(super) fn before_last_slash(path: &str) -> Option<&str> {
     let slash = path.as_bytes().iter().rposition(|&byte| byte == b'/')?;
     path.get(..slash)
 }
 
-/// The empty path is an alias of the root.
+/// Returns the root for the empty path, and any other path unchanged.
 pub(super) fn resolve(path: &str) -> &str {
     if path.is_empty() { ROOT } else { path }
 }
 
-/// The name of `path` as a child of `parent`, if it is one.
+/// Returns the last component of `path` if it is a direct child of `parent`.
 pub(super) fn child_of<'a>(parent: &str, path: &'a str) -> Option<&'a str> {
     let prefix = if parent == ROOT { "" } else { parent };
     let name = path.strip_prefix(prefix)?.strip_prefix('/')?;
     (!name.is_empty() && !name.contains('/')).then_some(name)
 }
 
-/// Whether a node can have this path.
+/// Returns whether `path` is a valid path for a node.
 ///
-/// Control characters, private-use characters, the last sixteen of the basic plane and everything
-/// beyond that plane are refused: ZooKeeper checks each half of a surrogate pair.
+/// Control characters, private-use characters and all characters from U+FFF0 on are invalid. That includes everything
+/// beyond U+FFFF, because ZooKeeper checks each half of a surrogate pair.
 pub(super) fn is_valid(path: &str) -> bool {
     let Some(rest) = path.strip_prefix('/') else { return false };
     let parts_are_names = rest.split('/').all(|part| !matches!(part, "" | "." | ".."));
@@ -35,7 +35,7 @@ pub(super) fn is_valid(path: &str) -> bool {
     rest.is_empty() || parts_are_names && !rest.contains(forbidden)
 }
 
-/// Whether ZooKeeper reserves this path.
+/// Returns whether `path` is `/zookeeper` or lies below it.
 pub(super) fn is_reserved(path: &str) -> bool {
     path.strip_prefix("/zookeeper").is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }

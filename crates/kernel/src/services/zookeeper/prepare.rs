@@ -1,4 +1,4 @@
-//! Turns requests into transactions: the rules, in ZooKeeper's order.
+//! Validates requests and turns them into transactions. The checks run in the same order as in ZooKeeper.
 
 use super::Code;
 use super::path::{self, Path, before_last_slash};
@@ -11,7 +11,8 @@ impl State {
         self.prepare_op(session, op).unwrap_or_else(Txn::Error)
     }
 
-    /// All operations, or none if one fails. Each sees the effects of those before it.
+    /// Prepares a transaction that applies all of `ops`, or none if one fails. Each sees the effects of
+    /// those before it.
     pub fn prepare_multi(&self, session: SessionId, ops: &[Op]) -> Txn {
         let mut scratch = self.clone();
         let mut parts: Vec<Txn> = Vec::new();
@@ -59,7 +60,7 @@ impl State {
         }
     }
 
-    /// The full path of a new node.
+    /// Checks that a node can be created, and returns its full path, including any sequence number.
     fn name_for(&self, path: &Path, mode: CreateMode) -> Result<Path, Code> {
         if matches!(mode, CreateMode::Container | CreateMode::WithTtl) {
             return Err(Code::Unimplemented);
@@ -102,7 +103,7 @@ impl State {
         Ok(Txn::Delete(path.clone()))
     }
 
-    /// The next version, if the node has the expected one.
+    /// Checks that the node has the expected `version`, and returns its next version.
     fn expect(&self, path: &Path, version: i32) -> Result<i32, Code> {
         if !path::is_valid(path) {
             return Err(Code::BadArguments);
@@ -119,7 +120,7 @@ fn next_version(version: i32, expected: i32) -> Result<i32, Code> {
     Ok(version.wrapping_add(1))
 }
 
-/// Changes below `/zookeeper` have effects that are not modelled.
+/// Rejects changes to `/zookeeper` and the nodes below it, because their effects are not modelled.
 fn refuse_reserved(path: &str) -> Result<(), Code> {
     if path::is_reserved(path) { Err(Code::Unimplemented) } else { Ok(()) }
 }

@@ -8,22 +8,23 @@ use super::path::Path;
 use super::stat::Stat;
 use super::watches::SetWatches;
 
-/// A node without data is not the same as one with empty data.
+/// A node's data. `None` (no data) differs from empty data.
 pub type Data = Option<Arc<[u8]>>;
 
-/// Matches every version.
+/// The expected version that matches any actual version.
 pub const ANY_VERSION: i32 = -1;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum CreateMode {
     Persistent,
     PersistentSequential,
-    /// Deleted with its session.
+    /// The node is deleted when its session ends.
     Ephemeral,
     EphemeralSequential,
-    /// Deleted some time after its last child. Not modelled.
+    /// The node is deleted some time after its last child is. This mode is not modelled.
     Container,
-    /// Deleted when unchanged for some time. Not modelled; ZooKeeper has to be configured for it.
+    /// The node is deleted if it stays unchanged for some time. This mode is not modelled, and off by
+    /// default in ZooKeeper.
     WithTtl,
 }
 
@@ -32,7 +33,7 @@ impl CreateMode {
         matches!(self, CreateMode::Ephemeral | CreateMode::EphemeralSequential)
     }
 
-    /// Whether a number is appended to its name.
+    /// Returns whether a sequence number is appended to the node's name.
     pub fn is_sequential(self) -> bool {
         matches!(self, CreateMode::PersistentSequential | CreateMode::EphemeralSequential)
     }
@@ -40,7 +41,7 @@ impl CreateMode {
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Op {
-    /// `create`, or `create2` with `with_stat`.
+    /// ZooKeeper's `create`, or `create2` if `with_stat` is set.
     Create {
         path: Path,
         data: Data,
@@ -48,20 +49,18 @@ pub enum Op {
         /// Whether to return the stat. The reply to a `multi` never has it.
         with_stat: bool,
     },
-    /// `delete`
     Delete {
         path: Path,
         /// The expected version, or [`ANY_VERSION`].
         version: i32,
     },
-    /// `setData`
     SetData {
         path: Path,
         data: Data,
         /// The expected version, or [`ANY_VERSION`].
         version: i32,
     },
-    /// `check`, useful only in a `multi`.
+    /// Checks a node's version. This is supported only inside a `multi`.
     Check {
         path: Path,
         /// The expected version, or [`ANY_VERSION`].
@@ -72,64 +71,62 @@ pub enum Op {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Request {
     Write(Op),
-    /// All of these, or none.
+    /// Applies all of the operations atomically, or none if one fails.
     Multi(Vec<Op>),
-    /// `exists`
     Exists {
         path: Path,
-        /// Fires on the next change, creation included.
+        /// Whether to set a watch that fires when the node is next created, changed or deleted.
         watch: bool,
     },
-    /// `getData`
     GetData {
         path: Path,
-        /// Fires on the next change.
+        /// Whether to set a watch that fires when the node is next changed or deleted.
         watch: bool,
     },
     /// `getChildren2`, which also returns the stat.
     GetChildren {
         path: Path,
-        /// Fires when a child is created or deleted.
+        /// Whether to set a watch that fires when a child is created or deleted, or when the node itself is deleted.
         watch: bool,
     },
-    /// `sync`: wait until this server has caught up with the leader. A single server always has.
+    /// Waits until this server has caught up with the leader. A single server replies at once.
     Sync {
         path: Path,
     },
-    /// `setWatches`: after a reconnection, the watches that the client still has.
+    /// Registers a client's watches again after it has reconnected.
     SetWatches(SetWatches),
-    /// `closeSession`
+    /// Ends the session (`closeSession` in ZooKeeper).
     Close,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Done {
-    /// Its full path, and its stat if that was asked for.
+    /// The new node's full path, and its stat if the client asked for it.
     Created(Path, Option<Stat>),
     Deleted,
     Set(Stat),
     Checked,
     /// The operation would have succeeded, but the `multi` failed.
     RolledBack,
-    /// It failed, or was not tried.
+    /// The operation failed, or was not tried because an earlier one in the `multi` failed.
     Failed(Code),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Reply {
     Done(Done),
-    /// One for each operation of a `multi`. It failed if any of them did.
+    /// The result of each operation of a `multi`. If any of them failed, the whole `multi` failed.
     Multi(Vec<Done>),
     Stat(Stat),
     Data(Data, Stat),
-    /// Names without the parent's path.
+    /// The names of the children, without the parent's path, and the parent's stat.
     Children(Vec<Path>, Stat),
     Synced(Path),
     WatchesSet,
     Closed,
 }
 
-/// `-v`, if there is an expected version.
+/// An expected version that prints as the option `-v`, or as nothing if any version matches.
 struct V(i32);
 
 impl fmt::Display for V {
@@ -138,7 +135,7 @@ impl fmt::Display for V {
     }
 }
 
-/// The data after a command, if there is any.
+/// A node's data that prints as a command's last argument, or as nothing if there is no data.
 struct D<'a>(&'a Data);
 
 impl fmt::Display for D<'_> {
@@ -183,7 +180,7 @@ pub(super) fn list<T: fmt::Display>(
     Ok(())
 }
 
-/// Prints as typed into zkCli, as far as zkCli can say it: `create -e -s /locks/lock-`.
+/// Prints the request in zkCli's syntax, where there is one: `create -e -s /locks/lock-`.
 impl fmt::Display for Request {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let w = |watch: &bool| if *watch { " -w" } else { "" };

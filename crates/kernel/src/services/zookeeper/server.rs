@@ -1,4 +1,4 @@
-//! The serving half: connections, heartbeats, watches and replies.
+//! The part of ZooKeeper that is local to one server: connections, heartbeats, watches and replies.
 
 use std::ops::RangeInclusive;
 
@@ -16,9 +16,9 @@ use super::watches::{Kind, Told, Watches};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ConnectionId(pub u64);
 
-/// When sessions expire. The server holds no times; the caller owns the clocks.
+/// The expiry timers of sessions. The caller provides them, as the server has no clock.
 pub trait Timeouts {
-    /// Replaces any earlier deadline.
+    /// Sets `session` to expire in `ms`, replacing any previous deadline.
     fn start(&mut self, session: SessionId, ms: u32);
 
     fn stop(&mut self, session: SessionId);
@@ -42,8 +42,8 @@ pub struct Server {
 }
 
 impl Server {
-    /// Starts with a new state or the one on disk. Connections and watches do not survive a restart;
-    /// sessions do, and their time-outs start again.
+    /// Starts a server from a new or saved `state`. Connections and watches do not survive a restart. Sessions do, and
+    /// their time-outs start again.
     pub fn start(
         state: State,
         timeouts_ms: RangeInclusive<u32>,
@@ -59,7 +59,7 @@ impl Server {
         }
     }
 
-    /// Must be on disk before the server answers.
+    /// Returns the state, which the caller must write to disk before it sends the server's replies.
     pub fn state(&self) -> &State {
         &self.state
     }
@@ -68,7 +68,7 @@ impl Server {
         self.connections.get(&connection).map(|attached| attached.session)
     }
 
-    /// Ordered by node.
+    /// Returns the connection and path of each watch, sorted by path.
     pub fn watches(&self) -> impl Iterator<Item = (ConnectionId, &Path)> {
         self.watches.iter()
     }
@@ -100,13 +100,13 @@ impl Server {
                 timeouts.start(session, timeout_ms);
                 out.push((connection, ToClient::Pong { zxid: self.state.zxid() }));
             }
-            // The client has seen newer state than this server, or the packet is out of turn.
+            // The client has seen newer state than this server, has already connected, or has not connected yet.
             _ => self.hang_up(connection, &mut out),
         }
         out
     }
 
-    /// The connection's watches are removed; its session stays.
+    /// Removes a connection and its watches. Its session stays alive.
     pub fn disconnect(&mut self, connection: ConnectionId) {
         self.connections.remove(&connection);
         self.watches.forget(connection);

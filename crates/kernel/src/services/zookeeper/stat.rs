@@ -25,15 +25,15 @@ impl fmt::Display for SessionId {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Stat {
     pub czxid: Zxid,
-    /// The transaction that last set its data.
+    /// The transaction that last set the node's data.
     pub mzxid: Zxid,
     /// The transaction that last created or deleted a child.
     pub pzxid: Zxid,
-    /// How often its data was set.
+    /// The number of changes to the node's data.
     pub version: i32,
-    /// How often a child was created or deleted.
+    /// The number of times that a child was created or deleted.
     pub cversion: i32,
-    /// How often its access control list was set: never, for nodes that clients can create.
+    /// The number of changes to the node's access control list. It is always 0 for nodes that clients create.
     pub aversion: i32,
     pub ephemeral_owner: Option<SessionId>,
     pub data_length: usize,

@@ -9,7 +9,8 @@ use super::path::{Path, ROOT, before_last_slash, child_of, resolve};
 use super::request::{Data, Done};
 use super::stat::{SessionId, Stat, Zxid};
 
-/// Where an ensemble stores its configuration: the only node that was never open to everybody.
+/// The node in which an ensemble stores its configuration. It is the only node whose access control list is restricted
+/// in real ZooKeeper, so its `aversion` differs.
 const CONFIG: &str = "/zookeeper/config";
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -19,7 +20,7 @@ struct Node {
     mzxid: Zxid,
     pzxid: Zxid,
     version: i32,
-    /// How many children were ever created: sequential names are numbered by it.
+    /// The number of children ever created, which is also the next sequence number.
     creates: i32,
     owner: Option<SessionId>,
 }
@@ -27,22 +28,22 @@ struct Node {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     nodes: LiteMap<Path, Node>,
-    /// With their time-outs in milliseconds.
+    /// The live sessions and their time-outs, in milliseconds.
     sessions: LiteMap<SessionId, u32>,
     next_session: SessionId,
     zxid: Zxid,
 }
 
-/// A change that applies the same everywhere, because everything that could fail was checked before.
+/// A transaction. It has the same effect on every server, because all checks were made when it was prepared.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Txn {
     CreateSession {
         timeout_ms: u32,
     },
-    /// Also deletes the session's ephemeral nodes.
+    /// Ends a session and deletes its ephemeral nodes.
     CloseSession(SessionId),
     Create {
-        /// The full path, with its number.
+        /// The full path, including any sequence number.
         path: Path,
         data: Data,
         /// The session of an ephemeral node.
@@ -62,7 +63,7 @@ pub enum Txn {
     RolledBack,
     /// The request failed: it takes a zxid and changes nothing.
     Error(Code),
-    /// All at one zxid.
+    /// Several operations that are applied at one zxid.
     Multi(Vec<Txn>),
 }
 
@@ -74,7 +75,7 @@ pub enum Change {
 }
 
 impl State {
-    /// A new ensemble; `first_session` is the number of its first session.
+    /// Creates the state of a new ensemble, whose session ids start at `first_session`.
     pub fn new(first_session: SessionId) -> State {
         let mut nodes = LiteMap::new();
         for path in [ROOT, "/zookeeper", CONFIG, "/zookeeper/quota"] {
@@ -91,7 +92,7 @@ impl State {
         self.next_session
     }
 
-    /// With their time-outs in milliseconds.
+    /// Returns the live sessions and their time-outs, in milliseconds.
     pub fn sessions(&self) -> impl Iterator<Item = (SessionId, u32)> {
         self.sessions.iter().map(|(session, timeout_ms)| (*session, *timeout_ms))
     }
@@ -108,7 +109,7 @@ impl State {
             mzxid: node.mzxid,
             pzxid: node.pzxid,
             version: node.version,
-            // Each missing child was both created and deleted.
+            // Creations plus deletions, where deletions = creations - current children.
             cversion: node.creates * 2 - num_children as i32,
             aversion: if resolve(path) == CONFIG { -1 } else { 0 },
             ephemeral_owner: node.owner,
@@ -121,12 +122,12 @@ impl State {
         self.node(path).map(|node| &node.data)
     }
 
-    /// The names of a node's children, in order, without the parent's path.
+    /// Returns the names of a node's children in sorted order, without the parent's path.
     pub fn children<'a>(&'a self, path: &'a str) -> impl Iterator<Item = &'a str> {
         self.nodes.keys().filter_map(move |child| child_of(resolve(path), child))
     }
 
-    /// In order.
+    /// Returns the paths of all nodes in sorted order.
     pub fn paths(&self) -> impl Iterator<Item = &Path> {
         self.nodes.keys()
     }
@@ -135,12 +136,12 @@ impl State {
         self.nodes.get(resolve(path))
     }
 
-    /// The number of the node's next sequential child.
+    /// Returns the sequence number for the node's next sequential child.
     pub(super) fn next_number(&self, path: &str) -> i32 {
         self.node(path).map_or(0, |node| node.creates)
     }
 
-    /// Adds what the transaction did to nodes to `changes`.
+    /// Applies `txn` at the next zxid and returns each operation's result. Records the affected nodes in `changes`.
     pub fn apply(&mut self, txn: &Txn, changes: &mut Vec<Change>) -> Vec<Done> {
         self.zxid.0 += 1;
         self.apply_part(txn, changes)

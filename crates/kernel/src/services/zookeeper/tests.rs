@@ -1,4 +1,4 @@
-//! What needs no real server to be known: time-outs, recovery, transactions apart from serving.
+//! Tests that need no real server: time-outs, recovery, and transactions applied directly to the state.
 
 use std::collections::BTreeMap;
 
@@ -6,7 +6,7 @@ use super::*;
 
 const FIRST: SessionId = SessionId(1);
 
-/// The time-outs that run.
+/// The running session timers, in milliseconds.
 #[derive(Default)]
 struct Clocks(BTreeMap<SessionId, u32>);
 

@@ -37,11 +37,11 @@ impl fmt::Display for WatchedEvent {
 pub struct SetWatches {
     /// The last transaction that the client has seen; it has missed later ones.
     pub since: Zxid,
-    /// Set by `getData`, or by `exists` on an existing node.
+    /// The paths watched with `getData`, or with `exists` on an existing node.
     pub data: Vec<Path>,
-    /// Set by `exists` on a missing node.
+    /// The paths watched with `exists` on a missing node.
     pub exist: Vec<Path>,
-    /// Set by `getChildren`.
+    /// The paths watched with `getChildren`.
     pub child: Vec<Path>,
 }
 
@@ -58,14 +58,14 @@ impl fmt::Display for SetWatches {
     }
 }
 
-/// A watch is on a node itself, by `exists` and `getData`, or on its children.
+/// The target of a watch: the node itself (`exists` and `getData`), or its children (`getChildren`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Kind {
     Data,
     Child,
 }
 
-/// Watches belong to connections: after losing one, a client has to set them again.
+/// A server's watches. Each belongs to a connection, so a client must set its watches again after it reconnects.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Default)]
 pub(super) struct Watches {
     set: LiteMap<(Path, Kind, ConnectionId), ()>,
@@ -74,7 +74,7 @@ pub(super) struct Watches {
 pub(super) type Told = (ConnectionId, WatchedEvent);
 
 impl Watches {
-    /// Setting a watch twice is setting it once.
+    /// Adds a watch, unless the connection already has the same one.
     pub(super) fn add(&mut self, kind: Kind, path: &Path, connection: ConnectionId) {
         self.set.insert((path.clone(), kind, connection), ());
     }
@@ -83,7 +83,7 @@ impl Watches {
         self.set.retain(|(_, _, owner), ()| *owner != connection);
     }
 
-    /// For views.
+    /// Returns the connection and path of each watch, for display.
     pub(super) fn iter(&self) -> impl Iterator<Item = (ConnectionId, &Path)> {
         self.set.keys().map(|(path, _, owner)| (*owner, path))
     }

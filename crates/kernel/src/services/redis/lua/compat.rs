@@ -1,4 +1,4 @@
-//! Scripts run one command at a time, for old callers.
+//! The deprecated API that runs a script one command at a time.
 
 use super::answer_with;
 

@@ -1,4 +1,4 @@
-//! Lua 5.1 as scripts have it in Redis 7.0. `prelude.lua` is what they find around them.
+//! Runs scripts in Lua 5.1, as Redis 7.0 does. `prelude.lua` defines the globals that they see.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -14,13 +14,13 @@ use super::{Ask, Next, Task, size, whole};
 const PRICES: &str = include_str!("prices.lua");
 const PRELUDE: &str = include_str!("prelude.lua");
 
-/// The name under which the registry keeps `string.format` as it was before `prices.lua`.
+/// The key under which the Lua registry keeps the original `string.format`, before `prices.lua` wraps it.
 const FORMAT: &str = "format";
 
 /// How deeply the tables of a result may be nested.
 const DEEPEST: usize = 10;
 
-/// The source of replies: first those that the script has had, then the server.
+/// The source of replies to a script's commands: first the replies recorded in its task, then the server.
 type Replies<'a> = RefCell<&'a mut Ask<'a>>;
 
 /// Runs a script from its start to its end, or to the first command that gets no reply.
@@ -68,7 +68,7 @@ fn interpret(lua: &Lua, meter: &Rc<Meter>, task: &Task, callers: [Function; 2]) 
     }
 }
 
-/// Puts prices on the library.
+/// Runs `prices.lua`, which makes Lua's library functions charge their work to `meter`.
 fn set_prices(lua: &Lua, meter: &Rc<Meter>) -> Result<()> {
     let string: Table = lua.globals().raw_get("string")?;
     lua.set_named_registry_value(FORMAT, string.raw_get::<_, Function>("format")?)?;
@@ -83,14 +83,14 @@ fn set_prices(lua: &Lua, meter: &Rc<Meter>) -> Result<()> {
     lua.load(PRICES).set_name("=redis").into_function()?.call(given)
 }
 
-/// Prepares the globals, and returns the function that runs a script among them.
+/// Sets up the globals, and returns a Lua function that runs a script in that environment.
 fn prelude(lua: &Lua, meter: &Rc<Meter>, [call, pcall]: [Function; 2]) -> Result<Function> {
     let hash = lua.create_function(|_, text: LuaString| Ok(sha1_hex(&text.as_bytes()?)))?;
     let given = vec![call, pcall, hash, stopper(lua, meter, Reply::not_modelled)?];
     lua.load(PRELUDE).set_name("=redis").into_function()?.call(Variadic::from(given))
 }
 
-/// A function that ends the script with a gap.
+/// Creates a Lua function that aborts the script with the error reply that `gap` builds from the function's argument.
 fn stopper(lua: &Lua, meter: &Rc<Meter>, gap: fn(&str) -> Reply) -> Result<Function> {
     let meter = Rc::clone(meter);
     lua.create_function(move |lua, what: LuaString| {
@@ -98,7 +98,7 @@ fn stopper(lua: &Lua, meter: &Rc<Meter>, gap: fn(&str) -> Reply) -> Result<Funct
     })
 }
 
-/// An error with the script's hash and the line, as `locate` in the prelude has found them.
+/// Builds an error reply from the message and line that the prelude's `locate` found, and adds the script's hash.
 fn located(task: &Task, problem: &Table) -> Result<Reply> {
     let text: LuaString = problem.raw_get("err")?;
     let line: Option<i64> = problem.raw_get("line")?;
@@ -134,7 +134,7 @@ fn call(
     Ok(value)
 }
 
-/// A word of a command; `None` if the value cannot be one.
+/// Converts a Lua value to an argument of a command. Returns `None` unless it is a string or a number.
 fn word(lua: &Lua, meter: &Meter, value: &Value) -> Result<Option<Bytes>> {
     let word: Bytes = match value {
         Value::String(text) => text.as_bytes()?.into(),
@@ -173,7 +173,7 @@ fn value(lua: &Lua, meter: &Meter, reply: &Reply) -> Result<Value> {
     })
 }
 
-/// Converts a script's result. A table that it holds several times is paid for each time.
+/// Converts a script's result to a reply. A table that appears several times is charged to `meter` each time.
 fn reply(lua: &Lua, meter: &Meter, value: &Value, depth: usize) -> Result<Reply> {
     let bytes = |text: &LuaString| {
         let bytes = text.as_bytes()?;

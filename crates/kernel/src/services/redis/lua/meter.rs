@@ -1,7 +1,8 @@
-//! The budget of a script, so that none freezes its caller or takes its memory.
+//! Limits a script's time and memory, so that it cannot freeze its caller or exhaust the caller's memory.
 //!
-//! One instruction can copy or compare a long string, so each costs more the larger the script's largest value may be. That
-//! also pays for most functions of the library; `prices.lua` charges for the others.
+//! A single instruction can copy or compare a long string. So the cost of every instruction grows with an
+//! upper bound on the size of the script's largest value. This also covers most library functions;
+//! `prices.lua` charges for the rest.
 
 use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::{Rc, Weak};
@@ -14,24 +15,25 @@ use super::super::reply::Reply;
 use super::Next;
 
 const MOST_STEPS: u64 = 5_000_000;
-/// The cost of an instruction or a call, and what each KB of the largest value adds to it.
+/// The base cost of an instruction or a call. Each KB of the script's largest value adds `STEPS_PER_KB`.
 const STEPS_PER_INSTRUCTION: f64 = 20.0;
 const STEPS_PER_KB: f64 = 4.0;
 /// The cost of a value that passes between Lua and Redis. Each of its bytes costs one more step.
 const STEPS_PER_VALUE: u64 = 40;
-/// The cost of `load` and `loadstring`, and what each byte of the text adds at least.
+/// The base cost of `load` and `loadstring`. Each byte of source adds at least `STEPS_PER_COMPILED_BYTE`.
 const STEPS_TO_COMPILE: u64 = 500;
 const STEPS_PER_COMPILED_BYTE: u64 = 8;
 const MOST_BYTES: usize = 4 << 20;
 /// The most that one instruction may allocate before the limit on memory is checked again.
 const MOST_BYTES_AT_ONCE: usize = 48 << 20;
-/// The stack does not count as memory, so it has limits of its own.
+/// The maximum call depth. The memory limit does not cover the stack, so this and `MOST_VARARGS` bound it.
 const MOST_CALLS: i64 = 100;
 const MOST_VARARGS: i64 = 250;
 
-/// The meter's handles on an interpreter. They keep it alive, and it owns the meter, so the meter only borrows them.
+/// The handles through which the meter inspects an interpreter. They keep the interpreter alive, and the interpreter
+/// owns the meter, so the meter holds only a weak reference to them.
 pub(super) struct Probes {
-    /// Counts instructions and the steps of matching patterns.
+    /// The sandbox, which counts instructions and pattern-matching steps.
     sandbox: Sandbox,
     collectgarbage: Function,
     getinfo: Function,
@@ -40,12 +42,12 @@ pub(super) struct Probes {
 
 /// An upper bound on the size of a script's largest value.
 ///
-/// While no garbage is collected, no value is larger than the most that the heap grew between two looks. From half the limit
-/// on memory, garbage is collected, and the bound is all that the script holds.
+/// While garbage collection is off, no value can exceed the heap's largest growth between two measurements. Collection
+/// starts when the heap reaches half the memory limit. From then on, the bound is the script's total memory use.
 struct Heap {
     kb_at_first: f64,
     last_kb: Cell<f64>,
-    /// `None` once garbage is collected.
+    /// The heap's largest growth between two measurements in KB, or `None` once garbage collection has started.
     largest_growth: Cell<Option<f64>>,
 }
 
@@ -68,7 +70,7 @@ impl Heap {
     }
 }
 
-/// Counts the work of a script, and stops it.
+/// A counter of a script's work, which stops the script when it exceeds a limit.
 pub(super) struct Meter {
     probes: Weak<Probes>,
     most_bytes: Cell<usize>,
@@ -79,7 +81,7 @@ pub(super) struct Meter {
 }
 
 impl Meter {
-    /// Limits the interpreter. The meter works for as long as the probes are kept.
+    /// Installs the limits on `lua`. The caller must keep the returned probes alive for as long as it uses the meter.
     pub(super) fn install(lua: &Lua, text: &[u8]) -> Result<(Rc<Self>, Rc<Probes>)> {
         let most_bytes = most_bytes(text);
         let debug: Table = lua.globals().raw_get("debug")?;
@@ -99,7 +101,7 @@ impl Meter {
         Ok((Rc::new(meter), probes))
     }
 
-    /// From now on, charges for each instruction and call.
+    /// Starts charging for each instruction and call.
     pub(super) fn begin(self: &Rc<Self>, lua: &Lua) -> Result<()> {
         lua.gc().stop()?;
         let _ = self.heap.set(Heap::new(lua.gc().count()?));
@@ -131,8 +133,8 @@ impl Meter {
         self.stop(lua, Next::Ends(exceeds(&excess)))
     }
 
-    /// Looks at the heap, and returns the bound on the largest value in KB. All that was made since the last look counts as
-    /// one value.
+    /// Measures the heap, and returns an upper bound on the size of the largest value, in KB. Everything allocated
+    /// since the previous measurement counts as one value.
     pub(super) fn measure(&self) -> Result<f64> {
         let (Some(probes), Some(heap)) = (self.probes.upgrade(), self.heap.get()) else {
             return Ok(0.0);
@@ -153,9 +155,9 @@ impl Meter {
         self.spend(lua, STEPS_PER_VALUE + bytes as u64)
     }
 
-    /// Charges for a text that the script compiles, and lowers the limit on memory if the text needs that.
+    /// Charges for source code that the script compiles, and lowers the memory limit if that code has many `..`.
     pub(super) fn compile(&self, lua: &Lua, text: &[u8]) -> Result<()> {
-        // The compiler walks its list of jumps for each `or` and `elseif`, so its time can grow with the square.
+        // The compiler walks its list of jumps for each `or` and `elseif`, so compile time can be quadratic.
         let bytes = text.len() as u64;
         self.spend(lua, STEPS_TO_COMPILE + bytes * (STEPS_PER_COMPILED_BYTE + bytes / 1024))?;
         let most_bytes = most_bytes(text);
@@ -168,7 +170,7 @@ impl Meter {
         Ok(())
     }
 
-    /// Ends the run with `next`. Always fails, and no `pcall` can catch that.
+    /// Aborts the script with the result `next`. Always returns an error, from which `pcall` cannot recover.
     pub(super) fn stop<T>(&self, lua: &Lua, next: Next) -> Result<T> {
         let first = self.stopped_for().unwrap_or(next);
         self.stopped_for.replace(Some(first));
@@ -176,7 +178,7 @@ impl Meter {
         Err(LuaError::runtime(format_args!("stopped")).into())
     }
 
-    /// Why the run was stopped, if it was.
+    /// Returns the reason why the script was stopped, if it was.
     pub(super) fn stopped_for(&self) -> Option<Next> {
         self.stopped_for.borrow().clone().or_else(|| {
             Some(Next::Ends(match self.probes.upgrade()?.sandbox.tripped()? {
@@ -186,7 +188,7 @@ impl Meter {
         })
     }
 
-    /// Stops the run unless a string of this length is within the limit.
+    /// Stops the script if a string of length `bytes` would exceed the memory limit.
     pub(super) fn reserve(&self, lua: &Lua, bytes: f64) -> Result<()> {
         if bytes > self.most_bytes.get() as f64 {
             return self.stop(lua, Next::Ends(self.too_much_memory()));
@@ -204,14 +206,14 @@ impl Meter {
     }
 }
 
-/// Finds the limit on memory for a script with this text. One instruction joins all strings of `a .. b .. c`, and Lua takes
-/// at most 200 of them.
+/// Returns the memory limit for a script with this source. The more `..` it has, the lower the limit, because a single
+/// instruction concatenates all strings of `a .. b .. c`. Lua allows at most 200 of them.
 fn most_bytes(text: &[u8]) -> usize {
     let joins = text.windows(2).filter(|pair| pair == b"..").count().min(200);
     MOST_BYTES.min(MOST_BYTES_AT_ONCE / (joins + 1))
 }
 
-/// The gap for a script that does `what`.
+/// Returns the error for a script that exceeds one of Faultline's limits. `what` continues the words "this script".
 pub(super) fn exceeds(what: &str) -> Reply {
     Reply::too_much(&format!("this script {what}"))
 }

@@ -1,8 +1,9 @@
-//! Scripts in Lua, whatever they say.
+//! Runs arbitrary Lua scripts.
 //!
-//! The interpreter has no access to the keys: it asks for the reply to each command. A browser loads it only for those who
-//! bring a program. A search runs the same scripts again and again, so the first commands are remembered; where that memory
-//! ends, the script runs once, from its start and with the replies that it has had. The last such run is remembered, too.
+//! The interpreter has no access to the keys: it asks for the reply to each command. A browser loads the interpreter
+//! only for a user's program. A search runs the same scripts many times, so their first commands are cached. On a cache
+//! miss, the script runs once from its start, reusing the replies that it has already received. The latest run that is
+//! too long for the cache is stored separately.
 
 mod compat;
 mod interpreter;
@@ -23,16 +24,17 @@ use super::resp::parse_reply;
 #[allow(deprecated)]
 pub use compat::answer;
 
-/// Of all replies that a script gets.
+/// The maximum total size of the replies that one script receives.
 const MOST_REPLY_BYTES: usize = 4 << 20;
-/// Of all commands of a script, in the unit of [`Database::weight_read`].
+/// The maximum total cost of one script's commands, which is computed from [`Database::weight_read`].
 const MOST_WEIGHT: usize = 300_000_000;
-/// The weight of copying an item, where comparing it with a word of the command weighs 1.
+/// The cost of copying a list element. Comparing the element with one argument of the command costs 1.
 const WEIGHT_TO_COPY: usize = 16;
-/// An [`Interpreter`] begins the script anew for each command.
+/// The maximum number of times that one script is restarted. An [`Interpreter`] restarts it for each command.
 const MOST_RUNS: usize = 1_000;
 
-/// The limits of what is remembered: in bytes, replies, and entries.
+/// The maximum size of a key or value in the `KNOWN` cache, in bytes. The next two constants limit the replies in a key
+/// and the number of entries.
 const LONGEST_KNOWN: usize = 4_000;
 const MOST_KNOWN_REPLIES: usize = 32;
 const MOST_KNOWN: usize = 1_000;
@@ -42,15 +44,16 @@ thread_local! {
     static LAST: RefCell<Option<Rc<LongRun>>> = const { RefCell::new(None) };
 }
 
-/// A run that is too long for [`KNOWN`]. Each retry of a worker would repeat it, for up to a second.
+/// A recorded run of a script that is too long for [`KNOWN`]. Without this record, each retry by a worker would run the
+/// script again, which takes up to a second.
 struct LongRun {
     task: Task,
-    /// The commands that got the task's last replies.
+    /// The commands that produced the last `commands.len()` replies in `task`.
     commands: Vec<Vec<Bytes>>,
     next: Next,
 }
 
-/// A script and the replies that it has had.
+/// A script with its inputs and the replies that it has received so far.
 #[derive(Clone)]
 struct Task {
     text: Bytes,
@@ -61,32 +64,33 @@ struct Task {
 
 #[derive(Clone)]
 enum Next {
-    /// It waits for the reply to this command.
+    /// The script is waiting for the reply to this command.
     Asks(Vec<Bytes>),
     Ends(Reply),
 }
 
-/// Takes a script and the replies that it has had, and returns the command that comes next, or the end. Both are RESP.
+/// A function that takes a script with its replies so far, and returns the script's next command or its result. Input
+/// and output are encoded in RESP.
 pub type Interpreter = fn(&[u8]) -> Option<Vec<u8>>;
 
-/// A function that answers a command, both in RESP. `None` stops the script.
+/// A function that takes a command and returns its reply, both in RESP. Returning `None` stops the script.
 pub type Server<'a> = dyn FnMut(&[u8]) -> Option<Vec<u8>> + 'a;
 
 /// An [`Interpreter`] that asks a server for further replies, and so runs a script only once.
 pub type Runner = fn(&[u8], &mut Server<'_>) -> Option<Vec<u8>>;
 
-/// A [`Server`] without the encoding.
+/// A [`Server`] that works on decoded commands and replies instead of RESP.
 type Ask<'a> = dyn FnMut(&[Bytes]) -> Option<Reply> + 'a;
 
 static INTERPRETER: OnceLock<Interpreter> = OnceLock::new();
 static RUNNER: OnceLock<Runner> = OnceLock::new();
 
-/// Where the interpreter is not part of this program.
+/// Registers the function that runs scripts in WebAssembly builds, where the interpreter is a separate program.
 pub fn connect(interpreter: Interpreter) {
     let _ = INTERPRETER.set(interpreter);
 }
 
-/// Has `runner` run all scripts in place of the function given to [`connect`].
+/// Registers `runner` to run scripts in WebAssembly builds. It takes priority over the function given to [`connect`].
 pub fn connect_runner(runner: Runner) {
     let _ = RUNNER.set(runner);
 }
@@ -117,18 +121,19 @@ pub(super) fn run(
     Err(Reply::too_much("this script has over 1,000 commands"))
 }
 
-/// The side of Redis in a running script. The interpreter counts its own work, and this counts that of the commands.
+/// The server's side of a running script. It limits the work of the script's commands; the interpreter limits its own.
 struct Running<'a, 'd> {
     database: &'a mut Database<'d>,
     task: Task,
     reply_bytes: usize,
     weight: usize,
-    /// The gap that a command has met.
+    /// The error of a command that is not modelled or exceeded a limit. It aborts the script.
     gap: Option<Reply>,
 }
 
 impl Running<'_, '_> {
-    /// Looks up what comes next, or else runs the script. Fails with a gap.
+    /// Returns the script's next command or its result, from a cache or by running the script. Fails if a command is
+    /// not modelled or exceeds a limit.
     fn next(&mut self) -> Result<Next, Reply> {
         if let Some(next) = self.task.known() {
             return Ok(next);
@@ -152,7 +157,8 @@ impl Running<'_, '_> {
         Ok(next)
     }
 
-    /// Performs the commands of the last long run for as long as they get the same replies. Fails with a gap.
+    /// Replays the commands of the last long run, and returns its outcome if the script and all replies are the same.
+    /// Fails if a command is not modelled or exceeds a limit.
     fn repeat_long_run(&mut self) -> Result<Option<Next>, Reply> {
         let Some(last) = LAST.with_borrow(Clone::clone) else { return Ok(None) };
         let (now, then) = (&self.task, &last.task);
@@ -170,7 +176,7 @@ impl Running<'_, '_> {
         Ok(Some(last.next.clone()))
     }
 
-    /// Runs a command, and notes its reply. Fails with a gap.
+    /// Runs a command and records its reply. Fails only if the command is not modelled or exceeds a limit.
     fn perform(&mut self, command: &[Bytes]) -> Answer {
         let before = self.database.weight_read();
         let reply = commands::run_in_script(self.database, command).unwrap_or_else(|error| error);
@@ -192,7 +198,7 @@ impl Running<'_, '_> {
     }
 }
 
-/// About as many bytes as a reply takes on the wire.
+/// Estimates the encoded size of `reply`, in bytes.
 fn size(reply: &Reply) -> usize {
     match reply {
         Reply::Array(items) => items.iter().map(size).fold(8, usize::saturating_add),
@@ -201,7 +207,7 @@ fn size(reply: &Reply) -> usize {
     }
 }
 
-/// Why a text is no Lua.
+/// Checks that `text` compiles as Lua, without running it.
 pub(super) fn compile(text: &Bytes) -> Result<(), Reply> {
     refuse_flags(text)?;
     let text = [b"do return end ", &text[..]].concat().into();
@@ -218,8 +224,8 @@ fn refuse_flags(text: &Bytes) -> Result<(), Reply> {
     if text.starts_with(b"#!") { Err(Reply::not_modelled("#! in a script")) } else { Ok(()) }
 }
 
-/// Lua 5.1 has no integers, so a number passes through a double: it loses digits beyond 2^53, and beyond 64 bits it
-/// becomes what x86-64 makes of it.
+/// Converts a Lua number to an integer reply. Lua 5.1 has only doubles, so digits beyond 2^53 are lost. A number
+/// outside the range of `i64` becomes `i64::MIN`, as on x86-64.
 pub(super) fn whole(number: f64) -> i64 {
     const FIRST_PAST_THE_END: f64 = 9_223_372_036_854_775_808.0;
     let fits = (-FIRST_PAST_THE_END..FIRST_PAST_THE_END).contains(&number);
@@ -227,7 +233,7 @@ pub(super) fn whole(number: f64) -> i64 {
 }
 
 impl Task {
-    /// Returns its key in [`KNOWN`], unless it is too long to be remembered.
+    /// Returns the task's key in [`KNOWN`], or `None` if the task is too large to cache.
     fn key(&self) -> Option<Vec<u8>> {
         let key = (self.replies.len() <= MOST_KNOWN_REPLIES).then(|| self.write())?;
         (key.len() <= LONGEST_KNOWN).then_some(key)

@@ -1,4 +1,4 @@
-//! What a script cannot do: hide a gap, or take time and memory without end.
+//! Tests that a script can neither catch a "not modelled" error nor use unlimited time or memory.
 
 use super::super::{Calendar, Keyspace, Reply, Request};
 
@@ -87,7 +87,7 @@ fn a_script_runs_thousands_of_commands() {
         Request::new(["EVAL", script, "1000"].map(String::from).into_iter().chain(operands));
     assert_eq!(Keyspace::default().execute(&mut Calendar::default(), &request), Reply::Integer(1));
     let counts = "for i = 1, 4999 do redis.call('incr', 'n') end return redis.call('incr', 'n')";
-    // The second time, the first commands are remembered.
+    // The second evaluation takes its first commands from the cache.
     assert_eq!([eval(counts), eval(counts)], [5000; 2].map(Reply::Integer));
 }
 

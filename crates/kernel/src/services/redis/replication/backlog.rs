@@ -1,4 +1,4 @@
-//! The backlog: the latest part of the stream, for replicas that were away for a moment.
+//! The backlog: the latest part of the replication stream, kept for replicas that disconnect briefly.
 
 use std::collections::VecDeque;
 
@@ -20,8 +20,8 @@ impl Backlog {
         self.bytes.extend(kept);
     }
 
-    /// The bytes from number `first` (from 1) to `last`, the latest. `None` if the backlog does not go
-    /// back that far, or the stream has not come that far.
+    /// Returns the stream from byte `first` (counted from 1) to its latest byte, `last`. Returns `None` if `first` is
+    /// no longer in the backlog, or is greater than `last + 1`.
     pub(super) fn since(&self, last: u64, first: u64) -> Option<Vec<u8>> {
         let missing = usize::try_from((last + 1).checked_sub(first)?).ok()?;
         let skipped = self.bytes.len().checked_sub(missing)?;

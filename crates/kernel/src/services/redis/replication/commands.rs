@@ -11,7 +11,7 @@ pub enum Administration {
     /// `WAIT replicas timeout`
     Wait {
         replicas: i64,
-        /// 0 means for ever.
+        /// The maximum time to wait, or 0 for no limit.
         timeout_ms: u64,
     },
     /// `REPLICAOF host port`
@@ -25,7 +25,7 @@ pub enum Administration {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Asked {
     Administration(Administration),
-    /// An invalid one, with the answer.
+    /// An invalid replication command, with its error reply.
     Refused(Reply),
     Other,
 }

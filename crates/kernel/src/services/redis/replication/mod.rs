@@ -6,11 +6,11 @@
 //! reached the client's last command. By then the client has had its reply to that command, and the
 //! master does not undo it if there are too few.
 //!
-//! A replica that has lost its master asks to go on where it was (`PSYNC id offset`). If the master
-//! still has the rest in its backlog, it sends that, else everything. A replica that becomes a master
-//! (`REPLICAOF NO ONE`) begins a new history and remembers the old one, so that other replicas can go
-//! on with it. What the old master had not yet sent to anybody is lost: when it comes back as a
-//! replica, it is overwritten.
+//! A replica that reconnects asks to resume from its offset (`PSYNC id offset`). If the master still has the missing
+//! bytes in its backlog, it sends them; otherwise it sends a snapshot. A replica that is promoted to master
+//! (`REPLICAOF NO ONE`) begins a new history and remembers the old one, so that other replicas can resume from it.
+//! Writes that the old master had not yet sent to any replica are lost, because its data is overwritten when it rejoins
+//! as a replica.
 //!
 //! Source: the Redis manual, "Redis replication" and `WAIT`; `redis-server` 7.0.15 where that is
 //! silent. Not modelled: replicas of replicas, writable replicas, and the format of snapshots.
@@ -28,7 +28,7 @@ use backlog::Backlog;
 pub use commands::{Administration, Asked};
 use waiting::Waiting;
 
-/// The name of a history: 40 hexadecimal digits.
+/// The id of a replication history: 40 hexadecimal digits.
 pub type ReplicationId = Bytes;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -37,7 +37,7 @@ pub struct Address {
     pub port: u16,
 }
 
-/// A replica's connection to its master.
+/// The state of a replica's connection to its master.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Link {
     /// Not connected yet.
@@ -48,11 +48,11 @@ pub enum Link {
     Connected,
 }
 
-/// The history that a server's own continues.
+/// The previous replication history, from which the server's current history branched.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Ancestor {
     id: ReplicationId,
-    /// The first offset that they do not share.
+    /// The first offset that the two histories do not share.
     until: u64,
 }
 
@@ -61,14 +61,14 @@ struct Ancestor {
 pub struct Replication<R, C> {
     id: ReplicationId,
     ancestor: Option<Ancestor>,
-    /// How many bytes of the history were sent or received.
+    /// The number of bytes of the replication stream sent or received.
     offset: u64,
-    /// `None` before the first replica: until then there is no history.
+    /// The latest part of the stream, or `None` before the first synchronisation, when there is no stream yet.
     backlog: Option<Backlog>,
     backlog_size: usize,
-    /// Whether the stream has selected the database yet.
+    /// Whether `SELECT 0` has been sent on the stream yet.
     selected: bool,
-    /// With the last offset that each has reported.
+    /// The connected replicas, each with the highest offset that it has acknowledged.
     replicas: Vec<(R, Option<u64>)>,
     waiting: Vec<Waiting<C>>,
     master: Option<(Address, Link)>,
@@ -78,16 +78,16 @@ pub struct Replication<R, C> {
 pub enum Resync {
     /// A snapshot follows, taken at this offset.
     Full { id: ReplicationId, offset: u64 },
-    /// The replica can go on; it has missed these bytes.
+    /// A partial resynchronisation: the replica needs only the bytes in `missed`.
     Continue {
-        /// The current name of the history.
+        /// The master's current replication id.
         id: ReplicationId,
         missed: Vec<u8>,
     },
 }
 
 impl<R: Ord + Clone, C: Clone + PartialEq> Replication<R, C> {
-    /// A master without replicas.
+    /// Creates the state of a master without replicas.
     pub fn new(id: impl Into<ReplicationId>, backlog_size: usize) -> Self {
         Self {
             id: id.into(),
@@ -106,12 +106,12 @@ impl<R: Ord + Clone, C: Clone + PartialEq> Replication<R, C> {
         &self.id
     }
 
-    /// How many bytes of the history were sent or received.
+    /// Returns the number of bytes of the replication stream sent or received.
     pub fn offset(&self) -> u64 {
         self.offset
     }
 
-    /// `None` for a master.
+    /// Returns the state of the connection to the master, or `None` if this server is a master.
     pub fn link(&self) -> Option<Link> {
         self.master.as_ref().map(|(_, link)| *link)
     }
@@ -124,7 +124,7 @@ impl<R: Ord + Clone, C: Clone + PartialEq> Replication<R, C> {
         self.replicas.iter().map(|(replica, _)| replica)
     }
 
-    /// Master: the bytes to send to all replicas for these effects.
+    /// Appends `effects` to a master's stream, and returns the bytes to send to all replicas.
     pub fn tell(&mut self, effects: &Effects, now_ms: u64) -> Vec<u8> {
         if effects.is_empty() || self.backlog.is_none() {
             return Vec::new();
@@ -135,7 +135,7 @@ impl<R: Ord + Clone, C: Clone + PartialEq> Replication<R, C> {
         self.pass_on(told.flat_map(|request| request.to_resp()).collect())
     }
 
-    /// Master: asks all replicas for their offsets. The request is part of the stream.
+    /// Appends a request for the replicas' offsets to a master's stream, and returns the bytes to send.
     pub fn ask_for_acks(&mut self) -> Vec<u8> {
         self.pass_on(Request::words("REPLCONF GETACK *").to_resp())
     }
@@ -148,7 +148,7 @@ impl<R: Ord + Clone, C: Clone + PartialEq> Replication<R, C> {
         told
     }
 
-    /// Master: a replica asks to go on in the history `id` from byte `offset`, counted from 1.
+    /// Handles `PSYNC` on a master: `replica` asks to resume history `id` from byte `offset`, counted from 1.
     pub fn psync(&mut self, replica: R, id: &[u8], offset: i64) -> Resync {
         self.lose_replica(&replica);
         let missed = u64::try_from(offset)
@@ -166,14 +166,14 @@ impl<R: Ord + Clone, C: Clone + PartialEq> Replication<R, C> {
         Resync::Full { id: self.id.clone(), offset: self.offset }
     }
 
-    /// Whether byte `offset` of the history `id` is also in this server's history.
+    /// Returns whether history `id` is the same as this server's history before byte `offset`.
     fn shares(&self, id: &[u8], offset: u64) -> bool {
         let of_ancestor = |ancestor: &Ancestor| *ancestor.id == *id && offset <= ancestor.until;
         *self.id == *id || self.ancestor.as_ref().is_some_and(of_ancestor)
     }
 
-    /// Master: a replica reports its offset. Returns the clients that need not wait any longer, each
-    /// with the number of replicas to report.
+    /// Records on a master that `replica` has acknowledged `offset`. Returns the clients whose `WAIT` is now satisfied,
+    /// each with the number of replicas to report.
     pub fn on_ack(&mut self, replica: &R, offset: u64) -> Vec<(C, i64)> {
         if let Some((_, acked)) = self.replicas.iter_mut().find(|(other, _)| other == replica) {
             *acked = (*acked).max(Some(offset));
@@ -188,14 +188,14 @@ impl<R: Ord + Clone, C: Clone + PartialEq> Replication<R, C> {
         Vec::into_iter(done).map(answer).collect()
     }
 
-    /// Master: the connection to a replica is lost.
+    /// Removes a replica whose connection to this master was lost.
     pub fn lose_replica(&mut self, replica: &R) {
         self.replicas.retain(|(other, _)| other != replica);
     }
 
-    /// `WAIT`: the answer, if enough replicas have reached `offset`, where the client's last command
-    /// ended. Otherwise the client waits, and the replicas must be asked
-    /// ([`Replication::ask_for_acks`]).
+    /// Handles `WAIT` for a client whose last command ended at `offset`. Returns the number of replicas that have
+    /// reached it, if that is at least `needed`. Otherwise blocks the client and returns `None`; the caller must then
+    /// call [`Replication::ask_for_acks`].
     pub fn wait(&mut self, client: C, offset: u64, needed: i64) -> Option<i64> {
         let acked = count(&self.replicas, offset);
         if acked >= needed {
@@ -205,22 +205,23 @@ impl<R: Ord + Clone, C: Clone + PartialEq> Replication<R, C> {
         None
     }
 
-    /// A client's `WAIT` times out: how many replicas have come far enough, if it still waits.
+    /// Ends the `WAIT` of the first blocked client that matches `is`. Returns the client and the number of replicas
+    /// that have reached its offset.
     pub fn time_out(&mut self, is: impl Fn(&C) -> bool) -> Option<(C, i64)> {
         let place = self.waiting.iter().position(|waiting| is(&waiting.client))?;
         let waiting = self.waiting.remove(place);
         Some((waiting.client, count(&self.replicas, waiting.offset)))
     }
 
-    /// `REPLICAOF host port`: that server is now the master. Its snapshot replaces the data here unless
-    /// the two share their history. Returns the clients that were waiting in vain.
+    /// Handles `REPLICAOF host port`, which makes this server a replica of `master`. The master's snapshot will replace
+    /// the local data unless the two share their history. Returns the clients whose `WAIT` is aborted.
     pub fn follow(&mut self, master: Address) -> Vec<C> {
         self.master = Some((master, Link::Connect));
         self.replicas.clear();
         self.waiting.drain(..).map(|waiting| waiting.client).collect()
     }
 
-    /// `REPLICAOF NO ONE`: begins a new history with this name, at the last offset received.
+    /// Handles `REPLICAOF NO ONE`: promotes a replica to master, and begins history `id` at the last offset received.
     pub fn lead(&mut self, id: impl Into<ReplicationId>) {
         if self.master.take().is_some() {
             let id = std::mem::replace(&mut self.id, id.into());
@@ -229,12 +230,12 @@ impl<R: Ord + Clone, C: Clone + PartialEq> Replication<R, C> {
         }
     }
 
-    /// Replica: what to send in `PSYNC`: the history, and the first missing byte.
+    /// Returns the arguments of a replica's `PSYNC`: the replication id and the offset of the first missing byte.
     pub fn resume(&self) -> (ReplicationId, u64) {
         (self.id.clone(), self.offset + 1)
     }
 
-    /// Replica: a snapshot will follow, taken at this offset.
+    /// Prepares a replica to receive a snapshot that was taken at `offset` of history `id`.
     pub fn on_full_resync(&mut self, id: ReplicationId, offset: u64) {
         self.id = id;
         self.ancestor = None;
@@ -243,12 +244,12 @@ impl<R: Ord + Clone, C: Clone + PartialEq> Replication<R, C> {
         self.set_link(Link::Sync);
     }
 
-    /// Replica: the snapshot has arrived, or none is needed.
+    /// Marks a replica as connected, once its snapshot has arrived or if it needs none.
     pub fn on_synced(&mut self) {
         self.set_link(Link::Connected);
     }
 
-    /// Replica: the master goes on where this server was, in a history with this name.
+    /// Handles a partial resynchronisation on a replica, and adopts the master's replication id.
     pub fn on_continue(&mut self, id: ReplicationId) {
         if id != self.id {
             let id = std::mem::replace(&mut self.id, id);
@@ -257,17 +258,17 @@ impl<R: Ord + Clone, C: Clone + PartialEq> Replication<R, C> {
         self.set_link(Link::Connected);
     }
 
-    /// Replica: the master has sent this.
+    /// Adds bytes received from the master to a replica's backlog, and advances its offset.
     pub fn hear(&mut self, told: &[u8]) {
         self.pass_on(told.to_vec());
     }
 
-    /// Replica: the master has sent this many bytes, which are not kept for the backlog.
+    /// Advances a replica's offset by `told` bytes, without storing them in the backlog.
     pub fn hear_bytes(&mut self, told: u64) {
         self.offset += told;
     }
 
-    /// Replica: the connection to the master is lost.
+    /// Marks a replica's connection to its master as lost.
     pub fn lose_master(&mut self) {
         self.set_link(Link::Connect);
     }
@@ -278,7 +279,7 @@ impl<R: Ord + Clone, C: Clone + PartialEq> Replication<R, C> {
         }
     }
 
-    /// The answer to `ROLE`. `place` returns a replica's address.
+    /// Returns the reply to `ROLE`. `place` maps a replica to its address.
     pub fn role(&self, place: impl Fn(&R) -> Address) -> Reply {
         let offset = i64::try_from(self.offset).unwrap_or(i64::MAX);
         let Some((master, link)) = &self.master else {
@@ -310,7 +311,7 @@ impl<R: Ord + Clone, C: Clone + PartialEq> Replication<R, C> {
     }
 }
 
-/// How many replicas have reported at least `offset`.
+/// Counts the replicas that have acknowledged at least `offset`.
 fn count<R>(replicas: &[(R, Option<u64>)], offset: u64) -> i64 {
     replicas.iter().map(|(_, acked)| i64::from(acked.is_some_and(|acked| acked >= offset))).sum()
 }

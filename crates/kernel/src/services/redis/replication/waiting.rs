@@ -5,6 +5,6 @@ pub(super) struct Waiting<C> {
     pub(super) client: C,
     /// The offset that replicas must reach.
     pub(super) offset: u64,
-    /// How many must reach it.
+    /// The number of replicas that must reach `offset`.
     pub(super) needed: i64,
 }

@@ -1,4 +1,4 @@
-//! Conversations of two clients. Apart from gaps, the replies are those of `redis-server` 7.0.15.
+//! Tests with two clients. Apart from "not modelled" errors, the expected replies are those of `redis-server` 7.0.15.
 
 use super::super::Calendar;
 use super::*;
@@ -31,7 +31,7 @@ impl World {
     }
 }
 
-/// Whether `EXEC` runs if `between` happens after `WATCH k`.
+/// Returns whether `EXEC` succeeds if the commands in `between` run after `WATCH k`.
 fn commits(before: &str, between: &str) -> bool {
     let mut world = World::default();
     world.play(&format!("{before}; a0 WATCH k -> OK; {between}; a0 MULTI -> OK"));
