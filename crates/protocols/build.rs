@@ -1,4 +1,4 @@
-//! Prepares what the protocols take from other files: their `NOTES` from the glossary, and the wallet's SQL.
+//! Generates the protocols' `NOTES` from the glossary, and the list of the Wallet arena's SQL files.
 
 #[allow(dead_code, unreachable_pub, reason = "the library uses the rest")]
 #[path = "src/glossary/format.rs"]
@@ -9,7 +9,7 @@ use std::fmt::Write;
 use std::path::{Path, PathBuf};
 use std::{env, fs, io};
 
-/// Stands in for the kernel's module: a dependency of this script would be compiled once more in every build.
+/// A minimal copy of the kernel's `text` module. As a build dependency, the kernel would be compiled twice.
 mod text {
     #[derive(Clone, Copy, Debug, PartialEq)]
     pub(crate) struct Text {
@@ -28,7 +28,7 @@ fn main() -> io::Result<()> {
     let out = PathBuf::from(env::var("OUT_DIR").map_err(io::Error::other)?);
     let is_page = env::var("CARGO_CFG_TARGET_ARCH").is_ok_and(|arch| arch == "wasm32");
     let is_loaded_later = is_page && env::var_os("CARGO_FEATURE_BROWSER").is_some();
-    // `small`: the page's release, as opposed to its laboratory's.
+    // `cfg(small)` marks the size-optimised release build of the page. It is not set for the web worker.
     println!("cargo::rustc-check-cfg=cfg(small)");
     if is_loaded_later && env::var("OPT_LEVEL").is_ok_and(|level| level == "z") {
         println!("cargo::rustc-cfg=small");
@@ -66,8 +66,8 @@ fn write_glossary(out: &Path, is_loaded_later: bool) -> io::Result<()> {
     Ok(())
 }
 
-/// Lists the files of SQL in the arena Wallet, each with its line of `parsed.txt`. So the page runs them without the
-/// parser. A test in `wallet/source.rs` keeps that file current.
+/// Generates the list of the Wallet arena's SQL files, each with its parsed form from `parsed.txt`, so that the page
+/// can run them without the parser. A test in `wallet/source.rs` keeps `parsed.txt` up to date.
 fn recipes() -> io::Result<String> {
     const FOLDER: &str = "src/protocols/wallet/recipes";
     println!("cargo::rerun-if-changed={FOLDER}");
@@ -78,14 +78,14 @@ fn recipes() -> io::Result<String> {
         let name = file.file_name().unwrap_or_default();
         let Some(name) = name.to_str().and_then(|name| name.strip_suffix(".sql")) else { continue };
         let text = fs::read_to_string(&file)?;
-        // A new file has no line until that test has been built and run.
+        // A new file has no line in `parsed.txt` until the test in `wallet/source.rs` has been built and run.
         let read = parsed.get(name).unwrap_or(&"[&[], &[]]");
         let _ = writeln!(list, "File {{ name: {name:?}, text: {text:?}, read: {read} }},");
     }
     Ok(list + "]")
 }
 
-/// Lists the files and folders in a folder, in order.
+/// Lists a folder's entries in sorted order, without the hidden ones.
 fn paths(folder: impl AsRef<Path>) -> io::Result<Vec<PathBuf>> {
     let entries = fs::read_dir(folder)?.map(|entry| Ok(entry?.path()));
     let mut paths = entries.collect::<io::Result<Vec<_>>>()?;

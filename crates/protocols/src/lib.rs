@@ -1,6 +1,6 @@
 //! The protocols, and the laws that they must keep.
 //!
-//! [`protocols`] has a folder for each arena, such as locks or commits. A protocol is a handful of actors that do no I/O.
+//! [`protocols`] has a folder for each arena, such as locks or commits. A protocol is a few actors that do no I/O.
 //! Each actor reports its part of the [`ledger`]'s score, which the laws judge.
 
 use faultline_kernel::{kernel, ran, rule, services, sorted, text};

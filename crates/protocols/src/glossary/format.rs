@@ -6,21 +6,21 @@ use crate::text::Text;
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Term {
     pub name: Text,
-    /// The field's other names for it.
+    /// Other names that the field uses for the term.
     pub also: Text,
     pub meaning: Text,
-    /// The spellings that lessons mark, with commas between them. An everyday word has none.
+    /// The comma-separated spellings that lessons mark as this term. An everyday word has none.
     pub forms: Text,
-    /// The beginnings of the protocols' names in whose lessons the word has this sense. Empty: in all.
+    /// Space-separated name prefixes of the protocols in whose lessons the word has this sense. Empty means all.
     pub scope: &'static str,
-    /// The module below `protocols` whose `NOTES` list it.
+    /// The module under `protocols` whose `NOTES` list the term.
     pub module: &'static str,
 }
 
 /// The contents of a `.terms` file.
 pub struct Glossary {
     pub terms: Vec<Term>,
-    /// What is not modelled, each with its module.
+    /// The things that are not modelled, each with its module.
     pub limits: Vec<(&'static str, Text)>,
 }
 

@@ -1,4 +1,4 @@
-//! The glossary: the field's terms, and what each protocol leaves out. `build.rs` makes the protocols' `NOTES` of it.
+//! The glossary: the field's terms, and what each protocol leaves out. `build.rs` generates `NOTES` from it.
 
 mod format;
 
@@ -6,11 +6,11 @@ pub use format::{Glossary, Term, read};
 
 use crate::text::{Lang, Text, labelled};
 
-/// All `.terms` files in one. It is empty in the page's program.
+/// The concatenated `.terms` files. Empty in the page's program, which loads them later.
 pub const BUILT_IN: &str = include_str!(concat!(env!("OUT_DIR"), "/glossary.terms"));
 
 impl Term {
-    /// Says what else the field calls the term.
+    /// Returns the line "Also called" with the term's other names, if it has any.
     pub fn other_names(&self, lang: Lang) -> Option<String> {
         let names = self.also.say(lang);
         (!names.is_empty())

@@ -1,30 +1,31 @@
-//! Laws: what must hold, judged from one moment, so that a run and an exhaustive search judge alike.
+//! Laws: the properties that must hold. Each is checked on a single state, so a run and an exhaustive search agree.
 //!
-//! A law is a list of facts, and is broken when one is guilty. `engine::why` starts from the steps that changed a fact.
+//! A law yields a list of facts, and is broken if any fact violates it (is *guilty*). `engine::why` starts from the
+//! steps that changed a fact.
 
 use std::fmt;
 
 use super::{Account, Cents, Score, Settlement};
 use crate::text::Text;
 
-/// A law. Arenas add theirs; those of money itself are here.
+/// A safety or liveness property. The general laws about money are defined here, and arenas add their own.
 #[derive(Clone, Copy)]
 pub struct Law {
-    /// As scripts write it.
+    /// The law's name in scripts.
     pub name: &'static str,
     pub title: Text,
     pub sentence: Text,
-    /// That it is broken, short enough for a flag.
+    /// A short label for a violation, such as `account overdrawn`.
     pub breach: Text,
-    /// Whether it means nothing without clocks.
+    /// Whether the law depends on timing, so that an asynchronous search skips it.
     pub rests_on_clocks: bool,
-    /// Whether it says what must happen in the end, rather than what must never happen.
+    /// Whether the law says what must eventually happen (liveness), rather than what must never happen (safety).
     pub is_of_the_end: bool,
-    /// All that it speaks of; `over`: nothing more happens by itself.
+    /// Lists the facts that the law checks. `over` is true if nothing more will happen without outside input.
     pub facts: fn(score: &Score, over: bool) -> Vec<Fact>,
 }
 
-/// One thing that a law speaks of, such as an order and how often it was charged.
+/// One thing that a law checks, such as how often an order was charged, with its verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fact {
     pub about: u64,
@@ -51,14 +52,14 @@ impl Fact {
 }
 
 impl Law {
-    /// The worst verdict on any of its facts.
+    /// Returns the worst verdict among the law's facts.
     pub fn judge(&self, score: &Score, over: bool) -> Verdict {
         let worst = (self.facts)(score, over).into_iter().map(|fact| fact.verdict).max();
         let none = if self.is_of_the_end { Verdict::Undecided } else { Verdict::Holds };
         worst.unwrap_or(none)
     }
 
-    /// It takes long to find out whether a run is over, and rarely matters.
+    /// Tells whether the law is broken. Calls `is_over` only if the answer depends on it, because that check is slow.
     pub fn is_broken(&self, score: &Score, is_over: impl FnOnce() -> bool) -> bool {
         let breaks = |over| self.judge(score, over) == Verdict::Broken;
         breaks(true) && (breaks(false) || is_over())
@@ -97,7 +98,7 @@ impl Law {
     };
 }
 
-/// Whether every payment that was submitted has been settled, as far as its customer knows.
+/// Returns a fact for each submitted payment, which holds once the customer has an answer.
 pub fn settled(score: &Score, over: bool) -> Vec<Fact> {
     let submitted =
         score.books.payments.iter().filter(|it| it.settlement != Settlement::NotSubmitted);
@@ -114,7 +115,7 @@ pub fn settled(score: &Score, over: bool) -> Vec<Fact> {
     submitted.map(fact).collect()
 }
 
-// A law is its name.
+// Laws are compared by name only.
 impl PartialEq for Law {
     fn eq(&self, other: &Law) -> bool {
         self.name == other.name

@@ -1,4 +1,4 @@
-//! Money: what has become of it in a run, and the laws that it is judged by.
+//! The state of the money in a run, and the laws that check it.
 //!
 //! The [`Score`] has one form for all arenas. Orders and transfers are both a [`Payment`] with [`Booking`]s, so the
 //! page shows them and the laws judge them alike. Each kind of claim ([`Claimed`]) has a bar in `scene::bars`.
@@ -19,7 +19,7 @@ impl Cents {
     }
 }
 
-/// Prints `100.00`.
+/// Formats the amount with two decimals, such as `100.00`.
 impl fmt::Display for Cents {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let sign = if self.0 < 0 { "-" } else { "" };
@@ -33,7 +33,7 @@ pub struct Account {
     pub balance: Cents,
 }
 
-/// The number of a payment: an order, a transfer.
+/// The id of a payment, such as an order or a transfer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PaymentId(pub u32);
 
@@ -43,43 +43,44 @@ impl fmt::Display for PaymentId {
     }
 }
 
-/// What the customer was told of a payment.
+/// A payment's status, as the customer knows it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Settlement {
     #[default]
     NotSubmitted,
     /// No answer yet.
     Open,
-    /// It is done.
+    /// The customer was told that the payment succeeded.
     Acknowledged,
-    /// It is not done, and will not be.
+    /// The customer was told that the payment failed, and will not be made.
     Declined,
-    /// Given up: a person has to look at it.
+    /// The gateway has stopped retrying, so a person must resolve the payment.
     GivenUp,
 }
 
-/// All that the laws judge at a moment. Every node reports its part.
+/// The state that the laws check, at one moment. Every node reports its part.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Score {
     pub books: Books,
     pub claims: Vec<Claim>,
-    /// What nodes have found in all accounts together.
+    /// The sum of all balances, as read by each node that has finished an audit.
     pub totals: Vec<(NodeId, Cents)>,
-    /// What each replica has decided, as far as it knows, entry by entry.
+    /// The log entries that each replica knows to be decided, in order.
     pub decided: Vec<(NodeId, Vec<u32>)>,
-    /// The replicas that go on with the ledger, if a view names them. Otherwise any majority does.
+    /// The replicas that maintain the ledger, if a view names them. If this is empty, any majority can maintain it.
     pub keepers: Vec<NodeId>,
-    /// A replica has in its log that another one no longer belongs to them.
+    /// Pairs of a replica and a server that is not a member of the cluster, according to that replica's log.
     pub removed: Vec<(NodeId, NodeId)>,
     /// The cache nodes on which application servers look for the balance.
     pub looked_at: Vec<NodeId>,
     pub reads: Vec<Read>,
-    /// A message is under way, and may carry what no node has. In Checkout, so is one that a node is still going to send.
+    /// Whether a message is in flight, which may carry data that no node has. In Checkout, a message that a node has
+    /// yet to send also counts.
     pub under_way: bool,
 }
 
 impl Score {
-    /// In [`Score::decided`], for an entry that a snapshot has replaced.
+    /// The placeholder in [`Score::decided`] for an entry that a snapshot has replaced.
     pub const REPLACED: u32 = u32::MAX;
 }
 
@@ -92,13 +93,13 @@ pub struct Read {
     pub known: Cents,
 }
 
-/// What has become of the money.
+/// The accounts and payments at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Books {
-    /// What all accounts should hold together.
+    /// The expected sum of all balances.
     pub opening: Cents,
     pub accounts: Vec<Account>,
-    /// Owners of accounts of which one may be overdrawn, if the others make up for it.
+    /// The owners of accounts with a shared limit: one account may be overdrawn if the others cover it.
     pub share_a_limit: Vec<&'static str>,
     pub payments: Vec<Payment>,
 }
@@ -111,11 +112,11 @@ pub struct Payment {
     pub bookings: Vec<Booking>,
 }
 
-/// What a payment changes at one place.
+/// The change that a payment makes at one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Booking {
     pub at: NodeId,
-    /// Added to an account there.
+    /// The amount added to an account at that node. It is negative for a debit.
     pub amount: Cents,
     pub state: Booked,
 }
@@ -125,16 +126,16 @@ pub enum Booked {
     Done,
     /// Promised, but not done yet.
     Pending,
-    /// It will not be done.
+    /// The booking will not be made.
     Refused,
 }
 
-/// What a node says, or believes, that holds now. A bar on its lane shows it.
+/// A node's statement or belief about the current state. It is shown as a bar on the node's lane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Claim {
     pub lane: NodeId,
     pub kind: Claimed,
-    /// The node that it is about.
+    /// The node that the claim is about.
     pub whose: NodeId,
 }
 
@@ -144,21 +145,22 @@ pub enum Claimed {
     OnRecord,
     /// A worker believes that it holds the lock.
     Believed,
-    /// It really does: it was granted, has not run out, and was not released.
+    /// A worker really holds the lock: it was granted, has not expired, and was not released.
     Held,
     /// A bank has promised a change, and waits for the decision of this coordinator. The account is locked.
     InDoubt,
-    /// The same, but it has only set the money aside.
+    /// A bank has reserved the money without locking the account, and waits for the coordinator's decision.
     Reserved,
-    /// The same, but it has made the change, and can still undo it.
+    /// A bank has made a change that it can still undo, and waits for the coordinator's decision.
     Undoable,
     /// A worker has this task.
     WorksOn(PaymentId),
-    /// A replica takes this one for the leader of a term. The leader claims it of itself.
+    /// A replica regards the node `whose` as the leader of this term. The leader makes this claim about itself.
     Leads(u32),
-    /// A database has this balance, or a cache a copy of it.
+    /// A database stores this balance, or a cache holds a copy of it.
     Shows(Cents),
-    /// A database has committed rows that the law at this place of its arena forbids.
+    /// A node reports a violation, such as committed rows that a law forbids. The number identifies the law, usually by
+    /// its index in the arena.
     Breaks(u8),
 }
 
@@ -167,9 +169,9 @@ impl Books {
         self.share_a_limit.contains(&account.owner)
     }
 
-    /// The payment of this number, to report on.
+    /// Returns the payment with this id, inserting it first if it is missing.
     pub fn payment(&mut self, id: PaymentId, amount: Cents) -> &mut Payment {
-        // Hundreds of payments stand nearly in the order of their numbers.
+        // There may be hundreds of payments, nearly sorted by id, so the search starts at the expected index.
         let (before, after) = self.payments.split_at(self.payments.len().min(id.0 as usize));
         let is_it = |payment: &Payment| payment.id == id;
         let known = before.iter().rposition(is_it);
@@ -182,14 +184,14 @@ impl Books {
         &mut self.payments[at]
     }
 
-    /// Money created (above zero) or lost (below zero) since the start. Of a payment that somebody will
-    /// finish, what was taken here and not given there yet is on its way.
+    /// Returns the money created (positive) or lost (negative) since the start. Money in transit for a payment that is
+    /// still pending does not count as lost.
     pub fn drift(&self) -> Cents {
         let balances = self.accounts.iter().map(|account| account.balance.0);
         Cents(balances.sum::<i64>() + self.on_its_way().0 - self.opening.0)
     }
 
-    /// Returns the money that was taken here, and that somebody is still going to give there.
+    /// Returns the money in transit: the amount that pending payments have debited but not yet credited.
     #[doc(hidden)]
     pub fn on_its_way(&self) -> Cents {
         let open = self.payments.iter().filter(|it| it.booked(Booked::Pending).next().is_some());
@@ -199,7 +201,7 @@ impl Books {
 }
 
 impl Claimed {
-    /// The claims of this kind.
+    /// Lists the claims of this kind.
     pub fn among(self, claims: &[Claim]) -> impl Iterator<Item = &Claim> {
         claims.iter().filter(move |claim| claim.kind == self)
     }
@@ -210,10 +212,10 @@ impl Payment {
         self.bookings.iter().filter(move |booking| booking.state == state)
     }
 
-    /// How often it was done: at the place where that was most often.
+    /// Returns how often the payment was executed: the highest number of completed bookings at any one node.
     pub fn times(&self) -> u32 {
         let at = |place| self.booked(Booked::Done).filter(|booking| booking.at == place).count();
-        // A place reports its bookings together, so it is counted once, however many it has.
+        // A node's bookings are adjacent, so the count runs once for each node rather than once for each booking.
         let places = self.bookings.chunk_by(|one, next| one.at == next.at);
         places.map(|bookings| at(bookings[0].at) as u32).max().unwrap_or(0)
     }

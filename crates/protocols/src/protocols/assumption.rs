@@ -1,14 +1,14 @@
-//! Conditions on which a protocol's good results rest, and which the real product does not meet by default.
+//! Conditions that a protocol's guarantees depend on, and that the real product does not meet by default.
 //!
-//! A protocol's descriptor lists them. Whatever shows a tick or the code shows them, too.
+//! A protocol's descriptor lists them. Every view that shows a passing result or the protocol's code shows them too.
 
 use super::Entry;
 use super::settings::Settings;
 use crate::text::Text;
 
-/// One such condition.
+/// A condition that a protocol's guarantees depend on.
 pub(super) struct Assumption {
-    /// The settings with which it is made, as scripts write them. All must be set.
+    /// The settings under which the assumption applies, in script syntax. All of them must be set.
     pub(super) with: &'static [&'static str],
     /// The condition, and what goes wrong without it.
     pub(super) text: Text,

@@ -1,13 +1,13 @@
-//! What nodes ask of the things that they share, and the answers that reach them. In the laboratory this is
-//! the history that is judged.
+//! Calls that nodes make on shared objects, and their results. They form the history that is checked for
+//! linearizability.
 
 use crate::text::Text;
 
-/// Something that several nodes use at the same time.
+/// An object that several nodes use concurrently, such as a lock or an account.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Object {
     pub title: Text,
-    /// What it should behave like.
+    /// The sequential models that the object's history is checked against.
     pub like: &'static [Like],
 }
 
@@ -19,44 +19,44 @@ pub enum Like {
     Lease,
     /// A lock whose fencing tokens grow.
     Tokens,
-    /// Something with one value, 0 at first.
+    /// A register that holds one value, initially 0.
     Register,
-    /// Accounts that are changed and read all at once.
+    /// A set of accounts that are read and changed atomically.
     Accounts,
     /// An account that starts empty.
     Account,
 }
 
-/// A kind of call, with all that is said of it.
+/// A kind of call, with the texts that describe it.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Call {
     pub on: &'static Object,
     pub does: Effect,
-    /// What the caller does, as a clause without its subject. `{node}` is the node of the first value.
+    /// A clause without a subject that says what the caller does. `{node}` is the node that the first argument names.
     pub says: Text,
-    /// What the answers 0, 1 and so on mean; the last one is for all others, too. `{value}` is the answer,
-    /// and `{money}` all its values as amounts.
+    /// The texts for the results 0, 1 and so on. The last text also covers all other results. `{value}` is the result,
+    /// and `{money}` is all of its values as amounts of money.
     pub answers: &'static [Text],
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Effect {
-    /// Answers with the fencing token, if there is one.
+    /// Acquires the lock. The result is the fencing token, if there is one.
     Acquire,
     Release,
-    /// The server takes the lock back from this node.
+    /// The server takes the lock back from the node that the first argument names.
     Expire,
     Read,
     Write,
-    /// Adds to the first accounts, in order.
+    /// Adds the first argument to the first account, the second argument to the second account, and so on.
     Add,
 }
 
-/// A call or its answer, as it passes the caller.
+/// The invocation of a call or its response, as the caller records it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Passing {
     pub call: &'static Call,
-    /// Tells a caller's calls apart. A retry has the number of the first try.
+    /// The call's id, unique for each caller. A retry has the same id as the first attempt.
     pub number: u64,
     pub what: What,
 }
@@ -65,7 +65,7 @@ pub struct Passing {
 pub enum What {
     Asked(Vec<i64>),
     Done(Vec<i64>),
-    /// It did not take effect.
+    /// The call did not take effect.
     Refused,
 }
 
@@ -82,7 +82,7 @@ impl Call {
         Passing { call: self, number: number.into(), what: What::Refused }
     }
 
-    /// The answer says only whether it was done.
+    /// Creates a response without values: a success if `done` is true, and otherwise a refusal.
     pub fn ended(&'static self, number: impl Into<u64>, done: bool) -> Passing {
         if done { self.done(number, vec![]) } else { self.refused(number) }
     }

@@ -1,8 +1,9 @@
-//! A node's card on the stage: what it has, as typed values. The drawing knows these types and no protocol.
+//! A node's card on the stage: its state as typed values. The drawing code knows only these types, and no protocol.
 //!
-//! A card shows what a run is about, in four items or so; the node's [`Glance`] has the rest. The stage itself adds
-//! what follows from [`Claimed`](crate::ledger::Claimed), and judges it: "I hold the lock", a bank's doubt, a worker's
-//! task, a leader's crown, a cached copy. It also finds unsynced writes, overwritten cells and cycles of waiting.
+//! A card shows the four or so items that matter most in a run; the node's [`Glance`] has the rest. The stage itself
+//! draws and checks whatever follows from [`Claimed`](crate::ledger::Claimed): "I hold the lock", a bank in doubt, a
+//! worker's task, a leader's crown, a cached copy. It also detects unsynced writes, overwritten log entries and cycles
+//! of waiting nodes.
 
 use super::event::Verb;
 use super::wording::Phrase;
@@ -11,7 +12,7 @@ use crate::kernel::{NodeId, Span};
 use crate::ledger::{Cents, PaymentId};
 use crate::text::Text;
 
-/// The kind of a machine. It decides the icon, and machines of a kind stand together.
+/// The kind of a machine. It selects the icon, and the stage groups machines of the same kind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Machine {
@@ -39,13 +40,13 @@ impl Machine {
         }
     }
 
-    /// Tells whether it only asks or looks, and is no part of the protocol.
+    /// Tells whether the machine only sends requests or observes, and takes no part in the protocol.
     #[doc(hidden)]
     pub fn is_outside(self) -> bool {
         matches!(self, Machine::Phone | Machine::Shop | Machine::Watcher)
     }
 
-    /// Tells whether it competes with others, and so has a colour of its own.
+    /// Tells whether machines of this kind compete with each other, so that each gets its own colour.
     #[doc(hidden)]
     pub fn competes(self) -> bool {
         matches!(self, Machine::Worker | Machine::Coordinator | Machine::Replica)
@@ -63,13 +64,14 @@ pub struct Card {
     pub vacant: Option<Text>,
     #[doc(hidden)]
     pub shows_claims: bool,
-    /// The labels of the amounts and locks that the run is about, which are drawn large.
+    /// The labels of the run's most important amounts and locks, which are drawn large.
     #[doc(hidden)]
     pub large: Vec<Phrase>,
-    /// The thing that its lock is, if it is to be drawn as that and not as a padlock.
+    /// The file, znode or key to draw for the node's lock, instead of a padlock.
     #[doc(hidden)]
     pub lock_record: Option<LockRecord>,
-    /// For a voter, what it backs: at most one for each of two phases, in their order. The stage outlines majorities.
+    /// The proposals that the node supports, or `None` if it is not a voter. There are at most two, such as one for
+    /// each phase, in order. The stage outlines majorities.
     #[doc(hidden)]
     pub backs: Option<Vec<Backing>>,
     #[doc(hidden)]
@@ -79,7 +81,7 @@ pub struct Card {
 }
 
 impl Card {
-    /// Makes a card of what a crash would destroy, and what it would leave.
+    /// Creates a card from the items in memory, which a crash destroys, and the items on disk.
     pub fn of(
         memory: impl IntoIterator<Item = Item>,
         disk: impl IntoIterator<Item = Item>,
@@ -88,13 +90,14 @@ impl Card {
         Card { memory, disk, ..Card::default() }
     }
 
-    /// Names the node's part in the protocol, where its name does not: `coordinator`, `follower`.
+    /// Sets the node's role in the protocol, such as `coordinator` or `follower`, if its name does not show that.
     #[must_use]
     pub fn role(self, role: impl Into<Phrase>) -> Card {
         Card { role: Some(role.into()), ..self }
     }
 
-    /// Sets the word or two after the role: `term 4`. A card with neither shows [`Glance::badge`].
+    /// Sets a short status that follows the role, such as `term 4`. A card with no role and no status shows
+    /// [`Glance::badge`].
     #[must_use]
     pub fn status(self, status: impl Into<Phrase>) -> Card {
         Card { status: Some(status.into()), ..self }
@@ -106,20 +109,20 @@ impl Card {
         Card { shows_claims: true, ..self }
     }
 
-    /// Finds how far the node is in its SQL.
+    /// Returns the node's progress in its SQL transaction, if the card shows that.
     #[doc(hidden)]
     pub fn code(&self) -> Option<&Code> {
         if let Some(Item::Code(code)) = self.memory.last() { Some(code) } else { None }
     }
 
-    /// Sets what stands in an empty memory: `no lock`, `no task`.
+    /// Sets the placeholder for an empty memory, such as `no lock` or `no task`.
     #[must_use]
     pub fn vacant(self, vacant: Text) -> Card {
         Card { vacant: Some(vacant), ..self }
     }
 }
 
-/// The first rows, for an actor without a card of its own.
+/// Builds the default card, from the first two rows of memory and the first two rows of the disk.
 impl From<Glance> for Card {
     fn from(glance: Glance) -> Card {
         let first =
@@ -133,35 +136,35 @@ impl From<Glance> for Card {
 #[non_exhaustive]
 pub enum Item {
     Lock(LockState),
-    /// A belief that no claim expresses, in a bubble: `I am the primary`.
+    /// A speech bubble with a belief that no claim expresses, such as `I am the primary`.
     Thought(Phrase),
-    /// A number that orders things, with its label: a fencing token, a version, a ballot.
+    /// A label and a sequence number, such as a fencing token, a version or a ballot.
     Token(Phrase, Phrase),
     /// Money, with its owner or its label.
     Amount(Phrase, Cents),
     Slip(Slip),
-    /// A line between slips, up to which somebody has read: `relay is here`.
+    /// A labelled line between slips that marks a reader's position, such as `relay is here`.
     Position(Phrase),
-    /// A queue with its label, the next ticket first. A ticket has its text, and the node that it belongs to.
+    /// A queue's label and its entries, front first. Each entry has a text, and the node that it belongs to.
     Queue(Phrase, Vec<(Phrase, Option<NodeId>)>),
     Log(Vec<Cell>),
     Tally(Tally),
     Code(Code),
     Table(Table),
-    /// The time of day by this node's clock, which the stage knows.
+    /// The time of day on this node's clock. The stage supplies the value.
     Clock,
-    /// The number of times that the node has done something. No world holds it, so the stage counts.
+    /// The number of times that the node has emitted an event. The stage counts them, as the world stores no history.
     Count(Phrase, &'static Verb),
     /// A label and a value, for anything else.
     Fact(Phrase, Phrase),
-    /// Room for a slip that may come, so that the card's size does not tell whether it will.
+    /// Empty space for a slip that may appear later, so that the card's size does not reveal the outcome.
     Space,
     #[doc(hidden)]
     Plan(Vec<PlanStep>),
-    /// A page in a browser. The slip's label is its title, and its value its button.
+    /// A page in a browser. The slip's label is the page's title, and the slip's value is the text of its button.
     #[doc(hidden)]
     Page(Slip),
-    /// So many people, with what they do.
+    /// A group of people: what they are doing, and how many they are.
     #[doc(hidden)]
     Crowd(Phrase, usize),
     #[doc(hidden)]
@@ -192,17 +195,17 @@ impl Item {
     }
 }
 
-/// A lock as its keeper has it on record. The default is a free lock.
+/// A lock's state, as recorded by the node that manages the lock. The default is a free lock.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LockState {
-    /// The thing that is locked, where there are several locks: `alice`. A lock with a name takes one line.
+    /// The name of the locked resource, such as `alice`, if there are several locks. A named lock is drawn on one line.
     pub name: Option<Phrase>,
     pub holder: Option<NodeId>,
-    /// The rest of the lease, by the keeper's clock.
+    /// The time left on the lease, by the clock of the node that manages the lock.
     pub left: Option<Span>,
     /// A remark beside a lock without a name: `count 2`, `never expires`.
     pub note: Option<Phrase>,
-    /// The nodes that are blocked until they get it, the next one first.
+    /// The nodes that are waiting for the lock, in queue order.
     pub waiting: Vec<NodeId>,
 }
 
@@ -212,18 +215,18 @@ pub struct LockState {
 pub struct LockRecord {
     pub kind: RecordKind,
     pub name: String,
-    /// A detail beside its owner: `rev 2`.
+    /// A detail shown beside the lock's owner, such as `rev 2`.
     pub detail: Option<Phrase>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[doc(hidden)]
 pub enum RecordKind {
-    /// A file, which gets stale.
+    /// A lock file, which can become stale.
     File,
-    /// A znode, which ends with its session.
+    /// A znode, which is deleted when its session ends.
     Znode,
-    /// A key, which ends with its lease.
+    /// A key, which is deleted when its lease expires.
     Key,
 }
 
@@ -231,12 +234,12 @@ pub enum RecordKind {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[doc(hidden)]
 pub struct Backing {
-    /// `accepted 1a`
+    /// A short description of the vote, such as `accepted 1a`.
     pub label: Phrase,
     pub of: NodeId,
 }
 
-/// A step of a plan. Each part has its name, and a stamp once it has begun.
+/// A step of a saga's plan. The action and the compensation each have a name, and a stamp once they have started.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[doc(hidden)]
 pub struct PlanStep {
@@ -244,7 +247,7 @@ pub struct PlanStep {
     pub compensation: (Phrase, Option<Stamp>),
 }
 
-/// A row of a table, a booking, a record of a decision.
+/// A one-line record on a card, such as a table row, a booking or a logged decision.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Slip {
     #[doc(hidden)]
@@ -258,7 +261,7 @@ pub struct Slip {
     pub(crate) payment: Option<PaymentId>,
     #[doc(hidden)]
     pub left: Option<Span>,
-    /// Whether `left` stays the same when the node's clock is set, as other clocks decide.
+    /// Whether `left` is unaffected by jumps of this node's clock, because other nodes' clocks decide the expiry.
     #[doc(hidden)]
     pub ignores_jumps: bool,
 }
@@ -276,18 +279,19 @@ impl Slip {
         }
     }
 
-    /// Names the node that wrote it, or has it.
+    /// Sets the node that wrote or holds the record.
     #[must_use]
     pub fn by(self, node: impl Into<Option<NodeId>>) -> Slip {
         Slip { by: node.into(), ..self }
     }
 
-    /// Names the payment that it records, so that it turns red if that payment breaks a law.
+    /// Links the slip to a payment, so that the slip turns red if that payment breaks a law.
     pub(crate) fn about(self, payment: PaymentId) -> Slip {
         Slip { payment: Some(payment), ..self }
     }
 
-    /// Shows when it runs out, in place of the value: as a time of day if the card has an [`Item::Clock`].
+    /// Shows when the record expires, instead of its value. If the card has an [`Item::Clock`], the expiry is shown as
+    /// a time of day.
     #[must_use]
     pub fn lasting(self, left: impl Into<Option<Span>>) -> Slip {
         Slip { left: left.into(), ..self }
@@ -307,7 +311,7 @@ pub enum Stamp {
     /// Written in a transaction that has not committed.
     Tentative,
     Done,
-    /// Declined, aborted or undone, and rightly so.
+    /// Correctly declined, aborted or undone.
     Refused,
     /// Damage, such as a second charge. It is red once a law is broken, and amber before.
     Wrong,
@@ -316,33 +320,33 @@ pub enum Stamp {
 /// An entry of a replicated log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cell {
-    /// The place in the log, from 1.
+    /// The entry's index in the log, starting at 1.
     pub index: u32,
-    /// The protocol's word for a term (`term {}`, `epoch {}`), and its number. `None` in a snapshot.
+    /// The protocol's word for a term (`term {}`, `epoch {}`), and the term's number. An entry in a snapshot has none.
     pub term: Option<(Text, u32)>,
-    /// At most nine letters: `deposit 1`, `no-op`.
+    /// The entry's content in at most nine characters, such as `deposit 1` or `no-op`.
     pub text: Phrase,
     pub is_payment: bool,
-    /// Whether this node knows that it is committed.
+    /// Whether this node knows that the entry is committed.
     pub is_committed: bool,
 }
 
 /// Votes that a node collects.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tally {
-    /// One word: `votes`, `promises`, `acks`.
+    /// One word for what is counted, such as `votes`, `promises` or `acks`.
     pub label: Phrase,
     /// Each voter's yes or no, once it has arrived.
     pub votes: Vec<(NodeId, Option<bool>)>,
     pub needed: usize,
 }
 
-/// A node's progress in a transaction. The stage adds the values that it has read.
+/// A node's progress in an SQL transaction. The stage adds the values that the node has read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Code {
     #[doc(hidden)]
     pub progress: Progress,
-    /// The statement that is next or has no answer yet, with its values.
+    /// The statement that runs next or is waiting for its result, with its values.
     #[doc(hidden)]
     pub sql: String,
 }
@@ -386,8 +390,8 @@ pub struct Table {
 #[doc(hidden)]
 pub struct TableRow {
     pub cells: Vec<String>,
-    /// For a row that is not the committed one: the node that has written or sees it, and which of the two.
+    /// For a version other than the committed row: the node that wrote or sees it, and a text that says which applies.
     pub note: Option<(NodeId, Text)>,
-    /// The nodes that have locked it.
+    /// The nodes that hold a lock on the row.
     pub holders: Vec<NodeId>,
 }

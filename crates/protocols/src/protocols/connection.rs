@@ -1,21 +1,23 @@
-//! A client's connection: which request is open, its time-out, and which reply belongs to it.
+//! A client's connection, which tracks the open request and its time-out, and matches replies to that request.
 //!
-//! A request carries a [`Ticket`], and the server copies it into the reply. A client takes only a reply with the ticket of
-//! its open request, and only once. That ticket is on no reply to an older request.
+//! A request carries a [`Ticket`], and the server copies it into the reply. A client accepts only a reply with the
+//! ticket of its open request, and only once. No reply to an older request has that ticket.
 //!
 //! # Finite worlds
-//! If numbers only grew, a client in a loop would never be where it was, and no search would end. So:
+//! If ticket numbers only grew, a client in a loop would never return to an earlier state, and no search would end.
+//! Three rules prevent that:
 //! - A request that is sent again keeps its ticket, as a TCP segment keeps its sequence number.
-//! - Numbers start again when no older reply can come: see [`Numbering`].
-//! - A client that hears nothing runs out of tickets: see [`MOST_UNANSWERED`].
+//! - Numbers are reused when no older reply can arrive: see [`Numbering`].
+//! - A client that gets no replies runs out of tickets: see [`MOST_UNANSWERED`].
 
 use crate::kernel::{Dated, NodeId, Span};
 use crate::protocols::actor::{Actor, Cx, Data, Message};
 use crate::protocols::wording::{MessageWords, Phrase, Worded};
 
-/// The number of requests in a row that get new tickets although no reply comes. Later ones share the last ticket, so
-/// their replies cannot be told apart, and they time out. Such a reply still shows that the server is back, and the next
-/// request has a ticket of its own.
+/// The maximum number of consecutive unanswered requests that get new tickets.
+///
+/// Later requests share the last ticket, so their replies cannot be told apart, and the requests time out. Such a reply
+/// still shows that the server is back, so the next request gets a new ticket.
 const MOST_UNANSWERED: u8 = 32;
 
 /// The length of a cycle of [`Numbering::Unordered`].
@@ -24,13 +26,14 @@ const CYCLE: u32 = 16;
 /// A request's identity, which its reply repeats.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Ticket {
-    /// A number that the client never uses twice, not even after a crash: that of its start or of its attempt.
+    /// A number that the client never reuses, even after a crash: its count of starts, or its attempt number.
     pub(crate) epoch: u32,
     number: u32,
 }
 
 impl Ticket {
-    /// Packs the ticket for a protocol that has one number on the wire. A ticket too large for that matches no reply.
+    /// Packs the ticket into one number, for protocols with a single id on the wire. A ticket with a field that exceeds
+    /// 16 bits matches no reply.
     pub(crate) fn pack(self) -> u32 {
         self.epoch.min(0xffff) << 16 | self.number.min(0xffff)
     }
@@ -43,15 +46,15 @@ impl Ticket {
 /// The rule for when a ticket's number may be used again.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) enum Numbering {
-    /// Never: a ticket also names something that outlives the reply, such as a watch.
+    /// Numbers are never reused, because a ticket also identifies something that outlives the reply, such as a watch.
     #[default]
     Unique,
-    /// After the reply to a request that was sent once. The server answers in order over a FIFO link, so no older reply
-    /// can follow.
+    /// Numbers restart after the reply to a request that was sent only once. The server answers in order over a FIFO
+    /// link, so no older reply can follow.
     InOrder,
-    /// After [`CYCLE`] answered requests, and never if the request went unanswered. So a late reply is never taken, but
-    /// a *duplicate* that is held back for a whole cycle is. On a link that both reorders and duplicates, only endless
-    /// numbers could prevent that.
+    /// A number is reused after [`CYCLE`] answered requests, and never if its request went unanswered. So a late reply
+    /// is never accepted, but a *duplicate* that is delayed for a whole cycle is. On a link that both reorders and
+    /// duplicates, only unbounded numbers could prevent that.
     Unordered,
 }
 
@@ -63,7 +66,7 @@ enum Latest {
     Open,
     /// Open, and sent more than once, so several replies may come.
     Repeated,
-    /// No reply to it will be taken.
+    /// The client has given up on the request, and accepts no reply to it.
     Abandoned,
 }
 
@@ -73,14 +76,14 @@ pub(crate) struct Connection {
     numbering: Numbering,
     ticket: Ticket,
     latest: Latest,
-    /// The tickets given out since a reply last came with the latest one.
+    /// The number of tickets issued since a reply last matched the current ticket.
     unanswered: u8,
 }
 
-/// The reply to the open request.
+/// The result of accepting a reply to the open request.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Taken {
-    /// The rest of the request's timer, unless that has fired.
+    /// The time left on the request's timer, or `None` if the timer has fired.
     pub(crate) left: Option<Span>,
 }
 
@@ -89,7 +92,7 @@ impl Connection {
         Connection { numbering, ticket: Ticket { epoch, number: 0 }, ..Connection::default() }
     }
 
-    /// Returns this connection if it is of `epoch`, and otherwise a new one.
+    /// Returns this connection if its epoch is `epoch`, and otherwise a new connection with that epoch.
     pub(crate) fn in_epoch(self, epoch: u32) -> Connection {
         if self.ticket.epoch == epoch { self } else { Connection::new(self.numbering, epoch) }
     }
@@ -120,7 +123,8 @@ impl Connection {
         self.open()
     }
 
-    /// Opens the latest request again, and restarts its time-out. The reply to any copy counts.
+    /// Repeats the latest request and restarts its time-out. A reply to any copy is accepted. If the request was
+    /// abandoned, opens a new one instead.
     pub(crate) fn ask_again<A: Actor>(
         &mut self,
         timer: impl Into<A::Timer>,
@@ -131,8 +135,10 @@ impl Connection {
         if self.latest == Latest::Abandoned { self.open() } else { self.repeat() }
     }
 
-    /// Joins the open request, or opens one. So `timer` runs from the oldest unanswered request, and what is left of
-    /// it is a lower bound for a lease that the server has renewed by any of them.
+    /// Returns the ticket for a lease renewal: repeats the open request, or opens one and starts `timer`.
+    ///
+    /// The timer therefore runs from the oldest unanswered request. Its remaining time is a lower bound for the lease,
+    /// whichever of the requests the server has handled.
     pub(crate) fn renew<A: Actor>(
         &mut self,
         timer: impl Into<A::Timer>,
@@ -142,7 +148,7 @@ impl Connection {
         if self.is_open() { self.repeat() } else { self.ask(timer, lease, cx) }
     }
 
-    /// Takes a reply if it is the first to the open request, and stops the time-out.
+    /// Accepts the first reply to the open request and cancels the time-out. Returns `None` for any other reply.
     pub(crate) fn take<A: Actor>(
         &mut self,
         ticket: Ticket,
@@ -152,12 +158,12 @@ impl Connection {
         self.accept(ticket).then(|| Taken { left: cx.take_timer(timer) })
     }
 
-    /// Gives up the latest request: nothing with its ticket counts any more.
+    /// Gives up on the latest request, so that messages with its ticket are ignored.
     pub(crate) fn abandon(&mut self) {
         self.latest = Latest::Abandoned;
     }
 
-    /// Opens a new request in place of any other. Its time-out is the caller's business.
+    /// Opens a new request in place of any other. The caller must handle the time-out.
     pub(crate) fn open(&mut self) -> Ticket {
         if self.unanswered == MOST_UNANSWERED {
             self.abandon();
@@ -180,7 +186,7 @@ impl Connection {
         self.ticket
     }
 
-    /// Takes a reply if it is the first to the open request.
+    /// Accepts the first reply to the open request. Returns `false` for any other reply.
     pub(crate) fn accept(&mut self, ticket: Ticket) -> bool {
         if ticket != self.ticket {
             return false;
@@ -197,13 +203,13 @@ impl Connection {
     }
 }
 
-/// The count of a client's starts, on its disk: the epoch of its connections.
+/// The number of times that a client has started. It is stored on disk, and is the epoch of the client's connections.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Starts(pub(crate) u32);
 
 impl Dated for Starts {}
 
-/// A message whose own type has no room for its ticket. People see only the message.
+/// A wrapper that adds a ticket to a message whose type has no field for one. Only the message is displayed.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Ticketed<M>(Ticket, M);
 
@@ -219,7 +225,7 @@ impl<M: Worded> Worded for Ticketed<M> {
     }
 }
 
-/// Sends a request or a reply that holds no dates. It has no ticket if nobody waits for the reply.
+/// Sends a request or a reply, which must contain no dates. `ticket` is `None` if nobody waits for the reply.
 pub(crate) fn send<M: Data + Dated + Worded>(
     to: NodeId,
     ticket: Option<Ticket>,
@@ -277,7 +283,7 @@ mod tests {
     }
 
     proptest! {
-        /// Replies are held up, lost, and on an unordered link overtaken, while the client retries and restarts.
+        /// Delays and drops replies, and reorders them on an unordered link, while the client retries and restarts.
         #[test]
         fn only_a_reply_to_the_latest_request_is_taken(
             numbering in prop::sample::select(&ALL[..]),

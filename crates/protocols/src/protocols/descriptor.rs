@@ -1,4 +1,4 @@
-//! The private part of a built-in protocol's definition. Other crates build [`Entry`]s, so that type cannot gain fields.
+//! The private part of a built-in protocol's definition. Other crates build [`Entry`]s, so `Entry` cannot gain fields.
 //!
 //! A protocol's module has its `DESCRIPTORS` beside its `ENTRIES`, and its arena lists them.
 
@@ -10,25 +10,25 @@ use super::settings::{Setting, Settings};
 use super::{Arena, DESCRIPTORS, Entry};
 use crate::ledger::Law;
 
-/// A protocol's language, dialect and assumptions, and how its mistakes show.
+/// A protocol's language, dialect and assumptions, and the workloads that expose its mistakes.
 pub struct Descriptor {
     id: &'static str,
-    /// The language of the program that somebody brings for it to run.
+    /// The language of the user's program, if the protocol runs one.
     pub(crate) language: Option<Language>,
-    /// The workloads for mistakes that the usual search does not show: one fault, with the default settings.
+    /// The workloads for mistakes that the usual search, with one fault and the default settings, does not expose.
     pub workloads: &'static [Workload],
     /// The mistakes that cost messages or time, but break no law.
     pub only_costly: &'static [&'static str],
     pub dialect: Option<&'static Dialect>,
     pub(super) assumptions: &'static [Assumption],
     pub formation: Formation,
-    /// Whether its workers agree on the lock among themselves.
+    /// Whether the workers agree on the lock among themselves.
     pub is_peer_lock: bool,
-    /// Whether it gets nowhere without a majority of its replicas.
+    /// Whether the protocol needs a majority of its replicas to make progress.
     pub needs_majority: bool,
 }
 
-/// The way in which a protocol's servers belong together, where their kind does not tell.
+/// The topology of a protocol's servers, if their kind of machine does not imply it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Formation {
     Plain,
@@ -109,7 +109,7 @@ impl Entry {
     }
 }
 
-/// Mistakes that do no harm beside another setting, each with that setting.
+/// Pairs of a mistake and another setting that makes the mistake harmless.
 const MADE_UP_FOR: [(&str, &str); 1] = [("fencing off", "key per-order")];
 
 impl Settings {
@@ -120,24 +120,24 @@ impl Settings {
     }
 }
 
-/// Lists the built-in protocols that run somebody's program, each with its language.
+/// Lists the built-in protocols that run a user's program, each with its language.
 pub(super) fn languages() -> impl Iterator<Item = (Language, &'static Entry)> {
     Descriptor::all()
         .filter_map(|(arena, descriptor)| Some((descriptor.language?, descriptor.entry_in(arena)?)))
 }
 
-/// The way to show a mistake: with it the law breaks, and without it the law holds.
+/// A scenario that exposes a mistake: the law breaks with the mistake, and holds without it.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Workload {
-    /// A switch and its value, as scripts write them. So are the settings. Empty if the protocol itself is the mistake.
+    /// A switch and its value in script syntax, which `settings` uses too. Empty if the protocol itself is the mistake.
     pub mistake: &'static str,
     pub law: Law,
     pub settings: &'static [&'static str],
-    /// All faults of the search.
+    /// The faults that the search may inject.
     pub faults: &'static [Fault],
-    /// The nodes that may suffer them; none: all.
+    /// The nodes that the faults may hit. An empty list means all nodes.
     pub victims: &'static [&'static str],
-    /// The moves of a script to begin after, where the mistake needs more faults than a search can try.
+    /// Script lines to play before the search starts, if the mistake needs more faults than a search can try.
     pub opening: &'static str,
 }
 

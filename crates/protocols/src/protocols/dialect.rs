@@ -1,4 +1,4 @@
-//! A protocol's own words, where those of its arena would be untrue of it. Scripts keep the arena's names.
+//! A protocol's own terms, for cases where its arena's terms would be wrong. Scripts keep the arena's names.
 
 use super::actor::World;
 use super::event::Verb;
@@ -8,17 +8,17 @@ use crate::text::Text;
 /// The words in which a protocol differs from its arena.
 #[derive(Clone, Copy)]
 pub struct Dialect {
-    /// The verbs that replace the arena's of the same name.
+    /// The verbs that replace the arena's verbs of the same name.
     pub(crate) verbs: &'static [&'static Verb],
     /// The noun for a customer's request: `refund`.
     pub(crate) request: Option<Text>,
     /// The noun for a leader's term: `view`.
     pub term: Text,
-    /// The order that workers just work on, where they have no lock to believe in.
+    /// The order that workers are shown as working on, if the protocol has no lock for them to hold.
     pub unguarded: Option<PaymentId>,
-    /// The event that a headline counts, and its words.
+    /// The event that the headline counts, and the text for the count, such as `Database reads: {}`.
     pub cost: Option<(&'static Verb, Text)>,
-    /// Words a law for the way in which a world breaks it.
+    /// Returns the law with texts that describe how this world breaks it.
     pub(crate) as_broken: fn(Law, &World) -> Law,
 }
 

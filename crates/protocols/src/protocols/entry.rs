@@ -1,4 +1,4 @@
-//! What arenas and protocols say of themselves.
+//! The definitions of arenas and protocols.
 
 use super::event::Verb;
 use super::settings::{Knobs, Settings};
@@ -7,35 +7,35 @@ use super::trial::Trials;
 use crate::ledger::{Law, Payment};
 use crate::text::Text;
 
-/// A workload that protocols are swapped in, and what its runs are judged by.
+/// A workload and its laws, shared by protocols that solve the same problem.
 pub struct Arena {
-    /// As scripts write it.
+    /// The arena's name in scripts.
     pub id: &'static str,
     pub title: Text,
-    /// Most serious first.
+    /// The laws that runs are checked against, the most serious first.
     pub laws: &'static [Law],
     pub verbs: &'static [&'static Verb],
-    /// What is paid here: `Order {id}`.
+    /// The template for a payment's name, such as `Order {id}`.
     pub payment: Text,
-    /// An account on the scoreboard: `{owner}`.
+    /// The template for an account's name on the scoreboard, such as `{owner}`.
     pub account: Text,
-    /// What the bars on the diagram's lanes show.
+    /// The legend for the bars on the diagram's lanes.
     pub bars: Text,
-    /// What has become of a payment.
+    /// Describes a payment's current outcome.
     pub outcome: fn(&Payment) -> Outcome,
     pub trials: &'static Trials,
-    /// The files of the rules that its protocols share, in its folder.
+    /// The source files of the rules that the protocols share, relative to the arena's folder.
     pub sources: &'static [&'static str],
-    /// Its protocols by name, even those that this program does not have.
+    /// The names of the arena's protocols, including any that this build leaves out.
     pub names: &'static [Name],
     pub protocols: &'static [&'static [Entry]],
     pub notes: &'static [&'static Notes],
 }
 
-/// What there is to know about protocols besides.
+/// Background notes on a protocol: the limits of its model, and its terms.
 #[derive(Clone, Copy, Debug)]
 pub struct Notes {
-    /// What is not modelled, a sentence each. Empty in the page's program, which loads them later.
+    /// The things that are not modelled, one sentence each. Empty in the page's program, which loads them later.
     pub limits: &'static [Text],
     /// Terms, each with its explanation. Empty in the page's program, which loads the glossary later.
     pub glossary: &'static [(Text, Text)],
@@ -45,7 +45,7 @@ impl Notes {
     pub const NONE: Notes = Notes { limits: &[], glossary: &[] };
 }
 
-/// What has become of a payment: `charged {times} times`.
+/// A description of a payment's outcome, such as `charged {times} times`.
 pub struct Outcome {
     pub text: Text,
     pub is_bad: bool,
@@ -60,15 +60,15 @@ pub struct Name {
 /// A protocol's definition: its name, its settings, and how to build its nodes.
 #[derive(Clone, Copy, Debug)]
 pub struct Entry {
-    /// The workload that it runs under.
+    /// The arena whose workload the protocol runs.
     pub arena: &'static Arena,
-    /// As scripts write it.
+    /// The protocol's name in scripts.
     pub id: &'static str,
-    /// What it does, in a sentence or two.
+    /// A description of the protocol, in a sentence or two.
     pub gloss: Text,
     /// The settings that scripts can change.
     pub knobs: Knobs,
-    /// The files of its rules, in its arena's folder.
+    /// The source files of the protocol's rules, relative to its arena's folder.
     pub sources: &'static [&'static str],
     /// Builds the simulation, usually by the arena's `open`.
     pub open: fn(&Settings) -> Simulation,
@@ -88,9 +88,11 @@ impl std::fmt::Debug for Arena {
     }
 }
 
-/// The list of an arena's protocols. A line names a module, and the protocols that it makes: as scripts
-/// write them, in English, in Chinese. The module has their `ENTRIES` and `NOTES`. It is declared outside
-/// of the list, because `cargo fmt` does not look into macros.
+/// Declares the list of an arena's protocols.
+///
+/// Each line names a module and its protocols, each with its name in scripts, its English title and its Chinese title.
+/// The module must define `ENTRIES` and `NOTES`. Declare the module outside this macro, because `cargo fmt` does not
+/// look into macros.
 macro_rules! protocols {
     ($($module:ident = $(($id:literal, $en:literal, $zh:literal)),+;)+) => {
         const NAMES: &[$crate::protocols::Name] = &[$($($crate::protocols::Name {
@@ -103,7 +105,7 @@ macro_rules! protocols {
 }
 pub(super) use protocols;
 
-/// Makes the [`Notes`] that the files in `glossary/` give to a module.
+/// Expands to a module's [`Notes`], which `build.rs` generates from the files in `glossary/`.
 macro_rules! notes {
     ($module:literal) => {{
         #[allow(unused_imports, reason = "the page's lists are empty")]

@@ -1,22 +1,22 @@
-//! What protocols tell the people who watch.
+//! The events that actors emit for diagrams, captions and scripts.
 
 use super::call::Passing;
 use crate::ledger::PaymentId;
 use crate::text::Text;
 
-/// An event's numbers by name.
+/// A function that looks up one of an event's numbers by name.
 pub type Numbers<'a> = &'a dyn Fn(&str) -> Option<u64>;
 
-/// A kind of event, with all that is said of it.
+/// A kind of event, with the texts that describe it.
 #[derive(Debug)]
 pub struct Verb {
-    /// In the third person, as scripts write it: `when worker-a acquires`.
+    /// The event's name in scripts, a verb in the third person: `when worker-a acquires`.
     pub name: &'static str,
-    /// On the diagram.
+    /// The event's label on the diagram.
     pub label: Text,
-    /// What its numbers are, in order. Those at the end may be missing. `node` is a node's.
+    /// The names of the event's numbers, in order. An event may omit trailing numbers. `node` is a node's id.
     pub numbers: &'static [&'static str],
-    /// As a clause, with `{who}` and the numbers' names in braces.
+    /// Returns a clause that describes the event. Its placeholders are `{who}` and the numbers' names in braces.
     pub says: fn(Numbers<'_>) -> Text,
 }
 
@@ -48,7 +48,7 @@ pub struct Event {
     pub numbers: Vec<(&'static str, u64)>,
 }
 
-/// All that an actor tells.
+/// A record that an actor emits: an event, or a call's invocation or response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Happening {
     Event(Event),
@@ -74,7 +74,7 @@ impl Verb {
     }
 }
 
-// A verb is its name.
+// Verbs are compared by name only.
 impl PartialEq for Verb {
     fn eq(&self, other: &Verb) -> bool {
         self.name == other.name

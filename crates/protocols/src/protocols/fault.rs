@@ -1,23 +1,24 @@
 //! The kinds of faults.
 
-/// A fault that a search may use. Undoing one is free, at any later moment or never.
+/// A fault that a search may inject. Recovery does not count as a fault, and may happen at any later time or never.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Fault {
     Crash,
     Pause,
-    /// Of a link, in one direction.
+    /// A link is cut in one direction.
     Cut,
     Drop,
     Duplicate,
     Delay,
-    /// The time of day jumps forward, to when a timer that waits for it is due, or to a date that it is compared with.
+    /// A node's wall clock jumps forward, to the time when a wall-clock timer is due or to a date that the clock is
+    /// compared with.
     Jump,
     /// A clock runs at twice or half its speed.
     Skew,
 }
 
 impl Fault {
-    /// In the order in which they are tried.
+    /// All faults, in the order in which a search tries them.
     pub const ALL: [Fault; 8] = [
         Fault::Crash,
         Fault::Pause,
@@ -29,13 +30,13 @@ impl Fault {
         Fault::Skew,
     ];
 
-    /// Tells whether it happens to a node, rather than to a link or a message.
+    /// Tells whether the fault hits a node, rather than a link or a message.
     #[doc(hidden)]
     pub const fn is_of_a_node(self) -> bool {
         matches!(self, Fault::Crash | Fault::Pause | Fault::Jump | Fault::Skew)
     }
 
-    /// Singular and plural.
+    /// Returns the fault's English name, in the singular and the plural.
     pub const fn words(self) -> (&'static str, &'static str) {
         match self {
             Fault::Crash => ("crash", "crashes"),

@@ -1,4 +1,4 @@
-//! The gateway: takes what a customer wants, and asks for it until there is an answer.
+//! The gateway, which accepts a customer's request and retries it until there is an answer.
 
 use super::actor::{Actor, Cx, Message, Seen};
 use super::call::Call;
@@ -11,7 +11,7 @@ use crate::ledger::{Cents, PaymentId, Score, Settlement};
 use crate::rule;
 use crate::text::Text;
 
-/// After so many requests a person has to look at it.
+/// The number of attempts after which the gateway gives up, and leaves the payment to a person.
 #[doc(hidden)]
 pub const MOST_ASKS: u8 = 12;
 
@@ -19,28 +19,28 @@ pub const MOST_ASKS: u8 = 12;
 pub struct Gateway {
     pub payment: PaymentId,
     pub amount: Cents,
-    /// Whom it asks, one after the other.
+    /// The nodes that the gateway sends the request to, in turn.
     pub asks: Vec<NodeId>,
-    /// How long it waits for an answer.
+    /// The time to wait for an answer before retrying.
     pub patience: Span,
     pub errand: &'static Errand,
-    /// What it asks for, as a call with its values.
+    /// The call and its arguments that represent the request in the history of calls.
     pub call: Option<(&'static Call, Vec<i64>)>,
-    /// Who is told of the answer, too.
+    /// A node to which the gateway forwards the answer.
     pub tells: Option<NodeId>,
 }
 
-/// What the gateways of an arena say.
+/// The messages, events and texts of an arena's gateways.
 #[derive(Debug)]
 pub struct Errand {
-    /// `order`
+    /// The noun for a request, such as `order`.
     pub noun: Text,
-    /// That others are asked for one.
+    /// The label for the count of attempts, such as `asked for transfer {}`.
     pub asked: Text,
-    /// That it was done, and the customer told.
+    /// The status of an acknowledged payment, such as `done, customer told`.
     pub done: Text,
     pub request: fn(PaymentId) -> Message,
-    /// What a message says of the payment, if it is an answer.
+    /// Returns the payment's result if the message is an answer.
     pub answer: fn(&Message) -> Option<Settlement>,
     pub submits: &'static Verb,
     pub asks: &'static Verb,
@@ -48,11 +48,11 @@ pub struct Errand {
     pub gives_up: &'static Verb,
 }
 
-/// What a customer asks for.
+/// A customer's command to submit a payment: the noun for the request, and its id.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Submit(pub Text, pub PaymentId);
 
-/// How often it has asked, while it waits.
+/// The number of attempts so far, or `None` if the gateway is not waiting for an answer.
 type Asked = Option<u8>;
 
 type Context<'a, 'w> = Cx<'a, 'w, Gateway>;
@@ -60,9 +60,9 @@ type Context<'a, 'w> = Cx<'a, 'w, Gateway>;
 impl Dated for Submit {}
 
 impl Submit {
-    /// `order 42`
+    /// Returns the request's name, such as `order 42`.
     pub fn what(&self) -> Phrase {
-        // In Chinese, “存款 1” would be an amount. Nobody takes an order's number for one.
+        // In Chinese, “存款 1” would read as an amount, so the id needs a `#`. An order's id is clear without it.
         let zh = if self.0.en == "order" { "{} {}" } else { "{} #{}" };
         Text::new("{} {}", zh).with([self.0.into(), self.1.into()])
     }
@@ -76,7 +76,7 @@ impl Worded for Submit {
 
 impl Dated for Settlement {}
 
-/// It is time to ask again.
+/// The gateway's retry timer.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct AskAgain(pub(crate) PaymentId);
 
@@ -86,7 +86,7 @@ impl Timed for AskAgain {
     }
 }
 
-/// Tells whether a timer's name is that of a customer who has no answer yet.
+/// Tells whether `timer` is the name of a retry timer for a customer's request.
 #[doc(hidden)]
 pub fn asks_again(timer: &str) -> bool {
     timer.starts_with(&ask_again("").name)
@@ -101,7 +101,7 @@ impl Actor for Gateway {
         Settlement::NotSubmitted
     }
 
-    /// Asks again, if there is no answer yet.
+    /// Restarts the retry timer if the payment has no answer yet.
     fn boot(&self, cx: &mut Context) -> Asked {
         self.resume(*cx.disk(), cx)
     }
@@ -138,7 +138,7 @@ impl Actor for Gateway {
 }
 
 impl Gateway {
-    /// Describes a gateway that has asked so often, and asks at most `most` times.
+    /// Describes a gateway that has made `asked` of at most `most` attempts.
     pub(crate) fn glance_at(&self, asked: Asked, most: u8, settlement: Settlement) -> Glance {
         let Errand { noun, .. } = self.errand;
         let asked = asked.map(|asked| {
@@ -179,7 +179,7 @@ impl Gateway {
         )
     }
 
-    /// Waits again after a start, if there is no answer yet.
+    /// Restarts the retry timer after a boot, if the payment has no answer yet.
     pub(super) fn resume<A: Host>(&self, settlement: Settlement, cx: &mut Cx<A>) -> Asked {
         (settlement == Settlement::Open).then(|| {
             cx.set_timer(AskAgain(self.payment), self.patience);
@@ -204,7 +204,7 @@ impl Gateway {
         }
     }
 
-    /// Writes down what the customer wants, and asks for it.
+    /// Stores the customer's payment as open, and sends the first request.
     fn on_submit<A: Host>(&self, host: &A, asked: &mut Asked, cx: &mut Cx<A>) {
         host.settle(self.payment, Settlement::Open, cx);
         cx.happens(self.errand.submits.of([self.payment.into()]));
@@ -214,8 +214,8 @@ impl Gateway {
         self.ask(asked, 0, cx);
     }
 
-    /// Passes a repeated request on: to the next worker, or else where the first one went. An answer that the customer
-    /// already has stays as it is.
+    /// Forwards a request that the customer has repeated. It goes to the next worker or, if there are no workers, to
+    /// the same node as the first request. An answer that the customer already has does not change.
     fn on_second_click(&self, asked: &mut Asked, cx: &mut Context) {
         let has_workers = cx.nodes(Role::Worker).next().is_some();
         let times = if has_workers { asked.unwrap_or(1) } else { 0 };
@@ -229,7 +229,7 @@ impl Gateway {
         }
     }
 
-    /// Nobody has answered: asks the next one, or gives up.
+    /// Handles a time-out: retries with the next node, or gives up after too many attempts.
     pub(super) fn on_ask_again<A: Host>(&self, host: &A, asked: &mut Asked, cx: &mut Cx<A>) {
         match *asked {
             Some(times) if times < MOST_ASKS => self.ask(asked, times, cx),
@@ -241,7 +241,7 @@ impl Gateway {
         }
     }
 
-    /// Tells the customer, once.
+    /// Stores the first answer and tells the customer. Ignores later answers.
     fn on_answer<A: Host>(
         &self,
         host: &A,
@@ -269,7 +269,7 @@ impl Gateway {
         cx.set_timer(AskAgain(self.payment), self.patience);
     }
 
-    /// Sends one request, after so many others.
+    /// Sends the request to the node whose turn it is after `times` earlier attempts.
     pub(crate) fn request<A: Actor>(&self, times: u8, cx: &mut Cx<A>) {
         let next = self.asks[usize::from(times) % self.asks.len()];
         cx.send_message(next, (self.errand.request)(self.payment));
@@ -279,7 +279,7 @@ impl Gateway {
 
 /// An actor that runs the rules of one [`Gateway`], or of several.
 pub(super) trait Host: Actor<Timer = AskAgain> {
-    /// Writes down what has become of a payment, durably.
+    /// Stores a payment's status durably.
     fn settle(&self, payment: PaymentId, settlement: Settlement, cx: &mut Cx<Self>);
 }
 

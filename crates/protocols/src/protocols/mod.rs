@@ -1,4 +1,4 @@
-//! The protocols, and what each must show of itself to be put on a page.
+//! The protocols, and the types with which they describe their state for display.
 
 pub mod actor;
 pub mod agree;
@@ -45,7 +45,7 @@ use crate::ledger::Cents;
 use crate::text::Text;
 use wording::Phrase;
 
-/// Every arena. A new one is its folder, its line here, and one each in `DESCRIPTORS` and `PLAYGROUNDS`.
+/// All arenas. A new arena needs a folder, a line here, and a line each in `DESCRIPTORS` and `PLAYGROUNDS`.
 pub static ARENAS: &[&Arena] = &[
     &lock::ARENA,
     &commit::ARENA,
@@ -67,7 +67,7 @@ static DESCRIPTORS: &[(&Arena, &[&[descriptor::Descriptor]])] = &[
     (&checkout::ARENA, checkout::DESCRIPTORS),
 ];
 
-/// Free play in every arena.
+/// The playground of each arena.
 #[doc(hidden)]
 pub static PLAYGROUNDS: &[&playground::Playground] = &[
     &lock::playground::PLAYGROUND,
@@ -91,29 +91,29 @@ impl Row {
         Row { label: label.into(), value: value.into() }
     }
 
-    /// Something that there are several of: `charge 1`.
+    /// Creates a row with a numbered label, such as `charge 1`.
     pub fn nth(label: Text, nth: impl Into<Phrase>, value: impl Into<Phrase>) -> Row {
         Row::new(label.with([nth.into()]), value)
     }
 
-    /// What a customer has in a bank.
+    /// Creates a row with a customer's balance.
     pub fn account(owner: impl Into<Phrase>, balance: Cents) -> Row {
         Row::nth(Text::new("account of {}", "{} 的账户"), owner, balance)
     }
 }
 
-/// What a glance at a node shows.
+/// A summary of a node's state, as text.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Glance {
-    /// One or two words on its lane: `idle`, `working on 42`.
+    /// A status of one or two words for the node's lane, such as `idle` or `working on 42`.
     pub badge: Option<Phrase>,
-    /// Whether it is at something that it has not finished.
+    /// Whether the node has unfinished work.
     pub busy: bool,
-    /// What a crash would destroy.
+    /// The state in memory, which a crash destroys.
     pub memory: Vec<Row>,
-    /// What a crash would leave.
+    /// The state on disk.
     pub disk: Vec<Row>,
-    /// How it spreads keys over nodes, and how it could.
+    /// The node's mapping of keys to nodes, and the alternatives to that mapping.
     pub rings: Vec<HashRing>,
 }
 
@@ -126,19 +126,19 @@ impl Glance {
         Glance { memory, disk, ..Glance::default() }
     }
 
-    /// It is at this, if at anything.
+    /// Sets the badge to `what`, and marks the node as busy if `what` is `Some`.
     pub fn busy_with(self, what: Option<impl Into<Phrase>>) -> Glance {
         Glance { busy: what.is_some(), badge: what.map(Into::into), ..self }
     }
 }
 
-/// Keys on a circle of 2³² places, to be drawn.
+/// A hash ring with 2³² positions and its keys, for display.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HashRing {
-    /// How a key gets its node.
+    /// The name of the method that assigns keys to nodes.
     pub title: Text,
     pub nodes: Vec<String>,
-    /// From place 0 on: how long each part is, and which node has it. Empty if the place does not decide.
+    /// The length and the owning node of each arc, from position 0. Empty if a key's position does not decide its node.
     pub parts: Vec<(u32, u8)>,
     pub keys: Vec<HashedKey>,
 }
@@ -148,23 +148,23 @@ pub struct HashedKey {
     pub name: String,
     pub place: u32,
     pub node: u8,
-    /// Which node would have it if the last one joined, or left.
+    /// The node that would own the key if the last node joined or left.
     pub otherwise: u8,
 }
 
-/// What a node is there for.
+/// A node's purpose in its arena.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Role {
-    /// It takes the customer's orders, and asks others to do them.
+    /// A node that accepts the customer's requests and forwards them.
     Gateway,
-    /// It does what the other workers do as well, so that one can go on for another.
+    /// One of several nodes that do the same work, so that one can take over from another.
     Worker,
-    /// It belongs to the protocol that is looked at.
+    /// A server that belongs to the protocol under test.
     Server,
-    /// It keeps the books.
+    /// A node that keeps accounts.
     Bank,
-    /// It keeps a copy of the ledger. A majority can go on without the others.
+    /// A node that keeps a copy of the ledger. A majority of replicas can continue without the others.
     Replica,
-    /// It keeps what was voted. A majority can go on without the others.
+    /// A node that stores votes. A majority of acceptors can continue without the others.
     Acceptor,
 }

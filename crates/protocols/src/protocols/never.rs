@@ -1,7 +1,7 @@
 use super::wording::{MessageWords, Timed, TimerWords, Worded};
 use crate::kernel::Dated;
 
-/// The message of a lock that sends none, and the timer of one that sets none: a type without values.
+/// A type without values, used as the message or timer type of a lock or actor that has no messages or timers.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Never {}
 

@@ -1,7 +1,7 @@
 //! Free play in an arena: what its customers can ask for, and things to try.
 //!
-//! A workload grows on demand: a customer's button raises a count and retraces the run. So a protocol opens without
-//! idle machines.
+//! A workload grows on demand: a customer's button increases a count in the settings and replays the run. So a protocol
+//! opens without idle machines.
 
 use super::Arena;
 use super::card::Machine;
@@ -14,15 +14,15 @@ use crate::text::Text;
 
 pub struct Playground {
     pub arena: &'static Arena,
-    /// One for each protocol.
+    /// The guarantee of each protocol in the arena.
     pub guarantees: &'static [Guarantee],
-    /// The customer's own request comes first.
+    /// The kinds of request that the user can make, starting with the customer's main request.
     pub requests: &'static [Request],
-    /// The word for its requests in a headline that counts them.
+    /// The noun for the arena's requests, in the headline that counts them.
     pub counted_as: Text,
-    /// Whether a run has one customer, so that many runs make a rush hour.
+    /// Whether a run has a single customer, so that many runs together can simulate a rush hour.
     pub has_rush_hour: bool,
-    /// A protocol offers the first three that are possible in its run.
+    /// Suggested experiments. The page offers the first three that are possible in the protocol's run.
     pub tries: &'static [Try],
     pub weaknesses: &'static [Weakness],
 }
@@ -40,7 +40,7 @@ impl Playground {
 /// One line on what a protocol guarantees with its default settings, and under which condition.
 pub struct Guarantee {
     pub protocol: &'static str,
-    /// Whether it guarantees nothing. The text then follows "No guarantee:", and says what goes wrong.
+    /// Whether the protocol guarantees nothing. The text then follows "No guarantee:", and says what goes wrong.
     pub is_none: bool,
     pub text: Text,
 }
@@ -55,11 +55,11 @@ impl Guarantee {
     }
 }
 
-/// A kind of command.
+/// A kind of request that the user can make with a button.
 pub struct Request {
     /// The button's text.
     pub label: Text,
-    /// The first words of its commands in scripts.
+    /// The first words of the request's commands in scripts.
     pub command: &'static str,
     pub further: Further,
 }
@@ -70,16 +70,16 @@ pub enum Further {
     None,
     /// The customer repeats the request, before or after its answer.
     Retry,
-    /// A setting counts the requests.
+    /// A setting holds the number of requests.
     Counted(&'static Quantity),
-    /// The run takes further commands. `trim` cuts the workload down to its first requests, which are kept.
+    /// The run accepts additional commands. `trim` reduces the workload to the given number of its first requests.
     Added {
         trim: fn(&mut Settings, usize),
     },
 }
 
 impl Further {
-    /// Changes a workload so that it has its `nth` request, from 0.
+    /// Raises the setting that counts requests, if needed, so that the workload has request `nth`, counted from 0.
     pub fn provide(self, settings: &mut Settings, nth: usize) {
         if let Further::Counted(count) = self
             && settings.offers(count.name)
@@ -94,7 +94,7 @@ impl Further {
 pub struct Try {
     pub text: Text,
     pub deed: Deed,
-    /// Lists the nodes that it can be done to now.
+    /// Lists the nodes to which the action can be applied now.
     pub targets: fn(&Simulation) -> Vec<NodeId>,
 }
 
@@ -124,7 +124,7 @@ pub(super) fn busy_workers(world: &Simulation) -> Vec<NodeId> {
     workers
 }
 
-/// Lists the nodes that claim something of themselves.
+/// Lists the nodes that make a claim about themselves that matches `is_it`.
 pub(super) fn claiming(world: &Simulation, is_it: fn(Claimed) -> bool) -> Vec<NodeId> {
     let claims = world.score().claims.into_iter();
     claims.filter(|it| it.lane == it.whose && is_it(it.kind)).map(|it| it.lane).collect()

@@ -1,4 +1,4 @@
-//! The votes that a node has collected, as numbers. They are read from its card.
+//! Vote counts, read from the card of the node that collects the votes.
 
 use super::card::{Card, Item, Tally};
 use super::wording::Phrase;
@@ -9,12 +9,12 @@ use crate::text::Text;
 const ANONYMOUS: Text = Text::new("{}/{}, needs {}", "{}/{}，需要 {}");
 
 pub struct Count {
-    /// A noun in the plural: `votes`.
+    /// A plural noun for what is counted, such as `votes`.
     pub label: Phrase,
     pub yes: usize,
     pub of: usize,
     pub needed: usize,
-    /// The voters that are known to be among `yes`.
+    /// The nodes that are known to have voted yes.
     pub voters: Vec<NodeId>,
 }
 

@@ -1,4 +1,4 @@
-//! What can be set in a protocol: switches, each with the famous mistake among its values, and numbers.
+//! A protocol's settings: switches, whose values may include well-known mistakes, and numeric quantities.
 
 mod read;
 
@@ -13,24 +13,24 @@ use crate::text::{Short, Text};
 /// A choice between named values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Switch {
-    /// As scripts write it.
+    /// The switch's name in scripts.
     pub name: &'static str,
     pub title: Text,
-    /// What it is about, in a sentence or two.
+    /// An explanation of the switch, in a sentence or two.
     pub gloss: Text,
-    /// The default is the first.
+    /// The possible values. The first is the default.
     pub values: &'static [Choice],
 }
 
 /// A value of a [`Switch`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Choice {
-    /// As scripts write it.
+    /// The value's name in scripts.
     pub name: &'static str,
     pub title: Text,
-    /// What comes of it, in a sentence or two.
+    /// The effect of this value, in a sentence or two.
     pub gloss: Text,
-    /// Whether it is the famous mistake.
+    /// Whether this value is a well-known design mistake.
     pub is_mistake: bool,
 }
 
@@ -39,7 +39,7 @@ pub const fn choice(name: &'static str, title: Text, gloss: Text) -> Choice {
     Choice { name, title, gloss, is_mistake: false }
 }
 
-/// The famous mistake among a switch's values.
+/// Defines a value of a switch that is a well-known design mistake.
 pub const fn mistake(name: &'static str, title: Text, gloss: Text) -> Choice {
     Choice { name, title, gloss, is_mistake: true }
 }
@@ -47,10 +47,10 @@ pub const fn mistake(name: &'static str, title: Text, gloss: Text) -> Choice {
 /// A time or a count within bounds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Quantity {
-    /// As scripts write it.
+    /// The quantity's name in scripts.
     pub name: &'static str,
     pub title: Text,
-    /// What it is about, in a sentence or two.
+    /// An explanation of the quantity, in a sentence or two.
     pub gloss: Text,
     pub range: Range,
 }
@@ -58,22 +58,19 @@ pub struct Quantity {
 /// The kind, default and bounds of a [`Quantity`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Range {
-    /// A span of time. If it can be zero, that turns it off.
+    /// A duration. If zero is allowed, it means "off".
     Time {
-        /// When nothing is said.
         default: Span,
-        /// The smallest.
+        /// The minimum, inclusive.
         least: Span,
-        /// The largest.
+        /// The maximum, inclusive.
         most: Span,
     },
-    /// A number of things.
     Count {
-        /// When nothing is said.
         default: u64,
-        /// The smallest.
+        /// The minimum, inclusive.
         least: u64,
-        /// The largest.
+        /// The maximum, inclusive.
         most: u64,
     },
 }
@@ -81,13 +78,12 @@ pub enum Range {
 /// Everything that can be set in one protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Knobs {
-    /// Its switches.
     pub switches: &'static [Switch],
-    /// Its quantities; the workload's.
+    /// The numeric settings, including those of the workload.
     pub quantities: &'static [Quantity],
 }
 
-/// Protocols that have it run a program that somebody brings.
+/// The minimum duration of `time.sleep()`. A protocol that has this setting runs a user's program.
 pub const SHORTEST_SLEEP: Quantity = Quantity {
     name: "shortest-sleep",
     title: Text::new("Shortest sleep", "最短休眠"),
@@ -100,12 +96,12 @@ pub const SHORTEST_SLEEP: Quantity = Quantity {
 };
 
 impl Knobs {
-    /// Whether the protocol runs a program that somebody brings.
+    /// Tells whether the protocol runs a user's program.
     pub fn run_programs(&self) -> bool {
         self.language().is_some()
     }
 
-    /// Returns the language of that program, as the built-in protocol with these switches declares it.
+    /// Returns the language of the user's program, as declared by the built-in protocol that has these switches.
     #[doc(hidden)]
     pub fn language(&self) -> Option<Language> {
         match descriptor::languages().find(|(_, entry)| entry.knobs.switches == self.switches) {
@@ -141,41 +137,41 @@ impl fmt::Display for Value {
     }
 }
 
-/// Prints as scripts write it.
+/// Formats the setting in script syntax, such as `fencing off`.
 impl fmt::Display for Setting {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", self.name, self.value)
     }
 }
 
-/// Why a setting was not taken.
+/// The reason why a setting was rejected.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SettingError {
-    /// The protocol has no such setting; these it has.
+    /// The protocol has no setting with this name.
     Unknown {
-        /// What was asked for.
+        /// The unknown name.
         name: String,
-        /// What there is.
+        /// The names of the protocol's settings.
         known: Vec<&'static str>,
     },
-    /// The switch has no such value; these it has.
+    /// The switch has no such value.
     NoSuchValue {
-        /// Which switch.
+        /// The switch's name.
         name: &'static str,
-        /// What was asked for.
+        /// The rejected value.
         value: String,
-        /// What there is.
+        /// The valid values.
         values: Vec<&'static str>,
     },
-    /// The quantity is not of its kind, or out of bounds.
+    /// A quantity's value cannot be parsed, or is out of bounds.
     OutOfRange {
-        /// Which quantity.
+        /// The quantity's name.
         name: &'static str,
-        /// What was asked for.
+        /// The rejected value.
         value: String,
-        /// The smallest.
+        /// The minimum, inclusive.
         least: String,
-        /// The largest.
+        /// The maximum, inclusive.
         most: String,
     },
 }
@@ -198,17 +194,17 @@ impl fmt::Display for SettingError {
 
 impl std::error::Error for SettingError {}
 
-/// The settings of a protocol: every knob has a value, and each value fits its knob.
+/// A protocol's settings. Every switch and quantity has a valid value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
     knobs: Knobs,
-    /// By name.
+    /// The settings, sorted by name.
     all: Vec<Setting>,
     program: Option<Arc<Program>>,
 }
 
 impl Settings {
-    /// Sets every knob to its default.
+    /// Creates settings in which every switch and quantity has its default value.
     pub fn defaults(knobs: Knobs) -> Settings {
         let switches = knobs.switches.iter().map(|switch| switch.at(&switch.values[0]));
         let quantities = knobs.quantities.iter().map(|quantity| {
@@ -222,7 +218,7 @@ impl Settings {
         Settings { knobs, all, program: None }
     }
 
-    /// The program that somebody brought for the workers.
+    /// Returns the user's program, if there is one.
     pub fn program(&self) -> Option<&Arc<Program>> {
         self.program.as_ref()
     }
@@ -242,10 +238,10 @@ impl Settings {
         self.knobs
     }
 
-    /// Sets a knob by name.
+    /// Sets a switch or quantity by name.
     ///
     /// # Errors
-    /// Names the knob and what it can be.
+    /// Fails if the name is unknown or the value is invalid. The error lists what is allowed.
     pub fn set(&mut self, name: &str, value: &str) -> Result<(), SettingError> {
         let Knobs { switches, quantities } = self.knobs;
         let value = if let Some(switch) = switches.iter().find(|switch| switch.name == name) {
@@ -267,13 +263,14 @@ impl Settings {
         self.all.iter().copied()
     }
 
-    /// The settings that are not at their default.
+    /// Lists the settings that differ from their defaults.
     pub fn changed(&self) -> Vec<Setting> {
         let defaults = Settings::defaults(self.knobs).all;
         self.iter().zip(defaults).filter(|(it, default)| it != default).map(|(it, _)| it).collect()
     }
 
-    /// The same, where another protocol has the same settings; what it does not have stays behind.
+    /// Copies the changed settings to a protocol with other `knobs`, and drops those that it does not accept. Keeps the
+    /// user's program if the language is the same.
     pub fn under(&self, knobs: Knobs) -> Settings {
         let mut settings = Settings::defaults(knobs);
         for Setting { name, value, .. } in self.changed() {
@@ -325,10 +322,10 @@ impl Switch {
 }
 
 impl Quantity {
-    /// Reads a value.
+    /// Parses a value of this quantity.
     ///
     /// # Errors
-    /// The value is not of its kind, or out of bounds.
+    /// Fails if the value cannot be parsed, or is out of bounds.
     pub fn read(&self, value: &str) -> Result<Value, SettingError> {
         let out_of_range = |least: String, most: String| SettingError::OutOfRange {
             name: self.name,

@@ -1,4 +1,4 @@
-//! Faults that every protocol of an arena is put to.
+//! The fault scenarios with which every protocol of an arena is tested.
 
 use crate::ledger::Law;
 use crate::text::Text;
@@ -6,17 +6,17 @@ use crate::text::Text;
 pub struct Trials {
     pub title: Text,
     pub gloss: Text,
-    /// What is set in all of them, and what the customer asks for, as a script has it.
+    /// The script lines that all trials share: the settings and the customer's requests.
     pub script: &'static str,
-    /// What must not happen to the payment.
+    /// The laws that each trial is checked against.
     pub laws: &'static [Law],
-    /// A switch whose cure hides other mistakes.
+    /// A switch whose safe value hides other mistakes, such as `fencing`. They are tried together with its mistake.
     pub hides: Option<&'static str>,
     pub all: &'static [Trial],
     pub costs: Option<Costs>,
 }
 
-/// What the protocols cost when nothing goes wrong.
+/// A table of the protocols' costs in runs without faults.
 pub struct Costs {
     pub title: Text,
     pub gloss: Text,
@@ -31,35 +31,35 @@ pub struct Column {
     pub measure: Measure,
 }
 
-/// What is measured in a run without faults.
+/// A cost that is measured in a run without faults.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Measure {
-    /// Getting the lock, while others want it or not.
+    /// The cost of acquiring the lock, with or without contention.
     Lock { contended: bool },
-    /// Messages between the transfer service, the banks, and whoever helps them.
+    /// The number of messages between the transfer service, the banks and the protocol's other nodes.
     Messages,
-    /// How many of them follow from each other, one after the other.
+    /// The number of message delays: the length of the chain of messages in which each causes the next.
     Delays,
-    /// How often a node waits for its disk.
+    /// The number of times that a node waits for a disk sync.
     ForcedWrites,
-    /// For how long an account is locked.
+    /// The time for which an account is locked.
     Locked,
-    /// How long a pool takes for a batch, if its first worker is so many times slower.
+    /// The time that a pool needs for a batch, if its first worker is slower by the factor `slower`.
     Batch { slower: u8 },
-    /// How often the database is asked for a balance while nine people look at it: all at once, or when the cached one has
-    /// expired.
+    /// The number of database reads when nine people view one balance. They view it all at once or, with `expired`,
+    /// mostly just after the cached value has expired.
     Reads { expired: bool },
-    /// How often it is asked again for nine balances after a cache node has joined.
+    /// The number of additional database reads for nine balances after a cache node has joined.
     Moves,
 }
 
 #[derive(Debug)]
 pub struct Trial {
     pub name: &'static str,
-    /// Short enough for the head of a column.
+    /// A title that is short enough for a column heading.
     pub title: Text,
-    /// As a script has it. `{server}` is the protocol's first server, `{next}` its second, and `{partner}`
-    /// whom a client talks to. A protocol without them is not put to it.
+    /// The faults, in script syntax. `{server}` is the protocol's first server, `{next}` its second server, and
+    /// `{partner}` the node that a client talks to. A protocol that lacks such a node skips the trial.
     pub rules: &'static str,
 }
 

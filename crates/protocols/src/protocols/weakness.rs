@@ -1,4 +1,4 @@
-//! A protocol's classic failure, and the fixes that people try against it. Weak spots opens on them.
+//! A protocol's classic failure, and the fixes that people try. The Weak spots view shows these first.
 
 use std::fmt;
 
@@ -16,16 +16,16 @@ pub enum SpotFault {
     Crash(Span),
     CrashForGood,
     LostMessage,
-    /// A wire that adds this time to each message, for this long.
+    /// A slow link. The value is both the delay added to each message and the duration of the fault.
     SlowWire(Span),
     SecondRequest,
 }
 
 impl SpotFault {
-    /// The length of a fault unless a protocol has another. It outlasts the usual lease.
+    /// The duration of a fault, unless a protocol specifies another. It is longer than the usual lease.
     pub const USUAL_LENGTH: Span = Span::s(40);
 
-    /// Lists one of each kind.
+    /// Lists one fault of each kind.
     pub fn all(length: Span) -> [SpotFault; 6] {
         use SpotFault::*;
         [Pause(length), Crash(length), CrashForGood, LostMessage, SlowWire(length), SecondRequest]
@@ -38,7 +38,7 @@ impl SpotFault {
         }
     }
 
-    /// Returns the name of its kind. Both crashes have the same.
+    /// Returns the name of the fault's kind. `Crash` and `CrashForGood` have the same name.
     pub fn kind(self) -> &'static str {
         match self {
             Self::Pause(_) => "pause",
@@ -49,12 +49,13 @@ impl SpotFault {
         }
     }
 
-    /// Tells whether it is tried on each message, and not after each step.
+    /// Tells whether the fault is tried on each message, rather than after each step.
     pub fn hits_messages(self) -> bool {
         matches!(self, Self::LostMessage | Self::SlowWire(_))
     }
 
-    /// Reads `pause-40s`, also with spaces, capitals, or a script's word for the kind. Without a length, it has the `usual` one.
+    /// Parses a fault such as `pause-40s`. Also accepts spaces, capitals, and the names that scripts use. If the text
+    /// has no duration, uses `usual`.
     pub fn parse(text: &str, usual: Span) -> Option<SpotFault> {
         let mut text = text.to_ascii_lowercase();
         text.retain(|sign| !" -_=:+".contains(sign));
@@ -84,7 +85,7 @@ impl fmt::Display for SpotFault {
     }
 }
 
-/// A fault on a role that some protocols are known for, and what is done about it.
+/// A well-known weakness of some protocols: a fault on a kind of machine, and the fixes that people try.
 pub struct Weakness {
     pub protocols: &'static [&'static str],
     pub fault: SpotFault,
@@ -93,7 +94,7 @@ pub struct Weakness {
 }
 
 impl Weakness {
-    /// Lists those of a protocol, its classic failure first.
+    /// Lists a protocol's weaknesses, starting with its classic failure.
     pub fn of(entry: &'static Entry) -> impl Iterator<Item = &'static Weakness> {
         let all =
             Playground::of(entry.arena).into_iter().flat_map(|playground| playground.weaknesses);
@@ -109,16 +110,16 @@ pub(super) const fn weakness(
     Weakness { protocols, fault, role, remedies }
 }
 
-/// A change from one value of a setting to another, or from one protocol to another. It need not work.
+/// An attempted fix, which may not work: a change of one setting's value, or a change to another protocol.
 #[derive(Clone, Copy)]
 pub struct Remedy {
-    /// `None` for the protocol.
+    /// The setting to change, or `None` to change the protocol.
     pub setting: Option<&'static str>,
     pub without: &'static str,
     pub with: &'static str,
-    /// A better name than that of the value.
+    /// A title to show instead of the new value's name.
     pub title: Option<Text>,
-    /// A weakness that it brings, and that one fault does not show.
+    /// A weakness that the fix introduces, and that a single fault does not expose.
     pub caveat: Option<Text>,
 }
 

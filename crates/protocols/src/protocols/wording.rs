@@ -1,5 +1,5 @@
-//! What is said of messages, timers and state: declared where they are, in every language, and put into
-//! sentences by those who watch.
+//! Texts that describe messages, timers and state. Each type declares its own texts in every language, and the views
+//! build sentences from them.
 
 use std::fmt::{self, Display};
 
@@ -30,14 +30,14 @@ fn first_word(wire: &str) -> Phrase {
     wire.split([' ', ';']).next().unwrap_or_default().into()
 }
 
-/// A message, as it is on the wire and as a person understands it.
+/// A message's text on the wire, and its meaning in plain words.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageWords {
     pub wire: String,
-    /// What sending it means, as a clause without its subject; the first `{}` is who it goes to. `None`: its
-    /// text says enough.
+    /// A clause without a subject that says what the sender does. The first `{}` is the recipient. It is `None` if the
+    /// text on the wire is clear enough.
     pub means: Option<Phrase>,
-    /// What a terse text means, to stand beside it: `EN (miss)`. Empty where a language needs none.
+    /// An explanation shown beside a terse wire text, as in `EN (miss)`. Empty in a language that needs none.
     pub gloss: Option<Text>,
 }
 
@@ -46,13 +46,13 @@ impl MessageWords {
         MessageWords { wire: wire.into(), means: Some(means.into()), gloss: None }
     }
 
-    /// For `says!`: a call that passes two pointers is small, and there are many.
+    /// Creates the words for `says!`. Takes `means` by reference to keep the code of the many call sites small.
     #[inline(never)]
     pub fn constant(wire: String, means: &'static Text) -> MessageWords {
         MessageWords::new(wire, *means)
     }
 
-    /// A request to something that prints its own requests.
+    /// Creates the words for a message whose `Display` output is its text on the wire.
     pub fn of(wire: impl Display, means: Option<Text>) -> MessageWords {
         MessageWords { wire: printed(&wire), means: means.map(Phrase::from), gloss: None }
     }
@@ -62,14 +62,14 @@ impl MessageWords {
     }
 }
 
-/// A message whose text says enough.
+/// Creates the words for a message whose text on the wire needs no explanation.
 impl<T: Into<String>> From<T> for MessageWords {
     fn from(wire: T) -> MessageWords {
         MessageWords { wire: wire.into(), means: None, gloss: None }
     }
 }
 
-/// A message: its text on the wire, and what sending it means, in English and in Chinese.
+/// Describes a message by its text on the wire, and by what the sender does, in English and in Chinese.
 macro_rules! says {
     ($wire:literal, $en:literal, $zh:literal $(,)?) => {
         $crate::protocols::wording::MessageWords::constant(
@@ -85,37 +85,41 @@ pub trait Timed {
     fn words(&self) -> TimerWords;
 }
 
-/// The subject of the clause that tells of a timer's end. It decides how a sentence goes on with the node's deeds.
+/// The grammatical subject of the clause that says that a timer has fired. It decides how the sentence continues with
+/// the node's actions.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Subject {
-    /// `{it} gets no reply in time`
+    /// The node, as in `{it} gets no reply in time`.
     Node,
-    /// `{it}’s lease is over`
+    /// Something that belongs to the node, as in `{it}’s lease is over`.
     NodesOwn,
-    /// `{} expires at {it}`
+    /// The thing that the timer is for, as in `{} expires at {it}`.
     Thing,
-    /// `The money arrives at {it}`
+    /// Any other subject, as in `The money arrives at {it}`.
     Other,
 }
 
-/// A timer, as scripts write it and as people read it. In the words `{}` is what it is of, and `{it}` whose it
-/// is. If either is the subject of `fired`, the English begins with it.
+/// A timer's name in scripts, and the texts that describe it.
+///
+/// In the texts, `{}` is the thing that the timer is for, and `{it}` is the timer's node. If one of them is the subject
+/// of `fired`, the English text must begin with it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TimerWords {
     pub name: String,
-    /// What it is, in a few words, for a label.
+    /// A label of a few words.
     pub title: Text,
-    /// That it has ended, as a clause.
+    /// A clause that says that the timer has fired.
     pub fired: Text,
-    /// That it was set, to end `{after}` a while, as a clause without its subject; `None`: not worth saying.
+    /// A clause without a subject that says that the timer was set, with `{after}` for its duration. It is `None` if
+    /// setting the timer is not worth mentioning.
     pub set: Option<Text>,
     pub of: String,
-    /// Whether a lease ends with it, or whatever else is valid for a time.
+    /// Whether a lease, or something else with a limited lifetime, expires when the timer fires.
     pub ends_lease: bool,
 }
 
-/// As scripts write it.
+/// Writes the timer's name in scripts.
 impl fmt::Display for TimerWords {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.name)
@@ -135,7 +139,7 @@ impl TimerWords {
         }
     }
 
-    /// Ends the name with what the timer is of.
+    /// Sets the thing that the timer is for, such as a key, and appends it to the timer's name.
     pub fn of(mut self, of: impl Display) -> TimerWords {
         self.of = printed(&of);
         self.name.push_str(&self.of);
@@ -146,7 +150,7 @@ impl TimerWords {
         self.title.with([self.of.clone().into()])
     }
 
-    /// Reads the subject off the placeholders of `fired`. A field for it would break those who build this struct.
+    /// Infers the subject from the placeholders in `fired`. Adding a field for it would break users' struct literals.
     #[doc(hidden)]
     pub fn subject(&self) -> Subject {
         match self.fired.en.split_once("{it}") {
@@ -166,7 +170,7 @@ impl TimerWords {
     }
 }
 
-/// Somebody has not answered, and is asked again.
+/// Returns the words for a timer that retries an unanswered request.
 pub fn ask_again(of: impl Display) -> TimerWords {
     TimerWords::new(
         "ask-again-",
@@ -186,7 +190,7 @@ pub fn next_statement() -> TimerWords {
     )
 }
 
-/// Tells by its name whether a timer stands for a choice of who goes first, rather than for a time.
+/// Tells whether the timer with this name represents a scheduling choice, rather than a real delay.
 #[doc(hidden)]
 pub fn is_choice(timer: &str) -> bool {
     timer == "next" || timer.starts_with("choose-")

@@ -1,4 +1,4 @@
-//! What an actor can see and do while it handles an input.
+//! The context through which an actor reads its state and causes effects while it handles an input.
 
 use std::marker::PhantomData;
 
@@ -47,7 +47,7 @@ impl<'a, 'w, A: Actor> Cx<'a, 'w, A> {
         self.context.send(to, message);
     }
 
-    /// Starts a timer, or starts it anew, to end `after` this long by the node's own clock.
+    /// Starts or restarts a timer. It fires when the time `after` has passed on the node's own clock.
     pub fn set_timer(&mut self, timer: impl Into<A::Timer>, after: Span) {
         self.context.set_timer(Timer::new(timer.into()), after);
     }
@@ -57,7 +57,7 @@ impl<'a, 'w, A: Actor> Cx<'a, 'w, A> {
         self.context.cancel_timer(&Timer::new(timer.into()));
     }
 
-    /// Stops a timer. Returns what was left of it, if it ran.
+    /// Cancels a timer and returns its remaining time, or `None` if it was not running.
     pub fn take_timer(&mut self, timer: impl Into<A::Timer>) -> Option<Span> {
         let timer = Timer::new(timer.into());
         let left = self.context.remaining(&timer);
@@ -72,7 +72,8 @@ impl<'a, 'w, A: Actor> Cx<'a, 'w, A> {
 
     /// Returns the time left on a running timer, by the node's own clock.
     ///
-    /// A search then computes this step anew for every such time, so prefer [`Cx::is_set`] where that is enough.
+    /// A search must then recompute this step for every distinct remaining time, so prefer [`Cx::is_set`] where that is
+    /// enough.
     pub fn remaining(&self, timer: impl Into<A::Timer>) -> Option<Span> {
         self.context.remaining(&Timer::new(timer.into()))
     }
@@ -105,7 +106,7 @@ impl<'a, 'w, A: Actor> Cx<'a, 'w, A> {
         self.context.draw(low, high)
     }
 
-    /// Draws a span to break a tie among `of` nodes, of which this is the `nth`.
+    /// Draws a random span that breaks a tie between nodes. `of` is their number, and `nth` is this node's index.
     pub fn draw_apart(&mut self, low: Span, high: Span, nth: u8, of: u8) -> Span {
         self.context.draw_apart(low, high, nth, of)
     }

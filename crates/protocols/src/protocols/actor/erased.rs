@@ -1,4 +1,4 @@
-//! An actor without its types.
+//! Type-erased actors.
 
 use super::opaque::{Memory, Message, Stored, Timer};
 use super::{Actor, Cursor, Cx, Seen, Source, System};
@@ -7,7 +7,7 @@ use crate::ledger::Score;
 use crate::protocols::Glance;
 use crate::protocols::card::{Card, Machine};
 
-/// What [`Actor`] is to those who do not know its types.
+/// The type-erased form of [`Actor`].
 pub trait AnyActor: Send + Sync {
     fn new_disk(&self) -> Stored;
     fn boot(&self, system: &System, cx: &mut Context<'_, System>) -> Memory;
@@ -22,7 +22,7 @@ pub trait AnyActor: Send + Sync {
     fn glance(&self, id: NodeId, node: &NodeOf<System>) -> Glance;
     fn report(&self, id: NodeId, node: &NodeOf<System>, score: &mut Score);
 
-    /// Reports, and returns whether that may have depended on how much time a timer has left.
+    /// Adds the node's part to `score`. Returns whether that part may depend on a timer's remaining time.
     fn report_by_time(&self, id: NodeId, node: &NodeOf<System>, score: &mut Score) -> bool {
         self.report(id, node, score);
         true

@@ -1,16 +1,16 @@
-//! Actors: what runs on the nodes. A protocol is a handful of them.
+//! Actors: the programs that run on the nodes. A protocol consists of a few actors.
 //!
-//! Every protocol is a [`System`] to the kernel, whatever its actors keep and say: their own types are
-//! hidden behind pointers (`opaque`). So kernel, search and page are compiled once, not once a protocol,
-//! and the search is as fast as a generic one.
+//! The kernel sees every protocol as a [`System`], because the types of the actors' state and messages are erased (see
+//! `opaque`). So the kernel, the search and the page are compiled once rather than for each protocol, and the search is
+//! as fast as a generic one.
 //!
 //! # Disks and clocks
-//! A crash loses the latest unsynced writes first, as a log is read up to its first gap. An actor whose files can
-//! contradict each other models that itself, as the write-ahead log does with its cache of pages.
+//! A crash loses the latest unsynced writes first, just as a log is read only up to its first gap. An actor whose files
+//! can contradict each other must model that itself, as the write-ahead log does with its page cache.
 //!
-//! A wrong clock counts only where it is compared with another. An actor that tells others the time keeps its clock's
-//! `Offset` on its disk. No other has one, so setting its clock makes no new worlds. A date that several clocks judge
-//! is a `Deadline`.
+//! A wrong clock matters only where it is compared with another clock. An actor that sends its time to others keeps its
+//! clock's `Offset` on its disk. Other actors store no offset, so setting their clocks creates no new states. A date
+//! that is compared with several clocks is a `Deadline`.
 
 mod context;
 mod erased;
@@ -52,12 +52,12 @@ pub trait Actor: Send + Sync + Sized + 'static {
     type Memory: Data;
     /// The state that survives a crash, once it is synced.
     type Disk: Data + Dated;
-    /// The node's timers. Those due together fire in the order of this type.
+    /// The node's timers. Timers that are due at the same time fire in this type's sort order.
     type Timer: Data + Ord + Timed;
 
-    /// Returns the disk before the first start. Every actor must implement this, unless it has the older [`Actor::format`].
+    /// Returns the disk's initial content. An actor must implement either this or the older [`Actor::format`].
     fn new_disk(&self) -> Self::Disk {
-        // Each default calls the other. An actor with neither gets a message, not a stack overflow.
+        // The two defaults call each other. If an actor implements neither, panic before the stack overflows.
         thread_local!(static FORMATTING: Cell<Option<TypeId>> = const { Cell::new(None) });
         let (this, outer) = (Some(TypeId::of::<Self>()), FORMATTING.take());
         assert!(this != outer, "{} must implement Actor::new_disk", type_name::<Self>());
@@ -74,10 +74,10 @@ pub trait Actor: Send + Sync + Sized + 'static {
         self.new_disk()
     }
 
-    /// Starts, for the first time or after a crash.
+    /// Starts the node, for the first time or after a crash, and returns its initial memory.
     fn boot(&self, cx: &mut Cx<'_, '_, Self>) -> Self::Memory;
 
-    /// Handles a message, or what somebody outside asks for, which comes from the node itself.
+    /// Handles a message or an external command. For a command, `from` is the node itself.
     fn on_message(
         &self,
         memory: &mut Self::Memory,
@@ -109,7 +109,7 @@ pub trait Actor: Send + Sync + Sized + 'static {
     /// Adds the node's bookings and claims to the score that the laws judge.
     fn report(&self, _node: &Seen<'_, Self>, _score: &mut Score) {}
 
-    /// Adds the booking that a message on its way to the node will bring about. Asked only while the books do not balance.
+    /// Adds the booking that a message in flight to this node will cause. Called only while the books do not balance.
     fn report_arriving(&self, _node: &Seen<'_, Self>, _message: &Message, _score: &mut Score) {}
 
     /// Lists what the stage shows of the node. By default, the first rows of its glance.
@@ -117,7 +117,7 @@ pub trait Actor: Send + Sync + Sized + 'static {
         self.glance(node).into()
     }
 
-    /// Names the kind of machine, where the node's role does not tell it.
+    /// Returns the kind of machine, if it differs from the default for the node's role.
     fn machine(&self) -> Option<Machine> {
         None
     }
@@ -127,13 +127,13 @@ pub trait Actor: Send + Sync + Sized + 'static {
         None
     }
 
-    /// Returns the node's place in its [`Actor::source`], while it runs that.
+    /// Returns the node's position in its [`Actor::source`], while that program is running.
     fn cursor(&self, _node: &Seen<'_, Self>) -> Option<Cursor> {
         None
     }
 }
 
-/// A node at one moment.
+/// A read-only view of a node at one moment.
 pub struct Seen<'a, A: Actor> {
     pub id: NodeId,
     pub memory: Option<&'a A::Memory>,
@@ -143,7 +143,7 @@ pub struct Seen<'a, A: Actor> {
 }
 
 impl<A: Actor> Seen<'_, A> {
-    /// What is left of a timer by the node's own clock, if it runs.
+    /// Returns the time left on a running timer, by the node's own clock.
     pub fn remaining(&self, timer: &A::Timer) -> Option<Span> {
         self.has_read_time.set(true);
         (self.remaining)(timer)

@@ -1,4 +1,4 @@
-//! Values whose type only their own actor knows.
+//! Type-erased memory, disks, messages and timers. Only the actors know the concrete types.
 
 use std::any::{Any, type_name};
 use std::cmp::Ordering;
@@ -10,16 +10,16 @@ use super::Data;
 use crate::kernel::{Countdown, Dated, Jump, Rate, Shared, Span};
 use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded};
 
-/// A shared value behind what is known of it: one of the traits below.
+/// A shared, type-erased value. `T` is a trait object of one of this module's traits.
 pub struct Opaque<T: ?Sized>(Arc<T>);
 
-/// What a crash destroys.
+/// A node's type-erased memory, which a crash destroys.
 pub(super) type Memory = Opaque<dyn Value>;
-/// What a crash leaves.
+/// The type-erased content of a node's disk.
 pub(super) type Stored = Opaque<dyn Lasting>;
-/// What nodes say to each other.
+/// A type-erased message between nodes.
 pub type Message = Opaque<dyn Saying>;
-/// What a node waits for.
+/// A type-erased timer.
 pub(super) type Timer = Opaque<dyn Waiting>;
 
 pub trait Value: Any + Send + Sync {
@@ -31,7 +31,7 @@ pub trait Value: Any + Send + Sync {
 }
 
 impl<T: Data> Value for T {
-    /// For tests. Without this condition a release would hold the code to print every state.
+    /// Formats the value in debug builds only, for tests. This keeps every state's `Debug` code out of release builds.
     fn debug(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if cfg!(debug_assertions) { self.fmt(f) } else { f.write_str("…") }
     }
@@ -154,7 +154,7 @@ impl Timer {
 }
 
 impl<T: ?Sized + Value> Opaque<T> {
-    /// The value, if it is of this type.
+    /// Returns the value if its type is `U`.
     pub fn get<U: 'static>(&self) -> Option<&U> {
         self.0.any().downcast_ref()
     }
@@ -204,7 +204,7 @@ impl<T: ?Sized + Value> PartialEq for Opaque<T> {
         Arc::ptr_eq(&self.0, &other.0) || self.0.equals(other.0.any())
     }
 
-    /// Compares fingerprints, as the search does with whole states. That spares the page a comparison for every type.
+    /// Compares fingerprints, as the search does with whole states, so that the page needs no `eq` code for each type.
     #[cfg(small)]
     fn eq(&self, other: &Self) -> bool {
         let key = |value: &Self| (value.0.any().type_id(), crate::kernel::Fingerprint::of(value));
@@ -254,7 +254,7 @@ impl Dated for Stored {
     }
 }
 
-// Not `for Message`: rustdoc would omit it, and `make compatible` would miss it.
+// The alias `Message` is avoided here: rustdoc would omit the impl, and `make compatible` would not find it.
 impl Dated for Opaque<dyn Saying> {
     fn is_dated(&self) -> bool {
         self.0.dated()

@@ -21,7 +21,7 @@ pub struct Cursor {
     /// Whether that line has yet to run.
     #[doc(hidden)]
     pub is_ready: bool,
-    /// The variables of Python: name and value. Those of SQL are in each step's `Trail`.
+    /// The name and value of each Python variable. SQL variables are in each step's `Trail` instead.
     #[doc(hidden)]
     pub values: Vec<(String, String)>,
 }

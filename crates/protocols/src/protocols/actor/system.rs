@@ -1,4 +1,4 @@
-//! The actors of a run and what links them: the one protocol that the kernel knows.
+//! The actors of a run and their links. Together they implement the kernel's `Protocol`.
 
 use std::fmt;
 use std::sync::Arc;
@@ -17,7 +17,7 @@ use crate::protocols::{Glance, Role};
 /// A node: its name in scripts, its role, and the actor that runs on it.
 #[derive(Clone)]
 pub struct Member {
-    /// Lower case, unique.
+    /// The node's name, which is unique and in lower case.
     pub name: String,
     pub role: Role,
     pub actor: Arc<dyn AnyActor>,
@@ -30,20 +30,20 @@ impl Member {
     }
 }
 
-/// The repeated clicks that a run takes in all.
+/// The maximum number of repeated submissions in a run.
 const MOST_REPEATS: usize = 3;
 
 #[derive(Clone)]
 pub struct System {
-    /// What all the rest was made from.
+    /// The settings from which the system was built.
     settings: Settings,
     pub members: Vec<Member>,
-    /// From each node to each, in order.
+    /// The link for each pair of nodes, ordered by sender and then by receiver.
     pub links: Vec<Link>,
-    /// What somebody outside can ask for, and of which node.
+    /// The external commands, each with the node that receives it.
     pub commands: Vec<(NodeId, Message)>,
     pub laws: &'static [Law],
-    /// See `System::interleaving`.
+    /// Whether timers that are due at the same time may fire in any order. See `System::interleaving`.
     #[doc(hidden)]
     pub interleaves: bool,
     pub(crate) dialect: &'static Dialect,
@@ -79,7 +79,7 @@ impl System {
         }
     }
 
-    /// Offers [further commands](Protocol::further_commands), of which a run takes `most` in all.
+    /// Offers [further commands](Protocol::further_commands). `most` limits how many of them a run accepts.
     pub(crate) fn taking(self, further: Vec<(NodeId, Message)>, most: usize) -> System {
         System { further, most_further: most, ..self }
     }
@@ -89,7 +89,7 @@ impl System {
         System { repeats: true, most_further: MOST_REPEATS, ..self }
     }
 
-    /// Makes the order of timers that are due together a free choice: of a search, or of a person who schedules.
+    /// Lets the search or the user choose the order of timers that are due at the same time.
     pub(crate) fn interleaving(self) -> System {
         System { interleaves: true, ..self }
     }
@@ -165,7 +165,7 @@ impl System {
     }
 }
 
-/// What all nodes report.
+/// Collects the reports of all nodes into one score.
 pub fn score(world: &World) -> Score {
     let under_way = world.network().flights().next().is_some();
     let mut score = Score { under_way, ..Score::default() };

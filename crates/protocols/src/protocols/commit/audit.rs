@@ -1,8 +1,8 @@
-//! The auditor: reads the balances of all banks at once, and adds up. The total counts only if every bank has
-//! kept its read lock until all were read.
+//! The auditor, which reads the balances of all banks and adds them up. The total is valid only if every bank has kept
+//! its read lock until all balances were read.
 //!
-//! That is two-phase commit as R* has it for those who only read: asked to prepare (`AUDITED`), a bank lets
-//! go of its lock and votes (`KEPT`). It logs nothing, and there is no second phase.
+//! This is the read-only case of two-phase commit in R*. When asked to prepare (`AUDITED`), a bank releases its lock
+//! and votes (`KEPT`). It logs nothing, and there is no second phase.
 
 use litemap::LiteMap;
 
@@ -17,7 +17,7 @@ use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::text::Text;
 
-/// After so long the auditor lets the banks go on.
+/// The time after which the auditor gives up, and tells the banks to release their locks.
 const PATIENCE: Span = Span::s(10);
 
 #[derive(Clone, Copy, Debug)]
@@ -25,7 +25,7 @@ pub struct Auditor {
     pub workload: Workload,
 }
 
-/// What the customer of an audit asks for.
+/// The command that starts an audit.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Begin;
 
@@ -67,7 +67,7 @@ impl Timed for GiveUp {
     }
 }
 
-/// The balances heard so far, and whether the bank has confirmed that it kept its lock.
+/// The balances received so far, each with whether its bank has confirmed that it kept the read lock.
 type Heard = LiteMap<NodeId, (Cents, bool)>;
 type Context<'a, 'w> = Cx<'a, 'w, Auditor>;
 
@@ -80,7 +80,7 @@ impl Actor for Auditor {
         Report::NotBegun
     }
 
-    /// An audit that a crash has cut short is over.
+    /// Abandons an audit that a crash has interrupted.
     fn boot(&self, cx: &mut Context) -> Heard {
         if matches!(cx.disk(), Report::Begun | Report::Unconfirmed) {
             self.let_go(Report::NotBegun, cx);

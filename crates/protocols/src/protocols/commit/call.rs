@@ -1,4 +1,4 @@
-//! What is asked of all accounts together.
+//! The calls on the accounts of all banks, which are treated as one shared object.
 
 use super::FIRST_BANK;
 use crate::ledger::{Cents, PaymentId};
@@ -30,7 +30,7 @@ pub(super) static AUDIT: Call = Call {
     answers: &[Text::new("{money}", "{money}")],
 };
 
-/// The customer of this bank spends what the transfer has brought.
+/// Records that this bank's customer spends the money received from `transfer`.
 pub(super) fn spend<A: Actor>(transfer: PaymentId, amount: Cents, cx: &mut Cx<'_, '_, A>) {
     let mut parts = vec![0; usize::from(cx.me().0 - FIRST_BANK)];
     parts.push(-amount.0);

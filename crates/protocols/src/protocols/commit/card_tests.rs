@@ -1,4 +1,4 @@
-//! The cards of a run show what it is about.
+//! Tests that the nodes' cards show the important state of a run.
 
 use super::{outbox, seata_at, tcc, two_phase};
 use crate::kernel::{Action, NodeId, Seed, Step};
@@ -8,7 +8,7 @@ use crate::protocols::settings::Settings;
 use crate::protocols::simulation::Simulation;
 use crate::protocols::wording::Phrase;
 
-/// A run that is followed by reading its cards.
+/// A run that a test steps through while it checks the cards.
 pub(crate) struct Story(Simulation);
 
 impl Story {
@@ -32,7 +32,7 @@ impl Story {
         self.0.advance(step, &mut Seed::Least.rng(0)).expect("a possible step");
     }
 
-    /// Plays until the node's card reads `memory | disk`, and fails if it never does.
+    /// Runs until the node's card matches `expected`, written as `memory | disk`. Panics if that never happens.
     #[track_caller]
     pub(crate) fn reaches(&mut self, name: &str, expected: &str) {
         let mut seen = Vec::new();

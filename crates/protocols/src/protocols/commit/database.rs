@@ -1,4 +1,4 @@
-//! The database of a bank that can promise: one account with its lock, and a log.
+//! The database of a bank that supports prepared transactions: one account with its lock, and a log.
 //!
 //! Two-phase commit, XA, three-phase commit and Paxos Commit share it. Their banks differ in who decides, and in
 //! what they do while they are in doubt.
@@ -22,7 +22,7 @@ use crate::text::Text;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Transaction {
     pub transfer: PaymentId,
-    /// How often the coordinator had been started: after a crash it must not use a number again.
+    /// The number of times that the coordinator had started. It prevents the reuse of an id after a crash.
     pub epoch: u8,
 }
 
@@ -32,7 +32,7 @@ pub enum Decision {
     Abort,
 }
 
-/// On disk: the account and the log, so that one write changes both.
+/// A bank's disk. It holds both the balance and the log, so that one write changes them atomically.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Database {
     pub balance: Cents,
@@ -45,7 +45,7 @@ enum Record {
     Outcome(Transaction, Decision),
 }
 
-/// In memory: who has locked the account, and who waits for it.
+/// The account's lock, kept in memory: its holder, and the requests that wait for it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct AccountLock {
     holder: Option<Holder>,
@@ -55,11 +55,11 @@ pub struct AccountLock {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Holder {
     Auditor,
-    /// In doubt.
+    /// A transaction that is prepared and waits for the decision.
     Prepared(Transaction),
 }
 
-/// The timer of a bank in doubt: the decision is late.
+/// The timer that fires when a bank in doubt has waited too long for the decision.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct InDoubtFor;
 
@@ -75,7 +75,7 @@ impl Timed for InDoubtFor {
     }
 }
 
-/// `7.1`
+/// Formats the transfer and the epoch, such as `7.1`.
 impl fmt::Display for Transaction {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}.{}", self.transfer, self.epoch)
@@ -100,7 +100,7 @@ impl fmt::Display for Decision {
 }
 
 impl Decision {
-    /// What telling it means.
+    /// Returns the clause that describes sending this decision.
     pub fn told(self) -> Text {
         match self {
             Decision::Commit => Text::new("tells {} to commit", "通知 {} 提交"),
@@ -108,7 +108,7 @@ impl Decision {
         }
     }
 
-    /// As a log has it.
+    /// Returns the text of this decision's log record.
     pub fn logged(self, txn: Transaction) -> Phrase {
         let ended = match self {
             Decision::Commit => Text::new("committed {}", "已提交 {}"),
@@ -117,7 +117,7 @@ impl Decision {
         ended.with([txn.into()])
     }
 
-    /// A coordinator decides.
+    /// Returns the event that a coordinator emits when it makes this decision.
     pub fn event(self, transfer: PaymentId) -> Event {
         let verb = match self {
             Decision::Commit => &event::COMMITS,
@@ -126,7 +126,7 @@ impl Decision {
         verb.of([transfer.into()])
     }
 
-    /// What the customer hears.
+    /// Returns the answer for the customer.
     pub fn answer(self, transfer: PaymentId) -> Request {
         match self {
             Decision::Commit => Request::Done(transfer),
@@ -134,7 +134,7 @@ impl Decision {
         }
     }
 
-    /// Makes a coordinator's record of it.
+    /// Returns the item that shows this decision on the coordinator's card.
     pub(super) fn slip(self, transfer: PaymentId) -> Item {
         let stamp = if self == Decision::Commit { Stamp::Done } else { Stamp::Refused };
         items::transfer(transfer, self, stamp)
@@ -153,7 +153,7 @@ impl Database {
         })
     }
 
-    /// What was promised and has no outcome.
+    /// Returns the transaction that is prepared and has no outcome yet.
     pub fn in_doubt(&self) -> Option<Transaction> {
         self.records.iter().find_map(|record| match record {
             Record::Prepared(txn, _) if self.outcome_of(*txn).is_none() => Some(*txn),
@@ -176,7 +176,8 @@ impl Database {
         promise.unwrap_or_default()
     }
 
-    /// What was done of a transfer. If nothing was, what is promised, or what became of the last attempt.
+    /// Lists a transfer's committed bookings. If there are none, yields the prepared booking, or else the outcome of
+    /// the last attempt.
     fn bookings(&self, transfer: PaymentId) -> impl Iterator<Item = (Cents, Booked)> {
         let of = |record: &Record| match *record {
             Record::Prepared(_, amount) => (amount, Booked::Pending),
@@ -205,7 +206,7 @@ impl Database {
         std::iter::once(balance).chain((1..).zip(&self.records).map(record)).collect()
     }
 
-    /// The bank at a glance. After a crash there is no `account` in memory.
+    /// Summarises the bank's state. `account` is `None` while the bank is down.
     pub fn glance(&self, account: Option<&AccountLock>, customer: &Account) -> Glance {
         Glance {
             badge: account.and_then(AccountLock::badge).map(Phrase::from),
@@ -228,8 +229,8 @@ impl Database {
         }
     }
 
-    /// Shows the account and each transfer's promise. The stage shows a bank's doubt, so the lock is added only
-    /// when somebody waits for it.
+    /// Builds a card with the account and the state of each transfer. The stage already shows that a bank is in doubt,
+    /// so the lock is added only when another node waits for it.
     pub(super) fn card(
         &self,
         account: Option<&AccountLock>,
@@ -261,11 +262,11 @@ impl Database {
     }
 }
 
-/// A bank that asks what was decided while it is in doubt.
+/// The memory of a bank that asks for the decision while it is in doubt.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Bank {
     pub account: AccountLock,
-    /// How often it has asked.
+    /// The counter of the bank's inquiries about the decision.
     pub inquiries: u8,
 }
 
@@ -276,7 +277,8 @@ impl AsMut<AccountLock> for Bank {
 }
 
 impl Bank {
-    /// After a crash, what was promised and has no outcome is in doubt again. The bank waits so long to be told.
+    /// Rebuilds the memory after a crash. A prepared transaction without an outcome is in doubt again, and the bank
+    /// waits for its decision with the time-out `patience`.
     pub fn recover(
         patience: Span,
         cx: &mut Cx<impl Actor<Disk = Database, Timer = InDoubtFor>>,
@@ -288,7 +290,7 @@ impl Bank {
         Bank { account, inquiries: 0 }
     }
 
-    /// Does or drops what was promised, and lets in what has waited.
+    /// Commits or aborts the prepared transaction, and then handles the requests that waited for the lock.
     pub fn finish<A: Actor<Memory = Bank, Disk = Database, Timer = InDoubtFor>>(
         &mut self,
         actor: &A,
@@ -303,7 +305,7 @@ impl Bank {
     }
 }
 
-/// What the auditor wants of a bank, after all else that it may be asked.
+/// Handles the auditor's messages and ignores all others. A bank calls this after matching its own messages.
 pub fn on_audit<A: Actor<Disk = Database, Memory: AsMut<AccountLock>>>(
     actor: &A,
     bank: &mut A::Memory,
@@ -326,7 +328,7 @@ pub fn on_audit<A: Actor<Disk = Database, Memory: AsMut<AccountLock>>>(
     }
 }
 
-/// Lets in what has waited, until the account is locked again.
+/// Handles the requests that waited for the lock. Once one of them locks the account, the others wait again.
 pub fn let_in<A: Actor>(
     actor: &A,
     bank: &mut A::Memory,
@@ -338,7 +340,7 @@ pub fn let_in<A: Actor>(
     }
 }
 
-/// Logs the outcome. If it is to commit, the account changes in the same write.
+/// Logs the outcome, and syncs it if `forced` is true. A commit changes the balance in the same write.
 pub fn end<A: Actor<Disk = Database>>(
     txn: Transaction,
     decision: Decision,
@@ -352,7 +354,7 @@ pub fn end<A: Actor<Disk = Database>>(
 }
 
 impl AccountLock {
-    /// After a crash, what is in doubt is locked again.
+    /// Restores the lock of the transaction that is in doubt after a crash.
     pub fn recover(database: &Database) -> AccountLock {
         AccountLock { holder: database.in_doubt().map(Holder::Prepared), waiting: Vec::new() }
     }
@@ -361,7 +363,7 @@ impl AccountLock {
         self.holder.is_none()
     }
 
-    /// The transaction that is in doubt.
+    /// Returns the prepared transaction that holds the lock, if any.
     pub fn in_doubt(&self) -> Option<Transaction> {
         match self.holder {
             Some(Holder::Prepared(txn)) => Some(txn),
@@ -378,7 +380,7 @@ impl AccountLock {
         self.waiting.retain(|(from, message)| keep(*from, message));
     }
 
-    /// Does or drops what was promised, and frees the account, for those who have waited.
+    /// Commits or aborts the prepared transaction and releases the lock. Returns the requests that waited for the lock.
     #[must_use]
     pub fn finish<A: Actor<Disk = Database>>(
         &mut self,
@@ -395,15 +397,18 @@ impl AccountLock {
         self.free()
     }
 
-    /// Frees the account, for those who have waited.
+    /// Releases the lock, and returns the requests that waited for it.
     #[must_use]
     pub fn free(&mut self) -> Vec<(NodeId, Message)> {
         self.holder = None;
         std::mem::take(&mut self.waiting)
     }
 
-    /// Promises to change the account, if it can, and locks it. What could break the promise must be on disk
-    /// before anybody hears of it: `forced`.
+    /// Prepares the transaction and locks the account. Returns `false` if the balance is too low or the transaction has
+    /// already ended.
+    ///
+    /// If `forced` is true, syncs the log record. The record must be on disk before the bank votes, or a crash could
+    /// break the promise.
     pub fn promise<A: Actor<Disk = Database>>(
         &mut self,
         txn: Transaction,
@@ -423,14 +428,15 @@ impl AccountLock {
         can
     }
 
-    /// The auditor may read on: nothing changes until it is done.
+    /// Locks the account for the auditor and sends the balance, which cannot change until the audit ends.
     pub fn on_read<A: Actor<Disk = Database>>(&mut self, from: NodeId, cx: &mut Cx<'_, '_, A>) {
         self.holder = Some(Holder::Auditor);
         let balance = cx.disk().balance;
         cx.send(from, Audit::Balance(balance));
     }
 
-    /// The audit is over, even if it still waits for the account. Tells whether the account is to be freed.
+    /// Ends the audit, even if its read still waits for the lock. Returns whether the auditor holds the lock, which the
+    /// caller must then release.
     pub fn on_audited<A: Actor>(&mut self, from: NodeId, cx: &mut Cx<'_, '_, A>) -> bool {
         self.waiting.retain(|(who, _)| *who != from);
         let kept = self.holder == Some(Holder::Auditor);

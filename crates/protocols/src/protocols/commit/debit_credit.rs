@@ -1,9 +1,9 @@
-//! Debit, then credit: a service that knows no protocol.
+//! Debit, then credit: a service without a commit protocol.
 //!
-//! It takes the money at the first bank, and when that is done, gives it at the others. If it crashes in
-//! between, nobody remembers: 100.00 are gone. When the customer asks again, they are taken once more.
+//! The service debits the account at the first bank, and then credits the accounts at the others. If it crashes in
+//! between, no node remembers the transfer, and 100.00 is lost. When the customer retries, the money is debited again.
 //!
-//! This is the smallest protocol of the arena, and shows what the others are for.
+//! This is the arena's smallest protocol. It shows the problem that the others solve.
 
 use super::local::{Key, LocalBank, Request};
 use super::wire::Request as Customer;
@@ -46,9 +46,9 @@ struct Service {
 type Context<'a, 'w> = Cx<'a, 'w, Service>;
 
 impl Actor for Service {
-    /// How many transfers are under way.
+    /// The number of transfers in progress.
     type Memory = u8;
-    /// How many it has begun. A real service draws random identifiers instead.
+    /// The number of attempts started, used as their id. A real service generates random ids instead.
     type Disk = u8;
     type Timer = Never;
 
@@ -94,7 +94,7 @@ impl Actor for Service {
 }
 
 impl Service {
-    /// A customer wants the transfer.
+    /// Starts a new attempt at the transfer: asks the first bank to debit the payer.
     fn debit(&self, under_way: &mut u8, cx: &mut Context) {
         *under_way = under_way.saturating_add(1);
         cx.write(|begun| *begun = begun.wrapping_add(1));
@@ -103,7 +103,7 @@ impl Service {
         self.book(self.workload.banks().next(), key, cx);
     }
 
-    /// A bank has done its part: the next one is asked, or the customer told.
+    /// Asks the next bank to credit its customer. After the last bank, reports that the transfer is done.
     fn credit(&self, under_way: &mut u8, key: Key, from: NodeId, cx: &mut Context) {
         let next = self.workload.banks().find(|bank| *bank > from);
         if next.is_none() {
@@ -113,7 +113,7 @@ impl Service {
         self.book(next, key, cx);
     }
 
-    /// Alice cannot pay.
+    /// Declines the transfer, because alice cannot pay.
     fn decline(&self, under_way: &mut u8, cx: &mut Context) {
         *under_way = under_way.saturating_sub(1);
         self.answer(Customer::Declined(self.transfer), cx);

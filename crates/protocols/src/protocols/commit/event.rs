@@ -1,4 +1,4 @@
-//! What the nodes of the arena tell the people who watch.
+//! The events that the nodes of the Commit arena emit.
 
 use crate::protocols::event::Verb;
 use crate::text::Text;
@@ -27,7 +27,7 @@ pub static VERBS: [&Verb; 21] = [
     &TOTALS,
 ];
 
-/// The arena's verbs. The length of [`VERBS`] is a part of its released type.
+/// All of the arena's verbs. [`VERBS`] cannot grow, because its length is part of its released type.
 pub(super) static ALL: [&Verb; 23] = {
     let mut all = [&BARS; 23];
     all.split_at_mut(VERBS.len()).0.copy_from_slice(&VERBS);

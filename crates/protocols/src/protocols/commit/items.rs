@@ -14,7 +14,7 @@ pub(super) const SPENT: Text = Text::new("spent", "已花掉");
 pub(super) const TOTAL: Text = Text::new("total", "总额");
 pub(super) const IN_OUTBOX: Text = Text::new("in outbox", "在消息表中");
 
-/// Makes the slip that says how far a transfer is, or what it has booked.
+/// Creates the slip that shows a transfer's status or its booked amount.
 pub(super) fn transfer(id: PaymentId, value: impl Into<Phrase>, stamp: Stamp) -> Item {
     Slip::new(phrase!("transfer {}", "转账 #{}", id), value, stamp).about(id).into()
 }
@@ -34,7 +34,7 @@ pub(super) fn phase(number: u8, message: impl Into<Phrase>) -> Item {
     Item::fact(phrase!("phase {}", "阶段 {}", number), message)
 }
 
-/// Tallies the banks' answers where all are needed: each has said yes, unless it is `missing`.
+/// Creates a tally that needs a yes from every bank. Each bank that is not in `missing` has said yes.
 pub(super) fn answers(label: Text, workload: Workload, missing: &[NodeId]) -> Item {
     let vote = |bank| (bank, (!missing.contains(&bank)).then_some(true));
     let votes = workload.banks().map(vote).collect();

@@ -1,4 +1,4 @@
-//! What must hold of a transfer between banks.
+//! The laws for a transfer between banks.
 
 use crate::ledger::{Booked, Claimed, Fact, Law, Payment, Settlement, Verdict, settled};
 use crate::text::Text;
@@ -13,7 +13,7 @@ pub const LAWS: [Law; 7] = [
     Law::EVERY_TRANSFER_IS_SETTLED,
 ];
 
-/// For protocols that promise isolation, too.
+/// The laws for protocols that also guarantee isolation.
 pub const ISOLATED: [Law; 8] = [
     LAWS[0],
     LAWS[1],
@@ -25,7 +25,7 @@ pub const ISOLATED: [Law; 8] = [
     LAWS[6],
 ];
 
-/// For customers who may share a limit, too.
+/// All of the arena's laws, including isolation and the shared limit.
 pub const ALL_LAWS: [Law; 9] = [
     LAWS[0],
     LAWS[1],
@@ -70,7 +70,7 @@ impl Law {
             let fact = |transfer: &Payment| {
                 let done = transfer.times() > 0;
                 let refused = transfer.booked(Booked::Refused).next().is_some();
-                // What is still pending is late, not lost.
+                // A pending booking is late, not lost.
                 let pending = transfer.booked(Booked::Pending).next().is_some();
                 let split = done && (refused || over && !pending && !is_whole(transfer));
                 let value = i64::from(done) + 2 * i64::from(refused) + 4 * i64::from(split);
@@ -154,7 +154,7 @@ impl Law {
     };
 }
 
-/// Whether what was taken here was given there.
+/// Tells whether the transfer has completed bookings, and its debits and credits sum to zero.
 pub(super) fn is_whole(transfer: &Payment) -> bool {
     let done = transfer.booked(Booked::Done);
     transfer.times() > 0 && done.map(|booking| booking.amount.0).sum::<i64>() == 0

@@ -14,24 +14,24 @@ use crate::protocols::{Glance, Never, Row};
 use crate::rule;
 use crate::text::Text;
 
-/// What a request is about, so that the same request twice is done once.
+/// An idempotency key, which ensures that a repeated request is booked only once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Key {
     pub transfer: PaymentId,
-    /// Which attempt at the transfer.
+    /// The number of the attempt at the transfer.
     pub attempt: u8,
-    /// Whether it takes back what was done before.
+    /// Whether the request compensates an earlier booking.
     pub undo: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Request {
-    /// Whether the account allows this now. The answer promises nothing.
+    /// Asks whether the balance allows this change now. The answer reserves nothing.
     Verify(Key, Cents),
     Verified(Key, bool),
-    /// Add this to the account.
+    /// Asks the bank to add this amount to the account.
     Book(Key, Cents),
-    /// Whether it was done.
+    /// The reply to `Book`: whether the amount was booked.
     Booked(Key, bool),
 }
 
@@ -95,16 +95,16 @@ pub const KEYED: Text = Text::new("{}, key {}", "{}，幂等键 {}");
 #[derive(Clone, Debug)]
 pub struct LocalBank {
     pub customer: Account,
-    /// Whether the customer spends what comes in at once.
+    /// Whether the customer immediately spends any money received.
     pub spends: bool,
-    /// Whether it books even what the account lacks.
+    /// Whether the bank books a debit even if it overdraws the account.
     pub overdraws: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Ledger {
     pub balance: Cents,
-    /// What the customer has spent.
+    /// The total that the customer has spent.
     spent: Cents,
     bookings: Vec<(Key, Cents)>,
 }
@@ -143,7 +143,7 @@ impl Actor for LocalBank {
         node.disk.report(node.id, &self.customer, score);
     }
 
-    /// Money is not lost while the request to book it travels, whatever has become of its sender.
+    /// Counts a booking request in flight as money in transit, even if its sender has crashed.
     fn report_arriving(&self, node: &Seen<'_, Self>, message: &Message, score: &mut Score) {
         if let Some(Request::Book(key, _)) = message.get()
             && !node.disk.knows(*key)
@@ -171,7 +171,8 @@ impl LocalBank {
         cx.send(from, Request::Booked(key, is_booked));
     }
 
-    /// Books it once. Only a compensation may overdraw the account, unless the bank lets everybody do so.
+    /// Books `amount` at most once for `key`, and returns whether it is booked. Only a compensation may overdraw the
+    /// account, unless `overdraws` is set.
     pub fn book<A: Actor>(
         &self,
         ledger: &mut Ledger,
@@ -253,7 +254,7 @@ impl Ledger {
     }
 }
 
-/// Locks nothing: the balance may change before the audit is over.
+/// Answers the auditor without taking a lock, so the balance may change before the audit ends.
 pub fn on_audit<A: Actor>(from: NodeId, message: &Message, balance: Cents, cx: &mut Cx<'_, '_, A>) {
     match message.get() {
         Some(Audit::Read) => cx.send(from, Audit::Balance(balance)),

@@ -1,16 +1,16 @@
-//! Arena Commit: one transfer, several banks, all of it or nothing.
+//! The Commit arena: one atomic transfer across several banks.
 //!
-//! A customer wants 100.00 moved from alice at one bank to bob at another. The **gateway** asks the
-//! **transfer service** until it has an answer. The service and the **banks** run the protocol. An
-//! **auditor** reads all banks at once, and adds up.
+//! A customer wants 100.00 moved from alice at one bank to bob at another. The **gateway** asks the **transfer
+//! service** until it has an answer. The service and the **banks** run the protocol. An **auditor** reads the balances
+//! of all banks and adds them up.
 //!
-//! With more than two banks, alice pays 100.00 to a customer of each other bank, in one transfer. She may pay the
-//! same a second time, at the same time: that transfer has a gateway and a transfer service of its own, and meets
-//! the first one at the banks. [`Payers`] has other pairs of transfers.
+//! With more than two banks, alice pays 100.00 to a customer of each other bank, in one transfer. She may make a
+//! second, concurrent transfer of the same amount. It has its own gateway and, in most protocols, its own transfer
+//! service, and it competes with the first transfer at the banks. [`Payers`] has other pairs of transfers.
 //!
 //! # What is not modelled
 //! Each bank has one customer, so every bank has a part in every transfer. Which way the money goes then matters only
-//! where rows are locked one after the other, which is in Percolator. The others have no setting for it.
+//! where rows are locked one after the other, as in Percolator. The other protocols have no setting for it.
 
 pub mod audit;
 mod call;
@@ -99,7 +99,7 @@ pub static ARENA: Arena = Arena {
     notes: NOTES,
 };
 
-/// What has become of the transfer.
+/// Describes the transfer's current outcome.
 fn outcome(transfer: &Payment) -> Outcome {
     let done = transfer.times();
     let pending = transfer.booked(Booked::Pending).next().is_some();
@@ -129,7 +129,7 @@ fn outcome(transfer: &Payment) -> Outcome {
 }
 
 pub const TRANSFER: PaymentId = PaymentId(7);
-/// It runs at the same time as the first.
+/// The id of the second transfer, which runs concurrently with the first.
 const SECOND: PaymentId = PaymentId(8);
 pub const AMOUNT: Cents = Cents::whole(100);
 
@@ -141,35 +141,37 @@ const GATEWAY: NodeId = NodeId(0);
 pub const SERVICE: NodeId = NodeId(1);
 const FIRST_BANK: u8 = 2;
 
-/// How long to wait for an answer: twice as long after every try, up to the fifth. From then on nothing grows,
-/// neither the wait nor the count, so a search sees that a world without progress repeats itself.
+/// Returns the next time-out of an exponential back-off, and counts the attempt in `tries`.
+///
+/// The time-out doubles up to the fifth attempt. After that, both the time-out and the count stay constant, so a search
+/// sees that a run without progress repeats its states.
 fn back_off(first: Span, tries: &mut u8) -> Span {
     let wait = Span::us(first.as_us() << *tries);
     *tries = (*tries + 1).min(4);
     wait
 }
 
-/// Who pays whom.
+/// The payers and payees of the two transfers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Payers {
     /// Alice pays everybody else, in both transfers.
     Alice,
-    /// In the second transfer, bob does.
+    /// Alice pays everybody else in the first transfer, and bob pays everybody else in the second.
     EachOther,
     /// Alice pays carol, and in the second transfer bob pays dave. Alice and bob share a limit: either may be
     /// overdrawn, but not both together.
     SharedLimit,
 }
 
-/// What is set of the workload.
+/// The workload's settings.
 #[derive(Clone, Copy, Debug)]
 pub struct Workload {
     pub banks: u8,
     transfers: u8,
-    /// How many transfer services there are.
+    /// The number of transfer services.
     services: u8,
     patience: Span,
-    /// What alice has, and bob if he pays her.
+    /// The opening balance of alice, and also of bob if they pay each other.
     funds: Cents,
     pub payers: Payers,
 }
@@ -200,29 +202,29 @@ impl Workload {
         [TRANSFER, SECOND].into_iter().take(self.transfers.into())
     }
 
-    /// Who answers the customer.
+    /// Returns the gateway that answers the transfer's customer.
     pub fn gateway_of(self, transfer: PaymentId) -> NodeId {
         if transfer == SECOND { NodeId(FIRST_BANK + self.banks) } else { GATEWAY }
     }
 
-    /// Who runs the transfer.
+    /// Returns the service that runs the transfer.
     pub fn service_of(self, transfer: PaymentId) -> NodeId {
         let has_its_own = transfer == SECOND && self.services > 1;
         if has_its_own { NodeId(FIRST_BANK + self.banks + 1) } else { SERVICE }
     }
 
-    /// The first of [`Nodes::others`].
+    /// Returns the id of the first node in [`Nodes::others`].
     pub fn first_other(self) -> NodeId {
         NodeId(FIRST_BANK + self.banks + self.transfers + self.services - 2)
     }
 
-    /// The payer's bank.
+    /// Returns the payer's bank.
     pub fn payer(self, transfer: PaymentId) -> NodeId {
         let is_bob = self.payers != Payers::Alice && transfer == SECOND;
         NodeId(FIRST_BANK + u8::from(is_bob))
     }
 
-    /// Whether the payer can spend what is in the account at a bank.
+    /// Tells whether the balance at `bank` counts towards what the payer can spend.
     pub fn spends_from(self, transfer: PaymentId, bank: NodeId) -> bool {
         bank == self.payer(transfer) || self.shares_limit(bank)
     }
@@ -231,7 +233,7 @@ impl Workload {
         self.payers == Payers::SharedLimit && bank.0 < FIRST_BANK + 2
     }
 
-    /// What the transfer adds to the account at a bank.
+    /// Returns the amount that the transfer adds to the account at `bank`. It is negative for the payer.
     pub fn part(self, transfer: PaymentId, bank: NodeId) -> Cents {
         let payer = self.payer(transfer);
         let has_one_payee = self.payers == Payers::SharedLimit;
@@ -244,17 +246,18 @@ impl Workload {
     }
 }
 
-/// Who takes part besides the gateways. A protocol that needs more than [`Nodes::new`] names it.
+/// The nodes of a run, except the gateways. A protocol can override the defaults that [`Nodes::new`] sets.
 pub struct Nodes {
     pub workload: Workload,
-    /// One for each transfer, or one for all.
+    /// The transfer services: one for each transfer, or one for all.
     pub services: Vec<Member>,
     pub banks: Vec<Member>,
     pub others: Vec<Member>,
     pub auditor: Member,
-    /// For each transfer, whom its gateway asks: the next one after every time-out.
+    /// The nodes that each transfer's gateway sends its request to. The gateway tries the next one after each time-out.
     pub asks: Vec<Vec<NodeId>>,
-    /// Between the protocol's nodes. With a connection for each request, messages overtake each other.
+    /// The delivery order between the protocol's nodes. If each request has its own connection, messages can overtake
+    /// each other.
     pub delivery: Delivery,
 }
 
@@ -328,7 +331,7 @@ impl Nodes {
     }
 }
 
-/// The first transfer's nodes have no letter.
+/// Returns a node's name, with the suffix `-b` for the second transfer.
 fn named(node: &str, transfer: PaymentId) -> String {
     if transfer == SECOND { format!("{node}-b") } else { node.into() }
 }

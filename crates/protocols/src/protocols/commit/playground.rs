@@ -1,4 +1,4 @@
-//! Free play with a transfer.
+//! The playground of the Commit arena.
 
 use super::{SERVICE, words};
 use crate::ledger::Settlement;

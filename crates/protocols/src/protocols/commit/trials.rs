@@ -1,5 +1,5 @@
-//! The faults that every protocol between banks is put to. At 9 ms the first bank has answered, and the
-//! second has not been heard.
+//! The faults with which every commit protocol is tested. At 9 ms the first bank has answered, and the second bank's
+//! answer has not arrived.
 
 use crate::ledger::Law;
 use crate::protocols::trial::{Column, Costs, Measure, Trial, Trials};

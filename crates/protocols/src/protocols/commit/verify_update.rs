@@ -1,10 +1,10 @@
-//! Verify, then update: the "distributed transaction" of many an article.
+//! Verify, then update: what many articles call a "distributed transaction".
 //!
-//! The asker has every bank compare its balance. If all say yes, it updates its own database, then tells the
-//! others to update theirs. The yes binds nobody: no bank locks its account or logs a promise. So two transfers
-//! can spend the same money, and a crash between the updates leaves half.
+//! The initiator asks every bank to check its balance. If all say yes, it updates its own database, and then tells the
+//! others to update theirs. A yes is not binding: no bank locks its account or logs a promise. So two transfers can
+//! spend the same money, and a crash between the updates leaves a transfer half done.
 //!
-//! Here the asker is the transfer service, and bank-north is its own database. It asks one bank after the other.
+//! Here the initiator is the transfer service, and bank-north is its own database. It asks the banks one at a time.
 
 use super::local::{Key, LocalBank, Request};
 use super::wire::Request as Customer;
@@ -47,9 +47,9 @@ struct Service {
 type Context<'a, 'w> = Cx<'a, 'w, Service>;
 
 impl Actor for Service {
-    /// How many transfers are being updated.
+    /// The number of transfers in the update phase.
     type Memory = u8;
-    /// How many it has begun. A real service draws random identifiers instead.
+    /// The number of attempts started, used as their id. A real service generates random ids instead.
     type Disk = u8;
     type Timer = Never;
 
@@ -94,7 +94,7 @@ impl Actor for Service {
 }
 
 impl Service {
-    /// A customer wants the transfer.
+    /// Starts a new attempt at the transfer: asks the first bank to check its balance.
     fn verify(&self, cx: &mut Context) {
         cx.write(|begun| *begun = begun.wrapping_add(1));
         cx.sync();
@@ -102,7 +102,7 @@ impl Service {
         self.ask(self.workload.banks().next(), key, Request::Verify, cx);
     }
 
-    /// When the last bank has said yes, the updates begin.
+    /// Asks the next bank to check its balance. Once the last bank has said yes, starts the updates.
     fn on_yes(&self, updating: &mut u8, key: Key, from: NodeId, cx: &mut Context) {
         let next = self.after(from);
         if next.is_some() {

@@ -1,4 +1,4 @@
-//! What customers, banks and the auditor say, whatever the protocol.
+//! The messages of the gateway and the auditor, which the commit protocols share.
 
 use super::event;
 use crate::kernel::Dated;
@@ -8,7 +8,7 @@ use crate::protocols::gateway::Errand;
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 use crate::text::Text;
 
-/// What the gateway asks the transfer service for.
+/// The messages, events and texts with which the gateway requests a transfer.
 pub(super) static ERRAND: Errand = Errand {
     noun: Text::new("transfer", "转账"),
     asked: Text::new("asked for transfer {}", "请求转账 #{}"),
@@ -25,7 +25,7 @@ pub(super) static ERRAND: Errand = Errand {
     gives_up: &event::GIVES_UP,
 };
 
-/// Between gateway and transfer service.
+/// A message between the gateway and the transfer service.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Request {
     Transfer(PaymentId),
@@ -33,14 +33,14 @@ pub enum Request {
     Declined(PaymentId),
 }
 
-/// Between the auditor and a bank. A bank that promises isolation keeps its balance as it is until
-/// the auditor is done.
+/// A message between the auditor and a bank. A bank that guarantees isolation keeps its balance unchanged until the
+/// auditor is done.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Audit {
     Read,
     Balance(Cents),
     Done,
-    /// Whether it has kept the balance until then: a crash loses the read lock.
+    /// The reply to `Done`: whether the bank has kept the read lock, which a crash loses.
     Kept(bool),
 }
 

@@ -45,7 +45,7 @@ pub(super) const ASK_AGAIN: Quantity = Quantity {
     range: Range::Time { default: Span::s(10), least: Span::ms(100), most: Span::s(600) },
 };
 
-/// A coordinator's timer.
+/// Returns the words for a coordinator's time-out on the banks' replies.
 pub(super) fn banks_late() -> TimerWords {
     TimerWords::new(
         "banks-late",

@@ -1,7 +1,7 @@
-//! Damage: the nodes at which a broken law shows, and what is wrong or missing there.
+//! Damage: the nodes at which a law's violation is visible, and what is wrong or missing there.
 //!
-//! A law's guilty [`Fact`] says which payment, account or entry it is about. Each node's own part of the [`Score`] says
-//! who has that, and who should have it.
+//! The violating [`Fact`] identifies a payment, an account or a log entry. Each node's part of the [`Score`] shows
+//! which nodes have that item, and which should have it.
 
 mod rules;
 
@@ -15,7 +15,7 @@ use crate::ledger::{Fact, Law, Payment, PaymentId, Score};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mark {
     pub node: NodeId,
-    /// Two or three words: `task 1 lost`.
+    /// A description in two or three words, such as `task 1 lost`.
     pub text: Phrase,
     pub subject: Subject,
 }
@@ -29,9 +29,9 @@ pub enum Subject {
     /// Every amount.
     Money,
     Payment(PaymentId),
-    /// A place in the log, from 1.
+    /// The log entry with this index, starting at 1.
     Entry(u32),
-    /// What the node claims: a lock that it holds, or its doubt.
+    /// The node's claim, such as holding a lock or being in doubt.
     Claim,
 }
 
@@ -56,8 +56,10 @@ impl Subject {
     }
 }
 
-/// Finds where a broken law shows in a world. Finds nothing if no fact is guilty any more, or if the law has no rule.
-/// `forgotten` are the promises that crashes have erased, which no world remembers.
+/// Returns marks for the nodes at which a violation of `law` is visible. Returns none if no fact violates the law any
+/// more, or if the law has no marking rule.
+///
+/// `forgotten` lists the banks' promises that crashes have erased, because the world has no record of them.
 pub fn marks(
     world: &Simulation,
     law: Law,
@@ -69,7 +71,7 @@ pub fn marks(
     let guilty = |is_over| -> Vec<Fact> {
         (law.facts)(&score, is_over).into_iter().filter(Fact::is_guilty).collect()
     };
-    // A run at rest can break a law before it is over.
+    // An idle run can break a law before it is over, so fall back to checking it as if it were over.
     let facts = Some(guilty(is_over)).filter(|facts| !facts.is_empty());
     let facts = facts.unwrap_or_else(|| guilty(true));
     let mut marks = Vec::new();
@@ -80,7 +82,7 @@ pub fn marks(
     marks
 }
 
-/// A guilty fact, and the world in which it was found.
+/// A fact that violates a law, and the world in which it was found.
 #[derive(Clone, Copy)]
 struct Case<'a> {
     world: &'a Simulation,
@@ -104,12 +106,12 @@ impl Case<'_> {
         PaymentId(self.fact.about as u32)
     }
 
-    /// Finds that payment in a score.
+    /// Finds the fact's payment in `score`.
     fn payment<'s>(&self, score: &'s Score) -> Option<&'s Payment> {
         score.books.payments.iter().find(|payment| payment.id == self.id())
     }
 
-    /// Counts how often a score has that payment as done.
+    /// Returns how often the fact's payment was executed, according to `score`.
     fn times(&self, score: &Score) -> u32 {
         self.payment(score).map_or(0, Payment::times)
     }
@@ -119,7 +121,7 @@ impl Case<'_> {
         self.parts.iter().filter(|(_, part)| !part.books.accounts.is_empty())
     }
 
-    /// Finds the node and the owner of the account at a place in the books.
+    /// Returns the node and the owner of the `nth` account in the books.
     fn account(&self, nth: usize) -> Option<(NodeId, &'static str)> {
         let account = self.score.books.accounts.get(nth)?;
         let (bank, _) = self.banks().find(|(_, part)| part.books.accounts.contains(account))?;

@@ -1,4 +1,4 @@
-//! The rule of each law, which turns a guilty fact into marks. A node's first mark is the one that its card spells out.
+//! The rule for each law that turns a violating fact into marks. A card shows the text of its node's first mark.
 
 use super::{Case, Subject};
 use crate::kernel::NodeId;
@@ -194,7 +194,7 @@ fn money_or_parcel(case: &Case, mark: Marker) {
 
 // Promised, and not kept
 
-/// Marks what the customer was told.
+/// Marks the customer's node with the answer that the customer got.
 fn customer(case: &Case, mark: Marker) {
     for (node, part) in case.parts {
         let text = match case.payment(part).map(|payment| payment.settlement) {
@@ -251,7 +251,7 @@ fn never_ran(case: &Case, mark: Marker) {
 
 fn order_blocked(case: &Case, mark: Marker) {
     customer(case, mark);
-    // While the run goes on, a lock may be rightly held.
+    // While the run continues, a held lock is not necessarily an error.
     if !case.world.world().is_quiet() {
         return;
     }

@@ -1,9 +1,9 @@
-//! How a protocol reads its settings.
+//! The methods with which a protocol reads its settings.
 
 use super::{Quantity, Settings, Switch, Value};
 use crate::kernel::Span;
 
-/// Readers that take the setting's constant, so the compiler finds a mistyped name.
+/// Getters that take the setting's constant, so the compiler finds a mistyped name.
 ///
 /// Protocols share code, but not all settings. A setting that is not among a protocol's
 /// [`Knobs`](super::Knobs) cannot be changed there, and has its default.
@@ -57,8 +57,8 @@ impl Settings {
     }
 }
 
-/// Readers that take a name. Each panics if the protocol has no setting of that name and kind:
-/// for a name that may be unknown, use [`Settings::get`].
+/// Getters that take a name. Each panics if the protocol has no setting of that name and kind: for a name that may be
+/// unknown, use [`Settings::get`].
 impl Settings {
     /// Tells whether the switch `name` is set to `value`. Prefer [`Settings::is_at`].
     #[track_caller]

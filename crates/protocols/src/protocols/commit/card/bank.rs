@@ -22,9 +22,9 @@ const NETWORK_TIME: Span = Span::s(1);
 pub(super) struct Bank {
     pub(super) workload: Workload,
     pub(super) customer: Account,
-    /// Whether a key is stored before the card is charged, so that nobody else can use it.
+    /// Whether a key is stored before the card is charged, so that a concurrent request cannot use it.
     pub(super) stores_key_first: bool,
-    /// How long the result of a charge stays with its key. `None`: for ever.
+    /// The time for which the bank remembers a charge's key and result, or `None` if keys never expire.
     pub(super) key_lifetime: Option<Span>,
 }
 
@@ -34,17 +34,17 @@ pub(super) struct Ledger {
     entries: Vec<KeyedBooking>,
 }
 
-/// What was asked for with a key, and what became of it.
+/// A requested booking with its idempotency key and its result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct KeyedBooking {
     key: Key,
     amount: Cents,
     state: Booked,
-    /// When the key is forgotten, if ever.
+    /// The time until the bank forgets the key, if it ever does.
     expires: Option<Countdown>,
 }
 
-/// A key that never expires adds nothing, because scripts expect fingerprints.
+/// Hashes the expiry only if there is one, so that the fingerprints in released scripts stay valid.
 impl Hash for KeyedBooking {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         (self.key, self.amount, self.state).hash(hasher);
@@ -55,7 +55,7 @@ impl Hash for KeyedBooking {
 /// Charges that wait for the card network.
 type Charges = Vec<(Key, Cents)>;
 
-/// The card network answers.
+/// The timer that fires when the card network answers.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct NetworkAnswer;
 
@@ -87,7 +87,7 @@ impl Ledger {
         self.entries.iter().filter(is_known).find(|entry| entry.key == key)
     }
 
-    /// Changes the account, and stores the result with the key.
+    /// Stores the result under `key`, and changes the balance if `can` is true.
     fn book(&mut self, key: Key, amount: Cents, can: bool, lifetime: Option<Span>) {
         self.entries.retain(|it| it.key != key || it.state != Booked::Pending);
         let state = if can { Booked::Done } else { Booked::Refused };
@@ -112,7 +112,7 @@ impl Actor for Bank {
         Ledger { balance: self.customer.balance, entries: Vec::new() }
     }
 
-    /// Goes on with the charges whose keys are stored without a result.
+    /// Resumes the charges whose keys are stored without a result.
     fn boot(&self, cx: &mut Context) -> Charges {
         let mut charges = Charges::new();
         let begun = cx.disk().entries.iter().filter(|it| it.state == Booked::Pending);
@@ -176,7 +176,7 @@ impl Actor for Bank {
         }
     }
 
-    /// Counts an event that travels as money on its way, even if its sender has forgotten it.
+    /// Counts an event in flight as money in transit, even if its sender has forgotten it.
     fn report_arriving(&self, node: &Seen<'_, Self>, message: &Message, score: &mut Score) {
         if let Some(Packet::Paid(id, _)) = message.get()
             && node.disk.find(*id).is_none()
@@ -209,7 +209,7 @@ impl Actor for Bank {
             };
             disk.push(slip(entry.key, entry.amount, stamp));
         }
-        // The payer's bank has room for a second charge.
+        // Leave room for a second charge on the card of the payer's bank.
         disk.resize(disk.len().max(2 + usize::from(is_payer)), Item::Space);
         let unstored = node.memory.filter(|_| !self.stores_key_first).into_iter().flatten();
         Card::of(unstored.map(|(key, amount)| slip(*key, *amount, Stamp::Open)), disk)
@@ -217,7 +217,8 @@ impl Actor for Bank {
 }
 
 impl Bank {
-    /// The same key again gets the same result.
+    /// Starts a charge for a new key. For a known key, replies with the stored result, or with a conflict if that
+    /// charge is still pending.
     fn on_charge(
         &self,
         charges: &mut Charges,
@@ -247,7 +248,7 @@ impl Bank {
         charges.push((key, amount));
     }
 
-    /// Takes the money, if there is enough.
+    /// Completes the oldest waiting charge: debits the account if it has enough money, and sends the result.
     fn on_network_answer(&self, charges: &mut Charges, cx: &mut Context) {
         let (key, amount) = charges.remove(0);
         let can = cx.disk().balance.0 + amount.0 >= 0;
@@ -261,7 +262,7 @@ impl Bank {
         }
     }
 
-    /// Consumes an event once, however often it comes.
+    /// Credits the payee once for each event, and acknowledges every copy of the event.
     fn on_paid(&self, from: NodeId, id: Key, amount: Cents, cx: &mut Context) {
         if cx.disk().find(id).is_none() {
             cx.write(|ledger| ledger.book(id, amount, true, None));

@@ -5,7 +5,7 @@
 //! Transactions", CIDR 2007.
 //!
 //! - [`service`]: the merchant's payment service. Its database has the order and an outbox.
-//! - [`bank`]: alice's bank stands behind the card API. The others consume events.
+//! - [`bank`]: alice's bank provides the card API. The other banks consume events.
 //!
 //! # The protocol
 //! A card API takes part in nobody else's transaction, so every request must be safe to repeat. The service
@@ -24,16 +24,16 @@
 //!   between loses it: alice has paid, and bob gets nothing.
 //! - `event: before-commit`. The service sends the event, and commits without waiting for the bank. Its retries are
 //!   still in memory, so a lost event and a crash do the same damage.
-//! - `on-timeout: decline`. The service never retries, and takes silence for a failure. Alice is charged all the same.
+//! - `on-timeout: decline`. The service never retries, and treats a time-out as a failure. Alice is charged anyway.
 //!
 //! With `key-lifetime` the API forgets a key, as Stripe's API v1 may after 24 hours. A request that is repeated later
 //! charges again, so a service that was down for that long must look the charge up.
 //!
 //! # What is not modelled
 //! At Stripe, a known key with other parameters is an error, and API v1 also stores a 500 with its key. There is no
-//! message broker, refund or chargeback. The card network belongs to alice's bank, and answers one charge after
-//! the other. Its answer reaches the service even if that has restarted since. The service's commit never
-//! fails for good, so an event that is sent before it never tells of a payment that did not happen.
+//! message broker, refund or chargeback. The card network belongs to alice's bank, and answers one charge after the
+//! other. Its answer reaches the service even if that has restarted since. The service's commit never fails
+//! permanently, so an event that is sent before the commit never reports a payment that did not happen.
 
 pub mod bank;
 pub mod service;
@@ -87,7 +87,7 @@ pub use words::NOTES;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Key {
     order: PaymentId,
-    /// 0 if all attempts share the key.
+    /// The attempt's number, or 0 if all attempts share the key.
     attempt: u8,
 }
 
@@ -98,14 +98,14 @@ enum Packet {
     Charged(Key, bool),
     /// A charge with this key is under way.
     Conflict(Key),
-    /// The order is paid, and this is the payee's part.
+    /// The event that the order is paid, with the amount to credit to the payee.
     Paid(Key, Cents),
     Consumed(Key),
 }
 
 impl Dated for Packet {}
 
-/// `7` or `7-2`
+/// Formats the key as `7`, or as `7-2` with an attempt number.
 impl fmt::Display for Key {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.attempt {

@@ -25,23 +25,23 @@ pub(super) struct Service {
     /// Whether all attempts at an order have the same key.
     pub(super) keeps_key: bool,
     pub(super) has_outbox: bool,
-    /// Whether it sends the events before it commits the order.
+    /// Whether the service sends the events before it commits the order.
     pub(super) publishes_first: bool,
-    /// Whether it repeats a charge that has no answer. Otherwise it declines the order.
+    /// Whether the service retries an unanswered charge. Otherwise it declines the order.
     pub(super) retries: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Database {
     order: Option<Order>,
-    /// The last key's number. A real service draws random keys.
+    /// The attempt number in the latest key. A real service generates random keys.
     attempt: u8,
     outbox: Events,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Order {
-    /// The card may have been charged, or not.
+    /// The service does not know yet whether the card was charged.
     Charging,
     Paid,
     Declined,
@@ -95,7 +95,7 @@ impl Actor for Service {
         Database::default()
     }
 
-    /// Goes on with what the database says is not finished.
+    /// Resumes the unfinished order and the unpublished events that the database records.
     fn boot(&self, cx: &mut Context) -> Memory {
         let mut memory = Memory { unpublished: cx.disk().outbox.clone(), tries: 0 };
         match cx.disk().order {
@@ -120,7 +120,7 @@ impl Actor for Service {
             (Some(Request::Transfer(_)), _) => rule!(self.on_order(memory, cx)),
             (_, Some(Packet::Charged(_, charged))) => rule!(self.on_charged(memory, *charged, cx)),
             (_, Some(Packet::Consumed(_))) => rule!(self.on_consumed(memory, from, cx)),
-            // A conflict changes nothing: the timer tries again.
+            // A conflict needs no handling, because the charge's timer is still running.
             _ => Rule("ignore"),
         }
     }
@@ -186,7 +186,7 @@ impl Actor for Service {
 }
 
 impl Service {
-    /// A customer wants to pay. Of an order that was finished before, the answer is known.
+    /// Stores a new order and charges the card. For a finished order, repeats the stored answer.
     fn on_order(&self, memory: &mut Memory, cx: &mut Context) {
         match cx.disk().order {
             None => {
@@ -204,7 +204,7 @@ impl Service {
         cx.send(self.workload.gateway_of(self.transfer), answer);
     }
 
-    /// Charges the card, or asks again what became of that: the key decides which.
+    /// Sends the charge request. A retry with the same key gets the first result, but a new key charges again.
     fn charge(&self, memory: &mut Memory, cx: &mut Context) {
         if !self.keeps_key {
             cx.write(|database| database.attempt = database.attempt.wrapping_add(1));
@@ -217,7 +217,8 @@ impl Service {
         cx.set_timer(Timer::ChargeLate, back_off(ANSWER_TIMEOUT, &mut memory.tries));
     }
 
-    /// One local transaction changes the order and fills the outbox.
+    /// Handles the charge's result. On success, marks the order as paid and fills the outbox, if there is one, in one
+    /// local transaction.
     fn on_charged(&self, memory: &mut Memory, charged: bool, cx: &mut Context) {
         if cx.disk().order != Some(Order::Charging) {
             return;
@@ -251,7 +252,7 @@ impl Service {
         self.answer(Request::Declined(self.transfer), cx);
     }
 
-    /// The relay: sends every event that is not confirmed.
+    /// Runs the relay: sends every event that its bank has not confirmed.
     fn publish(&self, memory: &mut Memory, cx: &mut Context) {
         let id = Key { order: self.transfer, attempt: 0 };
         for bank in &memory.unpublished {
@@ -260,7 +261,7 @@ impl Service {
         cx.set_timer(Timer::Relay, back_off(ANSWER_TIMEOUT, &mut memory.tries));
     }
 
-    /// Not forced to disk: if a crash loses it, the event is only published again.
+    /// Removes a confirmed event. The write is not synced: if a crash loses it, the event is just published again.
     fn on_consumed(&self, memory: &mut Memory, from: NodeId, cx: &mut Context) {
         memory.unpublished.retain(|bank| *bank != from);
         cx.write(|database| database.outbox.retain(|bank| *bank != from));

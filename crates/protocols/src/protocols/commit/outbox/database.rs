@@ -22,7 +22,7 @@ pub(super) const NODE: NodeId = NodeId(FIRST_BANK);
 const POLL: Span = Span::ms(100);
 /// How long the relay waits for a bank before it first publishes the event again.
 const ANSWER_TIMEOUT: Span = Span::s(2);
-/// After so long without a statement a transaction is rolled back: `idle_in_transaction_session_timeout`.
+/// The idle time after which a transaction is rolled back, like `idle_in_transaction_session_timeout`.
 const IDLE_TIMEOUT: Span = Span::s(5);
 
 #[derive(Clone, Debug)]
@@ -32,22 +32,22 @@ pub(super) struct Database {
     pub(super) relay: Relay,
 }
 
-/// Which events the relay reads.
+/// The way in which the relay finds events to publish.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Relay {
-    /// Those that are not marked as sent.
+    /// Reads the events that are not marked as sent.
     Unsent,
-    /// Those after the last one that it has published.
+    /// Reads the events with a higher number than the last published one.
     ByPosition,
-    /// The same, if no transaction is open that began before them.
+    /// Reads like `ByPosition`, but waits while an open transaction has an event with a lower number.
     UpToOpen,
 }
 
-/// What is committed.
+/// The database's committed state.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Tables {
     balance: Cents,
-    /// By number.
+    /// The events, sorted by number.
     outbox: Vec<Event>,
 }
 
@@ -59,7 +59,7 @@ struct Event {
     is_sent: bool,
 }
 
-/// What a crash rolls back.
+/// The state that a crash destroys, including the open transactions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Memory {
     open: Vec<Transaction>,
@@ -67,7 +67,7 @@ pub(super) struct Memory {
     tries: u8,
 }
 
-/// It has inserted an event for each payee, with numbers from `first` on.
+/// An open transaction. It has inserted one event for each payee, numbered from `first`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Transaction {
     transfer: PaymentId,
@@ -222,20 +222,22 @@ impl Actor for Database {
 const OF_TRANSFER: Text = Text::new("of transfer {}", "转账 #{}");
 
 impl Tables {
-    /// Whether the transfer has committed.
+    /// Tells whether the transfer has committed.
     fn has(&self, transfer: PaymentId) -> bool {
         self.outbox.iter().any(|event| event.transfer == transfer)
     }
 
-    /// The highest number that was published.
+    /// Returns the highest number of an event that is marked as sent, or 0 if there is none.
     fn position(&self) -> Number {
         self.outbox.iter().rfind(|event| event.is_sent).map_or(0, |event| event.number)
     }
 }
 
 impl Database {
-    /// Begins a transaction, and draws the events' numbers. What the same server has left open is rolled back, as it
-    /// has one connection. A transfer's events are unique, so a repeated request finds them.
+    /// Begins a transaction and assigns the events' numbers.
+    ///
+    /// First rolls back any transaction that the same server left open, because a server has only one connection. A
+    /// transfer's events are unique, so a repeated request finds the committed events and reports success.
     fn insert(&self, memory: &mut Memory, client: NodeId, transfer: PaymentId, cx: &mut Context) {
         self.roll_back(memory, transfer, cx);
         if cx.disk().has(transfer) {
@@ -251,7 +253,7 @@ impl Database {
         cx.send(client, Statement::Inserted(first));
     }
 
-    /// Commits, if the payer has enough. From now on the events are visible.
+    /// Debits the payer and commits, if the balance is sufficient. The commit makes the events visible.
     fn debit(&self, memory: &mut Memory, client: NodeId, transfer: PaymentId, cx: &mut Context) {
         let open = memory.open.iter().find(|it| it.transfer == transfer);
         let Some(&Transaction { first, .. }) = open else { return };
@@ -275,21 +277,21 @@ impl Database {
         self.roll_back(memory, transfer, cx);
     }
 
-    /// Ends the transaction, if it is open. What it has committed stays.
+    /// Ends the transfer's open transaction, if there is one. Committed changes are kept.
     fn roll_back(&self, memory: &mut Memory, transfer: PaymentId, cx: &mut Context) {
         memory.open.retain(|it| it.transfer != transfer);
         cx.cancel_timer(Timer::Idle(transfer));
         self.poll(memory, cx);
     }
 
-    /// What the relay has to publish, now or later.
+    /// Lists the events that the relay will publish, now or later.
     fn to_read<'a>(&self, tables: &'a Tables) -> impl Iterator<Item = &'a Event> + use<'a> {
         let (marks, position) = (self.relay == Relay::Unsent, tables.position());
         let is_new = move |it: &&Event| if marks { !it.is_sent } else { it.number > position };
         tables.outbox.iter().filter(is_new)
     }
 
-    /// What it publishes next.
+    /// Returns the next event that the relay may publish now.
     fn next(&self, memory: &Memory, tables: &Tables) -> Option<Event> {
         let event = *self.to_read(tables).next()?;
         let is_after = |open: &Transaction| open.first < event.number;
@@ -297,14 +299,14 @@ impl Database {
         (!waits).then_some(event)
     }
 
-    /// The relay has something to do from the next time on that it looks.
+    /// Schedules the relay's next poll if an event is ready to publish.
     fn poll(&self, memory: &Memory, cx: &mut Context) {
         if self.next(memory, cx.disk()).is_some() && !cx.is_set(Timer::Relay) {
             cx.set_timer(Timer::Relay, POLL);
         }
     }
 
-    /// One event after the other, each until its bank has confirmed it.
+    /// Publishes the next event. Events are sent one at a time, and each is retried until its bank confirms it.
     fn publish(&self, memory: &mut Memory, cx: &mut Context) {
         if let Some(Event { number, transfer, payee, .. }) = self.next(memory, cx.disk()) {
             let id = Key { transfer, attempt: 0, undo: false };

@@ -10,21 +10,21 @@
 //! - [`database`]: her account, the outbox, and the relay. The other banks consume events, each of them once.
 //!
 //! # The protocol
-//! An event has a number, from a sequence. It is drawn when the row is inserted, as the sequence takes part in no
-//! transaction. The row is visible once its transaction has committed. Of two transactions at once, the second to
-//! draw can be the first to commit, and for that moment the table has a gap.
+//! An event gets its number from a sequence when its row is inserted, because sequences are not transactional. The row
+//! is visible once its transaction has committed. If two transactions overlap, the one with the higher number can
+//! commit first, which leaves a temporary gap in the table.
 //!
 //! # The mistake
 //! `relay: by-position`. The relay remembers the highest number that it has published, and asks for greater ones. So
-//! does Kafka Connect's JDBC source in its mode `incrementing`, and many an event store. An event that fills a gap
-//! below is never published: alice has paid, and bob gets nothing. There are two cures. The relay marks each event as
-//! sent. Or it reads no further than the oldest transaction that is still open, as `pg_snapshot_xmin` tells.
+//! does Kafka Connect's JDBC source in its mode `incrementing`, as do many event stores. An event that fills an earlier
+//! gap is never published: alice has paid, and bob gets nothing. There are two cures. The relay marks each event as
+//! sent. Or it reads no further than the oldest transaction that is still open, which `pg_snapshot_xmin` reports.
 //!
 //! # What is not modelled
-//! PostgreSQL tells the oldest transaction, not its events' numbers. The two can differ in order, so a position there
-//! is a pair of both. Events that are sent stay in the table, and the number of a transaction that was rolled back
-//! can be drawn again. The relay runs beside the database. It does not look at the table while there is nothing to
-//! read.
+//! PostgreSQL reports the oldest transaction's id, not its events' numbers. Ids and numbers can be in different orders,
+//! so a real position must contain both. Events that are sent stay in the table, and the number of a transaction that
+//! was rolled back can be reused. The relay runs beside the database. It does not look at the table while there is
+//! nothing to read.
 
 pub mod database;
 mod words;
@@ -78,16 +78,16 @@ pub use words::NOTES;
 /// An event's number.
 type Number = u8;
 
-/// What a server says to the database, and the other way round.
+/// A server's statement to the database, or the database's reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Statement {
-    /// Begins a transaction.
+    /// Begins a transaction and inserts the transfer's events.
     Insert(PaymentId),
-    /// The number of the first event.
+    /// The reply to `Insert`, with the number of the first event.
     Inserted(Number),
     /// Debits the payer, and commits.
     Debit(PaymentId),
-    /// Whether it has committed.
+    /// The final reply: whether the transaction has committed.
     Ended(bool),
 }
 
@@ -131,7 +131,7 @@ impl Worded for Statement {
     }
 }
 
-/// It remembers nothing. If an answer is lost, the customer asks again, and the database knows what was done.
+/// A stateless server. If an answer is lost, the customer retries, and the database knows what was already done.
 #[derive(Clone, Copy, Debug)]
 struct Service {
     workload: Workload,

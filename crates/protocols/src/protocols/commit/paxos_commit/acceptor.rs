@@ -1,4 +1,4 @@
-//! An acceptor: what it has promised and accepted.
+//! An acceptor's durable state: the ballot that it has promised, and the values that it has accepted.
 
 use litemap::LiteMap;
 
@@ -6,17 +6,17 @@ use crate::kernel::{NodeId, Undated};
 use crate::ledger::PaymentId;
 use crate::sorted;
 
-/// 0 is the banks' own.
+/// A ballot number. Ballot 0 is reserved for the banks' own proposals.
 pub type Ballot = u16;
 
-/// What an instance of Paxos chooses of its bank.
+/// The value that a bank's instance of Paxos chooses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Value {
     Prepared,
     Aborted,
 }
 
-/// What was proposed or accepted in a ballot, by the bank that it is about.
+/// The values that were proposed or accepted in a ballot, keyed by bank.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Votes {
     pub ballot: Ballot,
@@ -25,18 +25,19 @@ pub struct Votes {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Acceptor {
-    /// It ignores lower ballots: `mbal` in the source.
+    /// The highest ballot promised (`mbal` in the paper). The acceptor ignores lower ballots.
     pub promised: Ballot,
     pub accepted: Votes,
 }
 
-/// For each transfer.
+/// The acceptor's state for each transfer.
 pub type Acceptors = LiteMap<PaymentId, Acceptor>;
 
 impl Undated for Acceptor {}
 
 impl Acceptor {
-    /// In ballot 0 the banks propose one by one. Later, a leader proposes for all.
+    /// Accepts the proposed values, and keeps those of other banks. In ballot 0 each bank proposes only its own value;
+    /// in later ballots a leader proposes for all banks.
     pub fn accept(&mut self, proposed: &Votes) {
         self.promised = proposed.ballot;
         self.accepted.ballot = proposed.ballot;

@@ -1,4 +1,4 @@
-//! A coordinator: an acceptor, and the leader if the ballot is its own.
+//! A coordinator. It is always an acceptor, and it is the leader of the ballots that belong to it.
 
 use litemap::LiteMap;
 
@@ -24,20 +24,21 @@ pub(super) struct Coordinator {
     pub(super) cast: Cast,
 }
 
-/// What it knows as a leader. A crash may destroy it: the next leader finds out again.
+/// A coordinator's in-memory state as the leader of a transfer. After a crash, the next leader recovers it from the
+/// acceptors.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Leader {
     transfer: PaymentId,
     ballot: Ballot,
     phase: Phase,
-    /// What acceptors have said in this phase.
+    /// The acceptors' replies in the current phase.
     heard: LiteMap<NodeId, Votes>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Phase {
     One,
-    /// A run begins here, since ballot 0 needs no phase 1.
+    /// The initial phase, because ballot 0 needs no phase 1.
     Two,
     Decided(Decision),
 }
@@ -165,7 +166,7 @@ impl Actor for Coordinator {
     }
 }
 
-/// What coordinators say to each other, and to themselves.
+/// The dispatch of messages, including those that a coordinator sends to itself.
 impl Coordinator {
     fn on_packet(
         &self,
@@ -201,7 +202,8 @@ impl Coordinator {
         }
     }
 
-    /// Itself first: a ballot must be on disk before others hear of it.
+    /// Sends `packet` to all acceptors. This node handles it first, because a ballot must be on disk before other nodes
+    /// learn of it.
     fn tell_acceptors(&self, leader: &mut Leader, packet: &Packet, cx: &mut Context) {
         let me = cx.me();
         self.on_packet(leader, me, packet, cx);
@@ -220,9 +222,9 @@ impl Coordinator {
     }
 }
 
-/// As the leader.
+/// The leader's rules.
 impl Coordinator {
-    /// A customer wants the transfer.
+    /// Handles a customer's request: asks every bank to prepare, or repeats the decision if there is one.
     fn prepare(&self, leader: &mut Leader, cx: &mut Context) {
         if let Phase::Decided(decision) = leader.phase {
             return self.answer(leader, decision, cx);
@@ -233,7 +235,8 @@ impl Coordinator {
         }
     }
 
-    /// A bank is in doubt: begins a ballot of its own, higher than any that it has heard of.
+    /// Handles an inquiry from a bank in doubt. Replies with the decision if it is known, and otherwise starts a ballot
+    /// that is higher than any that this coordinator has seen.
     fn phase1a(&self, leader: &mut Leader, from: NodeId, cx: &mut Context) {
         if let Phase::Decided(decision) = leader.phase {
             return cx.send(from, About(leader.transfer, Packet::Tell(decision)));
@@ -246,8 +249,10 @@ impl Coordinator {
         self.tell_acceptors(leader, &Packet::Phase1a(ballot), cx);
     }
 
-    /// A bank asks again, since too few acceptors have answered: asks them again. No ballot is higher, so this one
-    /// will do. If each inquiry began another, no world would repeat itself, and no search would end.
+    /// Handles a repeated inquiry: resends the current phase's message to the acceptors, or replies with the decision.
+    ///
+    /// No higher ballot is known, so the current one is reused. If each inquiry started a new ballot, no state would
+    /// repeat, and no search would end.
     fn repeat(&self, leader: &mut Leader, from: NodeId, cx: &mut Context) {
         let packet = match leader.phase {
             Phase::One => Packet::Phase1a(leader.ballot),
@@ -259,8 +264,8 @@ impl Coordinator {
         self.tell_acceptors(leader, &packet, cx);
     }
 
-    /// When a majority has promised: proposes what was accepted in the highest ballot. If none of them has heard
-    /// of a bank, the leader is free to choose, and proposes that the bank aborts.
+    /// Collects promises. Once a majority has promised, proposes the values accepted in the highest ballot. For a bank
+    /// without an accepted value the leader is free to choose, and proposes that the bank aborts.
     fn phase2a(&self, leader: &mut Leader, from: NodeId, accepted: &Votes, cx: &mut Context) {
         leader.heard.insert(from, accepted.clone());
         if leader.heard.len() < self.cast.majority() {
@@ -277,7 +282,8 @@ impl Coordinator {
         self.tell_acceptors(leader, &Packet::Phase2a(votes), cx);
     }
 
-    /// Learns what a majority has accepted, and tells everybody what follows from that.
+    /// Collects accepted values. Commits once a majority has accepted *prepared* for every bank, and aborts once a
+    /// majority has accepted *aborted* for any bank. Then tells the banks and the customer.
     fn decide(&self, leader: &mut Leader, from: NodeId, accepted: &Votes, cx: &mut Context) {
         leader.heard.insert(from, accepted.clone());
         let has_chosen = |bank, value| {
@@ -307,16 +313,16 @@ impl Coordinator {
     }
 }
 
-/// As an acceptor.
+/// The acceptor's rules.
 impl Coordinator {
-    /// Promises to ignore lower ballots, and tells what it has accepted.
+    /// Promises to ignore lower ballots, and sends the accepted values to the leader.
     fn phase1b(&self, leader: &mut Leader, ballot: Ballot, cx: &mut Context) {
         write(leader.transfer, |acceptor| acceptor.promised = ballot, cx);
         let accepted = cx.disk()[&leader.transfer].accepted.clone();
         self.tell_leader(leader, ballot, Packet::Phase1b(ballot, accepted), cx);
     }
 
-    /// Accepts. The leader hears of all banks in one message, or of the first that aborts.
+    /// Accepts the proposal. Reports to the leader in one message, once all banks have a value or one bank has aborted.
     fn phase2b(&self, leader: &mut Leader, proposed: &Votes, cx: &mut Context) {
         write(leader.transfer, |acceptor| acceptor.accept(proposed), cx);
         let accepted = cx.disk()[&leader.transfer].accepted.clone();

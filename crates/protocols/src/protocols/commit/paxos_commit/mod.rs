@@ -11,10 +11,10 @@
 //! Whether a bank is *prepared* or *aborted* is decided by an instance of Paxos of its own. The transfer is
 //! committed when the instances of all banks have chosen *prepared*, and aborted when one has chosen *aborted*.
 //!
-//! Ballot 0 belongs to the bank itself, so it needs no phase 1: the bank sends its value to all acceptors. The
-//! leader hears from them, and learns what a majority has accepted. If it is silent, a bank in doubt asks the
-//! next coordinator. That one becomes the leader with a higher ballot, asks a majority what they have accepted,
-//! and finishes what was begun. For a bank of which nobody has heard it proposes *aborted*.
+//! Ballot 0 belongs to the bank itself, so it needs no phase 1: the bank sends its value to all acceptors. The leader
+//! hears from them, and learns what a majority has accepted. If the leader is silent, a bank in doubt asks the next
+//! coordinator, which becomes the leader with a higher ballot, asks a majority what they have accepted, and finishes
+//! the transaction. It proposes *aborted* for any bank that has no accepted value.
 //!
 //! No decision is written anywhere: it follows from what the acceptors have on disk.
 //!
@@ -91,12 +91,12 @@ pub use words::NOTES;
 
 const OTHERS: [&str; 4] = ["transfers-b", "transfers-c", "transfers-d", "transfers-e"];
 
-/// The only attempt at a transfer.
+/// Returns the transfer's transaction id. A transfer is attempted only once.
 fn attempt(transfer: PaymentId) -> Transaction {
     Transaction { transfer, epoch: 1 }
 }
 
-/// Who takes part.
+/// The configuration of the nodes: the workload, and the number of acceptors.
 #[derive(Clone, Copy, Debug)]
 struct Cast {
     workload: Workload,
@@ -119,7 +119,8 @@ impl Cast {
         self.acceptors / 2 + 1
     }
 
-    /// Coordinators take turns, so that no two use the same ballot. Each transfer begins with another one.
+    /// Returns the coordinator that leads `ballot`. Coordinators take turns, so no two use the same ballot. Each
+    /// transfer starts with a different coordinator.
     fn leader_of(self, transfer: PaymentId, ballot: Ballot) -> NodeId {
         let turn = usize::from(ballot) + usize::from(transfer != TRANSFER);
         self.coordinators().nth(turn % self.acceptors).unwrap_or(SERVICE)

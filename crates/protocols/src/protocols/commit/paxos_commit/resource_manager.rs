@@ -75,7 +75,8 @@ impl Actor for ResourceManager {
 }
 
 impl ResourceManager {
-    /// Prepares if it can, or aborts, and proposes that in ballot 0 of its instance. It does so only once.
+    /// Prepares if possible, or else aborts, and proposes the result in ballot 0 of this bank's instance. If the
+    /// transaction has already ended, replies with its outcome instead.
     fn on_prepare(
         &self,
         bank: &mut Bank,
@@ -106,13 +107,13 @@ impl ResourceManager {
             return;
         }
         if bank.account.in_doubt() != Some(txn) {
-            // It was never asked to prepare, and now it must not.
+            // The bank has not prepared. Log the outcome, so that a late request cannot make it prepare.
             return end(txn, decision, true, cx);
         }
         bank.finish(self, (txn, decision), true, cx);
     }
 
-    /// Nobody has told the decision: asks the next coordinator, which will find it out.
+    /// Asks the next coordinator for the overdue decision. That coordinator finds it out from the acceptors.
     fn on_doubt_timeout(&self, bank: &mut Bank, cx: &mut Context) {
         let Some(Transaction { transfer, .. }) = bank.account.in_doubt() else { return };
         bank.inquiries = (bank.inquiries + 1) % self.cast.acceptors as u8;
@@ -122,8 +123,8 @@ impl ResourceManager {
     }
 }
 
-/// How long a bank in doubt waits before it first asks. Each waits longer than the one before it, so that as a
-/// rule one asks for all, and no two coordinators compete.
+/// Returns how long a bank in doubt waits before each inquiry. Each bank waits longer than the previous bank, so that
+/// usually only one asks, and no two coordinators compete.
 fn patience(bank: NodeId) -> Span {
     Span::s(5 + u64::from(bank.0 - FIRST_BANK))
 }

@@ -1,4 +1,4 @@
-//! What coordinators and banks say.
+//! The messages between coordinators and banks.
 
 use std::fmt;
 
@@ -29,7 +29,7 @@ pub(super) enum Packet {
 
 impl Dated for About {}
 
-/// `PREPARE -100.00 transfer=7`
+/// Appends the transfer's id to the packet's text, as in `PREPARE -100.00 transfer=7`.
 impl Worded for About {
     fn words(&self) -> MessageWords {
         let About(transfer, packet) = self;
@@ -85,7 +85,7 @@ impl Packet {
     }
 }
 
-/// `0 north=prepared south=aborted`
+/// Formats the ballot and its values, such as `0 north=prepared south=aborted`.
 impl fmt::Display for Votes {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}", self.ballot)?;

@@ -21,34 +21,34 @@ pub(super) struct Client {
     pub(super) workload: Workload,
     pub(super) transfer: PaymentId,
     pub(super) is_auditor: bool,
-    /// Whether it asks the primary before it cleans up a lock.
+    /// Whether the client checks the primary row before it cleans up a lock.
     pub(super) asks_primary: bool,
-    /// Whether it also locks the rows that it has only read.
+    /// Whether the client also locks the rows that it has only read.
     pub(super) locks_reads: bool,
-    /// Whether it locks the payer's row first, wherever that is.
+    /// Whether the client locks the payer's row first, instead of using the same order as all other clients.
     pub(super) locks_payer_first: bool,
 }
 
-/// It waits for one answer at a time. If that is lost, the transaction is given up.
+/// A running transaction. It waits for one reply at a time, and times out if that reply is lost.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Transaction {
     job: Job,
     start_ts: Timestamp,
-    /// The rows that it has read, in order.
+    /// The values of the rows read so far, in order.
     values: Vec<Value>,
-    /// Another transaction, whose lock it has met.
+    /// The start timestamp of the last transaction whose lock blocked a read.
     met: Option<Timestamp>,
 }
 
-/// What an audit has found in all accounts together.
+/// The sum of all balances, once an audit has finished.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Total(Option<Cents>);
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Wait {
-    /// For somebody else's lock.
+    /// The back-off after finding another transaction's lock.
     Lock,
-    /// For the whole transaction.
+    /// The time-out of the whole transaction.
     Transaction,
 }
 
@@ -198,7 +198,7 @@ impl Client {
         self.get_next(it, cx);
     }
 
-    /// The rows that it reads: an audit all, a transfer those that it changes or decides by.
+    /// Lists the rows to read. An audit reads all rows. A transfer reads those that it changes or checks for funds.
     fn rows(&self, job: Job) -> impl Iterator<Item = NodeId> + use<> {
         let Client { workload, transfer, .. } = *self;
         workload.banks().filter(move |row| {
@@ -207,7 +207,8 @@ impl Client {
         })
     }
 
-    /// If all clients have the same order, one of two that overlap goes on.
+    /// Lists the rows to lock, in order. If all clients use the same order, one of two overlapping transactions
+    /// succeeds.
     fn rows_to_lock(&self) -> Vec<NodeId> {
         let payer = self.workload.payer(self.transfer);
         let changes = |row: &NodeId| self.workload.part(self.transfer, *row) != Cents(0);
@@ -221,7 +222,7 @@ impl Client {
         self.rows_to_lock()[0]
     }
 
-    /// The row that it has to read next.
+    /// Returns the next row to read, or `None` if all are read.
     fn next_row(&self, it: &Transaction) -> Option<NodeId> {
         self.rows(it.job).nth(it.values.len())
     }
@@ -232,7 +233,8 @@ impl Client {
         }
     }
 
-    /// If the lock is still there when it comes back, its client is taken for dead, and so are all its locks.
+    /// Waits before reading a locked row again. If a lock of the same transaction is found again, assumes that its
+    /// client is dead, and cleans up its locks without further waiting.
     fn back_off_and_maybe_clean_up_lock(
         &self,
         it: &mut Transaction,
@@ -248,7 +250,7 @@ impl Client {
         }
     }
 
-    /// What has become of the primary lock decides: rolls the row forward, or back, and reads it again.
+    /// Rolls the locked row forward or back, according to the primary's outcome. Once the row replies, reads it again.
     fn roll_forward_or_back(
         &self,
         it: &Transaction,
@@ -265,7 +267,7 @@ impl Client {
         }
     }
 
-    /// When it has read all rows, it does what it is for.
+    /// Stores a row's value and reads the next row. After the last row, sums up the audit or starts the transfer.
     fn on_value(&self, running: &mut Option<Transaction>, value: Value, cx: &mut Context) {
         let Some(it) = running else { return };
         it.values.push(value);
@@ -289,7 +291,8 @@ impl Client {
         self.end(running, cx);
     }
 
-    /// The payer's row tells whether the transfer was done before.
+    /// Starts writing by locking the primary row. Answers at once instead if the payer's row shows that the transfer is
+    /// already done, or if the funds are insufficient.
     fn transfer(&self, running: &mut Option<Transaction>, cx: &mut Context) {
         let Some(it) = running else { return };
         let Client { workload, transfer, .. } = *self;
@@ -320,7 +323,7 @@ impl Client {
         cx.send(row, Packet::Prewrite(lock, value));
     }
 
-    /// When all rows are locked, it can commit.
+    /// Locks the next row. Once all rows are locked, asks for a commit timestamp.
     fn on_prewritten(&self, it: &Transaction, from: NodeId, cx: &mut Context) {
         match self.row_after(from) {
             Some(row) => self.prewrite_row(it, row, cx),
@@ -335,7 +338,7 @@ impl Client {
         cx.send(self.primary(), Packet::Commit(start_ts, commit_ts));
     }
 
-    /// The primary is committed, so the others follow. Then the customer is told.
+    /// Commits the next row, now that the primary is committed. After the last row, tells the customer.
     fn on_committed(
         &self,
         running: &mut Option<Transaction>,
@@ -360,7 +363,7 @@ impl Client {
         self.rows_to_lock().into_iter().skip_while(|it| *it != row).nth(1)
     }
 
-    /// If it has failed, whoever meets its locks cleans them up. The customer asks again.
+    /// Ends the transaction. If it has failed, its locks stay until a reader cleans them up, and the customer retries.
     fn end(&self, running: &mut Option<Transaction>, cx: &mut Context) {
         *running = None;
         cx.cancel_timer(Wait::Lock);

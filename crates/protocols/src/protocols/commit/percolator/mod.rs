@@ -1,4 +1,4 @@
-//! Percolator: transactions over many rows, from a store that has them only within a row.
+//! Percolator: multi-row transactions on top of a store that has only single-row transactions.
 //!
 //! Source: D. Peng, F. Dabek, "Large-scale Incremental Processing Using Distributed Transactions and
 //! Notifications", OSDI 2010, section 2.2 and figure 6. TiKV's transactions are built on it.
@@ -13,32 +13,32 @@
 //! a commit timestamp, and replaces the primary lock with a write record. That is the moment of decision. The
 //! other rows follow.
 //!
-//! A client that dies leaves its locks. Whoever meets one later asks the primary's row. If the transaction has
-//! committed there, it is rolled forward. If the primary is still locked, that lock is erased first, so that
-//! nobody can commit any more, and the transaction is rolled back.
+//! A client that dies leaves its locks. A client that later finds such a lock checks the primary's row. If the
+//! transaction has committed there, it is rolled forward. If the primary is still locked, that lock is erased first, so
+//! that nobody can commit any more, and the transaction is rolled back.
 //!
 //! A transfer happens once, because its number is written to the payer's row together with the new balance. If the
-//! customer asks again, the service finds it there. Of two transfers that overlap, the second to lock a row finds
-//! that another was faster, and gives up; the customer asks again.
+//! customer asks again, the service finds it there. If two transfers overlap, the second to lock a row detects the
+//! conflict and gives up; the customer asks again.
 //!
 //! # The mistakes
-//! - `cleanup: roll-back`. Who meets an abandoned lock erases it, without a look at the primary. If the
+//! - `cleanup: roll-back`. A client that finds an abandoned lock erases it without checking the primary. If the
 //!   transaction had committed, half of it is lost.
 //! - `reads: plain`, as published, with `payers: shared-limit`. Two transactions both read the balances of alice and
-//!   bob, and each changes another one. They write no row in common, so neither sees a conflict, and together they
+//!   bob, and each changes a different one. They write no row in common, so neither sees a conflict, and together they
 //!   overdraw. That is *write skew*, which snapshot isolation allows, as section 2.2 says. The example is from H.
-//!   Berenson et al., "A Critique of ANSI SQL Isolation Levels", SIGMOD 1995, section 4.2. The cure is TiDB's `SELECT
-//!   … FOR UPDATE`: what was read is locked, too, so that it is checked for conflicts.
+//!   Berenson et al., "A Critique of ANSI SQL Isolation Levels", SIGMOD 1995, section 4.2. The cure is TiDB's
+//!   `SELECT … FOR UPDATE`: what was read is locked, too, so that it is checked for conflicts.
 //! - `lock-order: payer-first`, with `payers: each-other`. Alice pays bob, and bob pays alice. Each transaction locks
-//!   its payer's row, finds the other row locked, and gives up. Nobody waits for a lock, so this is no deadlock. But if
-//!   both try again at the same time, it goes on like that.
+//!   its payer's row, finds the other row locked, and gives up. Nobody waits for a lock, so this is not a deadlock. But
+//!   if both keep retrying at the same time, it is a livelock.
 //!
 //! # What is not modelled
-//! The paper's clients show in Chubby that they live, and renew the time in their locks. Here a lock is taken for
-//! abandoned if it is still there after `LOCK_TIMEOUT`, which is safe, too: at worst it aborts a slow transaction.
-//! The oracle writes every timestamp to disk, where the paper's reserves many at once. There are no notifications,
-//! and old versions are kept. The first lock is the primary. TiKV's client waits at a lock, and removes its own as
-//! soon as it fails (tikv/client-go, `2pc.go`, `cleanup`); here they stay until somebody meets them.
+//! The paper's clients use Chubby to show that they are alive, and renew the time in their locks. Here a lock is
+//! considered abandoned if it is still there after `LOCK_TIMEOUT`, which is safe, too: at worst it aborts a slow
+//! transaction. The oracle writes every timestamp to disk, where the paper's reserves many at once. There are no
+//! notifications, and old versions are kept. The first lock is the primary. TiKV's client waits at a lock, and removes
+//! its own as soon as it fails (tikv/client-go, `2pc.go`, `cleanup`); here they stay until a reader finds them.
 
 pub mod client;
 pub mod oracle;
@@ -97,12 +97,12 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("percolator").wo
 
 pub use words::NOTES;
 
-/// A lock that is still there after so long is taken for abandoned.
+/// The time after which a waiting reader considers a lock abandoned.
 const LOCK_TIMEOUT: Span = Span::s(2);
-/// A client gives up a transaction that takes longer.
+/// The time after which a client gives up its transaction.
 const TRANSACTION_TIMEOUT: Span = Span::s(5);
 
-/// In the order in which the oracle gave them.
+/// A logical timestamp. The oracle issues them in increasing order.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Timestamp(u16);
 

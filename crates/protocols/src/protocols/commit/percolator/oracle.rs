@@ -17,7 +17,7 @@ type Context<'a, 'w> = Cx<'a, 'w, Oracle>;
 
 impl Actor for Oracle {
     type Memory = ();
-    /// The last one that it has given.
+    /// The last timestamp issued.
     type Disk = Timestamp;
     type Timer = Never;
 

@@ -34,7 +34,7 @@ enum State {
     Committed(Timestamp),
 }
 
-/// Oldest first. Only the last one can be locked.
+/// A row's versions, oldest first. Only the last version can be locked.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Versions(Vec<Version>);
 
@@ -115,7 +115,7 @@ impl Actor for Tablet {
                 State::Locked(_) => Booked::Pending,
                 State::Committed(_) => Booked::Done,
             };
-            // A write that another one has undone is lost, whatever its client believes.
+            // Only a version that changes the balance counts as a booking, whatever its client believes.
             if let Some(transfer) = after.transfer().filter(|_| amount != Cents(0)) {
                 let booking = Booking { at: node.id, amount, state };
                 score.books.payment(transfer, AMOUNT).bookings.push(booking);
@@ -154,15 +154,15 @@ impl Actor for Tablet {
 }
 
 impl Version {
-    /// The one that has written it.
+    /// Returns the transfer that wrote this version.
     fn transfer(&self) -> Option<PaymentId> {
         self.value.transfers.last().copied()
     }
 }
 
 impl Tablet {
-    /// The latest value that was committed before the reader began, unless a lock is in the way: its
-    /// transaction may commit before that, too.
+    /// Replies with the latest value committed before `start_ts`. If an earlier transaction has locked the row, replies
+    /// with that lock instead, because its commit timestamp may also be before `start_ts`.
     fn get(&self, from: NodeId, start_ts: Timestamp, cx: &mut Context) {
         let answer = cx.disk().0.iter().rev().find_map(|version| match version.state {
             State::Locked(lock) if version.start_ts <= start_ts => {
@@ -176,7 +176,7 @@ impl Tablet {
         answer.into_iter().for_each(|answer| cx.send(from, answer));
     }
 
-    /// Locks the row, unless another has locked it, or written to it since the transaction began.
+    /// Locks the row, unless it is already locked or was written after the transaction began.
     fn prewrite(&self, from: NodeId, lock: Lock, value: &Value, cx: &mut Context) {
         let start_ts = lock.start_ts;
         let last = cx.disk().0.last();
@@ -226,8 +226,7 @@ impl Tablet {
 }
 
 impl Versions {
-    /// What the last version adds to the one before: nothing, if its transaction has only read the row, and locked
-    /// it.
+    /// Returns the change in balance that the last version makes. It is zero if the row was only read and locked.
     fn last_change(&self) -> Cents {
         match &self.0[..] {
             [.., before, last] => Cents(last.value.balance.0 - before.value.balance.0),

@@ -1,4 +1,4 @@
-//! What clients, tablets and the oracle say.
+//! The messages between clients, tablets and the oracle.
 
 use std::fmt;
 
@@ -14,31 +14,31 @@ pub(super) enum Job {
     Audit,
 }
 
-/// What a client wants a timestamp for. The oracle repeats it, so that no late answer is taken for another.
+/// The purpose of a requested timestamp. The oracle echoes it, so that a late reply is not used for another purpose.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Purpose {
     Start(Job),
-    /// To commit the transaction with this start timestamp.
+    /// The commit of the transaction with this start timestamp.
     Commit(Timestamp),
 }
 
-/// What a row holds.
+/// The content of a row.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Value {
     pub balance: Cents,
-    /// The transfers that have changed it.
+    /// The transfers that have written the row.
     pub transfers: Vec<PaymentId>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Lock {
-    /// Of the transaction that has locked the row.
+    /// The start timestamp of the transaction that holds the lock.
     pub start_ts: Timestamp,
-    /// Where its primary lock is.
+    /// The tablet that has the transaction's primary lock.
     pub primary: NodeId,
 }
 
-/// The first timestamp is always the start of the transaction that it is about.
+/// A Percolator message. In messages to and from tablets, the first timestamp is the transaction's start timestamp.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Packet {
     GetTimestamp(Purpose),
@@ -52,7 +52,7 @@ pub(super) enum Packet {
     Commit(Timestamp, Timestamp),
     /// Erase the lock.
     CleanUp(Timestamp),
-    /// What has become of the transaction in this row: its commit timestamp, or nothing.
+    /// The transaction's outcome in this row: its commit timestamp, or `None` if it has not committed.
     Outcome(Timestamp, Option<Timestamp>),
 }
 
@@ -74,7 +74,7 @@ impl fmt::Display for Value {
     }
 }
 
-/// `primary=alice`
+/// Formats the lock by its primary row, such as `primary=alice`.
 impl fmt::Display for Lock {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "primary={}", self.customer())
@@ -82,7 +82,7 @@ impl fmt::Display for Lock {
 }
 
 impl Lock {
-    /// Whose row has the primary lock.
+    /// Returns the customer whose row has the primary lock.
     pub(super) fn customer(self) -> &'static str {
         CUSTOMERS[usize::from(self.primary.0 - FIRST_BANK)]
     }

@@ -1,7 +1,7 @@
-//! The bank of a saga that can give up: a compensation may reach it before its step, or instead of it.
+//! The bank of a saga with a deadline. A compensation may arrive before its step, or the step may never arrive.
 //!
-//! Source: DTM, `client/dtmcli/barrier.go`. A compensation inserts its step's row, under a unique key, in its own
-//! transaction. If that row is new, there is nothing to undo, and the step later finds its row taken.
+//! Source: DTM, `client/dtmcli/barrier.go`. In its own transaction, a compensation inserts a barrier row under the
+//! step's unique key. If that row is new, there is nothing to undo. A late step then finds the row, and does nothing.
 
 use crate::kernel::{Dated, NodeId, Rule};
 use crate::ledger::{Cents, Score};
@@ -24,7 +24,7 @@ pub(super) struct Bank {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Tables {
     ledger: Ledger,
-    /// The steps whose rows their compensations have inserted.
+    /// The steps that must not run, because their compensations arrived first and inserted a barrier row.
     barred: Vec<Key>,
 }
 
@@ -76,7 +76,7 @@ impl Actor for Bank {
 }
 
 impl Bank {
-    /// Books a step, unless its compensation was first. That counts as a success, too.
+    /// Books a step, unless its compensation has left a barrier row. A step that is skipped also reports success.
     fn on_step(&self, from: NodeId, key: Key, amount: Cents, cx: &mut Context) {
         if cx.disk().barred.contains(&key) {
             cx.happens(event::BARS.of([key.transfer.into()]));
@@ -85,7 +85,7 @@ impl Bank {
         self.book(from, key, amount, cx);
     }
 
-    /// Undoes a step that was booked. Otherwise only the barrier is left of it.
+    /// Undoes the step if it was booked. Otherwise only inserts the barrier row, if barriers are on.
     fn on_compensation(&self, from: NodeId, key: Key, amount: Cents, cx: &mut Context) {
         let (step, mut tables) = (Key { undo: false, ..key }, cx.disk().clone());
         if tables.ledger.knows(step) {

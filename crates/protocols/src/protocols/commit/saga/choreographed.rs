@@ -1,7 +1,7 @@
-//! The choreographed saga: banks pass the transfer on by events, and nobody sees the whole of it.
+//! The choreographed saga: banks pass the transfer on through events, and no node coordinates them.
 //!
-//! A bank stores an event in the same write as the step that it tells of: a *transactional outbox*. It publishes the
-//! event again and again until who has subscribed to it acknowledges.
+//! A bank stores an event in the same write as the step that the event reports: a *transactional outbox*. It keeps
+//! publishing the event until the subscriber acknowledges it.
 
 use litemap::LiteMap;
 
@@ -22,16 +22,16 @@ use crate::text::Text;
 /// How long a bank's transaction takes to commit, before its event can be published.
 const COMMIT: Span = Span::ms(1);
 
-/// How long it waits before it first publishes an event again.
+/// The time that a bank waits for an acknowledgement before its first retry.
 const ACK_TIMEOUT: Span = Span::s(2);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Event {
-    /// A customer wants the transfer, and asks again if nobody answers. So this needs no acknowledgement.
+    /// A customer has requested the transfer. This event needs no acknowledgement, because the customer retries.
     Requested,
-    /// A bank has done its step. The next one is to do its own.
+    /// A bank has done its step, so the next bank must do its own.
     Booked,
-    /// A bank has refused its step, or undone it. The one before is to undo its own.
+    /// A bank has refused or undone its step, so the previous bank must undo its own.
     Cancelled,
 }
 
@@ -90,7 +90,7 @@ impl Event {
     }
 }
 
-/// The transfer service begins the saga, and hears how it ended.
+/// The transfer service, which starts the saga and receives its final event.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Service {
     pub(super) workload: Workload,
@@ -99,7 +99,7 @@ pub(super) struct Service {
     pub(super) first: NodeId,
 }
 
-/// How the saga ended, if the service has heard.
+/// The saga's final event, once the service has received it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct End(Option<Event>);
 
@@ -175,7 +175,7 @@ pub(super) struct Bank {
     pub(super) has_outbox: bool,
 }
 
-/// What nobody has acknowledged yet.
+/// The events that are not acknowledged yet, by transfer.
 type Events = LiteMap<PaymentId, Event>;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -190,7 +190,7 @@ pub(super) struct Publisher {
     tries: u8,
 }
 
-/// It is time to publish, for the first time or again.
+/// The timer for publishing events, for the first time or as a retry.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Publish;
 
@@ -270,7 +270,7 @@ impl Actor for Bank {
         }
     }
 
-    /// Counts an event that travels as money on its way, even if its sender has forgotten it.
+    /// Counts an event in flight as money in transit, even if its sender has forgotten it.
     fn report_arriving(&self, node: &Seen<'_, Self>, message: &Message, score: &mut Score) {
         if let Some(Packet::Publish(transfer, event)) = message.get()
             && !node.disk.ledger.knows(key_of(*transfer, *event))
@@ -312,7 +312,7 @@ impl Bank {
         }
     }
 
-    /// Does its step or undoes it, and stores what it has to publish in the same transaction.
+    /// Does or undoes this bank's step. With an outbox, stores the resulting event in the same transaction.
     fn step(&self, publisher: &mut Publisher, key: Key, cx: &mut Context) {
         let part = self.workload.part(key.transfer, cx.me());
         let amount = if key.undo { Cents(-part.0) } else { part };
@@ -358,7 +358,8 @@ impl Bank {
         cx.sync();
     }
 
-    /// The next bank, or the one before if the transfer is cancelled. At both ends it is the service.
+    /// Returns the event's recipient: the next bank, or the previous bank if the transfer is cancelled. At either end
+    /// of the chain, returns the service.
     fn subscriber(&self, me: NodeId, transfer: PaymentId, event: Event) -> NodeId {
         let steps = self.steps.iter().copied();
         let bank = match event {

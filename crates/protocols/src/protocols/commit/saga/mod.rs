@@ -1,33 +1,34 @@
-//! A saga: a chain of local transactions, each with another that undoes it.
+//! A saga: a chain of local transactions, each with a compensating transaction that undoes it.
 //!
 //! Source: H. Garcia-Molina, K. Salem, "Sagas", SIGMOD 1987. It runs T1, T2, … one after the other. If one is
 //! refused, it runs the compensations of those before it, in reverse: …, C2, C1 (*backward recovery*).
 //! C. Richardson, "Microservices Patterns", 2018, ch. 4, tells two kinds apart:
 //!
 //! - [`orchestrated`]: as in the paper, one node runs all steps, the saga execution component. It is the transfer
-//!   service, and logs every step, so that after a crash it goes on where it was (*forward recovery*, with a
+//!   service, and logs every step, so that after a crash it resumes where it stopped (*forward recovery*, with a
 //!   save-point before each step).
-//! - [`choreographed`]: each bank does its step when it hears that the one before has, and publishes that.
+//! - [`choreographed`]: each bank does its step when it receives the previous bank's event, and then publishes its own
+//!   event.
 //!
-//! A saga promises no isolation. Between two steps everybody sees half of the transfer: send the auditor.
+//! A saga promises no isolation. Between two steps everybody sees half of the transfer, as an audit shows.
 //!
 //! # Giving up
-//! With a `deadline`, counted from its creation, a saga compensates every step that has begun, also the one that has not
-//! answered (DTM, `trans_type_saga.go`, `prepareToCompensate`). DTM does so in reverse, so a bank that stays down holds
-//! up the others. `compensation: in-parallel` is the option of Temporal's `Saga`. Each request then has a connection of
-//! its own, so one can overtake another.
+//! With a `deadline`, counted from its creation, a saga compensates every step that has begun, including the one that
+//! has not answered (DTM, `trans_type_saga.go`, `prepareToCompensate`). DTM does so in reverse, so a bank that stays
+//! down holds up the others. `compensation: in-parallel` is the option of Temporal's `Saga`. Each request then has a
+//! connection of its own, so one can overtake another.
 //!
 //! # The mistakes
 //! - `barrier: off`. A step that arrives after its compensation is booked, and nobody undoes it.
 //! - `order: credit-first`. Bob gets the money before alice has paid. If she cannot pay, it is taken back from
 //!   bob, who may have spent it.
-//! - `saga-log: in-memory`. After a crash the service knows nothing. The customer asks again, and the transfer
-//!   begins a second time, beside the half that is done.
+//! - `saga-log: in-memory`. After a crash the service knows nothing. The customer asks again, and the transfer begins a
+//!   second time, although half of it is already done.
 //! - `outbox: off`. A bank crashes after its step and before it has published that. The next bank never hears of it.
 //!
 //! # What is not modelled
-//! Nested and parallel sagas, and save-points to roll back to. Events go straight to who has subscribed,
-//! without a broker. A choreographed saga has no deadline.
+//! Nested and parallel sagas, and save-points to roll back to. Events go straight to the subscriber, without a broker.
+//! A choreographed saga has no deadline.
 
 mod barrier;
 pub mod choreographed;
@@ -118,7 +119,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
 
 pub use words::NOTES;
 
-/// The banks in the order of the steps.
+/// Lists the banks in the order of the saga's steps.
 fn steps(settings: &Settings) -> Vec<NodeId> {
     let mut steps: Vec<NodeId> = Workload::of(settings).banks().collect();
     if settings.is_at(&words::ORDER, "credit-first") {

@@ -1,4 +1,4 @@
-//! The orchestrated saga: the transfer service runs the steps, and logs how far it has come.
+//! The orchestrated saga: the transfer service runs the steps and logs its progress.
 
 use std::hash::{Hash, Hasher};
 
@@ -27,32 +27,32 @@ pub(super) struct Saga {
     /// The banks in the order of the steps.
     steps: Vec<NodeId>,
     has_log: bool,
-    /// The time after which a saga gives up. Zero: never.
+    /// The time after which a saga gives up. Zero means that it never does.
     deadline: Span,
     /// Whether a saga that gives up compensates all its steps at once.
     is_parallel: bool,
 }
 
-/// How far a saga has come: what a log would end with.
+/// A saga's progress, which corresponds to the last record of a real saga log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Progress {
     attempt: u8,
-    /// The step that runs.
+    /// The index of the current step.
     step: u8,
-    /// Whether it is undone.
+    /// Whether the current step is being compensated.
     undoes: bool,
-    /// Whether the transfer was done, when the saga is over.
+    /// Whether the transfer succeeded, or `None` while the saga is running.
     outcome: Option<bool>,
     /// After the deadline, a bit for each step whose compensation is not confirmed.
     owed: Rare<u8>,
     furthest: FurthestStep,
 }
 
-/// The last step that was begun. Only the card reads it, so it tells no states apart.
+/// The last step that was started. Only the card reads it, so equality and hashing ignore it.
 #[derive(Clone, Copy, Debug, Default, Eq)]
 struct FurthestStep {
     step: u8,
-    /// Whether the saga gave up on it. Then it is compensated too.
+    /// Whether the deadline passed during this step. If so, this step is compensated too.
     is_late: bool,
 }
 
@@ -74,7 +74,7 @@ pub(super) struct Service {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Log {
-    /// How often the service was started: a new attempt needs keys of its own.
+    /// The number of times that the service has started. It gives each new attempt its own idempotency keys.
     starts: u8,
     saga: Option<Progress>,
     /// The deadline of a saga that is still going forward.
@@ -83,12 +83,12 @@ pub(super) struct Log {
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Timer {
-    /// A bank is late.
+    /// The time-out for a bank's reply.
     Late,
     Deadline,
 }
 
-/// Leaves out `Late`, for the released fingerprints.
+/// Hashes nothing for `Late`, so that released fingerprints stay valid.
 impl Hash for Timer {
     fn hash<H: Hasher>(&self, state: &mut H) {
         Rare(*self == Timer::Deadline).hash(state);
@@ -133,7 +133,7 @@ impl Actor for Saga {
         Log::default()
     }
 
-    /// Goes on with the saga that the log names.
+    /// Resumes the saga that the log records.
     fn boot(&self, cx: &mut Context) -> Service {
         cx.write(|log| log.starts = log.starts.wrapping_add(1));
         cx.sync();
@@ -217,7 +217,7 @@ impl Saga {
         }
     }
 
-    /// A customer wants the transfer. If the saga is over, the answer is known.
+    /// Starts the saga for a customer's first request. If the saga has ended, repeats its answer.
     fn on_transfer(&self, service: &mut Service, cx: &mut Context) {
         match service.saga {
             Some(saga) => self.answer(saga, cx),
@@ -239,7 +239,7 @@ impl Saga {
         }
     }
 
-    /// A bank has done its step, or refused it. A compensation is never refused.
+    /// Advances the saga after a bank's reply. A refused step starts the compensations, which are never refused.
     fn on_booked(
         &self,
         service: &mut Service,
@@ -269,7 +269,7 @@ impl Saga {
         self.go_on(service, next, cx);
     }
 
-    /// The deadline has come: compensates every step that has begun, also the one that has not answered.
+    /// Handles the deadline: compensates every step that has started, including the one that has not answered.
     fn give_up(&self, service: &mut Service, cx: &mut Context) {
         let Some(mut saga) = service.saga else { return };
         saga.furthest.is_late = true;
@@ -277,7 +277,7 @@ impl Saga {
         self.go_on(service, saga.owing(u8::MAX >> (7 - saga.step)), cx);
     }
 
-    /// Shows how far each step and its compensation have come.
+    /// Returns the card item that shows the state of each step and its compensation.
     fn plan(&self, saga: Option<Progress>) -> Item {
         let is_debit = |bank: &NodeId| self.workload.part(self.transfer, *bank).0 < 0;
         let stamps = |step: u8, saga: Progress| {
@@ -316,7 +316,7 @@ impl Saga {
         (0..=saga.step).rev().filter(is_awaited).filter(move |_| saga.outcome.is_none())
     }
 
-    /// Logs how far the saga has come, before anything follows from it.
+    /// Logs the saga's progress before acting on it. Then answers the customer or runs the next step.
     fn go_on(&self, service: &mut Service, saga: Progress, cx: &mut Context) {
         *service = Service { saga: Some(saga), tries: 0 };
         let left = match self.deadline {
@@ -359,7 +359,7 @@ impl Saga {
 }
 
 impl Progress {
-    /// Returns the saga that has still to compensate these steps. The last of them is the one that runs.
+    /// Returns the state in which the steps in the bit set `owed` still need compensation. The last of them runs next.
     fn owing(self, owed: u8) -> Progress {
         let (step, outcome) =
             (owed.checked_ilog2().unwrap_or(0) as u8, (owed == 0).then_some(false));

@@ -16,14 +16,14 @@ use crate::text::Text;
 
 /// How long a bank waits for the coordinator's answer.
 const RPC_TIMEOUT: Span = Span::s(15);
-/// How long it waits after a conflict before it asks for the global lock again, and how often it asks.
+/// The delay after a conflict, before the bank asks for the global lock again.
 const LOCK_RETRY: Span = Span::ms(100);
 const MOST_TRIES: u8 = 3;
 
 #[derive(Clone, Debug)]
 pub(super) struct Branch {
     pub(super) customer: Account,
-    /// Whether the customer's other payments ask for no global lock, and so need not wait for it.
+    /// Whether the customer's other payments bypass the global lock, and so do not wait for it.
     pub(super) spends_at_once: bool,
 }
 
@@ -37,15 +37,15 @@ struct Images {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Database {
     balance: Cents,
-    /// What the customer has spent elsewhere.
+    /// The total that the customer has spent in other payments.
     spent: Cents,
     bookings: LiteMap<PaymentId, Cents>,
     undo_log: LiteMap<PaymentId, Images>,
-    /// Finished transfers whose money the customer cannot spend yet, as another one has the row's global lock.
+    /// Finished transfers whose money cannot be spent yet, because another transfer holds the row's global lock.
     unspent: Vec<PaymentId>,
 }
 
-/// The local transaction that waits for the global lock. Until then it has locked the row.
+/// A local transaction that waits for the global lock. It holds the local row lock while it waits.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Open {
     xid: PaymentId,
@@ -56,7 +56,7 @@ pub(super) struct Open {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Connection {
     open: Option<Open>,
-    /// Who waits for the row.
+    /// The requests that wait for the local row lock.
     waiting: Vec<(NodeId, Message)>,
 }
 
@@ -178,7 +178,7 @@ impl Actor for Branch {
         if *spent > Cents(0) {
             let label =
                 if self.spends_at_once { Text::new("dirty write", "脏写") } else { items::SPENT };
-            // It does damage only once the transfer that brought the money is undone.
+            // Spending does damage only once the transfer that brought the money is undone.
             let is_covered = spent.0 <= bookings.values().map(|it| it.0).sum();
             let stamp = if is_covered { Stamp::Done } else { Stamp::Wrong };
             disk.push(Slip::new(label, Cents(-spent.0), stamp).into());
@@ -213,7 +213,7 @@ impl Branch {
         cx.set_timer(Wait::Answer, RPC_TIMEOUT);
     }
 
-    /// Asks again after a while, as long as it has tries left. Nothing but a conflict is tried again.
+    /// Schedules another request for the global lock, or rolls back if no tries are left. Only conflicts are retried.
     fn on_conflict(&self, connection: &mut Connection, cx: &mut Context) {
         if connection.open.as_ref().is_some_and(|open| open.tries < MOST_TRIES) {
             cx.cancel_timer(Wait::Answer);
@@ -232,7 +232,7 @@ impl Branch {
         self.close(connection, cx);
     }
 
-    /// The change and its undo log are committed together.
+    /// Commits the change and its undo log in one local transaction.
     fn commit_locally(&self, connection: &mut Connection, xid: PaymentId, cx: &mut Context) {
         let Some(Open { amount, .. }) = connection.open.clone().filter(|it| it.xid == xid) else {
             return;
@@ -253,7 +253,7 @@ impl Branch {
         self.close(connection, cx);
     }
 
-    /// The row is free for those who have waited.
+    /// Releases the local row lock, and handles the requests that waited for it.
     fn close(&self, connection: &mut Connection, cx: &mut Context) {
         connection.open = None;
         for (from, message) in std::mem::take(&mut connection.waiting) {
@@ -261,7 +261,7 @@ impl Branch {
         }
     }
 
-    /// The transfer is done. Its global lock is free.
+    /// Deletes the undo log of a committed transfer, whose global lock is now free.
     fn delete_undo_log(&self, xid: PaymentId, cx: &mut Context) {
         let mut database = cx.disk().clone();
         if database.undo_log.remove(&xid).is_some() {
@@ -271,7 +271,7 @@ impl Branch {
         cx.send(SERVICE, About(xid, Packet::Ended));
     }
 
-    /// Restores the image before, unless the row is like that already.
+    /// Restores the row's before image, if the row still matches the after image. Then deletes the undo log.
     fn undo(&self, xid: PaymentId, cx: &mut Context) {
         let mut database = cx.disk().clone();
         if let Some(Images { before, after }) = database.undo_log.remove(&xid) {
@@ -286,7 +286,8 @@ impl Branch {
     }
 }
 
-/// Saves the end of a branch. Payments that ask for the global lock go on, unless another transfer has it.
+/// Saves the database at the end of a branch. First runs the payments that waited for the global lock, unless another
+/// transfer holds it.
 fn save_and_spend(mut database: Database, cx: &mut Context) {
     if database.undo_log.is_empty() {
         for xid in std::mem::take(&mut database.unspent) {
@@ -296,7 +297,7 @@ fn save_and_spend(mut database: Database, cx: &mut Context) {
     cx.save(database);
 }
 
-/// Another program pays with what has come in.
+/// Simulates another program that spends the money received from the transfer `xid`.
 fn spend(database: &mut Database, xid: PaymentId, cx: &mut Context) {
     let Some(amount) = database.bookings.get(&xid).copied().filter(|it| *it > Cents(0)) else {
         return;

@@ -15,17 +15,17 @@ use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::text::Text;
 
-/// How long it waits at first for the banks to end their parts.
+/// The initial time-out for the banks to commit or roll back their branches.
 const REMINDER: Span = Span::s(3);
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Coordinator {
     pub(super) workload: Workload,
-    /// How long it waits for the banks' parts.
+    /// The global time-out: how long the coordinator waits for the banks' local commits.
     pub(super) timeout: Span,
 }
 
-/// How far a transfer is.
+/// The status of a global transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Status {
     Begin,
@@ -40,18 +40,18 @@ pub(super) struct Session {
     status: Status,
     /// The banks that have registered. Their rows are locked until the transfer is committed, or their part undone.
     branches: Vec<NodeId>,
-    /// The end of the global time-out, by the time of day. `None` once the transfer is decided.
+    /// The wall-clock deadline of the global time-out, or `None` once the transfer is decided.
     deadline: Option<Countdown>,
 }
 
-/// On disk.
+/// The coordinator's disk, with the session of each transfer.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Sessions(LiteMap<PaymentId, Session>);
 
 /// The banks that have not answered, and how often they were asked.
 type Missing = LiteMap<PaymentId, (Vec<NodeId>, u8)>;
 
-/// Some bank is late.
+/// The timer that fires when a bank has not answered in time.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Late(PaymentId);
 
@@ -99,7 +99,7 @@ impl Actor for Coordinator {
         Sessions::default()
     }
 
-    /// Goes on from the log. What has only begun keeps its locks until its time-out, as in `SessionHolder.reload`.
+    /// Resumes the logged transfers. An undecided one keeps its locks until its time-out, as in `SessionHolder.reload`.
     fn boot(&self, cx: &mut Context) -> Missing {
         let mut missing = Missing::new();
         for (xid, Session { status, deadline, .. }) in cx.disk().0.clone() {
@@ -194,7 +194,8 @@ impl Actor for Coordinator {
 }
 
 impl Coordinator {
-    /// A customer wants a transfer. If it was decided before, the answer is known.
+    /// Begins a global transaction and asks every bank to update its row. For a known transfer, only repeats the
+    /// answer, if there is one.
     fn on_transfer(&self, missing: &mut Missing, xid: PaymentId, cx: &mut Context) {
         if cx.disk().status(xid).is_some() {
             return self.answer(xid, cx);
@@ -210,7 +211,7 @@ impl Coordinator {
         cx.set_timer(Late(xid), self.timeout);
     }
 
-    /// A bank wants to commit. It gets the global lock on its row, unless another transfer has it.
+    /// Registers a bank's branch and grants the global lock on its row, unless another transfer holds that lock.
     fn on_register(&self, from: NodeId, xid: PaymentId, cx: &mut Context) {
         if cx.disk().status(xid) != Some(Status::Begin) {
             return cx.send(from, About(xid, Packet::TooLate));
@@ -255,7 +256,7 @@ impl Coordinator {
         self.remind(missing, xid, cx);
     }
 
-    /// Tells the banks that have not answered what to do. Parts are undone one by one, the last first.
+    /// Sends the decision to the banks that have not answered. Branches are rolled back one by one, in reverse order.
     fn remind(&self, missing: &mut Missing, xid: PaymentId, cx: &mut Context) {
         let Some((banks, tries)) = missing.get_mut(&xid) else { return };
         let commits = cx.disk().status(xid) == Some(Status::Committing);
@@ -288,7 +289,7 @@ impl Coordinator {
         }
     }
 
-    /// Tells the customer that it is done, or that all is undone.
+    /// Answers the customer if the commit is decided or the rollback is complete.
     fn answer(&self, xid: PaymentId, cx: &mut Context) {
         let answer = match cx.disk().status(xid) {
             None | Some(Status::Begin | Status::Rollbacking) => return,
@@ -306,13 +307,13 @@ impl Sessions {
 }
 
 impl Session {
-    /// A commit frees the locks at once.
+    /// Tells whether this transfer holds the global lock on the bank's row. The decision to commit releases all locks.
     fn locks(&self, bank: NodeId) -> bool {
         matches!(self.status, Status::Begin | Status::Rollbacking) && self.branches.contains(&bank)
     }
 }
 
-/// Takes the bank off the list. Whether it was the last one.
+/// Removes `bank` from the banks that have not answered, and returns whether none are left.
 fn is_last(missing: &mut Missing, bank: NodeId, xid: PaymentId) -> bool {
     let Some((banks, _)) = missing.get_mut(&xid) else { return false };
     banks.retain(|it| *it != bank);

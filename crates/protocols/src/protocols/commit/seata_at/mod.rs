@@ -12,20 +12,20 @@
 //! transaction. From then on everybody sees the new balance, but no other global transaction can change it.
 //!
 //! If all banks have committed, the transfer is done: the locks are free, and the undo logs are deleted. If one has
-//! refused, or is late, the banks restore the image before, the last one first. Each compares the row with both images. If
-//! it is as it was before, there is nothing to undo.
+//! refused, or is late, the banks restore their before images, in reverse order. Each bank compares the row with both
+//! images. If the row matches the before image, there is nothing to undo.
 //!
 //! AT promises no isolation to readers: between two local commits an auditor sees half of the transfer.
 //!
 //! # The mistake
 //! `other-writes: plain`. Bob's money comes in, and another program spends it without asking for the global lock. Then
-//! the transfer is undone. The row is as it was before, so the bank undoes nothing, and alice has her money back: 100.00
-//! were made.
+//! the transfer is undone. The row is as it was before, so the bank undoes nothing, and alice has her money back:
+//! 100.00 was created from nothing.
 //!
 //! # What is not modelled
-//! In Seata the coordinator is a server of its own. A bank asks for the global lock 30 times in 300 ms, here 3 times. If
-//! the row is like neither image, Seata gives up, and a person has to look; nobody writes so here. Messages keep their
-//! order, so no bank has to remember that it was told to undo before it had done anything.
+//! In Seata the coordinator is a server of its own. A bank asks for the global lock 30 times in 300 ms, here 3 times.
+//! If the row matches neither image, Seata gives up, and a person must repair it; no write here causes that. Messages
+//! keep their order, so no bank has to remember that it was told to undo before it had done anything.
 //!
 //! | here | in Seata |
 //! | --- | --- |
@@ -55,7 +55,7 @@ pub static ENTRIES: &[Entry] = &[Entry {
     knobs: Knobs { switches: &words::SWITCHES, quantities: &words::QUANTITIES },
     sources: &["seata_at/coordinator.rs", "seata_at/branch.rs"],
     open: |settings| {
-        // The global locks are in one place.
+        // All transfers share one coordinator, because it keeps the global locks.
         let workload = Workload { services: 1, ..Workload::of(settings) };
         let spends_at_once = settings.is_at(&words::OTHER_WRITES, "plain");
         let bank = |customer| Branch { customer, spends_at_once };
@@ -66,21 +66,21 @@ pub static ENTRIES: &[Entry] = &[Entry {
 
 pub use words::NOTES;
 
-/// About a transfer, which Seata calls a global transaction.
+/// A packet with the id of its transfer, which Seata calls a global transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct About(PaymentId, Packet);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Packet {
-    /// Add this to the account.
+    /// Asks a bank to add this amount to the account.
     Update(Cents),
-    /// Whether that is committed.
+    /// The reply to `Update`: whether the change is committed locally.
     Updated(bool),
     /// A bank asks for the global lock on its row.
     Register,
-    /// `false`: another transfer has the lock.
+    /// The reply to `Register`. It is `false` if another transfer holds the lock.
     Registered(bool),
-    /// The transfer has ended, so it is no use to ask again.
+    /// The reply to `Register` if the transfer is already decided, so that a retry cannot succeed.
     TooLate,
     /// Delete the undo log.
     Commit,

@@ -23,7 +23,7 @@ pub(super) struct Bank {
     pub(super) confirms_once: bool,
 }
 
-/// A bank's way with a Cancel for which it has reserved nothing.
+/// The way in which a bank handles a Cancel for which it has reserved nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum EmptyRollback {
     Recorded,
@@ -31,17 +31,17 @@ pub(super) enum EmptyRollback {
     Refunded,
 }
 
-/// On disk. Each request changes it in one local transaction.
+/// A bank's disk. Each request changes it in one local transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Ledger {
-    /// Frozen money counts until it is booked, expected money does not.
+    /// The balance. It includes frozen money until that is booked, and excludes incoming money that is only reserved.
     balance: Cents,
     bookings: Vec<(PaymentId, Cents)>,
     /// The rows in `tcc_fence_log`.
     fence: LiteMap<PaymentId, Status>,
 }
 
-/// As Seata names them.
+/// The status of a row in the fence log. The names follow Seata's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Status {
     /// This change of the account is reserved.
@@ -50,7 +50,7 @@ enum Status {
     Rollbacked,
     /// Cancelled before any Try.
     Suspended,
-    /// `Rollbacked` to the bank, which gave this amount back though no Try had taken it.
+    /// Like `Rollbacked`, but the bank refunded this amount although no Try had taken it.
     Refunded(Cents),
 }
 
@@ -179,7 +179,7 @@ impl Ledger {
         })
     }
 
-    /// What is left for others: what alice has, less what is frozen.
+    /// Returns the money available to other transfers: the balance minus the frozen amounts.
     fn free(&self) -> Cents {
         let frozen = self.reserved().map(|(_, amount)| amount.0.min(0));
         Cents(self.balance.0 + frozen.sum::<i64>())
@@ -187,7 +187,8 @@ impl Ledger {
 }
 
 impl Bank {
-    /// Reserves the amount. A row in the fence log forbids it: a Try comes once, and never after Cancel.
+    /// Reserves the amount if the funds allow it. Refuses if the fence log has a row for the transfer, so a Try
+    /// succeeds at most once, and never after a recorded Cancel.
     fn on_try(&self, from: NodeId, transfer: PaymentId, amount: Cents, cx: &mut Context) {
         let ledger = cx.disk();
         let can = !ledger.fence.contains_key(&transfer) && ledger.free().0 + amount.0 >= 0;
@@ -200,7 +201,7 @@ impl Bank {
         cx.send(from, Packet::Tried(transfer, can));
     }
 
-    /// Books what was reserved. Once that is done, the fence log says so.
+    /// Books the reserved amount, and marks the transfer as committed in the fence log.
     fn on_confirm(&self, from: NodeId, transfer: PaymentId, amount: Cents, cx: &mut Context) {
         let is_tried = matches!(cx.disk().fence.get(&transfer), Some(Status::Tried(_)));
         if is_tried || !self.confirms_once {
@@ -215,7 +216,7 @@ impl Bank {
         cx.send(from, Packet::Confirmed(transfer));
     }
 
-    /// Releases what was reserved. If nothing was, the Try may be late: an empty rollback.
+    /// Releases the reservation. If there is none, this is an empty rollback, and the Try may still arrive.
     fn on_cancel(&self, from: NodeId, transfer: PaymentId, cx: &mut Context) {
         match cx.disk().fence.get(&transfer) {
             Some(Status::Tried(_)) => {
@@ -232,7 +233,8 @@ impl Bank {
         cx.send(from, Packet::Cancelled(transfer));
     }
 
-    /// Undoes a Try that never happened: the payer gains what it would have frozen. A payee's Try freezes nothing.
+    /// Undoes a Try that never happened: the payer gains the amount that the Try would have frozen. A payee gains
+    /// nothing, because a payee's Try freezes nothing.
     fn give_back(&self, transfer: PaymentId, cx: &mut Context) {
         let frozen = -self.workload.part(transfer, cx.me()).0;
         if frozen > 0 {

@@ -23,7 +23,7 @@ pub(super) struct Manager {
     pub(super) try_timeout: Span,
 }
 
-/// How far the transfer is. It is on disk before anything follows from it.
+/// The transfer's phase. The manager stores it on disk before acting on it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Phase {
     Trying,
@@ -40,7 +40,7 @@ pub(super) struct Calls {
     retries: u8,
 }
 
-/// Some bank is late.
+/// The timer that fires when a bank has not answered in time.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Late;
 
@@ -75,7 +75,7 @@ impl Actor for Manager {
         None
     }
 
-    /// Goes on from the log. Nobody knows which Try has succeeded, so that is to cancel.
+    /// Resumes from the log. Cancels a transfer in the Try phase, because the crash has lost the banks' answers.
     fn boot(&self, cx: &mut Context) -> Calls {
         let mut calls = Calls::default();
         match cx.disk() {
@@ -147,7 +147,7 @@ impl Actor for Manager {
 }
 
 impl Manager {
-    /// A customer wants the transfer. If it was decided before, the answer is known.
+    /// Starts the Try phase for a new transfer. If the transfer is already decided, repeats the answer.
     fn on_transfer(&self, calls: &mut Calls, cx: &mut Context) {
         if cx.disk().is_some() {
             return self.answer(cx);
@@ -172,7 +172,7 @@ impl Manager {
         self.call_all(calls, cx);
     }
 
-    /// A bank has confirmed or cancelled.
+    /// Records a bank's reply to Confirm or Cancel. After the last reply, logs that the transfer has ended.
     fn on_ended(&self, calls: &mut Calls, from: NodeId, end: Phase, cx: &mut Context) {
         calls.missing.retain(|bank| *bank != from);
         if calls.missing.is_empty() {
@@ -190,7 +190,7 @@ impl Manager {
         self.call(calls, cx);
     }
 
-    /// Tells the customer, once it is decided.
+    /// Answers the customer if the transfer is decided.
     fn answer(&self, cx: &mut Context) {
         let answer = match cx.disk() {
             None | Some(Phase::Trying) => return,
@@ -200,7 +200,7 @@ impl Manager {
         cx.send(self.workload.gateway_of(self.transfer), answer);
     }
 
-    /// Asks the banks that have not answered for what the phase needs.
+    /// Sends the current phase's request to the banks that have not answered.
     fn call(&self, calls: &mut Calls, cx: &mut Context) {
         let phase = *cx.disk();
         for bank in &calls.missing {

@@ -3,7 +3,7 @@
 //! Sources: the manual of Apache Seata, TCC mode, and its fence log. P. Helland, "Life beyond Distributed
 //! Transactions: an Apostate's Opinion", CIDR 2007: tentative operations.
 //!
-//! - [`manager`]: the transfer service. It begins the transfer, decides, and tells.
+//! - [`manager`]: the transfer service. It begins the transfer, decides, and announces the decision.
 //! - [`bank`]: reserves its part, and books or releases it later.
 //!
 //! # The protocol
@@ -11,16 +11,15 @@
 //! frozen, bob's is noted as expected. No lock remains, so other transfers may go on. If every Try has
 //! succeeded, the manager sends *Confirm* to all banks, else *Cancel*, until each has answered.
 //!
-//! TCC promises no isolation. A balance counts what is frozen, and each bank books at a moment of its own. An
-//! auditor who comes in between sees half of the transfer.
+//! TCC promises no isolation. A balance includes frozen money, and the banks book at different times. An auditor who
+//! comes in between sees half of the transfer.
 //!
 //! # The mistakes
 //! Each request has an HTTP connection of its own, so one can overtake another.
-//! - `empty-rollback: ignored`. Cancel arrives where no Try has been. The bank answers and forgets it. Then
-//!   the Try arrives, and *hangs*: it reserves money that nobody will release. A longer `try-timeout` only
-//!   makes that rarer.
-//! - `empty-rollback: refunded`. Cancel gives the amount back without asking whether a Try took it. If the Try was
-//!   lost or refused, that makes money, as reported in changmingxie/tcc-transaction#39.
+//! - `empty-rollback: ignored`. Cancel reaches a bank before Try does. The bank answers and forgets it. Then the Try
+//!   arrives, and *hangs*: it reserves money that nobody will release. A longer `try-timeout` only makes that rarer.
+//! - `empty-rollback: refunded`. Cancel gives the amount back without asking whether a Try took it. If the Try was lost
+//!   or refused, that creates money, as reported in changmingxie/tcc-transaction#39.
 //! - `confirm: not-idempotent`. The answer to Confirm is lost, so it is sent again, and books again.
 //!
 //! # What is not modelled
@@ -71,12 +70,12 @@ pub static ENTRIES: &[Entry] = &[Entry {
 
 pub use words::NOTES;
 
-/// Between the manager and a bank, about a transfer.
+/// A message between the manager and a bank.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Packet {
     /// Reserve this change of the account.
     Try(PaymentId, Cents),
-    /// Whether it is reserved.
+    /// The reply to `Try`: whether the amount is reserved.
     Tried(PaymentId, bool),
     /// Book what was reserved.
     Confirm(PaymentId, Cents),

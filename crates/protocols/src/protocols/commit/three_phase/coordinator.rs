@@ -19,7 +19,7 @@ pub(super) struct Coordinator {
     pub(super) workload: Workload,
 }
 
-/// What it is at, with the banks that have not answered.
+/// The coordinator's current phase, with the banks that have not answered in it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) enum Phase {
     #[default]
@@ -49,7 +49,7 @@ impl Actor for Coordinator {
         Log::default()
     }
 
-    /// The banks have gone on without it: asks them what was decided.
+    /// Asks the banks for the outcome of an unfinished transaction, which they may have decided in the meantime.
     fn boot(&self, cx: &mut Context) -> Phase {
         if let Log::Begun(txn) = *cx.disk() {
             self.send_all(Packet::Inquire(txn), cx);
@@ -125,7 +125,7 @@ impl Actor for Coordinator {
 }
 
 impl Coordinator {
-    /// A customer wants a transfer. The first phase: asks every bank for its vote.
+    /// Starts the first phase: asks every bank for its vote. If the transfer is already decided, repeats the answer.
     fn on_transfer(&self, phase: &mut Phase, transfer: PaymentId, cx: &mut Context) {
         match *cx.disk() {
             Log::Decided(_, decision) => self.answer(transfer, decision, cx),
@@ -142,7 +142,7 @@ impl Coordinator {
         }
     }
 
-    /// The second phase, when all have voted YES: lets every bank know.
+    /// Counts a YES vote. Once all banks have voted YES, starts the second phase by sending PRE-COMMIT.
     fn on_yes_vote(&self, phase: &mut Phase, from: NodeId, txn: Transaction, cx: &mut Context) {
         let Phase::Voting(missing) = phase else { return };
         missing.retain(|bank| *bank != from);
@@ -159,7 +159,7 @@ impl Coordinator {
         }
     }
 
-    /// The third phase, when every bank knows that all have voted YES.
+    /// Counts an acknowledgement of PRE-COMMIT. Once all banks have acknowledged, commits, which is the third phase.
     fn on_ack(&self, phase: &mut Phase, from: NodeId, txn: Transaction, cx: &mut Context) {
         let Phase::PreCommitting(missing) = phase else { return };
         missing.retain(|bank| *bank != from);
@@ -168,7 +168,8 @@ impl Coordinator {
         }
     }
 
-    /// Who is silent has crashed. If it has voted YES, it will ask what was decided.
+    /// Handles a time-out: commits if all banks have voted YES, and otherwise aborts. A silent bank is assumed to have
+    /// crashed. If it has voted YES, it will ask for the decision when it restarts.
     fn on_silence(&self, phase: &mut Phase, cx: &mut Context) {
         let Log::Begun(txn) = *cx.disk() else { return };
         let has_all_votes = matches!(phase, Phase::PreCommitting(_));
@@ -182,7 +183,7 @@ impl Coordinator {
         self.send_all(Packet::Tell(txn, decision), cx);
     }
 
-    /// A backup coordinator has decided.
+    /// Adopts the decision that a bank reports, or records that it contradicts the coordinator's own decision.
     fn on_decision(
         &self,
         phase: &mut Phase,
@@ -210,7 +211,7 @@ impl Coordinator {
         cx.send(self.workload.gateway_of(transfer), decision.answer(transfer));
     }
 
-    /// A bank was down.
+    /// Sends the decision, if there is one, to a bank that asks after a restart.
     fn on_inquiry(&self, from: NodeId, cx: &mut Context) {
         if let Log::Decided(txn, decision) = *cx.disk() {
             cx.send(from, Packet::Tell(txn, decision));

@@ -8,10 +8,10 @@
 //! - [`participant`]: a bank, which may become the backup coordinator.
 //!
 //! # The protocol
-//! The coordinator asks every bank CAN-COMMIT. A bank that can do its part locks the account, votes YES, and
-//! *waits*. When all have voted YES, the coordinator does not commit yet: it sends PRE-COMMIT, and commits
-//! when the banks have acknowledged that. So nobody commits while somebody still waits, without knowing that
-//! all have promised. Two-phase commit lacks that step.
+//! The coordinator asks every bank CAN-COMMIT. A bank that can do its part locks the account, votes YES, and *waits*.
+//! When all have voted YES, the coordinator does not commit yet: it sends PRE-COMMIT, and commits when the banks have
+//! acknowledged that. So no bank commits until every running bank knows that all have voted YES. Two-phase commit lacks
+//! that step.
 //!
 //! # Termination
 //! If the coordinator is silent, the next bank in line takes over and asks the others for their states:
@@ -75,10 +75,10 @@ pub use words::NOTES;
 
 /// How long a coordinator waits for the banks.
 const ANSWER_TIMEOUT: Span = Span::s(3);
-/// How long a bank waits for a coordinator: longer than that one waits for the others.
+/// The time that a bank waits for a coordinator. It is longer than the time that a coordinator waits for the banks.
 const COORDINATOR_TIMEOUT: Span = Span::s(5);
 
-/// Somebody is silent.
+/// The timer that fires when another node has been silent for too long.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Silence;
 
@@ -92,7 +92,7 @@ impl Timed for Silence {
     }
 }
 
-/// The only attempt at a transfer.
+/// Returns the transfer's transaction id. A transfer is attempted only once.
 fn attempt(transfer: PaymentId) -> Transaction {
     Transaction { transfer, epoch: 1 }
 }

@@ -27,20 +27,20 @@ pub(super) struct Participant {
 pub(super) struct Bank {
     account: AccountLock,
     duty: Duty,
-    /// Whether it knows that all have voted YES.
+    /// Whether the bank knows that all banks have voted YES.
     is_pre_committed: bool,
 }
 
-/// What a bank does while it is in doubt.
+/// A bank's activity while it is in doubt.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Duty {
-    /// Timed for what this coordinator says.
+    /// The bank waits for a message from this coordinator.
     Follow(NodeId),
-    /// Backup coordinator: collects the states of the others.
+    /// As the backup coordinator, the bank collects the states of the other banks.
     CollectStates { missing: Vec<NodeId>, waiting: Vec<NodeId>, furthest: State },
-    /// Backup coordinator: the rest has to acknowledge PRE-COMMIT.
+    /// As the backup coordinator, the bank waits for the `missing` banks to acknowledge PRE-COMMIT.
     PreCommit { missing: Vec<NodeId> },
-    /// Was down.
+    /// The bank has restarted after a crash, and asks for the decision.
     Recover { inquiries: u8 },
 }
 
@@ -132,7 +132,7 @@ impl Actor for Participant {
 }
 
 impl Participant {
-    /// Votes YES only if it can do its part, and has promised to.
+    /// Prepares and votes YES if the bank can do its part. Otherwise aborts and votes NO.
     fn on_can_commit(&self, bank: &mut Bank, txn: Transaction, amount: Cents, cx: &mut Context) {
         if bank.account.promise(txn, amount, true, cx) {
             let coordinator = self.workload.service_of(txn.transfer);
@@ -144,7 +144,7 @@ impl Participant {
         }
     }
 
-    /// All have voted YES.
+    /// Records that all banks have voted YES, and acknowledges PRE-COMMIT.
     fn on_pre_commit(&self, bank: &mut Bank, from: NodeId, txn: Transaction, cx: &mut Context) {
         if bank.takes_part_in(txn) {
             bank.is_pre_committed = true;
@@ -164,7 +164,8 @@ impl Participant {
         }
     }
 
-    /// Nobody has answered for too long: whoever was to answer has crashed.
+    /// Handles a time-out: assumes that the silent node has crashed, and continues without it. A bank that is
+    /// recovering from a crash only asks again.
     fn on_silence(&self, bank: &mut Bank, cx: &mut Context) {
         let Some(txn) = bank.account.in_doubt() else { return };
         match &bank.duty {
@@ -178,7 +179,7 @@ impl Participant {
         }
     }
 
-    /// Becomes the backup coordinator: asks the others how far they are.
+    /// Becomes the backup coordinator, and asks the other banks for their states.
     fn take_over(&self, bank: &mut Bank, txn: Transaction, cx: &mut Context) {
         cx.happens(event::TAKES_OVER.of([txn.transfer.into()]));
         let missing: Vec<NodeId> = self.others(cx).collect();
@@ -189,7 +190,7 @@ impl Participant {
         cx.set_timer(Silence, ANSWER_TIMEOUT);
     }
 
-    /// A backup coordinator asks.
+    /// Reports this bank's state to a backup coordinator, and follows that coordinator if still in doubt.
     fn on_state_request(&self, bank: &mut Bank, from: NodeId, txn: Transaction, cx: &mut Context) {
         if let Some(decision) = self.outcome_or_abort(bank, txn, cx) {
             cx.send(from, Packet::State(txn, State::Decided(decision)));
@@ -221,7 +222,8 @@ impl Participant {
         }
     }
 
-    /// The termination rules.
+    /// Applies the termination rules. Adopts a known decision, aborts if no bank has pre-committed, and otherwise
+    /// commits once the waiting banks have pre-committed too.
     fn terminate(&self, bank: &mut Bank, txn: Transaction, cx: &mut Context) {
         let Duty::CollectStates { waiting, furthest, .. } = &bank.duty else { return };
         match furthest {
@@ -252,7 +254,7 @@ impl Participant {
         }
     }
 
-    /// As the coordinator would.
+    /// Decides as the backup coordinator, and tells the other banks and the transfer service.
     fn decide(&self, bank: &mut Bank, txn: Transaction, decision: Decision, cx: &mut Context) {
         cx.happens(decision.event(txn.transfer));
         for other in self.others(cx).chain([self.workload.service_of(txn.transfer)]) {
@@ -261,7 +263,7 @@ impl Participant {
         self.finish(bank, txn, decision, cx);
     }
 
-    /// After a crash: asks everybody what was decided.
+    /// Asks the other banks and the transfer service for the decision, after a crash.
     fn inquire(&self, bank: &mut Bank, txn: Transaction, mut inquiries: u8, cx: &mut Context) {
         for other in self.others(cx).chain([self.workload.service_of(txn.transfer)]) {
             cx.send(other, Packet::Inquire(txn));
@@ -270,21 +272,21 @@ impl Participant {
         bank.duty = Duty::Recover { inquiries };
     }
 
-    /// A node was down.
+    /// Sends the outcome to a node that asks after a restart, unless this bank is in doubt.
     fn on_inquiry(&self, bank: &mut Bank, from: NodeId, txn: Transaction, cx: &mut Context) {
         if let Some(decision) = self.outcome_or_abort(bank, txn, cx) {
             cx.send(from, Packet::Tell(txn, decision));
         }
     }
 
-    /// The transfer service has not answered the customer.
+    /// Sends the outcome to a customer who got no answer from the transfer service, unless this bank is in doubt.
     fn on_customer(&self, bank: &mut Bank, txn: Transaction, cx: &mut Context) {
         if let Some(decision) = self.outcome_or_abort(bank, txn, cx) {
             cx.send(self.workload.gateway_of(txn.transfer), decision.answer(txn.transfer));
         }
     }
 
-    /// What was decided, unless it is in doubt. A bank that has not voted aborts, and then nobody can commit.
+    /// Returns the outcome, or `None` if the bank is in doubt. A bank that has not voted aborts, so no node can commit.
     fn outcome_or_abort(
         &self,
         bank: &Bank,
@@ -314,7 +316,7 @@ impl Participant {
         cx.set_timer(Silence, COORDINATOR_TIMEOUT);
     }
 
-    /// Who takes over from a coordinator.
+    /// Returns the bank that takes over from the coordinator `dead`.
     fn next(&self, dead: NodeId) -> NodeId {
         let mut banks = self.workload.banks();
         banks.clone().find(|bank| *bank > dead).or_else(|| banks.next()).unwrap_or(SERVICE)
@@ -331,7 +333,7 @@ impl Bank {
         if self.is_pre_committed { State::PreCommitted } else { State::Timed }
     }
 
-    /// Whether it is in doubt about this one, and has missed nothing.
+    /// Tells whether the bank is in doubt about `txn`, and has not crashed since it voted.
     fn takes_part_in(&self, txn: Transaction) -> bool {
         self.account.in_doubt() == Some(txn) && !matches!(self.duty, Duty::Recover { .. })
     }

@@ -1,4 +1,4 @@
-//! What coordinators and banks say.
+//! The messages between coordinators and banks.
 
 use std::fmt;
 
@@ -15,19 +15,19 @@ pub(super) enum Packet {
     PreCommit(Transaction),
     Acknowledge(Transaction),
     Tell(Transaction, Decision),
-    /// A backup coordinator asks a bank how far it is.
+    /// A backup coordinator asks a bank for its state.
     StateRequest(Transaction),
     State(Transaction, State),
     /// A node that was down asks what was decided.
     Inquire(Transaction),
 }
 
-/// How far a bank is. Of all banks, the furthest decides how a transaction ends.
+/// A bank's state in a transaction. The most advanced state among the banks decides the outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum State {
-    /// It has voted YES, and does not know how the others voted.
+    /// The bank has voted YES, and does not know how the others voted.
     Timed,
-    /// It knows that all have voted YES.
+    /// The bank knows that all banks have voted YES.
     PreCommitted,
     Decided(Decision),
 }

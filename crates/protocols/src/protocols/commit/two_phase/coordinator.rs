@@ -20,7 +20,7 @@ pub(super) struct Coordinator {
     pub(super) variant: Variant,
 }
 
-/// The transaction that it is at.
+/// The transaction that the coordinator is running.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Running {
     txn: Transaction,
@@ -44,14 +44,14 @@ pub(super) struct Log {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Record {
-    /// Presumed commit: votes are asked for.
+    /// The coordinator is collecting votes. Only presumed commit logs this record.
     Collecting(Transaction),
     Decided(Transaction, Decision),
-    /// All have acknowledged.
+    /// All banks have acknowledged the decision.
     End(Transaction),
 }
 
-/// Votes or acknowledgements are late.
+/// The timer that fires when votes or acknowledgements are late.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Late;
 
@@ -156,7 +156,7 @@ impl Actor for Coordinator {
 }
 
 impl Coordinator {
-    /// A customer wants a transfer. If it was decided before, the answer is known.
+    /// Starts a transaction for the transfer, unless one is running. If it is already decided, repeats the answer.
     fn on_transfer(&self, running: &mut Option<Running>, transfer: PaymentId, cx: &mut Context) {
         if let Some(decision) = cx.disk().decision_on(transfer) {
             self.answer(transfer, decision, cx);
@@ -169,7 +169,7 @@ impl Coordinator {
         cx.send(self.variant.workload.gateway_of(transfer), decision.answer(transfer));
     }
 
-    /// The first phase: asks every bank for its vote.
+    /// Starts the first phase: asks every bank for its vote.
     fn prepare(&self, running: &mut Option<Running>, transfer: PaymentId, cx: &mut Context) {
         let txn = Transaction { transfer, epoch: cx.disk().epoch };
         let workload = self.variant.workload;
@@ -213,7 +213,7 @@ impl Coordinator {
         }
     }
 
-    /// The second phase. The decision is made when it is on disk.
+    /// Starts the second phase: logs the decision and announces it. The decision is final once it is on disk.
     fn decide(
         &self,
         running: &mut Option<Running>,
@@ -230,8 +230,8 @@ impl Coordinator {
         *running = self.tell(txn, decision, refuser, cx);
     }
 
-    /// Tells every bank but the one that voted NO: it has forgotten the transaction. What must be
-    /// acknowledged is remembered until then.
+    /// Sends the decision to every bank except `refuser`, which voted NO and has already aborted. Returns the state to
+    /// keep until all have acknowledged, or `None` if this decision needs no acknowledgement.
     fn tell(
         &self,
         txn: Transaction,
@@ -271,7 +271,7 @@ impl Coordinator {
         }
     }
 
-    /// Some banks have not acknowledged: tells them again.
+    /// Resends the decision to the banks that have not acknowledged it.
     fn remind(&self, running: &mut Option<Running>, cx: &mut Context) {
         let Some(Running { txn, phase: Phase::Telling(decision), missing, reminders }) = running
         else {
@@ -283,7 +283,7 @@ impl Coordinator {
         cx.set_timer(Late, back_off(VOTE_TIMEOUT, reminders));
     }
 
-    /// A bank in doubt asks. Of what is not known, the presumption is the answer.
+    /// Answers a bank in doubt. For a transaction that is not in memory, answers with the presumed outcome.
     fn on_inquiry(
         &self,
         running: &mut Option<Running>,
@@ -302,7 +302,7 @@ impl Coordinator {
         cx.send(from, Packet::Tell(txn, decision));
     }
 
-    /// After a crash: finishes what the log has begun. Without a decision in it, that is to abort.
+    /// Finishes the last logged transaction after a crash. Aborts it if the log has no decision.
     fn recover(&self, cx: &mut Context) -> Option<Running> {
         let records = &cx.disk().records;
         match *records.last()? {

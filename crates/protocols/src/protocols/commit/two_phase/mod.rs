@@ -5,20 +5,19 @@
 //! rules follow it. P. Bernstein, V. Hadzilacos, N. Goodman, "Concurrency Control and Recovery in
 //! Database Systems", 1987, ch. 7: cooperative termination.
 //!
-//! - [`coordinator`]: the transfer service. It collects the votes, decides, and tells.
+//! - [`coordinator`]: the transfer service. It collects the votes, decides, and announces the decision.
 //! - [`subordinate`]: a bank. It votes, and waits for the decision.
 //!
 //! # The protocol
-//! The coordinator sends PREPARE to every bank. A bank that can do its part locks the account, forces a
-//! *prepared* record to its log, and votes YES. From then on it is *in doubt*: it may neither commit nor
-//! abort by itself. A bank that cannot votes NO, and forgets. When all have voted YES the coordinator
-//! forces a *commit* record. That is the moment of decision. If a bank votes NO, or a vote is late, it
-//! aborts. Then it tells the banks, except one that voted NO, waits until each has acknowledged, and
-//! forgets.
+//! The coordinator sends PREPARE to every bank. A bank that can do its part locks the account, forces a *prepared*
+//! record to its log, and votes YES. From then on it is *in doubt*: it may neither commit nor abort by itself. A bank
+//! that cannot do its part votes NO, and forgets the transaction. When all have voted YES the coordinator forces a
+//! *commit* record. That is the moment of decision. If a bank votes NO, or a vote is late, it aborts. Then it tells the
+//! banks, except one that voted NO, waits until each has acknowledged, and forgets.
 //!
 //! # What is presumed
-//! A bank in doubt asks the coordinator. If that knows nothing of the transaction, it answers by
-//! presumption. Banks need not force or acknowledge the presumed outcome:
+//! A bank in doubt asks the coordinator. If the coordinator does not know the transaction, it answers with the presumed
+//! outcome. Banks need not force or acknowledge the presumed outcome:
 //!
 //! | `presume` | the coordinator forces | a bank forces | acknowledged | unknown means |
 //! | --- | --- | --- | --- | --- |
@@ -26,14 +25,14 @@
 //! | `abort` | commit | prepared, commit | commits | abort |
 //! | `commit` | collecting, commit, abort | prepared, abort | aborts | commit |
 //!
-//! The customer is not a bank: before it hears *abort*, that is forced, too. It may ask again, and a
-//! coordinator that has forgotten its answer would begin anew.
+//! The presumption does not cover the customer, so the coordinator also forces *abort* before it declines. The customer
+//! may retry, and a coordinator that has forgotten its answer would start the transfer again.
 //!
 //! With `commit`, a restarted coordinator that finds *collecting* without a decision aborts.
 //!
 //! # The mistakes
-//! - `decision-log: lazy`. The coordinator tells one bank to commit, and crashes before the record is on
-//!   disk. It restarts, knows nothing, and has the other bank abort.
+//! - `decision-log: lazy`. The coordinator tells one bank to commit, and crashes before the record is on disk. It
+//!   restarts, knows nothing, and tells the other bank to abort.
 //! - `refusal-log: lazy`. With presumed abort, the coordinator tells the customer *declined*, crashes, and
 //!   has forgotten it. The customer's request comes again, and the money moves.
 //! - `prepare-log: lazy`. A bank votes YES, crashes, and has forgotten its promise.
@@ -41,14 +40,14 @@
 //!   decision. If the coordinator has decided to commit, the transfer is split.
 //!
 //! # What no switch cures
-//! All banks are prepared, the coordinator is dead, and nobody may decide. `ask-others` helps only if some
-//! bank has not voted yet, or has heard the decision. The others ask for ever, and nothing changes. Paxos
-//! Commit is the cure.
+//! All banks are prepared, the coordinator is dead, and nobody may decide. `ask-others` helps only if some bank has not
+//! voted yet, or has heard the decision. Otherwise the banks ask for ever, and nothing changes. Paxos Commit is the
+//! cure.
 //!
 //! # What is not modelled
-//! PREPARE carries the work, where R* does it before. There is no tree of coordinators. Every bank
-//! writes in a transfer; the read-only transaction is the audit ([`audit`](super::audit)). Logs are never
-//! truncated, so a bank can always tell what became of a transaction.
+//! PREPARE carries the work, whereas R* does the work before PREPARE. There is no tree of coordinators. Every bank
+//! writes in a transfer; the read-only transaction is the audit ([`audit`](super::audit)). Logs are never truncated, so
+//! a bank can always tell what became of a transaction.
 
 pub mod coordinator;
 pub mod subordinate;
@@ -96,19 +95,19 @@ const VOTE_TIMEOUT: Span = Span::s(3);
 /// How long a bank in doubt waits before it first asks.
 const DOUBT_TIMEOUT: Span = Span::s(5);
 
-/// As set.
+/// The variant of two-phase commit that the settings select.
 #[derive(Clone, Copy, Debug)]
 struct Variant {
     workload: Workload,
     presume: Presume,
     forces_decision: bool,
-    /// Whether an abort is on disk before the customer hears of it, even where banks need not.
+    /// Whether the coordinator syncs an abort before it tells the customer, even with presumed abort.
     forces_refusal: bool,
     forces_prepare: bool,
     in_doubt: InDoubt,
 }
 
-/// What the coordinator says of a transaction that it does not know.
+/// The outcome that the coordinator presumes for a transaction that it does not know.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Presume {
     Nothing,
@@ -143,7 +142,7 @@ impl Variant {
         }
     }
 
-    /// Whether the coordinator remembers a decision until every bank has acknowledged it.
+    /// Tells whether the coordinator remembers this decision until every bank has acknowledged it.
     fn is_acknowledged(self, decision: Decision) -> bool {
         match self.presume {
             Presume::Nothing => true,

@@ -74,7 +74,7 @@ impl Actor for Subordinate {
 }
 
 impl Subordinate {
-    /// Votes YES only if it can do its part, and has promised to.
+    /// Prepares and votes YES if the bank can do its part. Otherwise aborts and votes NO.
     fn on_prepare(
         &self,
         bank: &mut Bank,
@@ -93,7 +93,7 @@ impl Subordinate {
         cx.send(from, Packet::Vote(txn, can));
     }
 
-    /// Does what was decided, and acknowledges it if that is needed.
+    /// Applies the decision, and acknowledges it if the variant requires that.
     fn on_decision(&self, bank: &mut Bank, txn: Transaction, decision: Decision, cx: &mut Context) {
         let is_it =
             |message: &Message| matches!(message.get(), Some(Packet::Prepare(it, _)) if *it == txn);
@@ -112,7 +112,8 @@ impl Subordinate {
         }
     }
 
-    /// Nobody has told the decision.
+    /// Handles an overdue decision. Depending on the setting `in-doubt`, asks the coordinator, also asks the other
+    /// banks, or aborts alone.
     fn on_doubt_timeout(&self, bank: &mut Bank, cx: &mut Context) {
         let Some(txn) = bank.account.in_doubt() else { return };
         if self.variant.in_doubt == InDoubt::DecideAlone {
@@ -129,7 +130,8 @@ impl Subordinate {
         cx.set_timer(InDoubtFor, back_off(DOUBT_TIMEOUT, &mut bank.inquiries));
     }
 
-    /// Another bank is in doubt. A bank that has not voted may still abort, and then nobody can commit.
+    /// Answers another bank's inquiry, unless this bank is in doubt too. If this bank has not voted yet, it aborts, so
+    /// no node can commit.
     fn on_inquiry(&self, bank: &mut Bank, from: NodeId, txn: Transaction, cx: &mut Context) {
         if bank.account.in_doubt() == Some(txn) {
             return;

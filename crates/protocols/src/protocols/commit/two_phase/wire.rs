@@ -1,4 +1,4 @@
-//! What coordinator and banks say.
+//! The messages between the coordinator and the banks.
 
 use crate::kernel::Dated;
 use crate::ledger::Cents;
