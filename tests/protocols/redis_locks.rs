@@ -193,7 +193,7 @@ fn a_charge_shows_the_key_that_the_bank_goes_by() {
     for (key, shown) in [("per-attempt", "key=a1 "), ("per-order", "key=42 ")] {
         let text =
             format!("run lock/redis\nset key {key}\nsubmit order 42\nplay until bank charges");
-        let run = faultline::engine::Script::parse(&text).expect("a script").play().timeline;
+        let run = play(&text).timeline;
         let charge =
             run.record(run.len()).and_then(|step| step.arrived.clone()).expect("it arrives");
         assert!(charge.text.contains(shown), "{}", charge.text);
