@@ -6,62 +6,61 @@ use super::network::InFlight;
 use super::node::NodeId;
 use super::time::{Jump, Rate, Span};
 
-/// One thing that happens. Actions mean the same in every protocol, so runs, links and scripts need not
-/// know which protocol they belong to.
+/// An event that changes a world. Actions mean the same in every protocol, so runs, links and scripts need not know
+/// which protocol they belong to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Action {
     Elapse,
-    /// Handled if the receiver runs; lost if it has crashed or the link is cut.
+    /// A message arrives. It is lost if the receiver has crashed or the link is cut.
     Deliver(InFlight),
     Drop(InFlight),
-    /// A second copy is sent. Not on a FIFO link.
+    /// The network duplicates a message. This is refused on a FIFO link.
     Duplicate(InFlight),
     Delay(InFlight, Span),
-    /// A timer of a running node ends, due or not. `timer` is its position (from 0) among the node's
-    /// timers.
+    /// A timer of a running node fires, even if it is not due. `timer` is its index among the node's timers.
     Fire {
         node: NodeId,
         timer: u16,
     },
-    /// The protocol's `nth` command (from 0) is given from outside.
+    /// A client gives the protocol's command with this index.
     Command(u16),
-    /// Memory, timers and unsynced writes are lost.
+    /// The node crashes, and loses its memory, timers and unsynced writes.
     Crash {
         node: NodeId,
-        /// How many of the unsynced writes, oldest first, reached the disk after all.
+        /// The number of unsynced writes, oldest first, that survive the crash.
         keep: u16,
     },
-    /// The node can send so many more messages. When it would send another one, it crashes: in the middle of a step.
-    /// One value of `sends` is reserved: [`Action::SAVING`].
+    /// A crash is planned: the node sends `sends` more messages, and crashes in the middle of a step when it tries to
+    /// send the next one. One value of `sends` is reserved: [`Action::SAVING`].
     CrashSending {
         node: NodeId,
         sends: u16,
     },
     /// A crashed node starts again from its disk.
     Restart(NodeId),
-    /// A long garbage collection, say: the process stands still and its inputs wait.
+    /// The process stops, as in a long garbage collection. Its inputs wait until it resumes.
     Pause(NodeId),
     Resume(NodeId),
     /// The node's time of day is set.
     Jump(NodeId, Jump),
     /// The node's clock runs at another rate from now on.
     Skew(NodeId, Rate),
-    /// Nothing passes from the first node to the second.
+    /// The link from the first node to the second is cut. The opposite direction is not affected.
     Cut(NodeId, NodeId),
     Heal(NodeId, NodeId),
 }
 
 impl Action {
-    /// The `sends` of an [`Action::CrashSending`] that strikes in the node's next step that sends and then syncs.
-    /// The messages before that step's last sync leave, and what it would have made durable after them is lost.
-    /// Scripts write it as `crash NODE saving`.
+    /// The value of `sends` that makes an [`Action::CrashSending`] strike in the node's next step that sends a message
+    /// and then syncs a write. The node crashes right after the last message that such a sync follows, so it loses
+    /// everything that it had not synced before that message. Scripts write it as `crash NODE saving`.
     pub const SAVING: u16 = u16::MAX;
 
     /// The number of the first [further command](super::Protocol::further_commands).
     #[doc(hidden)]
     pub const FIRST_FURTHER: u16 = 1 << 15;
 
-    /// Returns the place of a further command among its like.
+    /// Returns the command's index among the further commands, or `None` if the action is not a further command.
     #[doc(hidden)]
     pub fn further(self) -> Option<usize> {
         let Action::Command(nth) = self else { return None };
@@ -69,7 +68,7 @@ impl Action {
     }
 }
 
-/// An action after a wait: the unit of a run.
+/// An action and the time that passes before it. A run is a sequence of steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Step {
     pub wait: Span,
@@ -82,7 +81,7 @@ impl Step {
     }
 }
 
-/// Why an action cannot happen. A refusal leaves the world unchanged.
+/// The reason why an action cannot happen. A refusal leaves the world unchanged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Refusal {
     NoSuchNode(NodeId),
@@ -90,17 +89,17 @@ pub enum Refusal {
     /// On a FIFO link, only the first message can arrive.
     NotInFront(InFlight),
     ReceiverPaused(NodeId),
-    /// The link is cut, and being FIFO it keeps its messages until it heals.
+    /// The FIFO link is cut, so it holds its messages until it heals.
     LinkCut(NodeId, NodeId),
-    /// A FIFO link delivers nothing twice.
+    /// A message on a FIFO link cannot be duplicated.
     NeverTwice(InFlight),
     NoSuchTimer(NodeId),
     NoSuchCommand(u16),
-    /// The node is not in the state that the action needs.
+    /// The action needs a running node, but the node is paused or down.
     NotUp(NodeId),
     NotDown(NodeId),
     NotPaused(NodeId),
-    /// The link is already in that state, or it leads from a node to itself.
+    /// The link is already cut or already healed, or it leads from a node to itself.
     LinkAlready(NodeId, NodeId),
     /// Something else is due before the wait is over.
     DueBefore(Span),

@@ -22,7 +22,7 @@ impl Fingerprint {
         Fingerprint::with_length(value).0
     }
 
-    /// Returns the fingerprint, and how many bytes went into it.
+    /// Returns the fingerprint of `value` and the number of bytes that were hashed.
     #[doc(hidden)]
     pub fn with_length<T: Hash + ?Sized>(value: &T) -> (Fingerprint, usize) {
         let mut encoding = Encoding { bytes: SPARE.take() };
@@ -42,7 +42,7 @@ impl fmt::Display for Fingerprint {
     }
 }
 
-/// Collects what `#[derive(Hash)]` feeds it, in the fixed encoding.
+/// A hasher that collects its input as bytes in the fixed encoding.
 struct Encoding {
     bytes: Vec<u8>,
 }

@@ -1,26 +1,27 @@
 //! Crashes in the middle of a step.
 //!
-//! A handler always runs to its end. On the way, its context records the points at which a crash could strike. If one does
-//! strike, the world discards what the handler did after that point.
+//! A handler always runs to its end. On the way, its context records the points at which a crash could strike. If one
+//! does strike, the world discards what the handler did after that point.
 
 use super::action::Action;
 use super::node::Disk;
 
-/// What a node leaves behind if it crashes at a certain point of a step.
+/// The disk and the effects that remain if a node crashes at a certain point of a step.
 pub(super) struct CrashPoint<D> {
     pub(super) disk: Disk<D>,
-    /// The number of messages that it has sent in the step.
+    /// The number of messages that the node has sent in the step.
     pub(super) sends: usize,
-    /// The number of events that it has emitted in the step.
+    /// The number of events that the node has emitted in the step.
     pub(super) events: usize,
 }
 
-/// Follows the sends and syncs of one step, to find where a planned crash strikes.
+/// A tracker of one step's sends and syncs, which finds the point where a planned crash strikes.
 pub(super) struct MidStep<D> {
     /// See [`Process::crashes_after`](super::Process::crashes_after).
     planned: Option<u16>,
     sends: usize,
-    /// The number of events at the latest send, unless a sync has changed the disk since.
+    /// The number of events emitted before the latest send. It is `None` if nothing was sent yet, or if a sync has
+    /// changed the disk since.
     events_at_send: Option<usize>,
     /// Whether a sync has changed the disk after a send.
     pub(super) saves_after_sending: bool,

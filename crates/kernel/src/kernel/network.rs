@@ -6,7 +6,7 @@ use super::node::NodeId;
 use super::size::{Shared, row};
 use super::time::{Dated, Rate, Span};
 
-/// How a link behaves in one direction.
+/// The behaviour of a link in one direction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Link {
     pub delivery: Delivery,
@@ -45,7 +45,8 @@ pub struct InFlight {
 }
 
 impl InFlight {
-    /// Stands for every message of a link. To delay it changes no world: it asks the director for a slow wire.
+    /// Returns a position that stands for every message of a link. Delaying it does not change the world, but tells the
+    /// director (the scheduler) to slow down the link.
     #[doc(hidden)]
     pub const fn every(from: NodeId, to: NodeId) -> InFlight {
         InFlight { from, to, nth: u16::MAX }
@@ -59,9 +60,9 @@ impl InFlight {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Network<M> {
-    /// No queue is ever empty.
+    /// The messages in flight, by sender and receiver. Empty queues are removed.
     links: LiteMap<(NodeId, NodeId), Vec<Flight<M>>>,
-    /// Sorted.
+    /// The sender and receiver of each cut link, in sorted order.
     cuts: Vec<(NodeId, NodeId)>,
 }
 
@@ -80,7 +81,7 @@ impl<M> Network<M> {
         self.links.get(&(at.from, at.to))?.get(usize::from(at.nth))
     }
 
-    /// Estimated heap memory.
+    /// Estimates the network's heap memory.
     pub(super) fn bytes(&self) -> usize
     where
         M: Shared,
@@ -102,7 +103,7 @@ impl<M> Network<M> {
         self.cuts.iter().copied()
     }
 
-    /// Returns whether anything changed.
+    /// Cuts a link. Returns `false` if it was already cut.
     pub(super) fn cut(&mut self, from: NodeId, to: NodeId) -> bool {
         let place = self.cuts.binary_search(&(from, to));
         if let Err(place) = place {
@@ -111,7 +112,7 @@ impl<M> Network<M> {
         place.is_err()
     }
 
-    /// Returns whether anything changed.
+    /// Heals a link. Returns `false` if it was not cut.
     pub(super) fn heal(&mut self, from: NodeId, to: NodeId) -> bool {
         let place = self.cuts.binary_search(&(from, to));
         if let Ok(place) = place {
@@ -120,7 +121,7 @@ impl<M> Network<M> {
         place.is_ok()
     }
 
-    /// Returns where the message now stands.
+    /// Adds a message to a link, and returns its position.
     pub(super) fn send(
         &mut self,
         from: NodeId,
@@ -154,7 +155,7 @@ impl<M> Network<M> {
         Some(flight)
     }
 
-    /// Returns where the message now stands. On a FIFO link, everything behind it is held up too.
+    /// Delays a message, and returns its new position. On a FIFO link, the messages behind it have to wait too.
     pub(super) fn delay(&mut self, at: InFlight, by: Span, delivery: Delivery) -> Option<InFlight> {
         match delivery {
             Delivery::Unordered => {
@@ -174,8 +175,8 @@ impl<M> Network<M> {
         }
     }
 
-    /// Messages that were due one after the other can both be due now, if their receiver is paused.
-    /// They keep their order.
+    /// Advances time for all messages. Several messages can become due while their receiver is paused; they keep their
+    /// order.
     pub(super) fn elapse(&mut self, by: Span)
     where
         M: Clone + Dated,

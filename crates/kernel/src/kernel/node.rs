@@ -30,7 +30,7 @@ impl fmt::Display for NodeId {
     }
 }
 
-/// Which clock a timer counts by. Both run at the node's [`Rate`].
+/// The kind of clock that a timer uses. Both kinds run at the node's [`Rate`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Clock {
     /// Counts durations; setting the time of day does not move it.
@@ -39,20 +39,21 @@ pub enum Clock {
     Wall,
 }
 
-/// What is left of each running timer.
+/// The remaining time of each running timer.
 pub type Timers<T> = LiteMap<T, Countdown>;
 
-/// What a crash destroys.
+/// The volatile state of a node, which a crash destroys.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Process<M, T: Ord> {
-    /// Shared with the worlds before and after until it changes.
+    /// The protocol's state in memory. Successive worlds share it until it changes.
     pub memory: M,
     pub timers: Timers<T>,
-    /// How many more messages it can send before it crashes, or [`Action::SAVING`](super::Action::SAVING).
+    /// The planned crash, if any: the number of messages that the process can still send, or
+    /// [`Action::SAVING`](super::Action::SAVING).
     pub crashes_after: Option<u16>,
 }
 
-/// A process that will not crash by itself counts as it did before any could: scripts expect fingerprints.
+/// Hashes a planned crash only if there is one, so that the fingerprints in existing scripts stay valid.
 impl<M: Hash, T: Ord + Hash> Hash for Process<M, T> {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         (&self.memory, &self.timers).hash(hasher);
@@ -64,9 +65,10 @@ impl<M: Hash, T: Ord + Hash> Hash for Process<M, T> {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Life<M, T: Ord> {
     Up(Process<M, T>),
-    /// A long garbage collection or a stopped virtual machine: its inputs wait while the world goes on.
+    /// The process is stopped, as by a long garbage collection or a suspended virtual machine. Its inputs wait while
+    /// the other nodes continue.
     Paused(Process<M, T>),
-    /// Crashed; only the disk is left.
+    /// The node has crashed, and only its disk is left.
     Down,
 }
 
@@ -89,7 +91,7 @@ impl<M, T: Ord> Life<M, T> {
         matches!(self, Life::Up(_))
     }
 
-    /// Whether it will crash in the middle of a step.
+    /// Tells whether a crash in the middle of a step is planned for the process.
     pub fn is_about_to_crash(&self) -> bool {
         self.process().is_some_and(|process| process.crashes_after.is_some())
     }
@@ -108,17 +110,17 @@ impl<D: Clone> Disk<D> {
         Disk { durable: content, unsynced: Vec::new() }
     }
 
-    /// Includes unsynced writes.
+    /// Returns the current content, including unsynced writes.
     pub fn read(&self) -> &D {
         self.unsynced.last().unwrap_or(&self.durable)
     }
 
-    /// How many writes a crash could lose.
+    /// Returns the number of writes that a crash could lose.
     pub fn unsynced(&self) -> usize {
         self.unsynced.len()
     }
 
-    /// Tells whether a sync would change what a crash leaves.
+    /// Tells whether a sync would change the durable content.
     pub(super) fn is_dirty(&self) -> bool
     where
         D: PartialEq,
@@ -126,7 +128,7 @@ impl<D: Clone> Disk<D> {
         self.unsynced.last().is_some_and(|latest| *latest != self.durable)
     }
 
-    /// As it is without its cache.
+    /// Returns a copy of the disk without its unsynced writes.
     #[must_use]
     pub fn durable(&self) -> Disk<D> {
         Disk::new(self.durable.clone())
@@ -149,7 +151,7 @@ impl<D: Clone> Disk<D> {
         std::iter::once(&mut self.durable).chain(&mut self.unsynced)
     }
 
-    /// Tells whether time changes what is on the disk.
+    /// Tells whether the disk contains dates, which must be counted down as time passes.
     #[doc(hidden)]
     pub fn is_dated(&self) -> bool
     where
@@ -158,7 +160,7 @@ impl<D: Clone> Disk<D> {
         self.durable.is_dated() || self.unsynced.iter().any(D::is_dated)
     }
 
-    /// Estimated heap memory.
+    /// Estimates the disk's heap memory.
     fn bytes(&self) -> usize
     where
         D: Shared,
@@ -167,7 +169,7 @@ impl<D: Clone> Disk<D> {
         row::<D>(self.unsynced.len()) + contents.map(D::share).sum::<usize>()
     }
 
-    /// The first `keep` unsynced writes reached the disk; the others are lost.
+    /// Makes the first `keep` unsynced writes durable, and discards the others.
     pub(super) fn lose_power(&mut self, keep: usize) {
         self.unsynced.truncate(keep);
         self.sync();
@@ -182,7 +184,7 @@ pub struct Node<M, D, T: Ord> {
 }
 
 impl<M, D: Clone + Dated, T: Ord> Node<M, D, T> {
-    /// `by` is true time. Timers of a paused process run on, and dates on the disk come nearer.
+    /// Counts down the node's timers and the dates on its disk, even if it is paused. `by` is in true time.
     #[doc(hidden)]
     pub fn elapse(&mut self, by: Span) {
         let rate = self.rate;
@@ -195,13 +197,14 @@ impl<M, D: Clone + Dated, T: Ord> Node<M, D, T> {
         }
     }
 
-    /// Tells whether the time of day on the disk gets more wrong as time passes.
+    /// Tells whether the disk stores a clock offset that changes over time, because the clock runs fast or slow.
     #[doc(hidden)]
     pub fn drifts(&self) -> bool {
         self.rate != Rate::TRUE && self.disk.read().drifts()
     }
 
-    /// Tells whether this node has the same in memory and on disk as `other`, but for a clock's drift.
+    /// Tells whether this node has the same memory and disk as `other`. The disks are not compared if clock drift keeps
+    /// changing this node's disk.
     #[doc(hidden)]
     pub fn knows_the_same(&self, other: &Self) -> bool
     where
@@ -213,13 +216,13 @@ impl<M, D: Clone + Dated, T: Ord> Node<M, D, T> {
             && now.map(|it| &it.memory) == then.map(|it| &it.memory)
     }
 
-    /// The true time until the last timer of a running process is due.
+    /// Returns the true time until the last timer is due, or `None` if the node is not running or has no timer.
     pub(super) fn last_timer(&self) -> Option<Span> {
         let process = self.life.process().filter(|_| self.life.is_up())?;
         process.timers.values().map(|left| left.due_in(self.rate)).max()
     }
 
-    /// The true time until the next timer of a running process is due.
+    /// Returns the true time until the next timer is due, or `None` if the node is not running or has no timer.
     pub(super) fn next_timer(&self) -> Option<Span> {
         match &self.life {
             Life::Up(process) => process.timers.values().map(|left| left.due_in(self.rate)).min(),
@@ -227,7 +230,7 @@ impl<M, D: Clone + Dated, T: Ord> Node<M, D, T> {
         }
     }
 
-    /// Estimated heap memory.
+    /// Estimates the node's heap memory.
     #[doc(hidden)]
     pub fn bytes(&self) -> usize
     where
@@ -251,7 +254,7 @@ impl<M, D: Clone + Dated, T: Ord> Node<M, D, T> {
             .map(|(_, left)| left)
     }
 
-    /// The time of day is set: this moves the dates on the disk and the timers that `by_wall` picks.
+    /// Sets the node's time of day. This shifts the dates on its disk and the timers for which `by_wall` is true.
     pub(super) fn jump(&mut self, jump: Jump, by_wall: impl Fn(&T) -> bool) {
         self.disk.contents().for_each(|content| content.set_clock(jump));
         let Some(process) = self.life.process_mut() else { return };

@@ -9,13 +9,14 @@ use super::world::NodeOf;
 
 #[derive(Clone, Debug)]
 pub struct Sent<M> {
-    /// Its position at the end of the step.
+    /// The message's position on its link right after it was sent. A later message of the same step can overtake it on
+    /// an unordered link.
     pub at: InFlight,
     pub latency: Span,
     pub message: M,
 }
 
-/// What became of a message that left the network.
+/// The reason why a message left the network.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
     Handled,
@@ -28,7 +29,7 @@ pub enum Fate {
 
 #[derive(Clone, Debug)]
 pub struct Outcome<P: Protocol> {
-    /// The node that the step was about, as it was before.
+    /// The node that the step affected, with its state before the step.
     pub before: Option<(NodeId, NodeOf<P>)>,
     pub rule: Option<Rule>,
     /// The message that left the network, and what became of it.
@@ -37,11 +38,12 @@ pub struct Outcome<P: Protocol> {
     /// A message that was delayed or duplicated: its old and its new position.
     pub moved: Option<(InFlight, InFlight)>,
     pub sent: Vec<Sent<P::Message>>,
-    /// What the node could not send any more, as it crashed in the middle of the step.
+    /// The messages that the node did not send because it crashed in the middle of the step, with their receivers.
     pub unsent: Vec<(NodeId, P::Message)>,
     pub timers: Vec<(P::Timer, TimerChange)>,
     pub events: Vec<P::Event>,
-    /// The timers from before the step whose time left the node has read, in that order.
+    /// The timers whose remaining time the handler read, in the order of reading. A read does not count if the handler
+    /// had set the timer earlier in the same step.
     #[doc(hidden)]
     pub read: Vec<P::Timer>,
     /// Whether the handler made a write durable after it had sent a message, so that [`Action::SAVING`] can strike.

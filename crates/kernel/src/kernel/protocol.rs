@@ -32,7 +32,8 @@ macro_rules! rule {
     }};
 }
 
-/// Calls a rule that others go on from. Returns its name and its result; `()` counts as nothing new.
+/// Calls a rule whose result the caller needs, and returns the rule's name and that result. The result is converted
+/// with `into`, so a rule with nothing to report can return `()`.
 ///
 /// `ran!(self.on_reply(worker, reply, cx))` is `(Rule("on_reply"), self.on_reply(worker, reply, cx).into())`.
 #[macro_export]
@@ -55,7 +56,7 @@ pub enum Input<P: Protocol> {
         message: P::Message,
     },
     Timer(P::Timer),
-    /// Someone outside asks for something.
+    /// A request from outside the system, such as a customer's order.
     Command(P::Command),
 }
 
@@ -67,22 +68,22 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + Send + Sync + 'static {
     type Memory: Shared + Debug + Eq + Hash + Send + Sync;
     type Disk: Shared + Debug + Dated + Eq + Hash + Send + Sync;
     type Message: Shared + Debug + Dated + Eq + Hash + Send + Sync;
-    /// Timers that are due together fire in the order of this type.
+    /// The identifier of a timer. A node's timers that are due together fire in this type's sort order.
     type Timer: Shared + Debug + Ord + Hash + Send + Sync;
-    /// What someone outside can ask for.
+    /// A request from outside the system, such as a customer's order.
     type Command: Clone + Debug + Eq;
     type Event: Clone + Debug;
 
-    /// Lower case and unique.
+    /// Returns the names of the nodes, which must be unique and in lower case.
     fn nodes(&self) -> Vec<String>;
 
-    /// The disk before the node's first start.
+    /// Returns the content of a node's disk before its first start.
     fn new_disk(&self, node: NodeId) -> Self::Disk;
 
     /// Starts a node, for the first time or after a crash.
     fn boot(&self, cx: &mut Context<'_, Self>) -> Self::Memory;
 
-    /// Dispatches an input to its rule, and names the rule.
+    /// Dispatches an input to its rule, and returns the rule's name.
     fn handle(
         &self,
         memory: &mut Self::Memory,
@@ -94,23 +95,24 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + Send + Sync + 'static {
 
     fn clock(&self, node: NodeId, timer: &Self::Timer) -> Clock;
 
-    /// What someone outside can ask for, and of which node.
+    /// Lists the commands of the workload, each with the node that receives it.
     fn commands(&self) -> Vec<(NodeId, Self::Command)>;
 
-    /// Lists what someone can ask for besides, again and again. These are no part of the workload, so no search gives
-    /// them, and a world that has had none is the same as if there were none.
+    /// Lists the additional commands, which a user can give repeatedly. They are not part of the workload, so no search
+    /// gives them, and they do not affect a world's state until one is given.
     #[doc(hidden)]
     fn further_commands(&self) -> &[(NodeId, Self::Command)] {
         &[]
     }
 
-    /// Tells whether a command of the workload can be given again, like a second click. That counts as a further one.
+    /// Tells whether a command of the workload can be repeated, as by a second click. A repetition counts as a further
+    /// command.
     #[doc(hidden)]
     fn may_repeat(&self, _nth: u16) -> bool {
         false
     }
 
-    /// Returns how many further commands a run takes in all.
+    /// Returns the maximum number of further commands in a run.
     #[doc(hidden)]
     fn most_further_commands(&self) -> usize {
         0
@@ -119,12 +121,12 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + Send + Sync + 'static {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TimerChange {
-    /// By its node's clock.
+    /// The timer was set to this duration, measured by its node's clock.
     Set(Span),
     Cancelled,
 }
 
-/// What a node did in one step, in order.
+/// The effects of one step of a node. Messages and events are in the order in which they were emitted.
 #[derive(Debug)]
 pub(super) struct Effects<P: Protocol> {
     pub(super) sends: Vec<(NodeId, P::Message)>,
@@ -141,7 +143,7 @@ impl<P: Protocol> Default for Effects<P> {
     }
 }
 
-/// All that a node can see and do while it handles an input.
+/// A node's access to the network, its timers and its disk while it handles an input.
 pub struct Context<'a, P: Protocol> {
     pub(super) node: NodeId,
     pub(super) disk: &'a mut Disk<P::Disk>,
@@ -161,7 +163,7 @@ impl<P: Protocol> Context<'_, P> {
         self.effects.sends.push((to, message));
     }
 
-    /// Starts or restarts a timer; `after` is by the node's own clock.
+    /// Starts or restarts a timer. `after` is measured by the node's own clock.
     pub fn set_timer(&mut self, timer: P::Timer, after: Span) {
         self.timers.insert(timer.clone(), Countdown::of(after));
         self.effects.timers.insert(timer, TimerChange::Set(after));
@@ -173,7 +175,7 @@ impl<P: Protocol> Context<'_, P> {
         }
     }
 
-    /// By the node's own clock.
+    /// Returns a timer's remaining time by the node's own clock, or `None` if the timer is not set.
     pub fn remaining(&self, timer: &P::Timer) -> Option<Span> {
         let left = self.timers.get(timer)?.local();
         let mut read = self.effects.read.lock().unwrap_or_else(PoisonError::into_inner);
@@ -183,7 +185,7 @@ impl<P: Protocol> Context<'_, P> {
         Some(left)
     }
 
-    /// Tells whether a timer runs.
+    /// Tells whether a timer is running.
     pub fn is_set(&self, timer: &P::Timer) -> bool {
         self.timers.contains_key(timer)
     }
@@ -192,7 +194,7 @@ impl<P: Protocol> Context<'_, P> {
         self.disk.read()
     }
 
-    /// A crash before [`Context::sync`] can lose this.
+    /// Writes to the disk's cache. A crash before [`Context::sync`] can lose the write.
     pub fn write(&mut self, change: impl FnOnce(&mut P::Disk)) {
         self.disk.write(change);
     }
@@ -202,17 +204,17 @@ impl<P: Protocol> Context<'_, P> {
         self.disk.sync();
     }
 
-    /// A random span from `low` to `high`, both included.
+    /// Draws a random span from `low` to `high`, inclusive.
     pub fn draw(&mut self, low: Span, high: Span) -> Span {
         self.rng.span((low, high))
     }
 
-    /// See [`Rng::span_apart`].
+    /// Draws a random span to break a tie between nodes. See [`Rng::span_apart`].
     pub fn draw_apart(&mut self, low: Span, high: Span, nth: u8, of: u8) -> Span {
         self.rng.span_apart((low, high), nth, of)
     }
 
-    /// Tells the people who watch.
+    /// Emits an event for observers of the run. Other nodes do not see it.
     pub fn happens(&mut self, event: P::Event) {
         self.effects.events.push(event);
     }

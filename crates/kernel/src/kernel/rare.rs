@@ -2,9 +2,9 @@
 
 use std::hash::{Hash, Hasher};
 
-/// A value that is hashed only once it is set. Scripts that never set it keep their fingerprints.
+/// A value that is hashed only if it differs from its default. Scripts that never set it keep their fingerprints.
 ///
-/// Two of one type must not be neighbours: nothing would tell which of them is set.
+/// Two adjacent fields must not have the same `Rare` type, because the hash would not show which of them is set.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Rare<T>(pub T);
 

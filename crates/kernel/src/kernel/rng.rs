@@ -11,12 +11,12 @@ use rand_pcg::Pcg32;
 
 use super::time::Span;
 
-/// What every random draw of a run follows from.
+/// The seed that determines every random draw of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Seed {
     Number(u64),
-    /// Every draw gives the lowest value. Exhaustive searches use this: equal worlds then go on
-    /// equally, whichever step reached them.
+    /// Every draw gives the lowest value. Exhaustive searches use this so that equal worlds have equal successors,
+    /// regardless of the step number.
     Least,
 }
 
@@ -36,7 +36,7 @@ impl Seed {
     }
 }
 
-/// As scripts write it: `7`, or `least`.
+/// Prints the seed in script syntax: `7`, or `least`.
 impl fmt::Display for Seed {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -76,7 +76,7 @@ pub enum Rng {
 }
 
 impl Rng {
-    /// A span within `range`, both ends included.
+    /// Draws a span within `range`, inclusive.
     pub fn span(&mut self, range: (Span, Span)) -> Span {
         let (low, high) = (range.0.as_us(), range.1.as_us());
         match self {
@@ -85,8 +85,8 @@ impl Rng {
         }
     }
 
-    /// The same, to break a tie between `of` nodes: where every draw is the lowest, the `nth` still has one
-    /// of its own.
+    /// Draws a span within `range` to break a tie between `of` nodes. With `Rng::Least`, the values are spread evenly
+    /// over the range by the node's index `nth`, so that they still differ.
     pub fn span_apart(&mut self, range: (Span, Span), nth: u8, of: u8) -> Span {
         match self {
             Rng::Seeded(_) => self.span(range),

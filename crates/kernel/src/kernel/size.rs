@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-/// glibc's allocator, and most others, add a header to each block and round it up.
+/// The size of a heap block's header. Most allocators, including glibc's, add a header and round the size up.
 const HEAD: usize = 8;
 const STEP: usize = 16;
 const LEAST: usize = 32;
@@ -13,19 +13,20 @@ const fn block(bytes: usize) -> usize {
     if whole < LEAST { LEAST } else { whole }
 }
 
-/// The heap block of a vector.
+/// Estimates the size in bytes of the heap block of a vector with `len` elements.
 pub(super) const fn row<T>(len: usize) -> usize {
     if len == 0 { 0 } else { block(len * size_of::<T>()) }
 }
 
-/// What a protocol keeps, says and waits for. Worlds share it, so it is cheap to clone.
+/// A value that worlds share and that is cheap to clone: a protocol's memory, disk content, message or timer.
 pub trait Shared: Clone {
-    /// One owner's part of the memory behind it. The parts add up if all owners are counted at the same
-    /// time, and worlds that share much come and go together.
+    /// Estimates one owner's share of the value's heap memory, in bytes. The shares add up to the total if all owners
+    /// are counted at the same time. That is nearly so, as worlds that share much are created and dropped together.
     fn share(&self) -> usize;
 }
 
-/// What its own pointers lead to is not seen. Adding half of its size came nearest to what was measured.
+/// Adds half of the value's size for the memory behind its own pointers, which cannot be inspected. That factor matched
+/// the measurements best.
 impl<T: ?Sized> Shared for Arc<T> {
     fn share(&self) -> usize {
         let (counts, bytes) = (2 * size_of::<usize>(), size_of_val(&**self));

@@ -36,7 +36,7 @@ impl Span {
         self.0
     }
 
-    /// Rounded up: a lease with 0.2 ms to go is not over.
+    /// Returns the span in milliseconds, rounded up, so that a lease with 0.2 ms left does not appear expired.
     pub const fn as_ms(self) -> u64 {
         self.0.div_ceil(1_000)
     }
@@ -49,7 +49,7 @@ impl Span {
         self.0 == 0
     }
 
-    /// Zero if `other` is longer.
+    /// Subtracts `other`, saturating at zero.
     pub const fn minus(self, other: Span) -> Span {
         Span(self.0.saturating_sub(other.0))
     }
@@ -76,7 +76,7 @@ impl fmt::Display for Span {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SpanError {
-    /// No number at the start, or no unit after it.
+    /// The number or the unit is missing, or the number is malformed or too precise.
     Shape,
     /// The unit is none of `us`, `ms`, `s`, `m`, `h`.
     Unit,
@@ -85,7 +85,7 @@ pub enum SpanError {
 }
 
 impl SpanError {
-    /// Says how a time is written.
+    /// Returns the error message in both languages.
     #[doc(hidden)]
     pub const fn text(self) -> Text {
         match self {
@@ -117,7 +117,7 @@ impl fmt::Display for SpanError {
 
 impl std::error::Error for SpanError {}
 
-/// Reads `40s`, `1.5s`, `250ms`, `10us`, `2m`, `24h`.
+/// Parses a span such as `40s`, `1.5s`, `250ms`, `10us`, `2m` or `24h`.
 impl FromStr for Span {
     type Err = SpanError;
 
@@ -154,14 +154,15 @@ impl FromStr for Span {
     }
 }
 
-/// How fast a node's clock runs, in thousandths of true time: 2000 is twice as fast.
+/// The speed of a node's clock, in thousandths of true time: 2000 is twice as fast.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Rate(u16);
 
 impl Rate {
     pub const TRUE: Rate = Rate(1000);
 
-    /// From 100 (ten times too slow) to 10,000 (ten times too fast).
+    /// Creates a rate. Returns `None` unless `permille` is from 100 (ten times too slow) to 10,000 (ten times too
+    /// fast).
     pub const fn permille(permille: u16) -> Option<Rate> {
         match permille {
             100..=10_000 => Some(Rate(permille)),
@@ -174,15 +175,15 @@ impl Rate {
     }
 }
 
-/// What is left of a timer, by the clock of the node that set it.
+/// The remaining time of a timer, measured by the clock of the node that set it.
 ///
-/// In nanoseconds, so that true microseconds times a [`Rate`] is exact: the timer ends at the same
-/// moment, however the wait is cut into pieces.
+/// It is stored in nanoseconds, so that the product of true microseconds and a [`Rate`] is exact. The timer therefore
+/// fires at the same moment, no matter how the wait is divided into steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Countdown(u64);
 
 impl Countdown {
-    /// `span` is by the node's own clock.
+    /// Starts a countdown of `span`, measured by the node's own clock.
     pub const fn of(span: Span) -> Countdown {
         Countdown(span.0 * 1_000)
     }
@@ -192,22 +193,23 @@ impl Countdown {
         self.0
     }
 
-    /// By the node's own clock, rounded up to microseconds.
+    /// Returns the remaining time by the node's own clock, rounded up to microseconds.
     pub const fn local(self) -> Span {
         Span(self.0.div_ceil(1_000))
     }
 
-    /// In true time, if the clock keeps its rate.
+    /// Returns the remaining true time, assuming that the clock keeps running at `rate`.
     pub const fn due_in(self, rate: Rate) -> Span {
         Span(self.0.div_ceil(rate.0 as u64))
     }
 
-    /// `by` is true time. Saturates: repeated delays can make a message take longer than any countdown.
+    /// Returns the countdown after the true time `by` has passed. The arithmetic saturates, because repeated delays can
+    /// make a message take longer than any countdown.
     pub const fn elapse(self, by: Span, rate: Rate) -> Countdown {
         Countdown(self.0.saturating_sub(by.0.saturating_mul(rate.0 as u64)))
     }
 
-    /// The clock is set: the deadline comes nearer, or recedes.
+    /// Returns the countdown after a clock jump. A forward jump shortens it, and a backward jump lengthens it.
     pub const fn jump(self, jump: Jump) -> Countdown {
         match jump {
             Jump::Forward(by) => Countdown(self.0.saturating_sub(by.0 * 1_000)),
@@ -223,13 +225,13 @@ pub enum Jump {
     Back(Span),
 }
 
-/// How far a node's time of day is ahead of the true one, in nanoseconds. A node keeps it on its disk if others can
-/// notice, since it tells them the time. It changes when the clock is set, and while the clock runs fast or slow.
+/// The amount by which a node's time of day is ahead of true time, in nanoseconds. A node that sends timestamps to
+/// others keeps its offset on disk. The offset changes when the clock is set, and while the clock runs fast or slow.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Offset(i64);
 
 impl Offset {
-    /// When a deadline comes that is so far away by this clock.
+    /// Returns the time until a correct clock reaches the deadline that this clock computes as now plus `span`.
     pub const fn until(self, span: Span) -> Span {
         Span(span.0.saturating_add_signed(self.0 / 1_000))
     }
@@ -241,14 +243,14 @@ impl Offset {
 
 /// A time of day that one node writes down, and that others compare with their own clocks.
 ///
-/// It counts down in true time, until the slowest clock that has seen it finds it over. From then on it is over by
-/// every clock, so that the world comes to rest.
+/// The deadline counts down in true time until it has expired by the slowest clock that has seen it. From then on it
+/// counts as expired by every clock, so that the world stops changing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[doc(hidden)]
 pub struct Deadline {
-    /// By the slowest clock.
+    /// The remaining time by the slowest clock that has seen the deadline.
     pub left: Countdown,
-    /// How far that clock is behind.
+    /// The amount by which the slowest clock is behind true time.
     behind: Span,
 }
 
@@ -258,7 +260,8 @@ impl Deadline {
         Deadline { left: Countdown::of(clock.until(span + behind)), behind }
     }
 
-    /// Returns what is left by a clock, and keeps the deadline until it is over by that one, too.
+    /// Returns the remaining time by `clock`. If that clock is the slowest so far, a countdown that is still running is
+    /// extended to match it.
     pub fn read(&mut self, clock: Offset) -> Span {
         if !self.left.local().is_zero() && clock.behind() > self.behind {
             self.left = self.left.jump(Jump::Back(clock.behind().minus(self.behind)));
@@ -268,29 +271,29 @@ impl Deadline {
     }
 }
 
-/// What may contain dates: the content of a disk, or a message.
+/// Data that may contain dates: the content of a disk, or a message.
 ///
-/// A world holds no dates, so each is kept as the time left until then. The world counts it down: on a
-/// disk by its node's clock, even while no process runs; in a message by true time.
+/// A world has no absolute time, so each date is stored as the time that remains until it. The world counts a date on a
+/// disk down by its node's clock, even while the node is down, and a date in a message by true time.
 pub trait Dated {
-    /// Data without dates is never copied to update them.
+    /// Tells whether the data contains dates. If it does not, the world need not copy it to count them down.
     fn is_dated(&self) -> bool {
         false
     }
 
     fn each_date(&mut self, _change: &mut dyn FnMut(&mut Countdown)) {}
 
-    /// The node's time of day is set, which moves the dates on its disk.
+    /// Shifts the dates on a disk when its node's time of day is set.
     fn set_clock(&mut self, jump: Jump) {
         self.each_date(&mut |left| *left = left.jump(jump));
     }
 
-    /// Lets true time pass on a disk whose node's clock has this rate.
+    /// Counts down the dates on a disk while the true time `by` passes and the node's clock runs at `rate`.
     fn pass_time(&mut self, by: Span, rate: Rate) {
         self.each_date(&mut |left| *left = left.elapse(by, rate));
     }
 
-    /// Tells whether time changes the data if the clock's rate is wrong, although it has no dates.
+    /// Tells whether the data changes while the node's clock runs fast or slow, even if it contains no dates.
     fn drifts(&self) -> bool {
         false
     }

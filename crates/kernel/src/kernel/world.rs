@@ -22,12 +22,12 @@ use super::time::{Rate, Span};
 
 pub type NodeOf<P> = Node<<P as Protocol>::Memory, <P as Protocol>::Disk, <P as Protocol>::Timer>;
 
-/// What changes. Equality and hash are derived, so that no part can be left out by mistake.
+/// The mutable part of a world. Equality and hash are derived, so that no field can be left out by mistake.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct State<M, D, T: Ord, G> {
     nodes: Vec<Node<M, D, T>>,
     network: Network<G>,
-    /// Each command of the workload can be given once. Each further one that was given adds a `true`.
+    /// Whether each command of the workload has been given. Every further or repeated command appends a `true`.
     given: Vec<bool>,
 }
 
@@ -70,7 +70,7 @@ impl<P: Protocol> std::fmt::Debug for World<P> {
 }
 
 impl<P: Protocol> World<P> {
-    /// Starts every node, in order.
+    /// Creates a world, and starts its nodes in order.
     pub fn new(protocol: P) -> World<P> {
         let nodes = protocol.nodes().len();
         let commands = protocol.commands().len();
@@ -82,14 +82,14 @@ impl<P: Protocol> World<P> {
             world.state.nodes.push(Node { life: Life::Down, disk, rate: Rate::TRUE });
         }
         for id in world.node_ids() {
-            // A first start that sent a message or an event would have no step to belong to.
+            // The outcome is discarded, because the first start belongs to no step.
             let _ = world.boot(id, &mut Rng::Least);
         }
         world
     }
 
-    /// Assembles another world of the same protocol. The messages of a link come in their order, and `open` lists
-    /// the commands that were not given.
+    /// Assembles another world of the same protocol. `flights` must yield each link's messages in order, and `open`
+    /// lists the commands that have not been given.
     #[doc(hidden)]
     pub fn with_parts(
         &self,
@@ -122,7 +122,7 @@ impl<P: Protocol> World<P> {
         self.state.nodes.get(id.index())
     }
 
-    /// `None` while the node is down.
+    /// Returns a node's memory, or `None` if the node is down or does not exist.
     pub fn memory(&self, id: NodeId) -> Option<&P::Memory> {
         self.node(id)?.life.process().map(|process| &process.memory)
     }
@@ -139,7 +139,7 @@ impl<P: Protocol> World<P> {
         self.state.given.get(usize::from(nth)).copied().unwrap_or(false)
     }
 
-    /// Finds a command of the workload, or a further one, and the node that it is asked of.
+    /// Returns the workload command or further command with the number `nth`, and the node that receives it.
     #[doc(hidden)]
     pub fn command(&self, nth: u16) -> Option<(NodeId, P::Command)> {
         match Action::Command(nth).further() {
@@ -148,7 +148,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Makes a command open again, so that a search gives it once more. The nodes remember the first time.
+    /// Marks a command as not given, so that a search gives it again. The nodes' states do not change.
     #[doc(hidden)]
     pub fn reopen(&mut self, nth: u16) {
         self.state.given[usize::from(nth)] = false;
@@ -160,7 +160,7 @@ impl<P: Protocol> World<P> {
         self.state.given.len() - self.protocol.commands().len()
     }
 
-    /// Estimated memory. What is shared with other worlds counts in part.
+    /// Estimates the world's memory. Data that is shared with other worlds counts proportionally.
     pub fn bytes(&self) -> usize {
         let State { nodes, network, given } = &self.state;
         size_of::<Self>()
@@ -174,20 +174,20 @@ impl<P: Protocol> World<P> {
         Fingerprint::of(self)
     }
 
-    /// Returns the step that comes by itself: the first of those that are due next.
+    /// Returns the next step if nobody interferes: the first of the deliveries and timers that are due soonest.
     #[doc(hidden)]
     pub fn ordinary_step(&self) -> Option<Step> {
         let wait = self.horizon()?;
         Some(Step { wait, action: *self.due_within(wait).first()? })
     }
 
-    /// How long until a message can be handled or lost; `None` if it has to wait for something else.
+    /// Returns the time until a message arrives, or `None` if its delivery is blocked.
     fn arrives_in(&self, at: InFlight, flight: &Flight<P::Message>) -> Option<Span> {
         self.may_deliver(at).ok().map(|()| flight.remaining)
     }
 
-    /// How long until the next message arrives or the next timer ends; `None` if nothing will happen by
-    /// itself. No step waits longer.
+    /// Returns the time until the next message arrives or the next timer fires, or `None` if neither will happen. No
+    /// step may wait longer than this.
     pub fn horizon(&self) -> Option<Span> {
         let messages =
             self.state.network.flights().filter_map(|(at, flight)| self.arrives_in(at, flight));
@@ -195,8 +195,8 @@ impl<P: Protocol> World<P> {
         messages.chain(timers).min()
     }
 
-    /// What is due within `span`. Messages come before timers: a process that wakes up finds its
-    /// sockets readable before it checks for time-outs.
+    /// Lists the deliveries and timers that are due within `span`. Deliveries come first, because a process that wakes
+    /// up reads its sockets before it checks for time-outs.
     pub fn due_within(&self, span: Span) -> Vec<Action> {
         let flights = self.state.network.flights();
         let mut due: Vec<Action> = flights
@@ -216,7 +216,7 @@ impl<P: Protocol> World<P> {
         due
     }
 
-    /// The only way a world changes. A refusal leaves it unchanged.
+    /// Applies a step, which is the only way in which a run changes a world. A refusal leaves the world unchanged.
     pub fn apply(&mut self, step: &Step, rng: &mut Rng) -> Result<Outcome<P>, Refusal> {
         if let Some(horizon) = self.horizon()
             && step.wait > horizon

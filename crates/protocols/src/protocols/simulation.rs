@@ -1,4 +1,4 @@
-//! What people see of a world: the timeline, the scripts and the page work on this.
+//! A readable view of a world and its steps, used by the timeline, the scripts and the page.
 
 use super::actor::{self, Cursor, Message, System, World};
 use super::call::Passing;
@@ -15,7 +15,7 @@ use crate::kernel::{
 use crate::ledger::{Books, Law, PaymentId, Score, Verdict};
 use crate::text::Text;
 
-/// Something that happened, in the words of the domain.
+/// A domain event that a node has emitted, such as acquiring a lock.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
     pub node: NodeId,
@@ -28,7 +28,7 @@ impl Event {
         self.numbers.iter().find(|(known, _)| *known == name).map(|(_, number)| *number)
     }
 
-    /// Returns its word on the timeline.
+    /// Returns the event's label on the timeline.
     #[doc(hidden)]
     pub fn label(&self) -> Text {
         match self.number("rows") {
@@ -45,14 +45,15 @@ impl StepRecord {
         if !self.unsent.is_empty() || self.crashed_saving() { self.node } else { None }
     }
 
-    /// Tells whether the node has crashed after a send, before it could save what it writes next.
+    /// Tells whether the node crashed in this step between sending a message and syncing a write.
     #[doc(hidden)]
     pub fn crashed_saving(&self) -> bool {
         self.changes.first() == Some(&LOST_WRITE)
     }
 }
 
-/// The first change of a step in which [`Action::SAVING`] strikes. [`StepRecord`] is released, and cannot gain a field for it.
+/// The marker that comes first among a step's changes if [`Action::SAVING`] strikes in it. A new field in
+/// [`StepRecord`] would break the released API.
 static LOST_WRITE: Change = Change {
     on_disk: false,
     label: Phrase::Words(Text::new("write after sending", "发送之后的写入"), Vec::new()),
@@ -60,12 +61,12 @@ static LOST_WRITE: Change = Change {
     after: Some(Phrase::Words(Text::new("lost in the crash", "因崩溃而丢失"), Vec::new())),
 };
 
-/// A message as it printed.
+/// A message that was sent in a step, as text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sent {
-    /// Where it stood on its link after the step.
+    /// The message's position on its link right after it was sent.
     pub at: InFlight,
-    /// How long it takes when nothing interferes.
+    /// The time that the message takes if nothing interferes.
     pub latency: Span,
     pub text: String,
     /// See [`Worded::short`].
@@ -74,7 +75,7 @@ pub struct Sent {
     pub means: Option<Phrase>,
 }
 
-/// A message that a node could not send any more, as it crashed.
+/// A message that a node did not send because it crashed in the middle of the step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unsent {
     pub to: NodeId,
@@ -84,7 +85,7 @@ pub struct Unsent {
 /// A message that left the network.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Arrival {
-    /// Where it stood on its link before the step.
+    /// The message's position on its link before the step.
     pub at: InFlight,
     pub text: String,
     pub gloss: Option<Text>,
@@ -93,19 +94,19 @@ pub struct Arrival {
     pub fate: Fate,
 }
 
-/// A line of memory or disk that a step changed.
+/// A row of a node's memory or disk that a step changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
-    /// Whether a crash would leave it.
+    /// Whether the row is on disk rather than in memory. It may still be unsynced.
     pub on_disk: bool,
     pub label: Phrase,
-    /// Its value before, if it was there.
+    /// The value before the step, or `None` if the step added the row.
     pub before: Option<Phrase>,
-    /// Its value after, if it is still there.
+    /// The value after the step, or `None` if the step removed the row.
     pub after: Option<Phrase>,
 }
 
-/// The record of a step: its cause, the rule that ran, and all that it did.
+/// The record of a step: its cause, the rule that ran, and its effects.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StepRecord {
     pub step: Step,
@@ -115,30 +116,30 @@ pub struct StepRecord {
     pub rule: Option<&'static str>,
     pub fired: Option<TimerWords>,
     pub command: Option<String>,
-    /// The command in a word or two: `order 42`.
+    /// The command's short label, such as `order 42`.
     pub submitted: Option<Phrase>,
     /// The message that arrived or was lost.
     pub arrived: Option<Arrival>,
-    /// The message that was delayed or doubled: where it stood, where it or its copy stands.
+    /// The old and new positions of a delayed message, or the positions of a duplicated message and its copy.
     pub moved: Option<(InFlight, InFlight)>,
     pub sent: Vec<Sent>,
-    /// If the node crashed in the middle of the step.
+    /// The messages that were not sent because the node crashed in the middle of the step.
     pub unsent: Vec<Unsent>,
     pub timers: Vec<(TimerWords, TimerChange)>,
     pub events: Vec<Event>,
-    /// What was asked of shared objects, and answered.
+    /// The calls to shared objects, and the answers, that the node recorded in this step.
     pub calls: Vec<Passing>,
     pub changes: Vec<Change>,
-    /// Whether the node wrote, and waited until all of it was on disk.
+    /// Whether the step changed the node's disk and left no write unsynced.
     pub forced: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Health {
     Up,
-    /// It stands still.
+    /// The process is stopped, but keeps its memory.
     Paused,
-    /// It has crashed.
+    /// The node has crashed.
     Down,
 }
 
@@ -154,40 +155,40 @@ impl Health {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FlightView {
-    /// Where it stands on its link.
+    /// The message's position on its link.
     pub at: InFlight,
     pub remaining: Span,
     pub text: String,
     pub gloss: Option<Text>,
     /// See [`Worded::short`].
     pub short: Phrase,
-    /// Whether it could arrive now, and if not, why.
+    /// Whether the message could be delivered now, with the reason if it could not.
     pub deliverable: Result<(), Refusal>,
-    /// Whether its link delivers in order, and so never twice.
+    /// Whether the message's link delivers in order and without duplicates.
     pub fifo: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TimerView {
-    /// The action that ends it now.
+    /// The action that fires the timer now.
     pub fire: Action,
     pub name: String,
     pub title: Phrase,
     pub ends_lease: bool,
-    /// What is left in true time.
+    /// The remaining true time.
     pub remaining: Span,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeView {
     pub health: Health,
-    /// Whether it is at something that it has not finished.
+    /// Whether the node has unfinished work.
     pub busy: bool,
     pub rate: Rate,
-    /// The lines of its disk that a crash could lose.
+    /// The labels of the rows on disk whose changes a crash could lose.
     pub unsynced: Vec<Phrase>,
     pub glance: Glance,
-    /// Its timers, in canonical order.
+    /// The node's timers, in canonical order.
     pub timers: Vec<TimerView>,
 }
 
@@ -195,14 +196,14 @@ pub struct NodeView {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CommandView {
     pub nth: u16,
-    /// Of which node it is asked.
+    /// The node that receives the command.
     pub node: NodeId,
-    /// As scripts write it.
+    /// The command in script syntax.
     pub text: String,
     pub given: bool,
 }
 
-/// A world as people see it: what is in it, and what a step did, as text.
+/// A wrapper around a world that describes its state and its steps as text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Simulation(World);
 
@@ -211,7 +212,7 @@ impl Simulation {
         Simulation(World::new(system))
     }
 
-    /// Begins the simulation anew, to be told in `dialect`.
+    /// Returns a new simulation of the same system, in its initial state, that uses the terms of `dialect`.
     #[doc(hidden)]
     pub fn speaking(&self, dialect: &'static Dialect) -> Simulation {
         let mut system = System::clone(self.0.protocol());
@@ -219,7 +220,7 @@ impl Simulation {
         Simulation::new(system)
     }
 
-    /// Finds one of its laws by name, in its protocol's words.
+    /// Finds a law by name. The law's texts use the protocol's own terms.
     #[doc(hidden)]
     pub fn law(&self, name: &str) -> Option<Law> {
         self.laws().iter().copied().find(|law| law.name == name)
@@ -230,13 +231,13 @@ impl Simulation {
         self.0.protocol().dialect
     }
 
-    /// Words a law for the way in which it is broken now.
+    /// Returns `law` with texts that describe how it is broken in the current world.
     #[doc(hidden)]
     pub fn as_broken(&self, law: Law) -> Law {
         (self.dialect().as_broken)(law, &self.0)
     }
 
-    /// Lists the requests' own names. Empty where the arena numbers them.
+    /// Lists the names of the requests. The list is empty if the arena identifies requests by number.
     #[doc(hidden)]
     pub fn calls(&self) -> &[String] {
         &self.0.protocol().calls
@@ -261,7 +262,7 @@ impl Simulation {
         self.0.due_within(span)
     }
 
-    /// The nodes that are there for this, in order.
+    /// Lists the nodes that have `role`, in order.
     pub fn nodes_as(&self, role: Role) -> Vec<NodeId> {
         let members = (0..).map(NodeId).zip(&self.0.protocol().members);
         members.filter(|(_, member)| member.role == role).map(|(id, _)| id).collect()
@@ -276,7 +277,7 @@ impl Simulation {
         self.0.apply(step, rng).map(|_| ())
     }
 
-    /// Tells whether the order of the nodes' statements is a choice.
+    /// Tells whether the nodes' statements may interleave: timers that are due together may fire in any order.
     #[doc(hidden)]
     pub fn interleaves(&self) -> bool {
         self.world().protocol().interleaves
@@ -363,13 +364,13 @@ impl Simulation {
         Some(self.0.protocol().members.get(id.index())?.actor.card(id, self.0.node(id)?))
     }
 
-    /// Returns a node's place in the SQL or Python that it runs.
+    /// Returns a node's position in the SQL or Python that it runs.
     #[doc(hidden)]
     pub fn cursor(&self, id: NodeId) -> Option<Cursor> {
         self.0.protocol().members.get(id.index())?.actor.cursor(id, self.0.node(id)?)
     }
 
-    /// Shows a node as it would be without its unsynced writes. `None` if it has none.
+    /// Returns a node's card without its unsynced writes, or `None` if it has no such writes.
     #[doc(hidden)]
     pub fn durable_card(&self, id: NodeId) -> Option<Card> {
         let node = self.0.node(id).filter(|node| node.disk.unsynced() > 0)?;
@@ -394,7 +395,7 @@ impl Simulation {
             .collect()
     }
 
-    /// Lists the commands that can be given again and again, besides those of the workload.
+    /// Lists the commands outside the workload, which can be given repeatedly.
     #[doc(hidden)]
     pub fn further_commands(&self) -> Vec<CommandView> {
         let view = |(nth, (node, command)): (u16, &(NodeId, Message))| CommandView {
@@ -406,7 +407,7 @@ impl Simulation {
         (Action::FIRST_FURTHER..).zip(self.0.protocol().further_commands()).map(view).collect()
     }
 
-    /// Names a command in a word or two.
+    /// Returns a command's short label, such as `order 42`.
     #[doc(hidden)]
     pub fn command_label(&self, nth: u16) -> Phrase {
         match self.0.command(nth) {
@@ -415,7 +416,7 @@ impl Simulation {
         }
     }
 
-    /// What all nodes report.
+    /// Combines the reports of all nodes into the score that the laws judge.
     pub fn score(&self) -> Score {
         actor::score(&self.0)
     }
@@ -445,7 +446,7 @@ impl Simulation {
     }
 }
 
-/// Names a command in a word or two.
+/// Returns a command's short label, such as `order 42`.
 fn label(command: &Message, system: &System) -> Phrase {
     match command.get() {
         Some(&Submit(noun, id)) => match call_name(&system.calls, id) {
@@ -456,7 +457,7 @@ fn label(command: &Message, system: &System) -> Phrase {
     }
 }
 
-/// Finds a request among [`Simulation::calls`].
+/// Looks up the name of the request `id` in [`Simulation::calls`].
 #[doc(hidden)]
 pub fn call_name(calls: &[String], id: PaymentId) -> Option<&String> {
     calls.get((id.0 as usize).checked_sub(1)?)
@@ -520,7 +521,8 @@ fn record(world: &World, step: &Step, outcome: Outcome<System>) -> StepRecord {
         }),
         changes: outcome.before.map_or_else(Vec::new, |(id, before)| {
             let glance = |node| world.protocol().glance(id, node);
-            // A replica's glance has its whole log, and none of the timers that a heartbeat restarts.
+            // Skip the comparison if only a replica's timers changed, as on a heartbeat. Its glance shows no timers,
+            // and is expensive because it contains the whole log.
             let is_replica = world.protocol().members[id.index()].role == Role::Replica;
             let after =
                 world.node(id).filter(|after| !(is_replica && after.knows_the_same(&before)));
@@ -534,7 +536,7 @@ fn record(world: &World, step: &Step, outcome: Outcome<System>) -> StepRecord {
     }
 }
 
-/// The lines that differ between two glances at a node.
+/// Lists the rows of memory and disk that differ between two summaries of a node.
 fn changes(before: Glance, after: Glance) -> Vec<Change> {
     let mut changes = differences(false, &before.memory, &after.memory);
     changes.extend(differences(true, &before.disk, &after.disk));
@@ -545,7 +547,7 @@ fn differences(on_disk: bool, before: &[Row], after: &[Row]) -> Vec<Change> {
     let value = |rows: &[Row], label: &Phrase| {
         rows.iter().find(|row| row.label == *label).map(|row| row.value.clone())
     };
-    // A step changes few of a server's many keys, so only the rows between the equal ends are looked up.
+    // A step changes few of a server's many keys, so skip the common prefix and suffix.
     let is_same = |(a, b): &(&Row, &Row)| a.label == b.label && a.value == b.value;
     let start = before.iter().zip(after).take_while(is_same).count();
     let (old, new) = (&before[start..], &after[start..]);

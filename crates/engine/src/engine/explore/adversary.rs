@@ -1,4 +1,4 @@
-//! The model that the checker searches without time: a world, and an adversary who decides what happens next.
+//! The checker's model for the asynchronous search: a world, and an adversary who decides what happens next.
 
 use std::sync::Arc;
 
@@ -25,7 +25,7 @@ impl Adversary {
         Adversary { start, bounds, laws, tally: Arc::new(Tally::of(&[])) }
     }
 
-    /// Counts in how many steps each of these happens.
+    /// Makes the search count the events that have one of these verbs.
     pub(super) fn counting(self, verbs: &[&'static Verb]) -> Adversary {
         Adversary { tally: Arc::new(Tally::of(verbs)), ..self }
     }

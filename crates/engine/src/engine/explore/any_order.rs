@@ -1,4 +1,4 @@
-//! Runs the search without time on the checker.
+//! Runs the asynchronous search on the checker.
 
 use super::adversary::Adversary;
 use super::bounds::Faults;
@@ -6,17 +6,17 @@ use super::{Answer, CutOff, Found, Outcome, Progress, Question};
 use crate::checker::{self, Checker, Counterexample, Search, Strategy, Verdict, Why};
 use crate::engine::timeline::Timeline;
 
-/// Most mistakes break a law within so many states of the start.
+/// The number of states in the first breadth-first turn. Most mistakes break a law within that many states.
 const NEAR: u64 = 50_000;
 
-/// Two searches take turns. Neither alone will do: the first is slow where everything holds, and the second may
-/// get lost where a cluster elects leaders for ever.
+/// One of two searches that alternate. Neither is enough alone: breadth-first search is slow if every law holds, and
+/// depth-first search may never return from a branch in which a cluster keeps electing leaders.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Turn {
-    /// The nearest states first: it finds a shortest run.
+    /// Breadth-first search, which finds a shortest run.
     Near,
-    /// Depth-first: several times as fast, as each thread keeps one run in memory instead of a whole level. But what
-    /// it finds is no run for people.
+    /// Depth-first search. It is several times as fast, because each thread keeps one run in memory instead of a whole
+    /// level. But its counterexamples are too long to show to a person.
     All,
 }
 
@@ -25,7 +25,7 @@ pub(super) struct AnyOrder {
     near: Search<Adversary>,
     all: Search<Adversary>,
     turn: Turn,
-    /// How many of the nearest states are searched before the others have their turn.
+    /// The number of states at which the breadth-first search yields to the depth-first search.
     patience: u64,
 }
 
@@ -58,12 +58,12 @@ impl AnyOrder {
             return true;
         }
         match (self.turn, outcome(search)) {
-            // Which run is the shortest?
+            // A law breaks, so let the breadth-first search find a shortest run.
             (Turn::All, Outcome::Broken(_)) if !self.near.is_over() => {
                 (self.turn, self.patience) = (Turn::Near, u64::MAX);
             }
             (Turn::Near, Outcome::Unfinished(Why::Memory | Why::States)) if !self.all.is_over() => {
-                // The worlds that it holds would be in the way.
+                // Reset the breadth-first search to free the memory of its worlds.
                 self.near = begin(self.near.model().clone(), &self.question, Turn::Near);
                 (self.turn, self.patience) = (Turn::All, u64::MAX);
             }
@@ -116,7 +116,7 @@ fn begin(model: Adversary, question: &Question, turn: Turn) -> Search<Adversary>
         Turn::Near => Strategy::BreadthFirst { symmetry: false },
         Turn::All => Strategy::DepthFirst { symmetry: false },
     };
-    // Each of the two may take half.
+    // Each of the two searches may use half of the memory.
     let limits = checker::Bounds { bytes: question.limits.bytes / 2, ..question.limits };
     Checker::new(model).strategy(strategy).bounds(limits).threads(question.threads).start()
 }

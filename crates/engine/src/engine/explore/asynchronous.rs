@@ -1,21 +1,21 @@
-//! Searches without time: the strongest adversary.
+//! The asynchronous search, which ignores time and so has the strongest adversary.
 //!
-//! Any message in flight may arrive next (on a FIFO link, the first), and any running timer may end
-//! next. So what holds here holds whatever the latencies and clocks: a proof within bounds. No time
-//! passes, so timers keep their initial values, and states do not differ by them.
+//! Any message in flight may arrive next (on a FIFO link, only the first), and any running timer may fire next. So a
+//! law that holds here is proved, within the bounds, for all latencies and clocks. No time passes, so timers keep their
+//! initial values and do not add states.
 //!
 //! # Faults that need no action of their own
-//! Pauses, delays, cuts of an unordered link, clock jumps and skewed clocks: a node that is not
-//! chosen is paused, a message that is not chosen is late, and a timer ends whenever the adversary
-//! likes. On an unordered link a message that never arrives is lost. On a FIFO link a loss lets
-//! later messages arrive, so there it counts as a fault.
+//! The free order of events already covers pauses, delays, cuts of an unordered link, clock jumps and skewed clocks. A
+//! node that is not chosen is paused, a message that is not chosen is late, and a timer fires whenever the adversary
+//! likes. On an unordered link a message that never arrives is lost. On a FIFO link a loss lets later messages arrive,
+//! so there it counts as a fault.
 //!
-//! A crash between two messages of a step only differs from one after it where the messages after the crash would
-//! have gone over a FIFO link: on an unordered one they may be lost anyway.
+//! A crash just before one of a step's messages is tried only if that message would use a FIFO link. On an unordered
+//! link the message may be lost anyway.
 //!
 //! # Laws that are not judged
-//! Those that [rest on clocks](crate::ledger::Law::rests_on_clocks): a lease means nothing without
-//! clocks, and if nothing has to happen, no order is ever settled.
+//! The search skips laws that [rest on clocks](crate::ledger::Law::rests_on_clocks). A lease means nothing without
+//! clocks, and no order is sure to be settled if every event can be put off for ever.
 
 use super::bounds::{Bounds, Cost, Fault};
 use super::moment::{Moment, Turn};
@@ -37,9 +37,9 @@ pub(super) fn turns(moment: &Moment, bounds: &Bounds, turns: &mut Vec<Turn>) {
     faults_of_messages(moment, turns);
 }
 
-/// Turns at different nodes are independent. Each changes only its own node, takes from links
-/// to it, and appends to links from it. But nothing happens between the decision that a node crashes in a step
-/// and that step.
+/// Tells whether two turns commute. Turns at different nodes usually do, because each changes only its own node, takes
+/// from its incoming links, and appends to its outgoing links. Planning a mid-step crash commutes with nothing, because
+/// that node's step must follow immediately.
 pub(super) fn independent(moment: &Moment, one: &Turn, other: &Turn) -> bool {
     if [one, other].iter().any(|it| matches!(it.step.action, Action::CrashSending { .. })) {
         return false;
@@ -52,8 +52,8 @@ pub(super) fn independent(moment: &Moment, one: &Turn, other: &Turn) -> bool {
         && keeps_its_place(moment, other, &here)
 }
 
-/// Of equal messages on an unordered link one is enough. A message that nobody would receive can
-/// wait.
+/// Adds the possible deliveries. On an unordered link, skips a message that equals the one before it, or whose receiver
+/// is not running.
 fn deliveries(moment: &Moment, turns: &mut Vec<Turn>) {
     let is_lost = |at: InFlight| {
         !moment.is_fifo(at.from, at.to)
@@ -66,7 +66,7 @@ fn deliveries(moment: &Moment, turns: &mut Vec<Turn>) {
     turns.extend(next.map(|at| Turn::free(Action::Deliver(at))));
 }
 
-/// Whether the message before this one on its link is equal.
+/// Tells whether the message at `at` equals the one before it on its link.
 fn says_the_same(moment: &Moment, at: InFlight) -> bool {
     let network = moment.world.network();
     let before = at.nth.checked_sub(1).and_then(|nth| network.get(InFlight { nth, ..at }));
@@ -85,7 +85,7 @@ fn timers(moment: &Moment, turns: &mut Vec<Turn>) {
     }
 }
 
-/// Losses on FIFO links, duplicates on unordered ones.
+/// Adds the message faults: drops on FIFO links, and duplicates on unordered links.
 fn faults_of_messages(moment: &Moment, turns: &mut Vec<Turn>) {
     for (at, _) in moment.world.network().flights() {
         let (action, fault) = if moment.is_fifo(at.from, at.to) {
@@ -100,8 +100,8 @@ fn faults_of_messages(moment: &Moment, turns: &mut Vec<Turn>) {
     }
 }
 
-/// The nodes that a turn affects. A duplicate goes to the end of its link, like a message from the
-/// sender.
+/// Returns the nodes that a turn affects. A duplicate also counts for the sender, because it is appended to the link as
+/// if it had been sent again.
 fn touched(moment: &Moment, turn: &Turn) -> [Option<NodeId>; 2] {
     match turn.step.action {
         Action::Deliver(at) | Action::Drop(at) => [Some(at.to), None],
@@ -117,9 +117,9 @@ fn touched(moment: &Moment, turn: &Turn) -> [Option<NodeId>; 2] {
     }
 }
 
-/// Whether the turn's message keeps its place on its link if one of `senders` sends there too. New
-/// messages go to the end of a FIFO link. On an unordered one they do so only if no message there
-/// takes longer, which can happen if the search began after a script.
+/// Tells whether the turn's message keeps its position if one of `senders` sends on the same link. New messages go to
+/// the end of a FIFO link. On an unordered link they overtake slower messages, which can exist if the search began
+/// after a script.
 fn keeps_its_place(moment: &Moment, turn: &Turn, senders: &[Option<NodeId>; 2]) -> bool {
     let (Action::Deliver(at) | Action::Drop(at) | Action::Duplicate(at)) = turn.step.action else {
         return true;

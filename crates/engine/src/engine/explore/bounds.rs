@@ -8,7 +8,7 @@ use crate::kernel::{NodeId, Span};
 pub use crate::protocols::fault::Fault;
 pub use crate::protocols::timeouts::Timeouts;
 
-/// How many faults of each kind.
+/// A number of faults for each kind of fault.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Faults([u8; Fault::ALL.len()]);
 
@@ -38,7 +38,7 @@ impl Faults {
         }
     }
 
-    /// Lists the kinds of which there is at least one.
+    /// Lists the kinds of fault whose count is not zero.
     pub(crate) fn kinds(self) -> impl Iterator<Item = Fault> + Clone {
         Fault::ALL.into_iter().filter(move |fault| self.of(*fault) > 0)
     }
@@ -64,14 +64,14 @@ impl fmt::Display for Faults {
 /// The kind of search: with or without time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Way {
-    /// Without clocks: any message may arrive next, and any timer may end.
+    /// A search without clocks: any message may arrive next, and any timer may fire.
     Asynchronous {
-        /// How many timers may end.
+        /// The maximum number of timers that fire in a run.
         timers: u16,
     },
-    /// On the ordinary schedule.
+    /// A search in which messages and timers occur when they are due, unless a fault interferes.
     Timed {
-        /// How many faults of all kinds together.
+        /// The maximum number of faults in a run, of all kinds together.
         faults: u8,
     },
 }
@@ -81,23 +81,24 @@ pub enum Way {
 pub struct Bounds {
     pub way: Way,
     pub faults: Faults,
-    /// The nodes that may crash, pause or have a wrong clock; `None`: all.
+    /// The nodes that may crash, pause or have a wrong clock, or `None` if all nodes may.
     pub victims: Option<Vec<NodeId>>,
-    /// Runs with more messages in flight are not followed.
+    /// The maximum number of messages in flight. The search cuts off runs that exceed it.
     pub under_way: u16,
-    /// On the ordinary schedule, faults begin and end this soon. Later, they only end if nothing else would
-    /// happen.
+    /// The period from the start of a timed search in which faults may begin and end. After it, a fault ends only if
+    /// nothing else can happen.
     pub within: Span,
-    /// Whether the last request may also come at any moment, with one fault at most. Otherwise all come at the start.
+    /// Whether the last request is also tried at every moment, in runs with at most one fault. Otherwise all requests
+    /// come at the start.
     pub any_time: bool,
 }
 
 impl Bounds {
-    /// The default. Without a limit, a node that retries while nobody hears it would go on for
-    /// ever.
+    /// The default limit on messages in flight. Without a limit, the retries of a node that nobody hears would make the
+    /// search infinite.
     pub const UNDER_WAY: u16 = 12;
 
-    /// The default: a pause can outlast a lease of 30 seconds.
+    /// The default period for faults, in which a pause can outlast a lease of 30 seconds.
     pub const WITHIN: Span = Span::s(60);
 
     /// Allows at most `faults` faults of processes, links and messages, and none of clocks.
@@ -129,8 +130,8 @@ impl Bounds {
 
     /// Returns a value for [`Bounds::within`] with which a fault can outlast every time-out.
     ///
-    /// Takes a [`Setup`] or its [`Settings`](crate::protocols::settings::Settings).
-    /// Only a setup also counts the timers of a Python program.
+    /// Takes a [`Setup`] or its [`Settings`](crate::protocols::settings::Settings). The timers of a Python program are
+    /// included only if a setup is passed.
     pub fn outlasting(timeouts: &impl Timeouts) -> Span {
         let longest = timeouts.longest_timeout();
         (longest + longest).max(Span::s(20))
@@ -169,16 +170,17 @@ impl Timeouts for Setup {
     }
 }
 
-/// What the adversary has left. It is part of the state, since it decides what can still happen.
+/// The faults, timers and time that the adversary has left. The budget is part of the search state, since it decides
+/// what can still happen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Budget {
-    /// Of all kinds together.
+    /// The number of faults left, of all kinds together.
     faults: u8,
     of_kind: Faults,
     timers: u16,
-    /// For how long faults can begin and end.
+    /// The remaining time in which faults can begin and end.
     time: Span,
-    /// Whether every fault must end before that time is over.
+    /// Whether every fault must end before `time` runs out.
     pub(super) faults_end: bool,
 }
 
@@ -187,7 +189,7 @@ pub(super) enum Cost {
     /// An ordinary step, or the end of a fault.
     Nothing,
     Fault(Fault),
-    /// A timer that ends whenever the adversary likes.
+    /// A timer that the adversary fires in an asynchronous search.
     Timer,
 }
 
@@ -201,7 +203,7 @@ impl Budget {
         }
     }
 
-    /// One after the other.
+    /// Tells whether the budget covers both costs together.
     pub(super) fn allows_both(&self, one: Cost, other: Cost) -> bool {
         match (one, other) {
             (Cost::Fault(_), Cost::Fault(_)) if self.faults < 2 => false,
@@ -215,7 +217,7 @@ impl Budget {
         self.time.is_zero()
     }
 
-    /// Tells whether a fault may stay open for another `wait`.
+    /// Tells whether an active fault may continue while `wait` passes.
     #[inline]
     pub(super) fn lets_fault_last(&self, wait: Span) -> bool {
         !self.faults_end || wait < self.time
@@ -237,7 +239,8 @@ impl Budget {
         (self.faults, u64::from_le_bytes(self.of_kind.0))
     }
 
-    /// Time passes. What is left of it makes no difference to an adversary who has nothing left to do.
+    /// Returns the budget after the time `by` has passed. If no fault can begin or end any more, the time and the
+    /// faults are set to zero, so that equivalent states are equal.
     pub(super) fn elapse(self, by: Span, has_open_fault: impl FnOnce() -> bool) -> Budget {
         let time = self.time.minus(by);
         if time.is_zero() || (self.faults == 0 && !has_open_fault()) {
@@ -246,7 +249,8 @@ impl Budget {
         Budget { time, ..self }
     }
 
-    /// Keeps no more of one kind than of all together, so that budgets that buy the same are equal.
+    /// Deducts `cost`, or returns `None` if the budget does not cover it. Caps each kind of fault at the remaining
+    /// total, so that budgets that allow the same faults are equal.
     #[inline]
     pub(super) fn spend(self, cost: Cost) -> Option<Budget> {
         if !self.allows(cost, 1) {

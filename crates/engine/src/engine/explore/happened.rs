@@ -1,4 +1,4 @@
-//! What happened in the runs of a search: that every law holds says nothing of what never happened.
+//! Counts the events that a search has covered. A search proves nothing about situations that it never reached.
 //!
 //! So an answer says in how many steps nodes restarted, leaders changed, or banks said no. `make mutants` shows which
 //! missing rules a search would notice.
@@ -8,16 +8,16 @@ use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 use crate::kernel::{Action, Step};
 use crate::protocols::event::{Event, Happening, Verb};
 
-/// In how many of the steps that a search has computed.
+/// The numbers of restarts and events in the steps that a search has computed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Happened {
-    /// A node started again after a crash.
+    /// The number of restarts after a crash.
     pub restarts: u64,
-    /// Without those that never happened.
+    /// The count of each kind of event that happened at least once.
     pub events: Vec<(&'static Verb, u64)>,
 }
 
-/// Counts while several threads search.
+/// Counters of restarts and events, shared by the threads of a search.
 #[derive(Debug)]
 pub(super) struct Tally {
     restarts: AtomicU64,
@@ -52,7 +52,7 @@ impl Tally {
 }
 
 impl Happened {
-    /// Adds up the counts of several threads: restarts first, then one for each verb.
+    /// Adds up the counts of several threads. Each slice has the number of restarts, followed by a count for each verb.
     pub(super) fn of<'c>(
         verbs: &[&'static Verb],
         counts: impl Iterator<Item = &'c [u64]>,
@@ -64,7 +64,7 @@ impl Happened {
         counts.map(one).fold(Happened::default(), Happened::and)
     }
 
-    /// In both searches together.
+    /// Adds the counts of another search to these.
     #[must_use]
     pub fn and(mut self, other: Happened) -> Happened {
         self.restarts += other.restarts;

@@ -1,14 +1,13 @@
-//! What to ask when the user names no law: two questions, one after the other.
+//! Splits a search into a safety question and a liveness question, for when the user names no law.
 //!
-//! Some laws say what must never happen, others what must happen in the end (Lamport, "Proving the
-//! Correctness of Multiprocess Programs", 1977). The first must hold under every fault. The second
-//! cannot: if the bank crashes and never restarts, no lock gets the order paid. Under the same
-//! faults, a correct lock and its mistakes would all fail by that one crash.
+//! Safety laws say what must never happen, and liveness laws what must happen in the end (Lamport, "Proving the
+//! Correctness of Multiprocess Programs", 1977). Safety must hold under every fault. Liveness cannot: if the bank
+//! crashes and never restarts, no lock gets the order paid. That one crash would make correct and faulty locks fail
+//! alike.
 //!
-//! So what must happen in the end is asked only under faults after which others can and must
-//! continue ([`Bounds::leaving_others`]): workers crash, but not all of them, or a minority of the replicas,
-//! and messages are lost, duplicated or late. Pauses and cuts are left out because they may last for ever, and clock
-//! faults because the gateway would give up.
+//! So liveness is checked only under faults after which other nodes can and must continue ([`Bounds::leaving_others`]).
+//! Some but not all workers may crash, or a minority of the replicas, and messages may be lost, duplicated or late.
+//! Pauses and cuts are left out because they may last for ever, and clock faults because the gateway would give up.
 
 use std::cmp::Ordering;
 
@@ -25,7 +24,7 @@ const LEAVE_OTHERS: [Fault; 4] = [Fault::Crash, Fault::Drop, Fault::Duplicate, F
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Team {
     pub members: Vec<NodeId>,
-    /// How many of them can go on without the others.
+    /// The minimum number of members that are needed to make progress.
     pub enough: usize,
 }
 
@@ -41,8 +40,8 @@ impl Team {
     }
 }
 
-/// Whether to try the last of several requests at any moment. Where replicas agree, that takes ten times as long. Where
-/// statements interleave, it adds nothing.
+/// Tells whether a search should try the last of several requests at every moment. It should not with replicas, where
+/// that takes ten times as long, or with interleaved statements, where it adds no runs.
 pub fn tries_any_time(run: &Timeline) -> bool {
     let world = run.world();
     let are_several = world.commands().len() > 1 || run.awaits_second_click();
@@ -54,13 +53,13 @@ pub fn leaves_others(fault: Fault) -> bool {
 }
 
 impl Bounds {
-    /// These bounds, with only the faults after which others can continue: as many crashes as leave enough of
-    /// the team, and lost, duplicated and late messages.
+    /// Restricts these bounds to the faults that `team` must tolerate: crashes that leave enough members running, and
+    /// lost, duplicated and late messages.
     #[must_use]
     pub fn leaving_others(&self, team: &Team) -> Bounds {
         let victims: Vec<NodeId> =
             team.members.iter().copied().filter(|member| self.may_suffer(*member)).collect();
-        // Those that may not crash live on anyway, so if they are enough, all others may.
+        // If enough members are exempt from faults, the others may crash any number of times.
         let spare = team.members.len().saturating_sub(team.enough);
         let crashes = match victims.len() {
             0 => 0,
@@ -81,14 +80,14 @@ impl Bounds {
 }
 
 impl Question {
-    /// First what must never happen, then what must happen in the end, under fewer faults. One
-    /// question if the other would ask nothing new.
+    /// Splits the question in two: first the safety laws, then the liveness laws under fewer faults. Returns a single
+    /// question if a second would check nothing new.
     pub fn in_turn(self, team: &Team) -> Vec<Question> {
         let bounds = self.bounds.leaving_others(team);
         self.split(bounds)
     }
 
-    /// Splits off the laws about the end, as a second question with these `bounds`.
+    /// Moves the liveness laws into a second question with these `bounds`.
     pub(super) fn split(self, bounds: Bounds) -> Vec<Question> {
         let laws = self.laws.iter().copied();
         let (in_the_end, never): (Vec<Law>, Vec<Law>) = laws.partition(|law| law.is_of_the_end);
@@ -102,8 +101,8 @@ impl Question {
 }
 
 impl Answer {
-    /// Combines the answers to several questions: broken if one is broken, else unfinished if one
-    /// is unfinished. `None` if there is none.
+    /// Combines the answers to several questions. The result is broken if any answer is broken, and otherwise
+    /// unfinished if any is unfinished. Returns `None` if `answers` is empty.
     pub fn of_all(answers: Vec<Answer>) -> Option<Answer> {
         answers.into_iter().reduce(Answer::and)
     }
@@ -129,7 +128,7 @@ impl Answer {
     }
 }
 
-/// Totals of both searches; for memory, the larger.
+/// Adds up the statistics of two searches, but takes the maximum of their depth and of their memory.
 fn together(one: Statistics, other: Statistics) -> Statistics {
     Statistics {
         distinct: one.distinct + other.distinct,

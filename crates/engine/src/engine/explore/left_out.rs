@@ -1,4 +1,4 @@
-//! What a search did not try. An answer that leaves this out claims too much.
+//! Lists the faults and nodes that a search did not try, so that its answer does not claim too much.
 
 use super::bounds::Cost;
 use super::{Bounds, Fault, Way};
@@ -12,10 +12,10 @@ pub struct LeftOut {
 }
 
 impl Bounds {
-    /// Among these nodes.
+    /// Lists the kinds of fault that the search does not try, and which of `nodes` it exempts from faults.
     pub fn left_out(&self, nodes: impl Iterator<Item = NodeId>) -> LeftOut {
         let allowed = self.budget();
-        // In any order of events, a message or a node is as late as it likes.
+        // An asynchronous search covers timing faults already, since any message or node can be arbitrarily late.
         let is_covered = |fault: Fault| {
             matches!(self.way, Way::Asynchronous { .. })
                 && !matches!(fault, Fault::Crash | Fault::Drop | Fault::Duplicate)

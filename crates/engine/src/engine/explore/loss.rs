@@ -1,7 +1,7 @@
-//! Tells money that is lost for good from a payment that only waits for a node.
+//! Distinguishes money that is permanently lost from a payment that only waits for a node.
 //!
-//! Both break a law about the end. But once everybody has given up on a customer who has paid, no restart helps.
-//! Lock, Commit, Agree and Cache need no such distinction: there, lost money breaks a law at once.
+//! Both break a liveness law. But once every node has given up on a customer who has paid, no restart helps. The arenas
+//! Lock, Commit, Agree and Cache need no such distinction, because lost money breaks a law there at once.
 
 use super::Finding;
 use crate::kernel::{Action, Rng, Span};
@@ -28,24 +28,25 @@ const FOR_GOOD: [Law; 2] = [
     },
 ];
 
-/// Narrows a law to the loss of money. `None`: it is not about customers who have paid.
+/// Narrows `law` so that only a permanent loss of money breaks it. Returns `None` if the law is not about customers who
+/// have paid.
 pub fn for_good(law: Law) -> Option<Law> {
     FOR_GOOD.into_iter().find(|narrow| *narrow == law)
 }
 
 impl Finding {
-    /// Tells whether its run ends with a payment that somebody has given up.
+    /// Tells whether the counterexample ends with a payment that has been given up.
     pub(crate) fn is_given_up(&self) -> bool {
         let payments = self.last_score().map(|score| score.books.payments).unwrap_or_default();
         payments.iter().any(|payment| payment.settlement == Settlement::GivenUp)
     }
 
-    /// Tells whether its breach of `law` leaves all money where it belongs, or on its way there.
+    /// Tells whether this breach of `law` only causes waiting: all money is where it belongs, or on its way there.
     pub(crate) fn costs_only_time(&self, law: Law) -> bool {
         law.costs_only_time() && !(for_good(law).is_some() && self.is_given_up())
     }
 
-    /// Returns the time from the first crash of its run to the restart, or else to the run's end.
+    /// Returns the time from the counterexample's first crash to the next restart, or to its end if nothing restarts.
     pub(crate) fn downtime(&self) -> Span {
         let steps = self.found().into_iter().flat_map(|found| &found.steps);
         let is_crash =

@@ -1,28 +1,28 @@
 //! Searches everything that can happen to a world, within bounds.
 //!
-//! There are two ways ([`Way`]). [`asynchronous`] ignores time: any message may arrive next, any
-//! timer may end. What holds there holds whatever the network and the clocks do. [`timed`] keeps
-//! the ordinary schedule and adds faults: none, then one, then two. So it finds a run with the
-//! fewest faults, and of those a shortest one where that is cheap. That is the run to show a person.
+//! There are two kinds of search ([`Way`]). [`asynchronous`] ignores time: any message may arrive next, and any timer
+//! may fire. A law that holds there holds whatever the network and the clocks do. [`timed`] keeps the ordinary schedule
+//! and adds faults: none, then one, then two. So it finds a run with the fewest faults and, if that is cheap, a
+//! shortest such run. This makes its runs the best ones to show to a person.
 //!
-//! Runs with many faults at once are beyond both, and are tried at random (`random`).
+//! Runs with many faults are too numerous for either search, and are sampled at random (`random`).
 //!
-//! All use the least value of every random draw ([`Seed::Least`]). A world alone then decides what
-//! follows, and equal worlds merge. The run found is an ordinary script with `seed least`.
+//! All searches use the least value of every random draw ([`Seed::Least`]). A world's successors then depend only on
+//! the world, so equal worlds can be merged. A counterexample is an ordinary script with `seed least`.
 //!
 //! # Sleep sets
-//! Of two independent events, sleep sets try only one order. Without time this halves the steps:
-//! 46,380 instead of 102,893 for the Redis lock with four timers. But it runs on one thread, and
-//! may find another run of the same length, so the caller chooses ([`Question::sleep_sets`]). With
-//! time there is only one order anyway.
+//! Sleep sets try only one order of two independent events. This halves the steps of an asynchronous search: 46,380
+//! instead of 102,893 for the Redis lock with four timers. But the search then runs on one thread, and may find another
+//! run of the same length, so the caller chooses ([`Question::sleep_sets`]). A timed search does not use them, because
+//! its schedule fixes the order.
 //!
 //! # Which laws
-//! No protocol keeps every law under every fault. If the user names no law, two questions are asked
-//! ([`Question::in_turn`]): what must never happen, and what must happen in the end. The
-//! command line and the page ask them, and what follows from their answers, by a `SearchPlan`.
+//! No protocol keeps every law under every fault. If the user names no law, safety and liveness are checked separately
+//! ([`Question::in_turn`]). The command line and the page use a `SearchPlan` to run these two searches and any
+//! follow-up searches.
 //!
 //! # Symmetry
-//! None is used. Workers look interchangeable, but the gateway asks them in a fixed order.
+//! The search uses no symmetry reduction. Workers look interchangeable, but the gateway asks them in a fixed order.
 
 mod adversary;
 mod any_order;
@@ -84,12 +84,12 @@ use rounds::Rounds;
 #[derive(Clone, Debug)]
 pub struct Question {
     pub bounds: Bounds,
-    /// An asynchronous search skips those that rest on clocks.
+    /// The laws to check. An asynchronous search skips those that depend on clocks.
     pub laws: Vec<Law>,
-    /// Where the search gives up. A timed search counts anew for each number of faults.
+    /// The resource limits at which the search gives up. A timed search counts from zero for each number of faults.
     pub limits: checker::Bounds,
     pub threads: usize,
-    /// Whether an asynchronous search uses [`checker::Strategy::SleepSets`]: fewer steps, one
+    /// Whether an asynchronous search uses [`checker::Strategy::SleepSets`], which takes fewer steps but runs on one
     /// thread.
     pub sleep_sets: bool,
 }
@@ -101,7 +101,8 @@ impl Question {
         Question { bounds, laws: laws.to_vec(), limits, threads: 1, sleep_sets: false }
     }
 
-    /// Adds the law that a gap in a program's simulation breaks. Without it, every other law would seem to hold.
+    /// Adds the law that breaks when a user's program reaches a line that cannot be simulated. Without it, every other
+    /// law would seem to hold for such a program.
     fn minding_gaps(&self, from: &Timeline) -> Question {
         let (law, mut question) = (Law::EVERY_LINE_IS_SIMULATED, self.clone());
         if from.world().laws().contains(&law) && !self.laws.contains(&law) {
@@ -114,11 +115,11 @@ impl Question {
 /// The size of a search so far.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
-    /// Of the runs now being searched; in an asynchronous search, of all.
+    /// The number of faults allowed in the current round or, in an asynchronous search, in the whole search.
     pub faults: u8,
-    /// Whether the last request comes at any moment now.
+    /// Whether the current round tries the last request at every moment.
     pub any_time: bool,
-    /// For this number of faults.
+    /// The statistics of the current round.
     pub statistics: Statistics,
 }
 
@@ -126,10 +127,10 @@ pub struct Progress {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
     pub outcome: Outcome,
-    /// If it is unfinished: with up to so many faults, every run was searched, and no law breaks.
+    /// The highest number of faults for which an unfinished search has checked every run and found no broken law.
     pub proved: Option<u8>,
     pub progress: Progress,
-    /// In the runs with the most faults.
+    /// The events counted in the last round, which allowed the most faults.
     pub happened: Happened,
 }
 
@@ -140,17 +141,17 @@ pub enum Outcome {
     Holds,
     /// This run breaks a law.
     Broken(Found),
-    /// The search stopped before it could tell.
+    /// The search stopped before it reached a verdict.
     Unfinished(Why),
 }
 
 /// A counterexample. [`Found::script`] turns it into a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Found {
-    /// The laws that break in its last step.
+    /// The laws that break in the run's last step.
     pub laws: Vec<Law>,
     pub faults: Faults,
-    /// From where the search began.
+    /// The steps of the run, from the point where the search began.
     pub steps: Vec<Step>,
 }
 
@@ -158,19 +159,20 @@ pub struct Found {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct CutOff {
-    /// Runs with more than [`CutOff::under_way`] messages in flight.
+    /// The number of runs with more than [`CutOff::under_way`] messages in flight.
     pub crowded: u64,
     pub under_way: u16,
-    /// Runs that neither ended nor repeated themselves within [`CutOff::longest`] steps of the adversary's last choice.
+    /// The number of runs that neither ended nor repeated a state within [`CutOff::longest`] steps after the
+    /// adversary's last choice.
     pub endless: u64,
     pub longest: u32,
 }
 
 impl CutOff {
-    /// The first limit on the length of a run.
+    /// The initial limit on a run's steps after the adversary's last choice.
     const LONGEST: u32 = 2_000;
 
-    /// Counts the runs of both kinds.
+    /// Returns the total number of runs that were cut off.
     pub fn runs(&self) -> u64 {
         self.crowded + self.endless
     }
@@ -184,7 +186,7 @@ struct Task {
     laws: Vec<Law>,
     /// The events to count.
     verbs: &'static [&'static Verb],
-    /// Whether [`Bounds::under_way`] is only a first guess.
+    /// Whether the search may raise [`Bounds::under_way`].
     raises_limits: bool,
 }
 
@@ -196,7 +198,7 @@ impl Task {
         Task { start, bounds: bounds.clone(), laws: laws.clone(), verbs, raises_limits: false }
     }
 
-    /// Returns zeroes for [`timed::count`].
+    /// Returns zeroed counters for [`timed::count`].
     fn no_counts(&self) -> Vec<u64> {
         vec![0; self.verbs.len() + 1]
     }
@@ -227,14 +229,14 @@ impl Exploration {
         self
     }
 
-    /// Lets a timed search give up after so much work, in steps that are looked up.
+    /// Makes a timed search give up after `most` units of work. One unit is the cost of a cached step.
     fn limit_work(&mut self, most: u64) {
         if let Kind::Timed(rounds) = &mut self.0 {
             rounds.limit_work(most);
         }
     }
 
-    /// Searches on for a moment. Returns whether there is more to do.
+    /// Does a short slice of the search. Returns whether there is more to do.
     pub fn go_on(&mut self) -> bool {
         match &mut self.0 {
             Kind::Timed(it) => it.go_on(),
@@ -264,7 +266,7 @@ impl Exploration {
         }
     }
 
-    /// Counts the runs that [`Outcome::Holds`] says nothing about.
+    /// Counts the runs that were cut off, which [`Outcome::Holds`] does not cover.
     pub fn cut_off(&self) -> CutOff {
         match &self.0 {
             Kind::Timed(it) => it.cut_off(),
@@ -292,7 +294,7 @@ fn explore_past_gaps(from: &Timeline, question: &Question, options: SearchOption
     })
 }
 
-/// For example `at most 2 faults (1 crash, 2 drops)`.
+/// Describes the bounds in English, such as `at most 2 faults (1 crash, 2 drops)`.
 impl fmt::Display for Bounds {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.way {
@@ -320,7 +322,7 @@ impl fmt::Display for Bounds {
     }
 }
 
-/// `at most 1 crash`, or `no fault`.
+/// A limit on faults that prints as, for example, `at most 1 crash` or `no fault`.
 struct AtMost(Faults);
 
 impl fmt::Display for AtMost {

@@ -6,16 +6,16 @@ use crate::ledger::Law;
 use crate::protocols::actor::{World, score};
 use crate::protocols::event::Happening;
 
-/// The time that a delay adds to a message: longer than anything else.
+/// The time that a delay fault adds to a message: 100 hours, so that everything else happens first.
 pub(super) const HELD: Span = Span::s(360_000);
 
-/// Tells whether a message with so much time to go was delayed.
+/// Tells whether a message that arrives in `remaining` is held back by a delay fault.
 #[inline]
 pub(super) fn is_held(remaining: Span) -> bool {
     remaining > Span::us(HELD.as_us() / 2)
 }
 
-/// Tells whether a fault could be undone, or will be when it has come.
+/// Tells whether a fault is active, or a mid-step crash is planned.
 fn has_open_fault(world: &World) -> bool {
     has_fault_to_end(world) || world.nodes().any(|(_, node)| node.life.is_about_to_crash())
 }
@@ -46,7 +46,7 @@ impl Turn {
 }
 
 impl Moment {
-    /// What comes of a turn, and what happens in it. `None`: it is not possible here.
+    /// Returns the state after `turn` and the events that it emits, or `None` if the turn is not possible.
     pub(super) fn step(&self, turn: &Turn) -> Option<(Moment, Vec<Happening>)> {
         let budget = self.budget.spend(turn.cost)?;
         let mut world = self.world.clone();
@@ -75,7 +75,7 @@ impl Moment {
         self.world.may(action)
     }
 
-    /// Adds what customers can still ask for.
+    /// Adds a turn for each command that has not been given yet and can be given now.
     pub(super) fn requests(&self, turns: &mut Vec<Turn>) {
         let count = self.world.protocol().commands.len();
         let all = 0..u16::try_from(count).unwrap_or(u16::MAX);
@@ -83,7 +83,8 @@ impl Moment {
         turns.extend(all.filter(|command| self.may(command).is_ok()).map(Turn::free));
     }
 
-    /// Adds crashes, with any number of unsynced writes kept, and restarts, which are free.
+    /// Adds the possible crashes, one for each number of unsynced writes that survive, and restarts, which cost
+    /// nothing.
     pub(super) fn crashes(&self, bounds: &Bounds, turns: &mut Vec<Turn>) {
         let cost = Cost::Fault(super::bounds::Fault::Crash);
         let can_crash = self.budget.allows(cost, 1);
@@ -98,13 +99,14 @@ impl Moment {
         }
     }
 
-    /// The node that will crash in the middle of a step.
+    /// Returns the node for which a mid-step crash is planned, if any.
     pub(super) fn about_to_crash(&self) -> Option<NodeId> {
         let mut nodes = self.world.nodes();
         nodes.find(|(_, node)| node.life.is_about_to_crash()).map(|(id, _)| id)
     }
 
-    /// Adds crashes in the middle of a step: before one of the messages that matter, or between a message and a sync.
+    /// Adds crashes in the middle of `step`: before each message that `matters` accepts, and between a message and a
+    /// later sync.
     pub(super) fn crashes_during(
         &self,
         step: Step,
@@ -121,7 +123,7 @@ impl Moment {
         let Some((node, before)) = outcome.before.filter(|(id, _)| bounds.may_suffer(*id)) else {
             return;
         };
-        // A node that has written nothing might as well have crashed before the step.
+        // If the step writes nothing, a crash before its first message is equivalent to a crash before the step.
         let has_written = world.node(node).is_some_and(|after| after.disk != before.disk);
         let before_sends = (0..).zip(&outcome.sent).skip(usize::from(!has_written));
         let points = before_sends.filter(|(_, next)| matters(next.at)).map(|(sends, _)| sends);

@@ -13,11 +13,11 @@ pub(super) struct Nearest {
     queue: VecDeque<(Packed, Route)>,
     queue_bytes: usize,
     pub(super) statistics: Statistics,
-    /// The part of the memo's effort that this search has spent.
+    /// The work that this search has done, in cached steps.
     pub(super) effort: u64,
-    /// Whether a run went on beyond the depth that was asked for.
+    /// Whether the depth limit has cut off a run.
     pub(super) is_too_deep: bool,
-    /// The steps with a restart, and with each verb.
+    /// The number of restarts, followed by the number of events for each verb.
     pub(super) counts: Vec<u64>,
 }
 
@@ -38,7 +38,7 @@ impl Nearest {
         self.seen.bytes() + self.queue_bytes
     }
 
-    /// Searches with about so much effort, among runs of at most `depth` steps.
+    /// Continues the search for about `effort` cached steps, among runs of at most `depth` steps.
     pub(super) fn go_on(
         &mut self,
         task: &Task,

@@ -1,10 +1,10 @@
 //! The assumption that every fault ends in time.
 //!
-//! No protocol settles a payment while its bank stays down, or after its customer has given up. If every fault ends before
-//! the customer's last retry, settlement can be checked under all kinds of fault, on all nodes.
+//! No protocol settles a payment while its bank stays down, or after its customer has given up. If every fault ends
+//! before the customer's last retry, settlement can be checked under all kinds of fault, on all nodes.
 //!
-//! [`Bounds::within`] is then a deadline. Time does not reach it while a fault is open, and a run with an open fault is
-//! never judged as ended.
+//! [`Bounds::within`] is then a deadline. The search does not advance to the deadline while a fault is active, and
+//! never treats a run with an active fault as ended.
 
 use super::moment::{has_fault_to_end, is_held};
 use super::{Bounds, Fault};
@@ -15,10 +15,11 @@ use crate::ledger::{Law, Settlement};
 use crate::protocols::Role;
 use crate::protocols::actor::{World, score};
 
-/// A customer who still asks after so many steps of an outage is taken to ask for ever.
+/// The number of steps of an outage after which a customer who still retries is assumed to retry for ever.
 const OUTAGE_STEPS: usize = 500;
 
-/// Options of a timed search, beside its [`Question`](super::Question). An asynchronous search has no clock to apply them by.
+/// Options of a timed search, in addition to its [`Question`](super::Question). An asynchronous search ignores them,
+/// because it has no clock.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct SearchOptions {
@@ -30,8 +31,9 @@ impl SearchOptions {
     /// The default options with [`SearchOptions::faults_end`].
     pub const FAULTS_END: SearchOptions = SearchOptions { faults_end: true };
 
-    /// Returns how long after `from` every fault has ended: after [`Bounds::within`], or at the customer's last retry if that
-    /// comes sooner. `None` if faults need not end.
+    /// Returns the time, counted from `from`, before which every fault must end, or `None` if faults need not end. This
+    /// is [`Bounds::within`], or the time until the customer's last retry if that is shorter. The latter is halved if
+    /// clocks may be skewed.
     pub fn deadline(self, from: &Timeline, bounds: &Bounds) -> Option<Span> {
         // The search lets a skewed clock run twice as fast.
         let speed = if bounds.faults.of(Fault::Skew) > 0 { 2 } else { 1 };
@@ -42,8 +44,8 @@ impl SearchOptions {
     }
 }
 
-/// Measures the time until a customer's last retry, by crashing all other nodes. `None` if no customer gives up, or if that
-/// breaks no law, as when nothing has been paid yet.
+/// Measures the time until a customer's last retry, by crashing all other nodes. Returns `None` if no customer gives
+/// up, or if giving up breaks no law, as when nothing has been paid yet.
 fn last_retry(mut world: World) -> Option<Span> {
     let mut outage = Vec::new();
     for (node, member) in world.node_ids().zip(&world.protocol().members) {

@@ -1,9 +1,11 @@
-//! The searches behind one answer for a person: the questions that were asked, and those that follow from their answers.
+//! Plans the searches for one answer: those that the user asked for, and the follow-up searches.
 //!
-//! - If a law breaks, the other laws are searched as far as is cheap, so that the answer can say what is still safe.
-//! - If none breaks although a listed mistake is set, the search takes the [workload](super::workloads) that shows it.
-//! - A law about the end is asked only while others can go on. So each of the remaining nodes then crashes alone,
-//!   and the answer can say whose crash blocks, or [loses money](super::loss). That breaks no promise of the protocol.
+//! - If a law breaks, the other laws get a search of limited size, so that the answer can say what is still safe.
+//! - If no law breaks although a setting is a known mistake, the search uses the [workload](super::workloads) that
+//!   exposes the mistake.
+//! - Liveness is checked only under crashes that other nodes can make up for. Each remaining node is then crashed in a
+//!   search of its own, so that the answer can say whose crash blocks progress or [loses money](super::loss). Such a
+//!   result does not count as a failure of the protocol.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -23,22 +25,22 @@ use crate::ledger::{Claimed, Fact, Law, Score, settled};
 use crate::protocols::Role;
 use crate::text::Text;
 
-/// The most states of a search that nobody asked for: with time, and without.
+/// The maximum number of states in a follow-up search: first for a timed search, then for an asynchronous one.
 const CHEAP: [u32; 2] = [1_000_000, 30_000];
-/// The most work of a timed search once a law is broken, in steps that are looked up: a few seconds. States alone are no
-/// measure, since those of a broken protocol may grow without end.
+/// The maximum work of a timed search after a law has broken, in cached steps. It takes a few seconds. A limit on the
+/// number of states is not enough, because each state of a broken protocol may grow without bound.
 const AFTER_A_BREACH: u64 = 20_000_000;
 
-/// The parts of a question that the user has chosen. A survey keeps to them, and chooses the others.
+/// The parts of a question that the user has set explicitly. A search plan keeps these, and may choose the others.
 #[derive(Clone, Debug, Default)]
 pub struct Chosen {
     pub laws: bool,
-    /// The number of faults, their kinds, or the nodes that suffer them.
+    /// Whether the user chose the number of faults, their kinds, or the nodes that suffer them.
     pub faults: bool,
     pub under_way: bool,
-    /// The search begins after a script.
+    /// Whether the search begins after a script.
     pub start: bool,
-    /// Settings that were named, even if with their defaults.
+    /// The settings that the user named, including those set to their default values.
     pub settings: Vec<String>,
     pub options: SearchOptions,
 }
@@ -55,17 +57,17 @@ impl Chosen {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
     Asked,
-    /// Another law is broken already.
+    /// A search of the remaining laws after one law has broken.
     Rest,
     /// A search under the workload that shows this mistake.
     Mistake(Mistake),
-    /// The question again in a harsher world. `after` names what has happened there before the search begins.
+    /// A repetition of the search under harsher conditions. `after` describes what happens before the search begins.
     World {
         after: Option<Text>,
     },
-    /// A law is broken already. Is one fault of this kind enough, too?
+    /// A check whether a single fault of this kind also breaks a law that is already known to break.
     Alone(Fault),
-    /// This node crashes alone.
+    /// A search in which the only fault is a crash of `node`.
     Outage {
         node: NodeId,
         leaves: OutageHarm,
@@ -80,7 +82,7 @@ pub enum OutageHarm {
     PaymentOpen,
 }
 
-/// One search of a survey.
+/// One search of a search plan.
 #[derive(Clone)]
 pub struct Part {
     pub purpose: Purpose,
@@ -89,7 +91,7 @@ pub struct Part {
 }
 
 impl Part {
-    /// Bounds a search that nobody asked for.
+    /// Limits the number of states, for a follow-up search that the user did not ask for.
     pub(crate) fn limit_to_cheap(&mut self) {
         let Question { bounds, limits, .. } = &mut self.question;
         let most = CHEAP[usize::from(matches!(bounds.way, Way::Asynchronous { .. }))];
@@ -97,16 +99,17 @@ impl Part {
     }
 }
 
-/// A part with its answer.
+/// A search that has ended, with its answer.
 pub struct Finding {
     pub part: Part,
     pub(crate) answer: Answer,
     pub cut_off: CutOff,
     /// See [`SearchOptions::deadline`].
     pub deadline: Option<Span>,
-    /// Whether its run only happens in the simulation, and so is no breach.
+    /// Whether the counterexample is an artefact of the simulation, and so does not count as a breach.
     pub(crate) is_artefact: bool,
-    /// All laws that its run breaks, if it has other bounds than the searches for the other laws.
+    /// All laws that the counterexample breaks. The list is filled only for a search under a different workload or
+    /// harsher conditions, which the searches for the other laws do not cover.
     pub(crate) also_breaks: Vec<Law>,
 }
 
@@ -115,13 +118,13 @@ impl Finding {
         if let Outcome::Broken(found) = &self.answer.outcome { Some(found) } else { None }
     }
 
-    /// Tells whether it has found an outage that loses money for good.
+    /// Tells whether the search found an outage that loses money permanently.
     pub(crate) fn is_loss(&self) -> bool {
         matches!(self.part.purpose, Purpose::Outage { leaves: OutageHarm::MoneyLost, .. })
             && self.found().is_some()
     }
 
-    /// Tells whether the verdict of the survey depends on it.
+    /// Tells whether this finding counts towards the overall verdict.
     pub(crate) fn decides(&self) -> bool {
         matches!(self.part.purpose, Purpose::Asked | Purpose::Mistake(_) | Purpose::World { .. })
     }
@@ -133,10 +136,11 @@ pub struct SearchPlan {
     pub question: Question,
     /// The searches that have ended, in order.
     pub findings: Vec<Finding>,
-    /// The parts that have not begun.
+    /// The searches that have not begun.
     pub planned: VecDeque<Part>,
     pub(crate) chosen: Chosen,
-    /// Whether further searches go on where something is not simulated, since that has been found already.
+    /// Whether later searches continue when a program reaches code that is not simulated. It is set once such code has
+    /// been found.
     pub(crate) passes_gaps: bool,
     current: Option<(Part, Exploration)>,
     is_stopped: bool,
@@ -184,7 +188,7 @@ impl SearchPlan {
         survey
     }
 
-    /// Lets each node that a question about the end spares crash alone, too.
+    /// Also plans one crash of each node that the running liveness search exempts from crashes.
     pub fn with_outages(mut self) -> SearchPlan {
         if let Some((asked, _)) =
             self.current.as_ref().filter(|it| it.0.question.laws[0].is_of_the_end)
@@ -220,7 +224,7 @@ impl SearchPlan {
         self.current.is_some()
     }
 
-    /// Searches on for a moment. If that ends a search, returns its finding for [`SearchPlan::add`].
+    /// Does a short slice of the running search. If the search ends, returns its finding for [`SearchPlan::add`].
     pub(crate) fn search_on(&mut self) -> Option<Finding> {
         let (_, search) = self.current.as_mut()?;
         if search.go_on() { None } else { self.end_current() }
@@ -252,7 +256,7 @@ impl SearchPlan {
         })
     }
 
-    /// Keeps a finding, and plans the searches that follow from it.
+    /// Records a finding, and plans its follow-up searches.
     pub(crate) fn add(&mut self, finding: Finding) {
         if let Some(found) = finding.found() {
             self.plan_after(&finding.part, found);
@@ -291,7 +295,7 @@ impl SearchPlan {
         self.current.as_ref().map(|(part, search)| (search.progress(), &part.question.bounds))
     }
 
-    /// Combines the answers that decide. `None`: no search has ended yet.
+    /// Combines the answers that count towards the verdict. Returns `None` if no such search has ended yet.
     pub(crate) fn answer(&self) -> Option<Answer> {
         let deciding = self.findings.iter().filter(|it| it.decides());
         let mut answer = Answer::of_all(deciding.map(|it| it.answer.clone()).collect())?;
@@ -301,7 +305,8 @@ impl SearchPlan {
         Some(answer)
     }
 
-    /// Lists the findings that break a law, the first found first. One whose law also breaks without faults is left out.
+    /// Lists the findings that break a law, in the order in which they were found. Omits a finding with faults if the
+    /// same laws also break without any fault.
     pub fn breaches(&self) -> impl Iterator<Item = (&Finding, &Found)> {
         let all = self.findings.iter().filter_map(|it| Some((it, it.found()?)));
         let real = all.filter(|(it, _)| {
@@ -322,7 +327,7 @@ impl SearchPlan {
         })
     }
 
-    /// Lists the nodes that crashed alone, each with its last finding.
+    /// Lists the nodes whose crash was searched separately, each with its last finding.
     pub(crate) fn outages(&self) -> impl Iterator<Item = (NodeId, &Finding)> {
         let certain = self.findings.iter().filter(|it| !it.is_artefact);
         certain.filter_map(|it| match it.part.purpose {
@@ -335,12 +340,13 @@ impl SearchPlan {
         })
     }
 
-    /// Returns the crash of any node that loses money for good.
+    /// Finds a node whose crash loses money permanently, with the finding that shows it.
     pub fn loss(&self) -> Option<(NodeId, &Finding)> {
         self.outages().find(|(_, finding)| finding.is_loss())
     }
 
-    /// Returns the crash of a server that blocks. Without its bank or its customers no protocol gets anywhere.
+    /// Finds a server whose crash blocks progress, with the finding that shows it. Banks and customers do not count,
+    /// since no protocol can make progress without them.
     pub fn blocking(&self) -> Option<(NodeId, &Finding)> {
         let servers = self.from.world().nodes_as(Role::Server);
         self.outages()
@@ -348,7 +354,7 @@ impl SearchPlan {
     }
 }
 
-/// Plans one crash of each node that may crash in `all`, but is spared in `end`.
+/// Plans one crash of each node that may crash in the question `all`, but not in the liveness search `end`.
 fn outages(end: &Part, all: &Question) -> Vec<Part> {
     let crashes = |bounds: &Bounds, node| {
         bounds.way > (Way::Timed { faults: 0 })

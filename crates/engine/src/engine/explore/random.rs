@@ -1,7 +1,7 @@
-//! Random runs with many faults. They prove nothing, but reach what no complete search does.
+//! Random runs with many faults. They prove nothing, but reach states that are too deep for an exhaustive search.
 //!
-//! Each run has a temper of its own (Groce and others, "Swarm Testing", 2012): some kinds of faults, how often they come,
-//! and how long they last. Faults mostly come near a step that has an event or a write, not between heartbeats.
+//! Each run draws its own configuration (Groce and others, "Swarm Testing", 2012): which kinds of fault occur, how
+//! often, and for how long. Most faults are injected near a step with an event or a write, not between heartbeats.
 
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 
@@ -18,23 +18,24 @@ use crate::kernel::{Action, Fingerprint, NodeId};
 use crate::parallel;
 use crate::protocols::Role;
 
-/// The most steps of a run.
+/// The maximum number of steps in a run.
 const LONGEST: u32 = 800;
-/// A run ends after so many steps without an event or a write.
+/// The number of consecutive steps without an event or a write after which a run ends.
 const DULL: u32 = 200;
-/// One call's work on one thread, in steps that are looked up.
+/// The work of each thread in one call of `go_on`, in cached steps.
 const SLICE: u64 = 50_000;
-/// A thread's memo is freed beyond this size: random runs seldom meet again so far out.
+/// The size at which a thread's cache is cleared. That costs little, since random runs seldom share their later states.
 const MOST_BYTES: u64 = 128 << 20;
 
 impl Bounds {
-    /// Allows a random run `faults` faults of processes, links and messages, and the last request at any moment.
+    /// Returns bounds for random runs: at most `faults` faults of processes, links and messages, and the last request
+    /// at any moment.
     pub fn random(faults: u8) -> Bounds {
         Bounds { under_way: 60, any_time: true, ..Bounds::timed(faults) }
     }
 }
 
-/// A batch of random runs in progress. The seed alone decides what it finds, whatever the threads.
+/// A batch of random runs in progress. The result depends on the seed, but not on the number of threads.
 pub struct RandomRuns {
     task: Task,
     seed: u64,
@@ -52,7 +53,7 @@ struct Thread {
 }
 
 impl RandomRuns {
-    /// The faults in a run if nobody says how many.
+    /// The default for the maximum number of faults in a run.
     pub const FAULTS: u8 = 8;
 
     /// Prepares `runs` runs within the timed bounds of `question`, from where [`explore`](super::explore) would begin.
@@ -99,21 +100,21 @@ impl RandomRuns {
         self.threads.iter().map(|it| it.steps).sum()
     }
 
-    /// Returns the first run that breaks a law. It has more faults than it needs.
+    /// Returns the first run that breaks a law. The run is not minimised, so it may contain unnecessary faults.
     pub fn found(&self) -> Option<Found> {
         self.first_breach().map(|(_, route)| route.replay(&self.task))
     }
 }
 
-/// The choices that hold for a whole run.
+/// The randomly drawn fault configuration of one run.
 struct Temper {
     dice: Pcg32,
-    /// A bit for each kind of fault.
+    /// A bit set of the kinds of fault that are enabled.
     kinds: u8,
     spares_gateways: bool,
-    /// A bit for each event that the run aims at, and the last one for any write.
+    /// A bit set of the events near which faults are injected. The highest bit stands for any disk write.
     targets: u64,
-    // Each is a chance of one in so many steps.
+    // In the next three fields, a value of `n` means a probability of 1/n at each step.
     near_target: u32,
     elsewhere: u32,
     end: u32,
@@ -192,7 +193,7 @@ impl Temper {
         (route, true)
     }
 
-    /// Tells whether a fault suits this run. With a target, no other node crashes.
+    /// Tells whether this run's configuration allows a fault. If there is a `target`, only that node may crash.
     fn likes(&self, fault: Fault, action: Action, target: Option<NodeId>, memo: &Memo) -> bool {
         let is_gateway = |id: NodeId| memo.system().members[id.index()].role == Role::Gateway;
         self.kinds >> fault as u8 & 1 == 1

@@ -1,5 +1,5 @@
-//! Commit protocols refine Gray and Lamport's `TCommit`: every step between banks is one that the
-//! specification allows, or changes nothing there.
+//! Checks that commit protocols refine Gray and Lamport's `TCommit`: every step either changes the banks' states as the
+//! specification allows, or leaves them unchanged.
 
 use std::sync::{Arc, Mutex};
 
@@ -19,10 +19,10 @@ use crate::protocols::commit::database::{Database, Decision, Transaction};
 
 type Settings = &'static [(&'static str, &'static str)];
 
-/// A protocol, its settings, where to search, and whether `TCommit` allows every step.
+/// A protocol, its settings, the bounds of the search, and whether `TCommit` is expected to allow every step.
 type Case = (&'static str, Settings, fn() -> Bounds, bool);
 
-/// Every protocol whose banks promise through `commit/database.rs`, and its mistakes.
+/// The protocols whose banks prepare through `commit/database.rs`, with and without their mistakes.
 const CASES: &[Case] = &[
     ("two-phase", &[], any_order, true),
     ("two-phase", &[], two_faults, true),
@@ -40,24 +40,25 @@ fn two(fault: Fault) -> Bounds {
     Bounds { faults: Faults::NONE.with(fault, 2), ..Bounds::timed(2) }
 }
 
-/// A crash and a lost message, on the ordinary schedule.
+/// Returns the bounds of a timed search with one crash and one lost message.
 fn two_faults() -> Bounds {
     let faults = Faults::NONE.with(Fault::Crash, 1).with(Fault::Drop, 1);
     Bounds { faults, ..Bounds::timed(2) }
 }
 
-/// Messages in any order, while one timer ends at any time.
+/// Returns the bounds of an asynchronous search in which one timer may fire.
 fn any_order() -> Bounds {
     Bounds::asynchronous(1)
 }
 
-/// A state of the search, with that of the specification.
+/// A state of the search, paired with the corresponding state of the specification.
 #[derive(Clone, PartialEq, Eq, Hash)]
 struct State {
     moment: Moment,
-    /// For every attempt at the transfer: the service numbers them by its starts, at most two here.
+    /// The banks' states in each attempt at the transfer. Each start of the service is a new attempt, and these
+    /// searches have at most two.
     attempts: [Vec<ResourceManager>; 2],
-    /// Whether the specification allowed the step to it.
+    /// Whether the specification allows the step that led to this state.
     is_allowed: bool,
 }
 
@@ -112,7 +113,8 @@ impl Model for Refinement {
         }]
     }
 
-    /// Tells states apart by the adversary's time only roughly, or nodes that ask for ever would never repeat themselves.
+    /// Hashes a state with the adversary's remaining time rounded up to 10 seconds. With the exact time, nodes that
+    /// retry for ever would never repeat a state.
     fn fingerprint(&self, State { moment, attempts, is_allowed }: &State) -> Fingerprint {
         let time = moment.budget.time().as_ms().div_ceil(10_000);
         Fingerprint::of(&(&moment.world, moment.budget.faults(), time, attempts, is_allowed))
@@ -137,8 +139,8 @@ fn banks(world: &World) -> impl Iterator<Item = NodeId> {
     members.filter(|(_, member)| member.role == Role::Bank).map(|(id, _)| id)
 }
 
-/// The refinement mapping. A promise counts once no crash can undo it. An outcome counts at once, and for
-/// good: a bank may forget one that it will be told again.
+/// Maps a bank's state to the specification's (the refinement mapping). A bank counts as prepared once no crash can
+/// undo that. A commit or abort counts immediately and permanently, since a bank that forgets it will be told again.
 fn refined(world: &World, bank: NodeId, txn: Transaction, was: ResourceManager) -> ResourceManager {
     use ResourceManager::{Aborted, Committed, Prepared, Working};
     match (database(world, bank).outcome_of(txn), was) {
@@ -147,7 +149,7 @@ fn refined(world: &World, bank: NodeId, txn: Transaction, was: ResourceManager) 
         (None, Committed | Aborted) => was,
         (None, Working | Prepared) => {
             let mut world = world.clone();
-            // Refused if the bank is down, and has nothing left to lose.
+            // The crash is refused if the bank is already down, but then it has no unsynced writes to lose.
             let _ = world.apply(&Step::now(Action::Crash { node: bank, keep: 0 }), &mut Rng::Least);
             if database(&world, bank).in_doubt() == Some(txn) { Prepared } else { Working }
         }

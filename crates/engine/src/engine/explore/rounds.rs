@@ -1,9 +1,10 @@
-//! Runs the timed search with more and more faults until one breaks a law.
+//! Runs the timed search in rounds that allow more and more faults, until a law breaks.
 //!
-//! In each round the [`Sweep`] does the work. The breadth-first search gets a small share, as the sweep may take long to
-//! come to a breach that is near the start; and it has the last word on a breach, as its run is the shortest.
+//! In each round the depth-first [`Sweep`] does most of the work. The breadth-first search gets a small share, because
+//! the sweep may take long to reach a breach near the start. When the sweep finds a breach, the breadth-first search
+//! tries to replace it with a shortest run.
 //!
-//! No limit is silent. Runs that one cuts off are counted (`CutOff`), kept, and followed further while that is cheap.
+//! Runs that a limit cuts off are always counted (`CutOff`). They are also kept, and continued while that is cheap.
 
 use super::bounds::{Bounds, Way};
 use super::nearest::Nearest;
@@ -14,45 +15,46 @@ use super::{Answer, CutOff, Happened, Outcome, Progress, Question, SearchOptions
 use crate::checker::{Statistics, Why};
 use crate::engine::timeline::Timeline;
 
-// Efforts, in steps that are looked up.
-/// One call's work on one thread: a millisecond or two.
+// Work is measured in cached steps: one unit is the cost of looking up a step in the `Memo`.
+/// The work of one call of `go_on` on one thread, which takes a millisecond or two.
 const SLICE: u64 = 8_000;
-/// Beyond this, a round takes all threads, in longer slices.
+/// The work after which a round uses all threads and longer slices.
 const LARGE: u64 = 500_000;
-/// The most that a round spends on higher limits, unless a quarter of the round itself is more.
+/// The work that a round may spend with raised limits. A large round may spend a quarter of its own work instead.
 const CHEAP: u64 = 1_000_000;
-/// The most that is spent on a shorter run than the sweep's.
+/// The maximum work spent on finding a shorter counterexample than the sweep's.
 const SHORTENING: u64 = 5_000_000;
-/// The sweep does so many times the work of the breadth-first search.
+/// The ratio of the sweep's work to that of the breadth-first search.
 const SWEEP_SHARE: u64 = 64;
 
-/// No limit on the messages under way is raised beyond this.
+/// The limit on messages in flight is doubled only while it is below this value.
 const MOST_UNDER_WAY: u16 = 192;
 
 pub(super) struct Rounds {
     question: Question,
     most_faults: u8,
-    /// The effort and bulk of all rounds at which the search gives up.
+    /// The total work of all rounds, including the extra cost of large values, at which the search gives up.
     most_work: u64,
-    /// One for each thread that has had work. They outlast a round.
+    /// One cache for each thread that has been used. The caches are kept between rounds.
     memos: Vec<Memo>,
     round: Round,
-    /// The runs cut off with the last request at any moment, which later rounds do not try again.
+    /// The runs cut off in the round that tried the last request at every moment. Later rounds do not repeat them.
     cut_off_before: Option<CutOff>,
     outcome: Option<Outcome>,
 }
 
-/// The search with one number of faults.
+/// A search with a fixed maximum number of faults.
 struct Round {
     faults: u8,
     task: Task,
     sweep: Sweep,
     effort: u64,
-    /// `None` once its memory was needed.
+    /// The breadth-first search, or `None` if it found nothing or was dropped to free memory.
     nearest: Option<Nearest>,
-    /// The run that the sweep has found.
+    /// The counterexample that the sweep has found.
     found: Option<Route>,
-    /// The runs cut off when the sweep was last complete, and the effort at which it stops trying higher limits.
+    /// The runs that were cut off when the sweep last finished, and the effort at which the round stops trying higher
+    /// limits. It is `None` until the sweep has finished once.
     complete: Option<(CutOff, u64)>,
     most_bytes: u64,
 }
@@ -73,7 +75,8 @@ impl Round {
         self.complete.map_or_else(|| self.sweep.cut_off(&self.task), |(cut_off, _)| cut_off)
     }
 
-    /// Takes up the runs that were cut off, with higher limits. Returns whether that is worth trying.
+    /// Resumes the runs that were cut off, with higher limits. Returns `false` if there are none or that is not
+    /// possible.
     fn raise_limits(&mut self) -> bool {
         let cut_off = self.sweep.cut_off(&self.task);
         let until = self.effort + CHEAP.max(self.effort / 4);
@@ -118,7 +121,7 @@ impl Rounds {
         self.round.task.raises_limits = true;
     }
 
-    /// Bounds the work, and keeps to one thread, so that the search always ends at the same state.
+    /// Limits the total work. Also restricts the search to one thread, so that it always stops at the same state.
     pub(super) fn limit_work(&mut self, most: u64) {
         (self.most_work, self.question.threads) = (most, 1);
     }
@@ -127,7 +130,7 @@ impl Rounds {
         if self.outcome.is_none() {
             let is_complete = self.round.complete.is_some() && self.round.found.is_none();
             self.outcome = match self.work().or_else(|| self.exhausted().map(Outcome::Unfinished)) {
-                // Higher limits were only an attempt.
+                // The round was complete before its limits were raised, so its result stands.
                 Some(Outcome::Unfinished(_)) if is_complete => self.next_round(),
                 Some(Outcome::Unfinished(why)) => Some(self.give_up(why)),
                 Some(Outcome::Holds) => self.next_round(),
@@ -191,7 +194,8 @@ impl Rounds {
         }
     }
 
-    /// Frees what can be computed again if memory is short. Returns the limit that ends the round all the same.
+    /// Checks the resource limits, and frees caches if memory is short. Returns the limit that is still exceeded, if
+    /// any.
     fn exhausted(&mut self) -> Option<Why> {
         let (limits, states) = (self.question.limits, self.statistics().distinct);
         let round = &mut self.round;
@@ -210,7 +214,7 @@ impl Rounds {
         if round.nearest.take().is_some() {
             return None;
         }
-        // With less room than this, the memos would be freed too often.
+        // With less than a quarter of the memory left for them, the caches would be cleared too often.
         if bytes - memos > limits.bytes / 4 * 3 {
             return Some(Why::Memory);
         }
@@ -220,18 +224,19 @@ impl Rounds {
         (kept > limits.bytes / 8).then_some(Why::Memory)
     }
 
-    /// Ends the search, with the sweep's run if it has found one.
+    /// Returns the outcome of a search that stops early: the sweep's counterexample if there is one, or else
+    /// unfinished.
     fn give_up(&self, why: Why) -> Outcome {
         let found = self.round.found.as_ref().map(|route| route.replay(&self.round.task));
         found.map_or(Outcome::Unfinished(why), Outcome::Broken)
     }
 
-    /// Begins the next round, or returns that every law holds.
+    /// Begins the next round and returns `None`, or returns the final outcome if no round follows.
     ///
-    /// A request at any moment multiplies the worlds, so it is tried with one fault at most.
+    /// Trying the last request at every moment multiplies the number of states, so it is done with at most one fault.
     fn next_round(&mut self) -> Option<Outcome> {
         let Round { faults, task, .. } = &self.round;
-        // If even the run without faults has no end, nothing is known of how runs end.
+        // If even the run without faults does not end, liveness cannot be judged.
         let of_the_end = self.question.laws.iter().filter(|law| law.is_of_the_end).count();
         let is_all_that_is_left = self.most_faults == 0 || of_the_end == self.question.laws.len();
         if *faults == 0 && of_the_end > 0 && is_all_that_is_left && self.round.cut_off().endless > 0
@@ -272,7 +277,7 @@ impl Rounds {
         let mut now = self.round.cut_off();
         now.crowded += self.is_breadth_first().map_or(0, |it| it.statistics.outside);
         let Some(before) = self.cut_off_before.filter(|it| it.runs() > 0) else { return now };
-        // A limit that cut nothing off might as well have been higher.
+        // Report the lower of the two limits, but ignore the current one if it cut off no run.
         let lower = |runs: u64, now, before| if runs == 0 { before } else { u32::min(now, before) };
         CutOff {
             crowded: now.crowded + before.crowded,

@@ -1,4 +1,4 @@
-//! A timed run, written as the turns in which it leaves the ordinary schedule.
+//! A timed run, stored as its deviations from the ordinary schedule.
 
 use super::bounds::{Cost, Faults};
 use super::moment::Turn;
@@ -8,14 +8,14 @@ use crate::kernel::Step;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Route {
-    /// In steps.
+    /// The number of steps in the run.
     pub(super) length: u32,
-    /// Each with the number of steps before it.
+    /// The turns that deviate from the ordinary schedule, each with the number of steps before it.
     pub(super) detours: Vec<(u32, Turn)>,
 }
 
 impl Route {
-    /// Appends a turn. `ordinary` is the step that would have come by itself.
+    /// Appends a turn. `ordinary` is the next step of the ordinary schedule.
     #[inline]
     pub(super) fn push(&mut self, turn: Turn, ordinary: Option<Step>) {
         if Some(turn.step) != ordinary {
@@ -24,7 +24,7 @@ impl Route {
         self.length += 1;
     }
 
-    /// Keeps only the first steps.
+    /// Keeps only the first `length` steps.
     #[inline]
     pub(super) fn truncate(&mut self, length: u32) {
         while self.detours.pop_if(|(before, _)| *before >= length).is_some() {}
@@ -42,7 +42,7 @@ impl Route {
         }
     }
 
-    /// Returns the world at its end.
+    /// Plays the route from the task's start, and returns the resulting world.
     pub(super) fn follow(&self, task: &Task, memo: &mut Memo) -> Packed {
         let mut world = Packed::of(&task.start, memo);
         for nth in 0..self.length {
@@ -51,7 +51,7 @@ impl Route {
         world
     }
 
-    /// Plays a run that breaks a law on a real world, which has the last word.
+    /// Replays a counterexample on the kernel's world to confirm it. Panics if a step is refused or no law breaks.
     pub(super) fn replay(&self, task: &Task) -> Found {
         let (mut moment, mut faults, mut steps) = (task.start.clone(), Faults::NONE, Vec::new());
         for nth in 0..self.length {

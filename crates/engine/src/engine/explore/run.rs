@@ -1,4 +1,4 @@
-//! Leads a run to where a search begins, and turns what it found back into a run.
+//! Prepares the run from which a search begins, and converts a counterexample to a script.
 
 use super::loss::for_good;
 use super::options::keeps_deadline;
@@ -21,8 +21,8 @@ pub fn at_the_start(setup: &Setup, way: Way) -> Timeline {
     timeline
 }
 
-/// The end of a script, played with the least value of every random draw. Rules that are still
-/// waiting are dropped: from here on the adversary decides.
+/// Plays a script with the least value of every random draw, and returns the run to search from. Rules that have not
+/// triggered yet are dropped, because the adversary decides from here on.
 pub fn after_script(script: &Script, way: Way) -> Result<Timeline, Halt> {
     let setup = Setup { seed: Seed::Least, ..script.setup.clone() };
     let performance = Script { setup: setup.clone(), ..script.clone() }.play();
@@ -41,12 +41,12 @@ pub fn after_script(script: &Script, way: Way) -> Result<Timeline, Halt> {
 fn ask(timeline: &mut Timeline, way: Way) {
     let open = timeline.world().commands().into_iter().find(|command| !command.given);
     if let (Some(command), Way::Timed { .. }) = (open, way) {
-        // A node that is down or paused is not asked.
+        // A node that is down or paused refuses the command.
         let _ = timeline.give(Span::ZERO, &Instruction::Do(Action::Command(command.nth)), None);
     }
 }
 
-/// Lets the director take the step if it would choose the same.
+/// Appends `step` to the timeline: as an automatic step if the director would choose it, or else as an instruction.
 fn follow(timeline: &mut Timeline, step: Step) -> Result<(), MoveError> {
     let natural = Director::default().choose(timeline.world(), Span::ZERO);
     if natural == Some(Choice::Natural(step)) {
@@ -73,14 +73,14 @@ impl Found {
         Ok(script.with_line_numbers())
     }
 
-    /// Lists the laws that the run breaks, also those that the search was not asked about.
+    /// Lists all laws that the minimised run breaks, including those that the search did not check.
     pub(super) fn all_broken(&self, from: &Timeline) -> Vec<Law> {
         let Some(law) = self.laws.first() else { return Vec::new() };
         let Ok(script) = self.small_script(from, *law, "") else { return Vec::new() };
         script.play().timeline.broken().into_iter().map(|(law, _)| law).collect()
     }
 
-    /// Writes the run as a script without what the breach of `law` does not need.
+    /// Writes the run as a minimised script that still breaks `law`.
     #[doc(hidden)]
     pub fn small_script(
         &self,
@@ -91,7 +91,8 @@ impl Found {
         self.small_script_within(from, law, title, None)
     }
 
-    /// Writes a [small script](Found::small_script) whose faults still end before the search's `deadline`, if it had one.
+    /// Writes a [small script](Found::small_script) whose faults still end before the search's `deadline`, if it had
+    /// one.
     #[doc(hidden)]
     pub fn small_script_within(
         &self,
@@ -105,7 +106,7 @@ impl Found {
         let admits = Box::new(move |run: &Timeline, breach| {
             deadline.is_none_or(|deadline| keeps_deadline(run, law, breach, deadline))
         });
-        // A smaller run breaks a law of the same name, but may only block the money that this one loses.
+        // The minimised run breaks a law of the same name, but might only delay the money that the original run loses.
         let is_as_bad = |small: &Script| {
             for_good(law).is_none()
                 || law.is_broken(&score(small.play().timeline.world().world()), || true)

@@ -1,4 +1,4 @@
-//! A search in which the customer clicks twice. That is no fault: it happens in every run of the search.
+//! A search in which the customer clicks twice. The second click is part of every run, and does not count as a fault.
 
 use crate::engine::instruction::Instruction;
 use crate::engine::timeline::Timeline;
@@ -13,10 +13,11 @@ pub fn can_click_twice(run: &Timeline) -> bool {
     run.world().world().protocol().may_repeat(FIRST)
 }
 
-/// Makes the start of a search give all requests, so that the second click is the last one. `None`: there can be none.
+/// Prepares `from` for a search with a second click. Submits all open requests, so that the second click is the last
+/// request. Returns `None` if a second click is not possible.
 pub fn with_second_click(mut from: Timeline) -> Option<Timeline> {
     for command in from.world().commands().into_iter().filter(|command| !command.given) {
-        // A node that is down or paused is asked later, by the search.
+        // If the node is down or paused, the search gives the command later.
         let _ = from.give(Span::ZERO, &Instruction::Do(Action::Command(command.nth)), None);
     }
     let world = from.world().world();

@@ -1,4 +1,4 @@
-//! The worlds that a timed search has seen, each with the most time that the adversary had left in it.
+//! The set of worlds that a timed search has visited, each with the longest time that the adversary had left there.
 //!
 //! With more time an adversary can do all that it could with less. So time is no part of a fingerprint, and a world is
 //! searched again only if it is reached with more time left.
@@ -8,13 +8,14 @@ use std::sync::{Mutex, PoisonError};
 
 use crate::kernel::Span;
 
-/// The low bits of a [`Visit`]: enough for twice [`Span::LONGEST`]. They leave 85 bits of the fingerprint.
+/// The mask of the bits of a [`Visit`] that hold the time. They can hold twice [`Span::LONGEST`], and leave 85 bits for
+/// the fingerprint.
 const TIME: u128 = (1 << 43) - 1;
 const SHARDS: usize = 256;
-/// Few enough for the processor's cache.
+/// The number of slots for recent visits, small enough to fit in the processor's cache.
 const RECENT: usize = 1 << 14;
 
-/// A world's fingerprint and the adversary's time in one word, which is never zero.
+/// A world's fingerprint and the adversary's remaining time, packed into one integer that is never zero.
 #[derive(Clone, Copy)]
 pub(super) struct Visit(u128);
 
@@ -31,13 +32,13 @@ impl Visit {
     }
 }
 
-/// A table that never forgets, shared by all threads.
+/// A table of visits that all threads share. Entries are never evicted.
 pub(super) struct Seen {
     shards: Vec<Mutex<Shard>>,
     bytes: AtomicUsize,
 }
 
-/// Open addressing with linear probing.
+/// A hash table that uses open addressing with linear probing.
 #[derive(Default)]
 struct Shard {
     slots: Vec<u128>,
@@ -66,7 +67,7 @@ impl Seen {
         !visit.is_covered_by(before)
     }
 
-    /// Estimates its memory. The tables that it has outgrown leave holes of about a third.
+    /// Estimates the table's memory. Adds a third for the heap fragmentation that resizing leaves behind.
     pub(super) fn bytes(&self) -> usize {
         self.bytes.load(Relaxed) / 3 * 4
     }
@@ -83,7 +84,7 @@ impl Shard {
     }
 }
 
-/// One thread's latest worlds: a new one takes the place of an old one.
+/// A fixed-size cache of one thread's latest visits. A new visit evicts the one in its slot.
 pub(super) struct Recent(Vec<u128>);
 
 impl Recent {

@@ -1,9 +1,9 @@
-//! A depth-first timed search, which proves. It follows each run in place, and copies a world only where the adversary
-//! interferes. What it finds need not be a shortest run.
+//! An exhaustive depth-first timed search. It updates one world in place along a run, and copies the world only where
+//! the adversary interferes. Its counterexample need not be a shortest run.
 //!
 //! - **Early faults come first**, so that a world is seldom reached again with more time left ([`seen`](super::seen)).
-//! - **Few worlds are stored**: those that wait for a timer, those with a choice, and now and then another. All are
-//!   judged, and the latest are remembered: a run mostly joins one that was followed just before.
+//! - **Few worlds are stored**: those that wait for a timer, those with a choice, and every 64th in between. All worlds
+//!   are checked against the laws. The latest are cached, because a run usually merges into one that was just searched.
 //! - **Threads share** the stored worlds and hand each other runs as [`Route`]s. Each has its own [`Memo`].
 //! - **Runs that a limit cuts off are kept**, so that the search can go on from there with higher limits.
 
@@ -18,11 +18,11 @@ use crate::checker::Statistics;
 use crate::kernel::{Action, Step};
 use crate::parallel;
 
-/// A thread keeps no more of the runs that were cut off. Following more would not be cheap.
+/// The maximum number of cut-off runs that a thread keeps. Resuming more would be too expensive.
 const MOST_KEPT: usize = 20_000;
-/// The messages beyond the limit with which a run may still show that it goes round.
+/// The margin above the limit on messages in flight within which a run may continue, so that a cycle can be detected.
 const ROOM: usize = 12;
-/// A thread looks whether others need work after so much effort.
+/// The work, in cached steps, after which a thread checks whether other threads need work.
 const SHARES_EVERY: u64 = 256;
 
 pub(super) struct Sweep {
@@ -34,7 +34,7 @@ struct Shared {
     seen: Seen,
     /// Runs that no thread follows yet.
     waiting: Mutex<Vec<Route>>,
-    /// The most steps of a run after the adversary's last choice.
+    /// The maximum number of steps in a run after the adversary's last choice.
     longest: u32,
 }
 
@@ -47,19 +47,19 @@ impl Shared {
 /// One thread's part of the search.
 struct Walker {
     recent: Recent,
-    /// The stack of forks. Those from `height` on are kept only for their memory.
+    /// The stack of branch points. Entries from `height` on are unused, and are kept to reuse their allocations.
     forks: Vec<Fork>,
     height: usize,
     route: Route,
     statistics: Statistics,
     counts: Vec<u64>,
-    /// Runs that were cut off for their messages, and for their length.
+    /// The numbers of runs that were cut off: first for too many messages in flight, then for too many steps.
     cut_off: [u64; 2],
     kept: Vec<Route>,
     broken: bool,
 }
 
-/// A world on the current route with turns that are still to be tried, the last first.
+/// A world on the current route, with the turns that remain to be tried there. They are tried from last to first.
 struct Fork {
     world: Packed,
     turns: Vec<Turn>,
@@ -75,7 +75,7 @@ impl Sweep {
         Sweep { shared, walkers: vec![Walker::new(task)] }
     }
 
-    /// Searches on one thread for each memo, with about so much effort on each.
+    /// Continues the search with one thread for each of `memos`. Each thread does about `effort` cached steps.
     pub(super) fn go_on(&mut self, task: &Task, memos: &mut [Memo], effort: u64) -> Status {
         let threads = memos.len();
         self.walkers.resize_with(threads.max(self.walkers.len()), || Walker::new(task));
@@ -109,7 +109,8 @@ impl Sweep {
         CutOff { crowded: sum(0), under_way, endless: sum(1), longest }
     }
 
-    /// Takes up the runs that were cut off, and lets them be twice as long. Returns whether all were kept.
+    /// Queues the cut-off runs again, and doubles the length limit if any run reached it. Does nothing and returns
+    /// `false` if there were too many runs to keep them all.
     pub(super) fn take_up(&mut self) -> bool {
         if self.walkers.iter().any(|it| it.kept.len() == MOST_KEPT) {
             return false;
@@ -162,7 +163,7 @@ impl Walker {
         }
     }
 
-    /// Takes a waiting run if it has none. Returns whether it got any.
+    /// Takes a run from the shared queue if this thread is idle. Returns `false` if it is idle and the queue is empty.
     fn has_work(&mut self, task: &Task, shared: &Shared, memo: &mut Memo) -> bool {
         if self.height == 0 {
             let Some(route) = shared.waiting().pop() else { return false };
@@ -174,7 +175,7 @@ impl Walker {
         true
     }
 
-    /// Keeps a run waiting for each of the other threads.
+    /// Moves one untried branch to the shared queue, unless the queue already has a run for each other thread.
     fn share(&mut self, shared: &Shared, others: usize) {
         if others > 0
             && !self.broken
@@ -185,7 +186,7 @@ impl Walker {
         }
     }
 
-    /// Removes the turn that it would try last, and returns its route. It spares the `but` latest forks.
+    /// Removes the turn that this thread would try last, and returns its route. Skips the top `but` forks of the stack.
     fn give_away(&mut self, but: usize) -> Option<Route> {
         let forks = &mut self.forks[..self.height.saturating_sub(but)];
         let fork = forks.iter_mut().find(|it| !it.turns.is_empty())?;
@@ -225,7 +226,7 @@ impl Walker {
         }
     }
 
-    /// Judges the world of a fork, and lists its turns. Returns whether to go on from it.
+    /// Checks the laws in the world of the fork `at`, and lists its turns. Returns whether to search its successors.
     #[inline]
     fn visit(&mut self, at: usize, task: &Task, shared: &Shared, memo: &mut Memo) -> bool {
         let fork = &mut self.forks[at];
@@ -241,15 +242,16 @@ impl Walker {
         }
         let most = usize::from(task.bounds.under_way);
         let is_crowded = world.posts.len() > most;
-        // Once the adversary's time is over, a run mostly goes round while messages pile up for a node that is away. It
-        // gets room to show that, as it then has nothing more to show.
+        // After the period for faults, a run usually cycles while messages pile up for an unreachable node. Allow some
+        // extra messages so that the cycle is detected, and the run need not be counted as cut off.
         let has_room =
             task.raises_limits && world.budget.is_over() && world.posts.len() < most + ROOM;
         if is_crowded && !has_room {
             return self.cut_off(0);
         }
         fork.ordinary = timed::turns(world, &task.bounds, memo, &mut fork.turns);
-        // The ordinary step comes last, in place. Only a request stands before it.
+        // Move the ordinary step to index 0, so that it is tried last and needs no copy of the world. Only a request
+        // can precede it in the list.
         if fork.turns.get(1).is_some_and(|turn| Some(turn.step) == fork.ordinary) {
             fork.turns.swap(0, 1);
         }

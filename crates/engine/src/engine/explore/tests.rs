@@ -1,4 +1,4 @@
-//! Checks on random walks what the models promise to the checker.
+//! Uses random walks to test the properties of the model that the checker relies on.
 
 use rand::RngExt;
 use rand_pcg::Pcg32;
@@ -79,7 +79,7 @@ fn commuting(model: &Adversary, moment: &Moment, turns: &[Turn]) -> usize {
     pairs
 }
 
-/// Without time, timers and messages keep their initial values, so states do not differ by them.
+/// In an asynchronous search, timers and messages keep their initial times, so time adds no states.
 #[test]
 fn no_time_goes_by_without_time() {
     for world in worlds() {

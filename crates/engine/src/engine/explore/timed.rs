@@ -14,44 +14,42 @@
 //! - a link only heals when that matters: an unordered one when a message would arrive on it next,
 //!   a FIFO link when messages wait on it, and any link when nothing else happens.
 //!
-//! Crashes and clock faults are tried at every moment, because they change what is due: a restarted
-//! node starts its timers anew. A crash may also fall into the next step, between two of its messages: a coordinator
-//! has told one bank, and not the other. What it had not written by then is not written. Or it falls between a message and a
-//! later sync: a bank has voted, and has not saved its promise.
+//! Crashes and clock faults are tried at every moment, because they change what is due: a restarted node starts its
+//! timers anew. A crash may also occur within the next step, and then loses whatever the node has not synced yet. It
+//! can come between two messages, as when a coordinator has told only one of two banks. It can also come between a
+//! message and a later sync, as when a bank has voted but has not saved its promise.
 //!
-//! Restarts, resumptions and late messages are tried at every moment, too. With fewer moments (before a timer ends,
-//! or a message comes to the node) a search has up to 45 % fewer states, but misses four of the mistakes in
-//! `tests/common/explored`.
+//! Restarts, resumptions and late deliveries are tried at every moment, too. Trying them only before a timer fires or a
+//! message reaches the node saves up to 45 % of the states, but misses four of the mistakes in `tests/common/explored`.
 //!
-//! # For how long
-//! Nodes that hear nothing ask again and again, and a fault that ends after the tenth time shows nothing that
-//! it did not show after the second. So faults begin and end within [`Bounds::within`], which outlasts every
-//! time-out. Two faults then need less than half of the states. A fault that is still open then lasts for ever, unless
-//! [`SearchOptions::faults_end`](super::SearchOptions::faults_end) forbids that.
+//! # How long faults last
+//! Nodes that get no answer keep retrying, and a fault that ends after the tenth retry shows no more than one that ends
+//! after the second. So faults begin and end within [`Bounds::within`], which outlasts every time-out. This saves more
+//! than half of the states of a search with two faults. A fault that is still active after that period lasts for ever,
+//! unless [`SearchOptions::faults_end`](super::SearchOptions::faults_end) forbids that.
 //!
 //! # Requests
-//! All come at the start, one after the other. With [`Bounds::any_time`], the last one comes at any moment: while a transfer
-//! is half done, or between the two steps of a payment.
+//! All requests come at the start, one after the other. With [`Bounds::any_time`], the last one may come at any moment,
+//! such as in the middle of a transfer or between the two steps of a payment.
 //!
 //! # Interleavings
-//! Where nodes run statements, timers that are due together are tried in every order, at no cost. With the least draws no
-//! time passes between statements, so that is every interleaving.
+//! If nodes run statements, timers that are due together are tried in every order, and this does not count as a fault.
+//! With the least value of every random draw, no time passes between statements, so this covers every interleaving.
 //!
 //! # Delays
-//! Only on unordered links: on a FIFO link a delay holds back everything behind it, which is a cut.
-//! A delayed message takes a hundred hours longer than usual, longer than anything else. The
-//! adversary ends the delay by delivering the message early, as a person could. Otherwise it
-//! arrives in the end.
+//! Messages are delayed only on unordered links. On a FIFO link a delay holds back all later messages, which is the
+//! same as a cut. A delayed message takes a hundred hours longer than usual, so everything else happens first. The
+//! adversary ends the delay by delivering the message early, as a user could. Otherwise it arrives eventually.
 
 use super::bounds::{Bounds, Cost, Fault};
 use super::moment::{HELD, Moment, Turn, is_held};
 use super::packed::{ABOUT_TO_CRASH, DOWN, Memo, PAUSED, Packed, SKEWED};
 use crate::kernel::{Action, Clock, Dated, Jump, NodeId, Protocol, Rate, Span, Step};
 
-/// Twice as fast, half as fast.
+/// The rates that are tried for a skewed clock: twice as fast and half as fast.
 const WRONG_RATES: [Option<Rate>; 2] = [Rate::permille(2_000), Rate::permille(500)];
 
-/// Replaces `turns` by those that the adversary may take. Returns the step that would come by itself.
+/// Replaces the content of `turns` with the adversary's possible turns. Returns the next step of the ordinary schedule.
 #[inline]
 pub(super) fn turns(
     world: &Packed,
@@ -66,7 +64,7 @@ pub(super) fn turns(
             turns.push(Turn::free(Action::Command(nth)));
         }
     }
-    // All come at the start, or all but the last.
+    // Requests come before anything else, except for the last request if `any_time` is set.
     if turns.len() > usize::from(bounds.any_time) {
         turns.truncate(1);
         return next;
@@ -100,7 +98,7 @@ pub(super) fn turns(
     next
 }
 
-/// Counts a restart at place 0, and the events of a turn at the places after it.
+/// Adds a turn to the counters: a restart at index 0, and each event at its verb's index plus 1.
 #[inline]
 pub(super) fn count(counts: &mut [u64], turn: &Turn, effect: Option<u32>, memo: &Memo) {
     let Some(effect) = effect else { return };
@@ -108,7 +106,7 @@ pub(super) fn count(counts: &mut [u64], turn: &Turn, effect: Option<u32>, memo: 
     memo.effect(effect).verbs.iter().for_each(|verb| counts[usize::from(*verb) + 1] += 1);
 }
 
-/// Adds the ways to undo a fault.
+/// Adds the turns that end an active fault.
 fn ends(world: &Packed, next: Option<Step>, memo: &Memo, turns: &mut Vec<Turn>) {
     if world.flags & (PAUSED | SKEWED | DOWN) != 0 {
         for id in world.node_ids() {
@@ -182,7 +180,7 @@ fn faults(
             && let Some(effect) = world.clone().take(&Turn { step, cost: Cost::Nothing }, memo)
         {
             let effect = memo.effect(effect);
-            // A node that has written nothing might as well have crashed before the step.
+            // If the step writes nothing, a crash before its first message is equivalent to a crash before the step.
             for sends in u16::from(!effect.has_written)..effect.sends.len() as u16 {
                 offer(Fault::Crash, Action::CrashSending { node, sends });
             }
@@ -223,7 +221,7 @@ fn faults_of_clocks(moment: &Moment, bounds: &Bounds, turns: &mut Vec<Turn>) {
     }
 }
 
-/// What is left of the timers that wait for a time of day, by the node's own clock.
+/// Lists the remaining times of a node's wall-clock timers that are not due yet, by the node's own clock.
 fn waits_of_day(moment: &Moment, id: NodeId) -> impl Iterator<Item = Span> {
     let protocol = moment.world.protocol();
     let process = moment.world.node(id).and_then(|node| node.life.process());
@@ -232,12 +230,12 @@ fn waits_of_day(moment: &Moment, id: NodeId) -> impl Iterator<Item = Span> {
     by_wall.map(|(_, left)| left.local()).filter(|left| !left.is_zero())
 }
 
-/// What is left of the dates that the node compares with its clock: on its own disk, or on those of others if it tells them
-/// the time.
+/// Lists the remaining times of the dates that are compared with a node's clock. These are the dates on its own disk
+/// or, if it has none but sends timestamps, the dates on the other nodes' disks.
 fn dates(moment: &Moment, id: NodeId) -> Vec<Span> {
     let mut dates = Vec::new();
     let Some(disk) = moment.world.node(id).map(|node| node.disk.read()) else { return dates };
-    // If a jump changes the disk, then its dates, or the time that the node tells others.
+    // A jump changes the disk only if the disk holds dates, or the clock offset for the node's timestamps.
     let mut jumped = disk.clone();
     jumped.set_clock(Jump::Forward(HELD));
     if jumped != *disk {

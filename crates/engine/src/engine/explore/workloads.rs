@@ -1,4 +1,4 @@
-//! Searches under the [`Workload`] that a protocol gives for a mistake which the usual search does not show.
+//! Searches for a mistake that the default search misses, using the [`Workload`] that the protocol declares for it.
 
 use super::bounds::Cost;
 use super::{Bounds, Chosen, Faults, Question, Way, after_script, at_the_start, tries_any_time};
@@ -9,10 +9,10 @@ use crate::kernel::NodeId;
 use crate::protocols::descriptor::Workload;
 use crate::protocols::settings::{Setting, Value};
 
-/// A listed mistake that a setup has.
+/// A known design mistake that is present in a setup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Mistake {
-    /// `None`: it has this flaw whatever is set.
+    /// The setting that causes the mistake, or `None` if the protocol has the flaw under all settings.
     pub setting: Option<Setting>,
     pub breaks_a_law: bool,
     pub(crate) workload: Option<&'static Workload>,
@@ -39,7 +39,8 @@ impl Mistake {
     }
 }
 
-/// Returns where to search for a workload's mistake, and how. `None`: the user has asked for something else.
+/// Returns the starting run and the question that expose a workload's mistake. Returns `None` if they conflict with the
+/// user's choices, or if the workload cannot be set up.
 pub(super) fn search_for(
     workload: &Workload,
     setup: &Setup,

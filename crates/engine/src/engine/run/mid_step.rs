@@ -1,12 +1,13 @@
-//! Crashes in the middle of a step. `crash NODE sending N` or `saving` only arms one: it strikes at a later step, or never.
+//! Crashes in the middle of a step. `crash NODE sending N` and `crash NODE saving` only arm a crash, which strikes in a
+//! later step or never.
 
 use super::news::is_fault;
 use super::timeline::Timeline;
 use crate::kernel::{Action, NodeId};
 
 impl Timeline {
-    /// Lists the crashes within a step that differ from one before it and one after it, as the `sends` of
-    /// [`Action::CrashSending`].
+    /// Lists the points within `step` at which a crash has a different effect than a crash before or after the step.
+    /// Each point is a value for the `sends` of [`Action::CrashSending`].
     #[doc(hidden)]
     pub fn crash_points(&self, step: usize) -> Vec<u16> {
         match self.record(step) {
@@ -22,7 +23,7 @@ impl Timeline {
         }
     }
 
-    /// Replays a step to learn the order of its sends and syncs, which its record does not keep.
+    /// Tells whether `step` syncs a write after sending a message. Replays the step, since its record lacks that order.
     fn saves_after_sending(&self, step: usize) -> bool {
         let before = step - 1;
         let mut world = self.branch().world(before).world().clone();
@@ -32,7 +33,7 @@ impl Timeline {
             .is_ok_and(|outcome| outcome.saves_after_sending)
     }
 
-    /// Finds the step of this branch in which the crash strikes that was armed at the step `armed`.
+    /// Finds the step of this branch in which a crash strikes, given the step `armed` that armed it.
     #[doc(hidden)]
     pub fn strikes_at(&self, armed: usize) -> Option<usize> {
         let node = self.armed_node(armed)?;

@@ -1,4 +1,4 @@
-//! What can happen in a world, and why not.
+//! Checks whether an action is possible in a world, and gives the reason if it is not.
 
 use super::{NodeOf, World};
 use crate::kernel::action::{Action, Refusal};

@@ -1,19 +1,20 @@
-//! Whether a world still gets anywhere.
+//! Detects that a world makes no more progress.
 
 use super::World;
 use crate::kernel::{Node, Protocol, Rng, Span};
 
-/// More steps than any protocol takes to ask everybody once.
+/// The number of steps in which to look for a cycle. It is more than any protocol needs to contact every node once.
 pub const LONGEST_ROUND: usize = 256;
 
 impl<P: Protocol> World<P> {
-    /// Whether nothing changes any more: nothing happens by itself, or the same again and again.
+    /// Tells whether the world makes no more progress: no message or timer will become due, or the same steps repeat.
     pub fn is_quiet(&self) -> bool {
         self.horizon().is_none() || self.goes_round()
     }
 
-    /// Whether what is open now stays open. If nothing happens by itself, a person could still undo a
-    /// fault. But nodes that ask for ever, and hear nothing, are blocked.
+    /// Tells whether the run has ended, so that unfinished work stays unfinished. An idle world has ended only if all
+    /// nodes are up and no link is cut, since a user could still undo such a fault. A world whose nodes retry for ever
+    /// without progress has ended in any case.
     pub fn is_over(&self) -> bool {
         if self.horizon().is_some() {
             return self.goes_round();
@@ -21,16 +22,16 @@ impl<P: Protocol> World<P> {
         self.state.network.cuts().next().is_none() && self.nodes().all(|(_, it)| it.life.is_up())
     }
 
-    /// Whether nothing moves, and nothing waits for a node or a link that is away.
+    /// Tells whether no running node has a timer and no message is in flight, not even a blocked one.
     pub fn is_at_rest(&self) -> bool {
         self.horizon().is_none() && self.state.network.flights().next().is_none()
     }
 
-    /// Whether the world, left alone, comes back to where it is. What waits for a node that is away, or
-    /// for a link, does not count: nobody will read it.
+    /// Tells whether the world returns to the same state if nobody interferes. Messages that wait for a paused node or
+    /// a cut link are ignored, because nobody will read them.
     ///
-    /// Timers whose periods do not fit each other never come back together. Then it is enough that nobody has learnt
-    /// anything while the longest of them could fire twice.
+    /// Timers with unrelated periods may never line up again. In that case it is enough that no node's memory or disk
+    /// changes for twice the duration of the longest timer.
     pub fn goes_round(&self) -> bool {
         let mut world = self.clone();
         let (mut passed, mut longest) = (Span::ZERO, Span::ZERO);
@@ -51,8 +52,8 @@ impl<P: Protocol> World<P> {
                     return false;
                 }
                 longest = nodes.iter().filter_map(Node::last_timer).fold(longest, Span::max);
-                // What was drawn at random before is not drawn again: the round may begin later (Brent, "An
-                // Improved Monte Carlo Factorization Algorithm", 1980).
+                // Earlier random draws do not repeat, so the cycle may begin later. Brent's cycle detection allows for
+                // that ("An Improved Monte Carlo Factorization Algorithm", 1980).
                 rounds += 1;
                 if rounds.is_power_of_two() {
                     start.clone_from(nodes);
@@ -62,7 +63,8 @@ impl<P: Protocol> World<P> {
         rounds > 0 && passed > longest + longest
     }
 
-    /// Lets time pass until the next event. Returns whether no message can arrive before a timer ends.
+    /// Advances time to the next event, and adds the wait to `passed`. Returns `true` if that event is a timer and no
+    /// message in flight can be delivered.
     fn waits_for_timers(&mut self, passed: &mut Span) -> bool {
         let Some(wait) = self.horizon() else { return false };
         self.elapse(wait);

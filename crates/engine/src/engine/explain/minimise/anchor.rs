@@ -6,7 +6,7 @@ use crate::engine::timeline::Timeline;
 use crate::kernel::{Action, Span};
 use crate::protocols::simulation::Event;
 
-/// How many earlier events are tried as an instruction's trigger.
+/// The maximum number of earlier events that are tried as an instruction's trigger.
 const MOST_ANCHORS: usize = 8;
 
 impl Search {
@@ -21,7 +21,8 @@ impl Search {
         }
     }
 
-    /// The draft in which the instruction at `at` ends by itself, when it was undone by hand.
+    /// Returns a draft in which the instruction at `at` has a duration, in place of the later move that undoes it.
+    /// Returns `None` if there is no such pair.
     fn pair(&mut self, at: usize) -> Option<Draft> {
         let Move::Give { instruction, lasts: None, wait } = self.draft.moves[at].clone() else {
             return None;
@@ -34,14 +35,14 @@ impl Search {
         let lasts = Some(trace[end].time.minus(trace[at].time));
         let mut pair = self.draft.clone();
         pair.moves[at] = Move::Give { wait, instruction, lasts };
-        // The director's undoing is a step too.
+        // The director now ends the fault, which still takes one step.
         pair.moves[end] = Move::Play(Until::Steps(1));
         pair.moves = merged(pair.moves);
         Some(pair)
     }
 
-    /// Turns instructions by hand into rules where the law then still breaks, and lets the run play
-    /// by itself if none is left.
+    /// Replaces manual instructions with triggered rules wherever the law still breaks. If no manual instruction
+    /// remains, tries to replace all moves with `play until quiet`.
     pub(super) fn anchor(&mut self) {
         let mut nth = 0;
         loop {
@@ -79,8 +80,8 @@ impl Search {
     }
 }
 
-/// Possible triggers for an instruction: the latest events first, then the time `now`. A customer's
-/// request always has a time.
+/// Lists candidate triggers for an instruction: the latest events first, then the time `now`. A customer's request is
+/// only ever triggered by a time.
 fn triggers(timeline: &Timeline, instruction: &Instruction, now: Span) -> Vec<Trigger> {
     if matches!(instruction, Instruction::Do(Action::Command(_))) {
         return vec![Trigger::At(Span::ZERO), Trigger::At(now)];

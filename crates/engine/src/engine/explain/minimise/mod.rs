@@ -1,5 +1,5 @@
-//! Makes a script that breaks a law small and readable: leaves out what the breach does not need,
-//! turns instructions by hand into rules, and rounds times.
+//! Shrinks a script that breaks a law: removes what the breach does not need, turns manual instructions into triggered
+//! rules, and rounds times.
 //!
 //! Every change is tried by playing the whole run again. It stays only if the same law still
 //! breaks, and no change adds a fault. The result is 1-minimal (Zeller & Hildebrandt 2002): without
@@ -20,18 +20,19 @@ use trial::{Item, Search, items, keeping};
 
 #[derive(Clone, Debug)]
 pub struct Minimised {
-    /// It expects the law to be broken.
+    /// The minimised script, which expects the law to be broken.
     pub script: Script,
-    /// Whether there was time to try everything. If not, the script may contain more than it needs.
+    /// Whether every simplification was tried within the step budget. If not, the script may not be minimal.
     pub thorough: bool,
 }
 
-/// `None`: the script cannot be played, or does not break the law.
+/// Shrinks a script so that it still breaks `law`. Returns `None` if it cannot be played or does not break the law.
 pub fn minimise(script: &Script, law: Law) -> Option<Minimised> {
     minimise_among(script, law, Box::new(|_, _| true))
 }
 
-/// Decides whether a smaller run may replace the original. It gets the run, and the step that breaks the law.
+/// A predicate that decides whether a smaller run may replace the original. Its arguments are the run and the step that
+/// breaks the law.
 type RunFilter = Box<dyn Fn(&Timeline, usize) -> bool>;
 
 /// Minimises a script, but only to runs that `admits` accepts.
@@ -48,7 +49,7 @@ pub(crate) fn minimise_among(script: &Script, law: Law, admits: RunFilter) -> Op
 }
 
 impl Search {
-    /// Drops what comes after the breach. The run then ends by itself, if it can.
+    /// Tries to replace the moves after the breach with `play until quiet`.
     fn end_at_the_breach(&mut self) {
         let Some(trace) = self.trace() else { return };
         if !self.law.is_of_the_end {
@@ -63,7 +64,7 @@ impl Search {
         self.let_go();
     }
 
-    /// Ends the script with `play until quiet`.
+    /// Ends the script with `play until quiet`, if the law then still breaks.
     fn let_go(&mut self) {
         let mut open = self.draft.clone();
         if matches!(open.moves.last(), Some(Move::Play(_))) {
@@ -83,7 +84,7 @@ impl Search {
 }
 
 impl trial::Draft {
-    /// Also sets the line numbers.
+    /// Converts the draft to a script with line numbers.
     fn script(&self, title: &str, expectation: Expectation) -> Script {
         let mut script = Script::new(self.setup.clone(), self.rules.clone(), self.moves.clone());
         script.title = title.into();

@@ -2,23 +2,24 @@ use super::trial::Search;
 use crate::engine::instruction::{Instruction, Move, Rule, Trigger};
 use crate::kernel::{Action, Jump, Rate, Span};
 
-/// Durations that people would say, in milliseconds.
+/// Round durations that a person would choose, in milliseconds.
 const SAID: [u64; 22] = [
     0, 1, 10, 100, 500, 1_000, 2_000, 3_000, 5_000, 10_000, 15_000, 20_000, 30_000, 40_000, 45_000,
     60_000, 90_000, 120_000, 180_000, 300_000, 600_000, 3_600_000,
 ];
 
-/// In microseconds, the coarsest first.
+/// The units to which times are rounded, in microseconds, coarsest first.
 const UNITS: [u64; 7] = [60_000_000, 10_000_000, 1_000_000, 100_000, 10_000, 1_000, 100];
 
-/// Simpler durations to try: the usual ones, up to the first that is long enough.
+/// Lists round durations to try instead of `span`, in ascending order, up to the first that is at least as long.
 fn durations(span: Span) -> Vec<Span> {
     let said = SAID.map(Span::ms);
     let shorter = said.iter().position(|one| *one >= span).map_or(&said[..], |at| &said[..=at]);
     shorter.iter().copied().filter(|one| *one != span).collect()
 }
 
-/// Rounder times to try: the start, then rounded down and up, the coarsest first. None is more than twice as late.
+/// Lists times to try instead of `time`: zero, then `time` rounded down and up to each unit, coarsest first. No result
+/// is more than twice `time`.
 fn moments(time: Span) -> Vec<Span> {
     let us = time.as_us();
     let units = UNITS.iter().skip_while(|unit| **unit > us);
@@ -31,14 +32,14 @@ fn moments(time: Span) -> Vec<Span> {
     start.into_iter().chain(rounded).collect()
 }
 
-/// Simpler rates to try, on the same side of true time, the mildest first.
+/// Lists round clock rates to try instead of `rate`, mildest first. A fast clock stays fast, and a slow one slow.
 fn rates(rate: Rate) -> Vec<Rate> {
     let said = if rate > Rate::TRUE { [2_000, 5_000, 10_000] } else { [500, 200, 100] };
     let said = said.into_iter().filter_map(Rate::permille);
     said.take_while(|one| *one != rate).collect()
 }
 
-/// The same instruction with simpler numbers.
+/// Lists simpler variants of an instruction: with rounder numbers, or with a plain crash.
 fn simpler(instruction: &Instruction) -> Vec<Instruction> {
     let Instruction::Do(action) = instruction else { return Vec::new() };
     let actions: Vec<Action> = match *action {
@@ -69,7 +70,7 @@ impl Search {
         while self.round_each() {}
     }
 
-    /// Whether anything changed.
+    /// Tries once to simplify each rule and each manual instruction. Returns whether anything changed.
     fn round_each(&mut self) -> bool {
         let mut rounder = false;
         for at in 0..self.draft.rules.len() {
@@ -98,7 +99,7 @@ impl Search {
         rounder
     }
 
-    /// Sets the first value with which the law still breaks.
+    /// Updates the rule at `at` with the first of `values` that still breaks the law. Returns whether there was one.
     fn first_rule<T>(&mut self, at: usize, values: Vec<T>, set: impl Fn(&mut Rule, T)) -> bool {
         values.into_iter().any(|value| {
             let mut draft = self.draft.clone();

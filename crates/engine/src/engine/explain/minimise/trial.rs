@@ -10,18 +10,18 @@ use crate::ledger::Law;
 
 pub(super) use crate::engine::rerun::Recipe as Draft;
 
-/// In steps, over all trials: some seconds.
+/// The budget of steps for all trials together, which takes a few seconds.
 const EFFORT: StepBudget = StepBudget::steps(600_000);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Item {
     /// An index into the rules.
     Rule(usize),
-    /// An index into the moves: an instruction by hand.
+    /// The index of a manual instruction among the moves.
     Given(usize),
 }
 
-/// Rules first, then what is done by hand.
+/// Lists the removable parts of a draft: first its rules, then its manual instructions.
 pub(super) fn items(draft: &Draft) -> Vec<Item> {
     let given = draft.moves.iter().enumerate();
     let given = given.filter(|(_, one)| matches!(one, Move::Give { .. }));
@@ -41,7 +41,7 @@ pub(super) fn keeping(draft: &Draft, kept: &[Item]) -> Draft {
     }
 }
 
-/// Joins neighbouring moves that only play.
+/// Merges adjacent `play` moves where one move can replace both.
 pub(super) fn merged(moves: impl IntoIterator<Item = Move>) -> Vec<Move> {
     let mut merged: Vec<Move> = Vec::new();
     for one in moves {
@@ -57,8 +57,8 @@ pub(super) fn merged(moves: impl IntoIterator<Item = Move>) -> Vec<Move> {
     merged
 }
 
-/// A script without one of its instructions, counted from 0: rules first, then what is done by
-/// hand. `None`: it has no such instruction.
+/// Returns `script` without its `nth` instruction, or `None` if there is no such instruction. Instructions are counted
+/// from 0: first the rules, then the manual instructions.
 pub fn without(script: &Script, nth: usize) -> Option<Script> {
     let draft = draft(script);
     let mut kept = items(&draft);
@@ -76,21 +76,20 @@ fn draft(script: &Script) -> Draft {
     Draft { setup: script.setup.clone(), rules: script.rules.clone(), moves }
 }
 
-/// Where the run is after a move.
+/// The step number and time of a run after a move.
 #[derive(Clone, Copy)]
 pub(super) struct Mark {
     pub(super) step: usize,
     pub(super) time: Span,
 }
 
-/// The smallest draft so far that breaks the law, and how many steps are left to find a smaller
-/// one.
+/// The state of a minimisation: the smallest draft so far that breaks the law, and the remaining budget of steps.
 pub(super) struct Search {
     pub(super) draft: Draft,
     pub(super) law: Law,
-    /// Where the original script breaks the law.
+    /// The breach of the law in the original script.
     pub(super) breach: Breach,
-    /// The most steps of one trial.
+    /// The maximum number of steps in one trial.
     most: usize,
     admits: RunFilter,
     effort: StepBudget,
@@ -98,7 +97,7 @@ pub(super) struct Search {
 }
 
 impl Search {
-    /// `None`: the script does not break the law.
+    /// Starts to minimise `script`. Returns `None` if it cannot be played or does not break `law`.
     pub(super) fn of(script: &Script, law: Law, admits: RunFilter) -> Option<Search> {
         let played = script.play();
         let found = breach(&played.timeline, law).filter(|_| played.error.is_none())?;
@@ -114,7 +113,8 @@ impl Search {
         })
     }
 
-    /// Unlike [`retry`](crate::engine::rerun::retry), fails if a move is refused.
+    /// Plays a draft, and calls `after` after each move. Returns `None` if the step budget is used up or, unlike
+    /// [`retry`](crate::engine::rerun::retry), if a move is refused.
     pub(super) fn play(
         &mut self,
         draft: &Draft,
@@ -141,7 +141,7 @@ impl Search {
         breach(&run, self.law).is_some_and(|found| (self.admits)(&run, found.step as usize))
     }
 
-    /// Keeps the draft if the law still breaks in it.
+    /// Adopts `draft` if it still breaks the law. Returns whether it does.
     pub(super) fn try_draft(&mut self, draft: Draft) -> bool {
         let breaks = self.breaks(&draft);
         if breaks {

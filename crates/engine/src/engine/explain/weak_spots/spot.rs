@@ -1,4 +1,4 @@
-//! The places at which a fault is tried, and the run that comes of each.
+//! Lists the points of a run at which a fault can be injected, and plays the resulting runs.
 
 use std::ops::RangeInclusive;
 
@@ -11,12 +11,12 @@ use crate::kernel::{Action, NodeId, Span};
 use crate::protocols::Role;
 use crate::protocols::card::Machine;
 
-/// A place in a run for one fault.
+/// A point in a run at which one fault can be injected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Spot {
     /// The last step before the fault.
     pub after: usize,
-    /// The number of the node that suffers it, makes the request, or has sent the message.
+    /// The index of the node that suffers the fault, makes the second request, or has sent the affected message.
     pub node: u8,
     pub target: SpotTarget,
 }
@@ -25,15 +25,16 @@ pub struct Spot {
 pub enum SpotTarget {
     /// The node between two steps.
     Lane,
-    /// The node within its next step, when so many messages have left, or at [`Action::SAVING`].
+    /// The node in the middle of its next step. The value is the number of messages that it sends before it crashes, or
+    /// [`Action::SAVING`].
     Sending(u16),
-    /// A message, by its number in the index.
+    /// A message, identified by its number in the run's index.
     Message(u32),
 }
 
 impl Baseline {
-    /// Lists the places among some steps at which a fault is possible, in the order of time. Customers do not pause
-    /// or crash.
+    /// Lists the spots within `steps` at which `fault` is possible, in chronological order. Customers do not pause or
+    /// crash.
     pub fn spots(&self, fault: SpotFault, steps: RangeInclusive<usize>) -> Vec<Spot> {
         let (index, mut spots) = (self.run.index(), Vec::new());
         let lanes = self.lanes(fault);
@@ -71,7 +72,7 @@ impl Baseline {
         spots
     }
 
-    /// Lists the nodes on whose lanes a fault is tried.
+    /// Lists the nodes on which `fault` is tried.
     pub fn lanes(&self, fault: SpotFault) -> Vec<NodeId> {
         let world = self.run.world();
         if fault == SpotFault::SecondRequest {
@@ -87,7 +88,7 @@ impl Baseline {
         world.world().node_ids().filter(is_victim).collect()
     }
 
-    /// Tells whether a spot is on a machine of a role, or on a message from or to one.
+    /// Tells whether `spot` is on a machine of the kind `role`, or on a message from or to such a machine.
     pub fn concerns(&self, spot: Spot, role: Machine) -> bool {
         // The service that is a worker in one protocol is the coordinator in another.
         let plain =
@@ -98,7 +99,7 @@ impl Baseline {
             || matches!(spot.target, SpotTarget::Message(number) if has_role(self.run.index().messages()[number as usize].to))
     }
 
-    /// Returns the action that makes a fault at a spot.
+    /// Returns the action that injects `fault` at `spot`.
     pub fn action(&self, fault: SpotFault, spot: Spot) -> Option<Action> {
         let node = NodeId(spot.node);
         Some(match (fault, spot.target) {
@@ -121,7 +122,7 @@ impl Baseline {
         })
     }
 
-    /// Plays the run with a fault at a spot to its end. `None` if that is none of its spots.
+    /// Injects `fault` at `spot`, and plays the run to its end. Returns `None` if the fault is not possible there.
     pub fn struck(&self, fault: SpotFault, spot: Spot) -> Option<Timeline> {
         let mut run = self.run.until(spot.after);
         run.give(Span::ZERO, &Instruction::Do(self.action(fault, spot)?), fault.length()).ok()?;

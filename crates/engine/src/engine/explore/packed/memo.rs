@@ -1,6 +1,6 @@
-//! What a search has learnt from the kernel: the states of nodes, the messages, and every step of a node, once.
+//! A search's cache of node states, messages and node steps. The kernel computes each distinct step only once.
 //!
-//! A step's key is the node, its input, and the timers whose time it reads.
+//! A step is keyed by the node's state, its input, and the remaining times of the timers that it reads.
 
 use super::numbered::{Map, Name, Numbered, bytes_of};
 use super::verdicts::Verdicts;
@@ -13,16 +13,16 @@ use crate::kernel::{
 use crate::protocols::actor::{Message, System, World};
 use crate::protocols::event::{Happening, Verb};
 
-/// A step that the kernel computes costs about as much as so many that are looked up.
+/// The approximate cost of a step that the kernel computes, as a multiple of the cost of a cached step.
 const LEARNING: u64 = 30;
 
-/// All that a node does in one step.
+/// The effects of one step of a node.
 pub(in super::super) struct Effect {
     pub(super) after: Local,
-    /// Each with its place before the step, if it just runs on.
+    /// The node's timers after the step. A timer that the step did not set is paired with its index before the step.
     pub(super) timers: Box<[(Timer, Option<u16>)]>,
     pub(in super::super) sends: Box<[Post]>,
-    /// The places of its events among the arena's verbs.
+    /// The step's events, as indices into the arena's verbs.
     pub(in super::super) verbs: Box<[u16]>,
     pub(super) has_same_timers: bool,
     pub(in super::super) has_written: bool,
@@ -30,14 +30,15 @@ pub(in super::super) struct Effect {
     pub(in super::super) has_events: bool,
 }
 
-/// A node of a decision tree: a step depends on a timer only if the actor reads what is left of it.
+/// A node of the decision tree that finds a cached step. The tree branches on a timer only if the actor reads its
+/// remaining time.
 #[derive(Clone, Copy)]
 enum Known {
     Reads { timer: u16, branch: u32 },
     Does(u32),
 }
 
-/// One thread's tables.
+/// One thread's cache of node states, messages, steps and verdicts.
 pub(in super::super) struct Memo {
     pub(super) start: World,
     verbs: &'static [&'static Verb],
@@ -46,17 +47,18 @@ pub(in super::super) struct Memo {
     pub(super) messages: Numbered<(&'static str, Message)>,
     pub(super) effects: Vec<Effect>,
     effects_heap: usize,
-    /// By node and input.
+    /// The roots of the decision trees, keyed by node state and input.
     steps: Map<(u32, u64), Known>,
-    /// By branch and what is left of the timer.
+    /// The other nodes of the decision trees, keyed by branch number and the timer's remaining nanoseconds.
     branches: Map<(u32, u64), Known>,
     older_nodes: Map<(u32, Span), Local>,
     older_messages: Map<(u32, Span), Name>,
     pub(super) verdicts: Verdicts,
     pub(super) spare_words: Vec<[u8; 8]>,
-    /// The work done so far, in steps that were looked up.
+    /// The work done so far. One unit is the cost of a cached step.
     pub(in super::super) effort: u64,
-    /// The work on large values that no table counts: in the kernel's verdicts, and in tables that were freed.
+    /// The extra work for large values that no current table counts: from judging unpacked worlds, and from tables that
+    /// have been cleared.
     pub(super) other_bulk: u64,
 }
 
@@ -80,12 +82,13 @@ impl Memo {
         }
     }
 
-    /// Frees the tables. Every [`Packed`] that was made with them becomes meaningless, but not its fingerprint.
+    /// Clears the cache. This invalidates every [`Packed`] that was made with it, but fingerprints stay valid.
     pub(in super::super) fn forget(&mut self, task: &Task) {
         *self = Memo { effort: self.effort, other_bulk: self.bulk(), ..Memo::new(task) };
     }
 
-    /// Returns the work beyond [`Memo::effort`] that large values have taken. A bank that books every retry grows without end.
+    /// Returns the extra work for large values, which [`Memo::effort`] does not include. Values can grow without bound,
+    /// as when a bank books every retry.
     pub(in super::super) fn bulk(&self) -> u64 {
         self.other_bulk + self.nodes.bulk + self.messages.bulk + self.verdicts.scores.bulk
     }
@@ -129,7 +132,8 @@ impl Memo {
         Post { remaining, hash, number, from, to, is_fifo, is_dated }
     }
 
-    /// Finds the number of what `action` does to a node. `input` tells it from all else that could happen to that node.
+    /// Returns the index of the effect of `action` on a node, and computes the effect if it is not cached. `input` must
+    /// identify the action uniquely among all inputs of that node.
     #[inline]
     pub(super) fn step(&mut self, world: &Packed, id: NodeId, input: u64, action: Action) -> u32 {
         let mut known = self.steps.get(&(world.nodes[id.index()].number, input));
@@ -145,7 +149,7 @@ impl Memo {
         }
     }
 
-    /// Lets the kernel take the step.
+    /// Computes a step with the kernel, caches its effect, and returns the effect's index.
     #[cold]
     fn learn(&mut self, packed: &Packed, id: NodeId, input: u64, action: Action) -> u32 {
         self.effort += LEARNING;
@@ -198,7 +202,7 @@ impl Memo {
         number
     }
 
-    /// Brings the dates on a node's disk nearer.
+    /// Returns a node's state after the time `by` has passed for the dates and the clock offset on its disk.
     pub(super) fn older_node(&mut self, number: u32, by: Span) -> Local {
         if let Some(older) = self.older_nodes.get(&(number, by)) {
             return *older;
@@ -211,7 +215,7 @@ impl Memo {
         older
     }
 
-    /// Brings the dates in a message nearer.
+    /// Returns a message after the time `by` has passed for the dates in it.
     pub(super) fn older_message(&mut self, number: u32, by: Span) -> Name {
         *self.older_messages.entry((number, by)).or_insert_with(|| {
             let (kind, mut message) = self.messages.get(number).clone();

@@ -1,11 +1,11 @@
-//! A world as a few rows of numbers, for the timed search and for random runs.
+//! A compact representation of a world, for the timed search and for random runs.
 //!
-//! Millions of worlds are made of a few thousand states of nodes: they differ in how those are combined, and in what is
-//! left of the timers. So states of nodes and messages are numbered (as in SPIN's collapse mode), times are kept beside
-//! them, and the kernel is asked only once what a node does with an input (as in LTSmin's transition cache).
+//! Millions of worlds consist of only a few thousand node states. They differ in how these are combined, and in the
+//! timers' remaining times. So node states and messages are interned (as in SPIN's collapse mode), and times are stored
+//! separately. The kernel computes a node's response to an input only once (as in LTSmin's transition cache).
 //!
-//! Only time and the queues of the network are computed here a second time. `tests.rs` holds them against the kernel, and
-//! the kernel replays every run that is found.
+//! Only time and the network's queues are reimplemented here. `tests.rs` compares them with the kernel, and the kernel
+//! replays every counterexample.
 
 mod memo;
 mod numbered;
@@ -31,7 +31,7 @@ pub(super) const ABOUT_TO_CRASH: u8 = 4;
 pub(super) const SKEWED: u8 = 8;
 const DATED: u8 = 16;
 
-/// A node's state without what is left of its timers.
+/// An interned node state, which excludes the remaining times of the node's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Local {
     hash: u64,
@@ -57,7 +57,7 @@ impl Timer {
     }
 }
 
-/// A message under way.
+/// An interned message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Post {
     pub(super) remaining: Span,
@@ -76,18 +76,18 @@ impl Post {
     }
 }
 
-/// A [`Moment`] in numbers, which mean something only in the [`Memo`] that gave them.
+/// A compact [`Moment`]. Its indices are valid only in the [`Memo`] that created it.
 #[derive(Clone, Debug)]
 pub(super) struct Packed {
     nodes: Vec<Local>,
-    /// Node by node.
+    /// The timers of all nodes, sorted by node.
     timers: Vec<Timer>,
-    /// Link by link.
+    /// The messages in flight, sorted by link and then by position on the link.
     pub(super) posts: Vec<Post>,
     pub(super) cuts: Vec<(NodeId, NodeId)>,
     /// The commands that were not given yet.
     pub(super) open: Vec<u16>,
-    /// The flags of all nodes together.
+    /// The union of all nodes' flags.
     pub(super) flags: u8,
     pub(super) budget: Budget,
 }
@@ -114,7 +114,8 @@ impl Packed {
         Moment { world: self.assemble(nodes, self.posts.iter(), memo), budget: self.budget }
     }
 
-    /// Unpacks what a step of one node depends on. The others are left down, which is cheaper.
+    /// Unpacks only what a step of the node `stepping` depends on. The other nodes are marked as down, which is
+    /// cheaper.
     fn unpack_for(&self, stepping: NodeId, memo: &Memo) -> World {
         let node = |id| match self.timeless(id, memo) {
             _ if id == stepping => self.node(id, memo),
@@ -154,7 +155,7 @@ impl Packed {
         node
     }
 
-    /// Becomes equal to another world without allocating.
+    /// Copies `other` into this world, reusing the allocations.
     pub(super) fn copy_from(&mut self, other: &Packed) {
         self.nodes.clone_from(&other.nodes);
         self.timers.clone_from(&other.timers);
@@ -204,7 +205,7 @@ impl Packed {
         })
     }
 
-    /// Returns the step that comes by itself, as [`World::ordinary_step`] does.
+    /// Returns the next step if nobody interferes, as [`World::ordinary_step`] does.
     #[inline]
     pub(super) fn ordinary_step(&self) -> Option<Step> {
         const NEVER: Span = Span::us(u64::MAX);
@@ -225,17 +226,17 @@ impl Packed {
         (next.wait < NEVER).then_some(next)
     }
 
-    /// Lists the timers of running nodes that end within this time.
+    /// Lists the actions that fire the running nodes' timers that are due in at most `within`.
     pub(super) fn timers_due(&self, within: Span) -> impl Iterator<Item = Action> {
         let due =
             self.timers.iter().filter(move |it| it.is_up && it.left.due_in(it.rate) <= within);
         due.map(|it| Action::Fire { node: it.node, timer: it.nth })
     }
 
-    /// Hashes all but the adversary's time, to the same value on every thread.
+    /// Hashes the state, except for the adversary's remaining time. The result is the same on every thread.
     ///
-    /// For how long a message is still held does not count. If it did, nodes that ask for ever would do so in ever new
-    /// states.
+    /// The remaining time of a delayed message is ignored too. Otherwise nodes that retry for ever would never repeat a
+    /// state.
     #[inline]
     pub(super) fn fingerprint(&self, memo: &mut Memo) -> u128 {
         let (faults, kinds) = self.budget.faults();

@@ -1,11 +1,11 @@
-//! Numbers for values that come up again and again.
+//! Interning: stores each distinct value once, and identifies it by a number.
 
 use std::collections::HashMap;
 use std::hash::{BuildHasherDefault, Hash, Hasher};
 
 use crate::kernel::Fingerprint;
 
-/// A hasher for keys that the search makes itself. No such map is ever iterated.
+/// A fast hasher for keys that the search generates itself. Maps that use it are never iterated.
 #[derive(Default)]
 pub(super) struct Quick(u64);
 
@@ -39,33 +39,33 @@ pub(super) fn mix(word: u64) -> u64 {
 
 pub(super) type Map<K, V> = HashMap<K, V, BuildHasherDefault<Quick>>;
 
-/// Estimates the memory of a map: it has 8 slots for every 7 entries, and a byte beside each.
+/// Estimates the memory of a map, which has 8 slots for every 7 entries and one control byte per slot.
 pub(super) fn bytes_of<K, V>(map: &Map<K, V>) -> usize {
     map.capacity() * (size_of::<(K, V)>() + 1) * 8 / 7
 }
 
-/// Estimates the work that a value of so many bytes takes beyond an ordinary one, in steps that are looked up.
+/// Estimates the extra work, in cached steps, for a value whose encoding has `length` bytes. The first 1,024 are free.
 fn bulk(length: usize) -> u64 {
     length.saturating_sub(1024) as u64 / 8
 }
 
-/// The name of a value in a [`Numbered`].
+/// The identifier of a value in a [`Numbered`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Name {
-    /// The value's place in this table.
+    /// The value's index in its table.
     pub(super) number: u32,
     /// The value's hash, which is the same in the tables of all threads.
     pub(super) hash: u64,
 }
 
-/// A table in which equal values, and only those, have equal numbers.
+/// An interning table: two values get the same number if and only if they are equal.
 pub(super) struct Numbered<T> {
     numbers: Map<u64, u32>,
     values: Vec<T>,
     heap: usize,
     /// The [`bulk`] of the largest value.
     pub(super) most_bulk: u64,
-    /// The [`bulk`] of all values, each as often as it was named.
+    /// The sum of the [`bulk`] of the values in all calls of `name`, including repeated values.
     pub(super) bulk: u64,
 }
 
@@ -74,7 +74,7 @@ impl<T: Eq + Hash> Numbered<T> {
         Numbered { numbers: Map::default(), values: Vec::new(), heap: 0, most_bulk: 0, bulk: 0 }
     }
 
-    /// Names a value. `heap` estimates the memory that it points to directly.
+    /// Interns a value, and returns its identifier. `heap` estimates the memory that the value points to directly.
     pub(super) fn name(&mut self, value: T, heap: impl FnOnce(&T) -> usize) -> Name {
         let (fingerprint, length) = Fingerprint::with_length(&value);
         self.bulk += bulk(length);
@@ -87,7 +87,7 @@ impl<T: Eq + Hash> Numbered<T> {
             hash = mix(hash);
         }
         let number = self.values.len() as u32;
-        // What lies behind further pointers shows only in the length of its encoding.
+        // The length of the encoding approximates the memory behind nested pointers.
         self.heap += heap(&value) + length;
         self.numbers.insert(hash, number);
         self.values.push(value);

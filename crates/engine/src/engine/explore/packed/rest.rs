@@ -1,4 +1,4 @@
-//! Whether a packed world still gets anywhere, by the kernel's rules.
+//! Detects that a packed world makes no more progress, by the same rules as the kernel.
 
 use super::verdicts::Judged;
 use super::{DOWN, Memo, PAUSED, Packed};
@@ -6,7 +6,7 @@ use crate::kernel::world::LONGEST_ROUND;
 use crate::kernel::{NodeId, Span};
 
 impl Packed {
-    /// Answers as [`World::is_over`](crate::kernel::World::is_over) does.
+    /// Tells whether the run has ended, as [`World::is_over`](crate::kernel::World::is_over) does.
     pub(super) fn is_over(&self, memo: &mut Memo) -> bool {
         if self.deliverable().next().is_some() {
             return false;
@@ -17,13 +17,14 @@ impl Packed {
         }
     }
 
-    /// Tells whether the world, left alone, does the same again and again, and no law breaks on the way.
+    /// Tells whether the world repeats a cycle if nobody interferes, and every law holds throughout that cycle.
     pub(in super::super) fn goes_round_safely(&self, memo: &mut Memo) -> bool {
         self.deliverable().next().is_none()
             && self.goes_round(memo, |world, memo| world.judge(memo) == Judged::Holds)
     }
 
-    /// Looks for a round as [`World::goes_round`](crate::kernel::World::goes_round) does, through worlds that pass.
+    /// Detects a cycle as [`World::goes_round`](crate::kernel::World::goes_round) does, but returns `false` if `passes`
+    /// rejects a world on the way.
     fn goes_round(&self, memo: &mut Memo, passes: impl Fn(&Packed, &mut Memo) -> bool) -> bool {
         let Some(mut next) = self.ordinary_step() else { return false };
         let mut world = self.clone();
@@ -57,7 +58,7 @@ impl Packed {
         rounds > 0 && passed > longest + longest
     }
 
-    /// Tells whether a node has the same in memory and on disk in both worlds.
+    /// Tells whether a node has the same memory and disk in both worlds.
     fn knows_the_same(&self, other: &Packed, id: NodeId, memo: &Memo) -> bool {
         self.nodes[id.index()] == other.nodes[id.index()]
             || self.timeless(id, memo).knows_the_same(other.timeless(id, memo))

@@ -1,11 +1,12 @@
-//! Steps of a packed world: time and queues are computed, nodes are looked up.
+//! Applies steps to a packed world. Time and message queues are computed here, and the nodes' steps come from the
+//! cache.
 
 use super::{ABOUT_TO_CRASH, DATED, DOWN, Memo, PAUSED, Packed, Post, SKEWED, Timer};
 use crate::engine::explore::moment::{Turn, is_held};
 use crate::kernel::{Action, InFlight, Rng, Span, Step};
 
 impl Packed {
-    /// Takes a turn that was offered. Returns the number of its effect, if a node took part.
+    /// Applies a turn, which must be possible in this world. Returns the index of its cached effect on a node, if any.
     #[inline]
     pub(in super::super) fn take(&mut self, turn: &Turn, memo: &mut Memo) -> Option<u32> {
         let budget = self.budget.spend(turn.cost).expect("it was offered");
@@ -93,7 +94,7 @@ impl Packed {
                 *own = if was.is_some() { Timer { left: own.left, ..timer } } else { timer };
             }
         } else {
-            // The new timers are built behind all others, and then take the place of the old ones.
+            // Build the node's new timers at the end of the vector, then move them into the place of its old ones.
             let end = self.timers.len();
             for &(timer, was) in &effect.timers {
                 let left = was.map_or(timer.left, |was| self.timers[first + usize::from(was)].left);
@@ -119,7 +120,7 @@ impl Packed {
                 self.cuts.insert(self.cuts.partition_point(|it| *it < (from, to)), (from, to));
             }
             Action::Heal(from, to) => self.cuts.retain(|it| *it != (from, to)),
-            // What is rare is left to the kernel.
+            // Rare actions are applied by the kernel, on an unpacked world.
             _ => {
                 let mut moment = self.unpack(memo);
                 moment.world.apply(&Step::now(action), &mut Rng::Least).expect("it was offered");

@@ -1,4 +1,4 @@
-//! Walks at random through real and packed worlds side by side.
+//! Compares packed worlds with the kernel's worlds on random walks.
 
 use faultline_tiers::{by_tier, sweep};
 use rand::RngExt;

@@ -1,11 +1,11 @@
-//! The laws on a packed world: the score is built node by node, as ever, but from numbers.
+//! Checks the laws on a packed world. The score is built node by node as usual, but each node's report is cached.
 
 use super::numbered::{Map, Numbered, bytes_of, mix};
 use super::{Memo, Packed};
 use crate::kernel::NodeId;
 use crate::ledger::{Cents, Law, Score, Verdict};
 
-/// Few enough for the processor's cache.
+/// The number of slots for recent verdicts, small enough to fit in the processor's cache.
 const LATELY: usize = 1 << 12;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -13,22 +13,22 @@ pub(super) enum Judged {
     Holds,
     BrokenIfOver,
     Broken,
-    /// The score depends on more than the nodes' states and which timers are due.
+    /// The world must be unpacked, because its score depends on more than the nodes' states and which timers are due.
     ByTheKernel,
 }
 
-/// The scores that a search has met, and what the laws say of each.
+/// A cache of the scores that a search has seen, and of the laws' verdict on each.
 pub(super) struct Verdicts {
     laws: Vec<Law>,
-    /// The first two are empty, without and with messages under way.
+    /// The interned scores. Number 0 is the empty score without messages in flight, and number 1 the one with them.
     pub(super) scores: Numbered<Score>,
-    /// The score after a node's report, by the score before it, the node, and its timers that are due. `None`: the
-    /// report reads times.
+    /// The score after a node's report, keyed by the previous score, the node's state and its due timers. The value is
+    /// `None` if the report reads remaining times, and so cannot be cached.
     reports: Map<(u64, u64), Option<u32>>,
     /// The latest entry of `reports` for each node, without and with messages under way.
     latest: Vec<((u64, u64), Option<u32>)>,
     judged: Map<u32, Judged>,
-    /// Verdicts by a hash of all that they depend on.
+    /// Recent verdicts, keyed by a hash of everything that they depend on.
     lately: Vec<(u64, Judged)>,
 }
 
@@ -56,7 +56,7 @@ impl Verdicts {
     fn of_score(&mut self, number: u32) -> Judged {
         *self.judged.entry(number).or_insert_with(|| {
             let score = self.scores.get(number);
-            // Money may be in the messages.
+            // The books do not balance, but the difference may be in the messages in flight.
             if score.under_way && score.books.drift() != Cents(0) {
                 Judged::ByTheKernel
             } else if self.laws.iter().any(|law| law.is_broken(score, || false)) {
@@ -122,7 +122,7 @@ impl Packed {
         Some(score)
     }
 
-    /// Lets a node's actor add to a score, and files the result under `key`.
+    /// Adds a node's report to a score, and caches the result under `key`.
     #[cold]
     fn report(&self, id: NodeId, score: u32, key: (u64, u64), memo: &mut Memo) -> Option<u32> {
         let mut after = memo.verdicts.scores.get(score).clone();
