@@ -20,10 +20,35 @@ pub(crate) fn an_event_that_always_fails_is_set_aside_and_stops_no_other() {
         for order in range(1, 7): insert('orders', order, 'open' if order > 1 else 'cancelled')
         for order in range(1, 7): webhook(event(f'{order}-1'))
         work(); print(parcels(), alarms)
-        for _ in range(60): work()
+        for _ in range(8): let_pass(60); work()
+        print(alarms)
+        for _ in range(60): let_pass(60); work()
         print(parcels(), alarms, db.all('inbox'))";
     let shop = code_of("shop-a", &format!("{SHOP}set answer inbox"));
-    assert_eq!(told(&shop, story), ["5 []", "5 ['1-1'] []"]);
+    assert_eq!(told(&shop, story), ["5 []", "[]", "5 ['1-1'] []"]);
+}
+
+pub(crate) fn a_busy_shop_spends_one_try_on_a_short_outage() {
+    let story = "working, refund = refund, refuse
+        for order in range(1, 13): new_order(order)
+        webhook(event('1-99')); read_by_other_workers = db.due('inbox') * 10
+        for trade in created: webhook(event(trade)); work()
+        for stale in read_by_other_workers: postpone(stale)
+        print(parcels(), alarms, one('SELECT tries FROM inbox'))
+        refund = working; let_pass(1); work()
+        print(refunds, db.all('inbox'))";
+    let shop = code_of("shop-a", &format!("{SHOP}set answer inbox"));
+    assert_eq!(told(&shop, story), ["12 [] 1", "['1-99'] []"]);
+}
+
+pub(crate) fn a_second_payment_is_not_taken_for_a_repeated_event() {
+    let story = "new_order(42)
+        for trade in ['42-1', '42-2'] * 2: webhook(event(trade), 42)
+        print(parcels(), refunds)";
+    for key in ["unique-id", "object-and-type"] {
+        let shop = code_of("shop-a", &format!("{SHOP}set duplicates {key}"));
+        assert_eq!(told(&shop, story), ["1 ['42-2']"], "{key}");
+    }
 }
 
 pub(crate) fn only_the_expiry_of_the_current_payment_cancels_an_order() {

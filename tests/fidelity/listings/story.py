@@ -60,7 +60,7 @@ db = SimpleNamespace(
     transaction=transaction,
     all=lambda table: run(f"SELECT * FROM {table} ORDER BY id").fetchall(),
     delete=lambda table, key: run(f"DELETE FROM {table} WHERE id = %s", key),
-    count_try=lambda key: one("UPDATE inbox SET tries = tries + 1 WHERE id = %s RETURNING tries", key),
+    due=lambda table: run(f"SELECT * FROM {table} WHERE due <= now() ORDER BY id").fetchall(),
     set_aside=lambda key: run("WITH it AS (DELETE FROM inbox WHERE id = %s RETURNING id) INSERT INTO seen TABLE it", key),
     status_of=lambda order: one("SELECT status FROM orders WHERE id = %s", order),
     trade_of=lambda order: one("SELECT trade FROM orders WHERE id = %s", order),
@@ -83,6 +83,11 @@ def create_payment(key: int | str) -> str:
 def event(trade: str, status: str = "paid") -> SimpleNamespace:
     """Makes an event about a payment such as `42-1`, which belongs to order 42."""
     return SimpleNamespace(id=f"{trade} {status}", status=status, order=int(trade.split("-")[0]), trade=trade)
+
+
+def let_pass(minutes: int) -> None:
+    run("UPDATE inbox SET due = due - %s * interval '1 min'", minutes)
+    connection.commit()
 
 
 def refuse(*_: Any, **__: Any) -> None:

@@ -35,7 +35,7 @@ const STORIES: [(&str, &str, [TransferEnd; 3]); 3] = [
 const TABLES: &str = "DROP TABLE IF EXISTS account, answers, records;
     CREATE TABLE account AS SELECT 500 AS balance;
     CREATE TABLE answers (id INT UNIQUE, ok BOOLEAN);
-    CREATE TABLE records (bank TEXT, gid TEXT)";
+    CREATE TABLE records (bank TEXT, gid TEXT, ok BOOLEAN, UNIQUE (bank, gid))";
 
 fn simulated(setup: &str, fault: &str) -> TransferEnd {
     let restarts = "at 7s crash bank-north 1s\nat 7s crash bank-south 1s";
@@ -86,4 +86,56 @@ pub(crate) fn only_a_job_that_skips_running_transactions_ends_every_transfer_who
             assert_eq!(found, (end, end), "the coordinator {story}, with recovery {job}");
         }
     }
+}
+
+/// Plays a story of `xa.py` at two databases of one server, and returns what it prints.
+fn at_one_server(code: &str, story: &str) -> Vec<String> {
+    let server = RealPostgres::start(Duration::from_secs(1));
+    let (mut wire, port) = (server.connect(), server.port.to_string());
+    wire.ask(TABLES);
+    python(include_str!("xa.py"), &[&port, &port, code, story])
+}
+
+/// Plays a story with the cured listing, and with one in which `safeguard` is replaced, to show that it is needed.
+fn with_and_without(story: &str, (safeguard, replacement): (&str, &str)) -> [String; 2] {
+    let code = code_of("transfers", "run commit/xa");
+    [&code, &code.replace(safeguard, replacement)].map(|code| at_one_server(code, story).join("; "))
+}
+
+const STORED_ABORT: (&str, &str) = ("db.insert_unique", "");
+
+pub(crate) fn a_new_process_with_the_old_name_splits_no_transfer() {
+    assert_eq!(
+        with_and_without("overlaps its successor", STORED_ABORT),
+        [
+            "error; 0 paid: 500 500; paid; 1 paid: 400 600",
+            "paid; 1 paid: 500 600; error; 1 paid: 500 600"
+        ]
+    );
+}
+
+pub(crate) fn the_job_waits_for_the_slow_commit_of_a_dead_process() {
+    assert_eq!(
+        with_and_without("dies during a slow commit", STORED_ABORT),
+        ["1 paid: 400 600", "1 paid: 500 500"]
+    );
+}
+
+pub(crate) fn two_databases_of_one_server_prepare_under_different_names() {
+    assert_eq!(
+        with_and_without("pays three times", ("@{bank.name}", "")),
+        ["3 paid: 200 800", "0 paid: 500 500"]
+    );
+}
+
+pub(crate) fn a_row_that_was_held_once_declines_no_later_transfer() {
+    assert_eq!(
+        with_and_without("meets a held row", ("lock_timeout='2s'", "lock_timeout=0")),
+        ["declined, 0 waiting; paid, 0 waiting", "declined, 1 waiting; declined, 1 waiting"]
+    );
+}
+
+pub(crate) fn two_busy_processes_book_exactly_what_they_answer() {
+    let code = code_of("transfers", "run commit/xa");
+    assert_eq!(at_one_server(&code, "races its namesake"), ["whole"]);
 }

@@ -64,7 +64,7 @@ impl RealPostgres {
             .args(["-p", &port.to_string(), "-c", "listen_addresses=127.0.0.1"])
             .args(["-c", "unix_socket_directories=", "-c", "fsync=off", "-c", "autovacuum=off"])
             .args(["-c", &format!("deadlock_timeout={}", deadlock_timeout.as_millis())])
-            .args(["-c", "max_prepared_transactions=1"])
+            .args(["-c", "max_prepared_transactions=4"])
             .current_dir(Path::new("/"))
             .stdin(Stdio::null())
             .stdout(Stdio::null())

@@ -78,6 +78,7 @@ pub(super) static DESCRIPTORS: &[&[Descriptor]] = &[
     card::DESCRIPTORS,
     outbox::DESCRIPTORS,
     percolator::DESCRIPTORS,
+    xa::DESCRIPTORS,
 ];
 
 pub static ARENA: Arena = Arena {

@@ -96,7 +96,7 @@ impl ResourceManager {
         (txn, decision): (Transaction, Decision),
         cx: &mut Context,
     ) {
-        // A branch that still waits for the account is cancelled.
+        // Dropping a waiting branch stands for its `lock_timeout`. PostgreSQL's ROLLBACK PREPARED would leave it waiting.
         bank.account.retain_waiting(|_, message| !matches!(message.get(), Some(XaMessage::Prepare(waiting, _)) if *waiting == txn));
         let exists = bank.account.in_doubt() == Some(txn);
         let waiting =

@@ -15,6 +15,9 @@
 //! # What is not modelled
 //! One message carries `BEGIN`, the `UPDATE` and `PREPARE TRANSACTION`. The job visits all banks at once, and leaves out
 //! its second list where that can change nothing. Citus runs it every 60 s. Nobody ends a branch by hand.
+//!
+//! A branch waits for its lock until the coordinator gives up, and a decision is on disk at once. The listing needs a
+//! `lock_timeout` and a stored abort in their place.
 
 mod bank;
 mod coordinator;
@@ -23,6 +26,8 @@ mod wire;
 
 use super::{ARENA, ISOLATED, Nodes, WORKLOAD, Workload};
 use crate::kernel::Span;
+use crate::protocols::assumption::Assumption;
+use crate::protocols::descriptor::Descriptor;
 use crate::protocols::entry::notes;
 use crate::protocols::settings::{Knobs, Quantity, Range, Switch, choice, mistake};
 use crate::protocols::{Entry, Notes};
@@ -55,6 +60,16 @@ pub(super) static ENTRIES: &[Entry] = &[Entry {
             .open(settings, &ISOLATED)
     },
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("xa").assuming(&[NO_LATE_WORK])];
+
+const NO_LATE_WORK: Assumption = Assumption {
+    with: &["recovery skips-running"],
+    text: Text::new(
+        "Assumes a short lock_timeout, and a job that stores “abort” before a rollback. Otherwise late branches pile up, and a late commit can split a transfer.",
+        "前提：设置了较短的 lock_timeout，且恢复任务先写回滚记录再回滚。否则超时的分支会越积越多，迟到的提交还可能让转账只做一半。",
+    ),
+};
 
 pub(super) const NOTES: Notes = notes!("commit/xa");
 

@@ -60,8 +60,8 @@ pub(super) const POLL_INTERVAL: Quantity = Quantity {
     name: "poll-interval",
     title: Text::new("Poll interval", "最大拉取间隔"),
     gloss: Text::new(
-        "A worker that takes longer for a batch leaves the group: max.poll.interval.ms.",
-        "处理一批消息超过这个时间，worker 就会退出消费组，即“max.poll.interval.ms”。",
+        "A worker that takes longer for a batch leaves the group: max.poll.interval.ms. librdkafka refuses a value below the session time-out.",
+        "处理一批消息超过这个时间，worker 就会退出消费组，即“max.poll.interval.ms”。librdkafka 要求它不小于会话超时。",
     ),
     range: Range::Time { default: Span::s(300), least: Span::s(1), most: Span::s(600) },
 };
