@@ -3,6 +3,7 @@
 use faultline_tiers::sweep;
 
 use super::super::*;
+use crate::engine::script::{Variation, VariationUse};
 use crate::text::Said;
 
 fn all() -> Vec<Arc<Lesson>> {
@@ -42,6 +43,7 @@ fn a_closing_rule_keeps_its_safe_half() {
         ("the-sum-that-was-checked-twice", ["update one common row", "先更新同一行"]),
         ("the-job-that-ran-twice", ["its invoice’s key", "用账单号作幂等键"]),
         ("the-saga-that-gave-up", ["after that, retry", "否则只能重试"]),
+        ("the-transaction-nobody-ended", ["stores “abort”", "先写回滚记录"]),
         ("how-raft-heals", ["retry with the same id", "重试要带同一个 ID"]),
         ("shipped-twice", ["only if the status changed", "状态确实改变了才发货"]),
         ("the-lock-that-was-released-before-the-commit", ["check the balance", "检查余额"]),
@@ -98,4 +100,52 @@ fn chinese_uses_the_terms_of_engineers() {
     for text in lessons.iter().flat_map(|lesson| lesson.source.lines()).chain(terms) {
         assert!(!odd.iter().any(|word| text.contains(word)), "{text}");
     }
+}
+
+/// After “That order is safe.”, a bare “Both must read first” would read as the rule for safety.
+#[test]
+fn a_goals_condition_begins_with_the_damage() {
+    for lesson in all() {
+        let variations = Variation::of_script(&lesson.source);
+        for goal in variations.iter().filter(|lines| lines.usage == VariationUse::Goal) {
+            let [english, chinese] = Lang::ALL.map(|lang| goal.reason.say(lang));
+            let has_aim = english.starts_with("To ") || english.starts_with("For ");
+            assert!(has_aim || !english.contains("must"), "{english}");
+            assert!(chinese.starts_with('要') || !chinese.contains("必须"), "{chinese}");
+        }
+    }
+}
+
+#[test]
+fn no_cure_reads_as_a_second_charge() {
+    let repeats = ["Again the bank", "Again worker-b has credited", "再次扣款", "又为 Alice 入"];
+    for lesson in all() {
+        let cure = lesson.source.split_once("\ncure ").map_or("", |(_, cure)| cure);
+        assert!(!repeats.iter().any(|words| cure.contains(words)), "{}", lesson.id);
+    }
+}
+
+#[test]
+fn advice_names_the_trap_of_a_real_system() {
+    for (id, warnings) in [
+        ("the-transaction-nobody-ended", ["never share a name", "绝不能同名"]),
+        ("the-batch-that-took-too-long", ["Nor is a hash", "哈希也不行"]),
+    ] {
+        let advice = &find(id).unwrap().script.task.parts.last().unwrap().text;
+        for (lang, warning) in Lang::ALL.into_iter().zip(warnings) {
+            assert!(advice.say(lang).contains(warning), "{id}: {warning}");
+        }
+    }
+}
+
+#[test]
+fn the_payments_summary_tells_that_the_job_has_shipped() {
+    let mut lecture =
+        LessonState::new(find("how-an-online-payment-works").unwrap().clone()).unwrap();
+    lecture.turn_to(lecture.count());
+    let run = lecture.rehearsed(Side::Cure);
+    let has = |verb| run.index().events().iter().any(|(_, event)| event.verb.name == verb);
+    assert!(has("ships") && !has("answers"));
+    assert!(lecture.text(Lang::En).concat().contains("every webhook was lost"));
+    assert!(lecture.text(Lang::Zh).concat().contains("回调全部丢失"));
 }

@@ -226,3 +226,22 @@ fn every_ending_compares_two_runs_under_the_same_faults() {
         assert!(before == after || !lecture.is_at_ending(), "{}", lesson.id);
     }
 }
+
+#[test]
+fn a_goals_condition_covers_a_win_without_the_reaper() {
+    let script = "run queue/redis-reliable\nset effect unkeyed\nset dead-after 600s\nat 0s submit top-ups\n\
+        when worker-a takes pause bank 90s\nplay until quiet";
+    let run = crate::engine::Script::parse(script).unwrap().play().timeline;
+    let lecture = at_goal("slow-is-not-dead");
+    assert!(lecture.goal().unwrap().is_met_by(&run));
+    assert!(
+        lecture.goal_premise_and_reason(Lang::En).unwrap()[1].contains("or its worker retries")
+    );
+}
+
+#[test]
+fn a_goals_condition_covers_a_deadlock_by_a_cut_of_the_database() {
+    let mut lecture = at_goal("two-rows-opposite-order");
+    assert_eq!(verdict_on(&mut lecture, "2 database"), Some(WON));
+    assert!(lecture.goal_premise_and_reason(Lang::En).unwrap()[1].contains("each worker must"));
+}
