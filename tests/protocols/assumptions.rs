@@ -76,3 +76,34 @@ fn two_events_ship_twice_by_default_but_in_no_lessons_cure() {
         assert!(!two_events(lesson.cured().unwrap_or(lesson)), "{id}");
     }
 }
+
+/// `tests/fidelity/listings/xa.rs` shows the damage, which needs a real server.
+#[test]
+fn xa_names_its_lock_timeout_and_its_stored_abort() {
+    let assumption = "Assumes a short lock_timeout, and a job that stores “abort”";
+    assert_prints(&["code", "the-transaction-nobody-ended", "--cured"], assumption);
+    assert_prints(&["explore", "commit/xa", "--faults", "0"], assumption);
+}
+
+#[test]
+fn kafkas_listing_says_which_poll_interval_its_client_refuses() {
+    assert_prints(
+        &["code", "queue/kafka", "--set", "poll-interval=30s"],
+        "Won’t start if below session.timeout.ms",
+    );
+}
+
+#[test]
+fn retries_that_outlast_those_of_redis_py_are_an_assumption() {
+    let raises_if_down_for = |time: &str| {
+        let text = format!(
+            "run lock/python\nset no-answer reset\nat 0s crash redis {time}\nat 0s submit order 42\nplay until quiet\n\
+            program\nimport bank, redis\nclient = redis.Redis()\n\
+            def pay(order):\n  if client.set(f'lock:{{order}}', 1, nx=True): bank.charge(order)\n"
+        );
+        let run = Script::parse(&text).expect("a script").play().timeline;
+        assert!(run.setup().assumptions()[0].en.contains("after about 4 s, not 11 s"));
+        run.index().events().iter().any(|(_, event)| event.verb.name == "raises")
+    };
+    assert_eq!(["9s", "11s"].map(raises_if_down_for), [false, true]);
+}

@@ -22,8 +22,8 @@ const MOST_LISTED: usize = 8;
 const SEMICOLON: Text = Text::new("; ", "；");
 
 const NO_PROOF: Text = Text::new(
-    "This is no proof. Not tried: more faults, {}many orders, rare numbers or dates.",
-    "这不是证明。未尝试：更多故障、{}大量订单、少见的数字或日期。",
+    "This is no proof. Not tried: more faults, {}connections refused at once, many orders, rare numbers or dates.",
+    "这不是证明。未尝试：更多故障、{}连接立即被拒绝、大量订单、少见的数字或日期。",
 );
 
 /// The faults that defeat any key. They are tried only if the user lets the bank forget its keys.
@@ -125,6 +125,8 @@ impl Judge {
             lines.extend(listed(lang, words, &met.unset));
         }
         lines.extend(listed(lang, Text::new("It ran in {}.", "运行于 {}。"), program.versions()));
+        let assumptions = self.survey.from.setup().assumptions();
+        lines.extend(assumptions.iter().map(|assumption| assumption.say(lang).to_owned()));
         let forgets = self.survey.from.setup().settings.choice_of(&KEY_LIFE) == "one-day";
         lines.push(fill(NO_PROOF.say(lang), &[if forgets { "" } else { OUTLASTING.say(lang) }]));
         lines
@@ -134,7 +136,10 @@ impl Judge {
     pub fn notes(&self, lang: Lang) -> Vec<String> {
         let mut notes =
             self.program().map_or_else(Vec::new, |program| self.notes_on(lang, program));
-        notes.extend(say::notes(lang, &self.survey));
+        let scope = self.scope(lang);
+        notes.extend(
+            say::notes(lang, &self.survey).into_iter().filter(|note| !scope.contains(note)),
+        );
         notes
     }
 

@@ -69,7 +69,7 @@ pub static ENTRIES: &[Entry] = &[Entry {
 }];
 
 pub(super) static DESCRIPTORS: &[Descriptor] =
-    &[Descriptor::of("python").running(Language::Python)];
+    &[Descriptor::of("python").running(Language::Python).assuming(&[words::RESETS_TAKE_A_SECOND])];
 
 /// For whoever has not brought one.
 static EXAMPLE: LazyLock<Arc<Program>> = LazyLock::new(|| Program::of(recipes::ALL[0].text));
