@@ -1,6 +1,6 @@
 //! `crash … saving` strikes between a message and the write that follows it.
 
-use crate::common::command::{json, run, run_script, said, stdout};
+use crate::common::command::{json, run, run_script, run_with_input, said, stdout};
 
 /// A shop that publishes its event before it commits the order.
 const PUBLISHES_FIRST: &str = "run commit/card\nset event before-commit\nat 0s submit transfer 7";
@@ -63,5 +63,17 @@ fn the_map_tries_it_only_where_a_message_comes_first() {
         let saving: Vec<_> = windows.iter().filter(|window| window["saving"] == true).collect();
         assert_eq!(saving.len(), marks, "{event}");
         assert!(saving.iter().all(|window| window["sending"].is_null()));
+    }
+}
+
+#[test]
+fn a_search_tries_its_faults_while_the_crash_of_a_script_is_still_armed() {
+    for crash in ["saving", "sending 99"] {
+        for way in ["--max-pauses=1", "--asynchronous"] {
+            let script = format!("run lock/none\ncrash gateway {crash}");
+            let arguments = ["explore", "--from", "-", "--law", "an_order_is_charged_once", way];
+            let output = run_with_input(&arguments, script.as_bytes());
+            assert_eq!(output.status.code(), Some(1), "{crash} {way}");
+        }
     }
 }

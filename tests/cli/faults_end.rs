@@ -67,3 +67,11 @@ fn searches_that_cannot_assume_it_refuse_it() {
         assert!(stderr(&output).contains("--faults-end"));
     }
 }
+
+#[test]
+fn after_the_last_retry_no_fault_can_be_tried() {
+    let script = b"run commit/two-phase\ncrash transfers\nsubmit transfer 7\nplay until 111s";
+    let output = run_with_input(&["explore", "--from", "-", "--faults-end"], script);
+    assert_eq!(output.status.code(), Some(2));
+    assert!(stderr(&output).contains("no time is left"));
+}

@@ -40,7 +40,7 @@ impl Model for Adversary {
     }
 
     fn actions(&self, moment: &Moment, turns: &mut Vec<Turn>) {
-        asynchronous::turns(moment, &self.bounds, turns);
+        asynchronous::turns(&self.start, moment, &self.bounds, turns);
     }
 
     fn next_state(&self, moment: &Moment, turn: &Turn) -> Option<Moment> {

@@ -21,11 +21,14 @@ use super::bounds::{Bounds, Cost, Fault};
 use super::moment::{Moment, Turn};
 use crate::kernel::{Action, InFlight, NodeId, Protocol, Step};
 
-pub(super) fn turns(moment: &Moment, bounds: &Bounds, turns: &mut Vec<Turn>) {
+pub(super) fn turns(start: &Moment, moment: &Moment, bounds: &Bounds, turns: &mut Vec<Turn>) {
     moment.requests(turns);
     deliveries(moment, turns);
     timers(moment, turns);
-    if let Some(node) = moment.about_to_crash() {
+    // A crash that a script has armed may never strike, so the other nodes must not wait for it.
+    if let Some(node) = moment.about_to_crash()
+        && start.about_to_crash().is_none()
+    {
         return turns.retain(|turn| touched(moment, turn) == [Some(node), None]);
     }
     let steps: Vec<Step> = turns.iter().map(|turn| turn.step).collect();

@@ -92,7 +92,7 @@ pub(super) fn keeps_deadline(run: &Timeline, law: Law, breach: usize, deadline: 
     }
     let is_in_time = |step, action| match action {
         Action::Delay(_, by) if !is_held(by) => time(step) + by < deadline,
-        _ => !is_fault(action) || time(step) < deadline,
+        _ => time(step) < deadline || !(is_fault(action) || run.index().crashed_in(step).is_some()),
     };
     let last = (0..=run.len()).rfind(|step| time(*step) < deadline).unwrap_or(0);
     (1..).zip(run.branch().log()).all(|(step, entry)| is_in_time(step, entry.step.action))

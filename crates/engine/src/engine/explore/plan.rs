@@ -239,13 +239,13 @@ impl SearchPlan {
     fn end_current(&mut self) -> Option<Finding> {
         let (part, search) = self.current.take()?;
         let answer = search.answer();
+        let deadline = self.chosen.options.deadline(&part.from, &part.question.bounds);
         let also_breaks = match (&answer.outcome, part.purpose) {
             (Outcome::Broken(found), Purpose::Mistake(_) | Purpose::World { .. }) => {
-                found.all_broken(&part.from)
+                found.all_broken(&part.from, deadline)
             }
             _ => Vec::new(),
         };
-        let deadline = self.chosen.options.deadline(&part.from, &part.question.bounds);
         Some(Finding {
             part,
             answer,

@@ -74,9 +74,11 @@ impl Found {
     }
 
     /// Lists all laws that the minimised run breaks, including those that the search did not check.
-    pub(super) fn all_broken(&self, from: &Timeline) -> Vec<Law> {
+    pub(super) fn all_broken(&self, from: &Timeline, deadline: Option<Span>) -> Vec<Law> {
         let Some(law) = self.laws.first() else { return Vec::new() };
-        let Ok(script) = self.small_script(from, *law, "") else { return Vec::new() };
+        let Ok(script) = self.small_script_within(from, *law, "", deadline) else {
+            return Vec::new();
+        };
         script.play().timeline.broken().into_iter().map(|(law, _)| law).collect()
     }
 

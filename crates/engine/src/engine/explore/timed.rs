@@ -78,7 +78,8 @@ pub(super) fn turns(
         return next;
     }
     turns.extend(next.map(|step| Turn { step, cost: Cost::Nothing }));
-    if world.flags & ABOUT_TO_CRASH != 0 {
+    // A crash that the search has armed strikes in the next step. One that a script has armed may never strike.
+    if world.flags & ABOUT_TO_CRASH != 0 && !memo.starts_armed {
         turns.retain(|turn| Some(turn.step) == next);
         return next;
     }

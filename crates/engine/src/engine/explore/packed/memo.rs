@@ -41,6 +41,8 @@ enum Known {
 /// One thread's cache of node states, messages, steps and verdicts.
 pub(in super::super) struct Memo {
     pub(super) start: World,
+    /// Whether a mid-step crash was already armed when the search began.
+    pub(in super::super) starts_armed: bool,
     verbs: &'static [&'static Verb],
     /// The states of nodes, with all timers at zero.
     pub(super) nodes: Numbered<(NodeId, NodeOf<System>)>,
@@ -66,6 +68,7 @@ impl Memo {
     pub(in super::super) fn new(task: &Task) -> Memo {
         Memo {
             start: task.start.world.clone(),
+            starts_armed: task.start.about_to_crash().is_some(),
             verbs: task.verbs,
             nodes: Numbered::new(),
             messages: Numbered::new(),
