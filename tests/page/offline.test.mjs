@@ -8,6 +8,9 @@ import { expect, installClock, launch, openPanels, root, serve } from "./harness
 import { assertSteps } from "./visitor.mjs";
 
 const STILL = { reducedMotion: "reduce" }; // the first screen rests on its damage
+const LESSON = "#learn/double-spend";
+const WORKER = "static/offline.js";
+const RELEASED_WORKER = "tests/data/released/2819c9a/offline.js.txt";
 
 let browser, folder, server;
 before(async () => (browser = await launch()));
@@ -20,33 +23,46 @@ beforeEach(async () => {
 });
 afterEach(() => server?.stop());
 
+const secondPart = () => readdirSync(folder).find((name) => /^faultline-page_[0-9a-f]+\.wasm$/.test(name));
+
 /** Gives the program's parts the hash of another release, so that they do not link with the old ones. */
-function releaseAgain() {
-  const second = readdirSync(folder).find((name) => /^faultline-page_[0-9a-f]+\.wasm$/.test(name));
+function releaseAgain(title) {
+  const second = secondPart();
   const [old] = second.match(/[0-9a-f]+(?=\.)/);
-  const renewed = (text) => text.replaceAll(old, "0".repeat(old.length));
+  const renewed = (text) => text.replaceAll(old, "".padEnd(old.length, Buffer.from(title).toString("hex")));
   renameSync(join(folder, second), join(folder, renewed(second)));
   for (const file of ["faultline-page.js", "faultline-page_bg.wasm"].map((name) => join(folder, name))) {
     writeFileSync(file, renewed(readFileSync(file, "latin1")), "latin1");
   }
 }
 
-/** Lays a new version over the site: another page, other styles, another program. */
-function deploy(title, { whole = true } = {}) {
-  releaseAgain();
+/** Lays a new version over the site: another page, other styles, another program, and a web worker that tells its version. */
+function deploy(title, { whole = true, worker = WORKER } = {}) {
+  releaseAgain(title);
   const index = join(folder, "index.html");
   writeFileSync(index, readFileSync(index, "utf8").replace(/<html[^>]*>/, `<html lang="en" data-version="${title}">`));
   const styles = join(folder, "static", "page.css");
   appendFileSync(styles, `\n:root { --version: "${title}"; }\n`);
-  copyFileSync(join(root, "static", "offline.js"), join(folder, "static", "offline.js"));
+  writeFileSync(join(folder, "version.txt"), title);
+  writeFileSync(join(folder, "version.js"), `self.version = "${title}";`);
+  writeFileSync(
+    join(folder, "probe.js"),
+    `importScripts("version.js");
+    onmessage = async () => {
+      const atStart = self.version;
+      await import("./version.js?" + Math.random());
+      postMessage(["${title}", atStart, self.version, await (await fetch("version.txt")).text()]);
+    };`,
+  );
+  copyFileSync(join(root, worker), join(folder, "static", "offline.js"));
   execFileSync(join(root, "tools", "offline"), [folder]);
   if (!whole) appendFileSync(styles, "/* not what was announced */");
 }
 
 /** Visits the page until a worker is there that keeps it. */
-async function visit(context) {
+async function visit(context, address = "") {
   const page = await context.newPage();
-  await page.goto(server.url);
+  await page.goto(server.url + address);
   await page.waitForFunction(() => navigator.serviceWorker.controller);
   return page;
 }
@@ -58,23 +74,52 @@ const versions = (page) =>
     getComputedStyle(document.documentElement).getPropertyValue("--version").replaceAll('"', "") || "Faultline",
   ]);
 
-/** Reloads, and waits until the program runs, which takes both its parts. A new version's page comes in three turns. */
+/** Reloads, and waits until the program runs, which takes both its parts. */
 async function reload(page) {
   await page.reload();
   await page.locator("#page:not(.skeleton)").waitFor();
 }
 
-/** Looks for a new version and waits until it is there, or has been refused. */
-const update = (page) =>
-  page.evaluate(async () => {
+/** Looks for a new version, and waits until its worker is in the state `wanted`, or has been refused. */
+async function update(page, wanted = "activated") {
+  const worker = await page.evaluateHandle(async () => {
     const registration = await navigator.serviceWorker.getRegistration();
     await registration.update();
-    const { installing } = registration;
-    if (!installing) return registration.waiting ? "installed" : "none";
-    return new Promise((done) =>
-      installing.addEventListener("statechange", () => installing.state !== "installing" && done(installing.state)),
-    );
+    return registration.installing ?? registration.waiting ?? registration.active;
   });
+  const state = () => worker.evaluate(({ state }) => state);
+  await expect.poll(state).toMatch(new RegExp(`${wanted}|redundant`));
+  return state();
+}
+
+/** Checks the version of a page, of a file that it loads now, of a new web worker, and of those that earlier calls started. */
+async function assertVersion(page, title) {
+  const loaded = await page.evaluate(() => {
+    const ask = (worker) =>
+      new Promise((done, fail) => {
+        Object.assign(worker, { onmessage: ({ data }) => done(data), onerror: fail }).postMessage("");
+      });
+    (window.probes ??= []).push(new Worker("probe.js"));
+    return Promise.all([fetch("version.txt").then((answer) => answer.text()), ...window.probes.map(ask)]);
+  });
+  const all = [await versions(page), loaded].flat(2);
+  assert.deepEqual(all, Array(all.length).fill(title));
+}
+
+/** Counts the stored versions, after a request that lets the worker delete the unused ones. */
+const countCopies = (page) =>
+  page.evaluate(async () => {
+    await (await fetch("version.txt")).text();
+    return (await caches.keys()).filter((name) => !name.endsWith(" state")).length;
+  });
+
+/** Stops the service worker, as a browser does when it is idle. */
+async function stopWorker(page) {
+  const session = await page.context().newCDPSession(page);
+  await session.send("ServiceWorker.enable");
+  await session.send("ServiceWorker.stopAllWorkers");
+  await session.detach();
+}
 
 test("after the first load the page works without a network, rules' sources and all", async () => {
   const context = await browser.newContext(STILL);
@@ -124,38 +169,85 @@ test("a new version comes whole, when it is kept, and only then", async () => {
   deploy("Second");
   await reload(page);
   assert.equal(new Set(await versions(page)).size, 1, "never two versions at once");
-  assert.equal(await update(page), "installed");
+  assert.equal(await update(page), "activated");
   await reload(page);
   assert.deepEqual(await versions(page), ["Second", "Second"]);
-  const kept = await page.evaluate(() => caches.keys());
-  assert.equal(kept.length, 1, "the older version is forgotten");
+  await expect.poll(() => countCopies(page), "the older version is forgotten").toBe(1);
   await context.close();
 });
 
-test("while another page of the old version is open, both stay with it", async () => {
+for (const [name, worker] of [["the released worker", RELEASED_WORKER], ["today's worker", WORKER]]) {
+  test(`during an update from ${name}, a reload at a lesson's address shows the lesson`, async () => {
+    deploy("First", { worker });
+    const context = await browser.newContext(STILL);
+    const page = await visit(context, LESSON);
+    deploy("Second");
+    await update(page, "installed|activating|activated");
+    await page.reload({ waitUntil: "commit" });
+    await page.locator("#page:not(.skeleton)").waitFor();
+    await update(page);
+    await reload(page);
+    await assertVersion(page, "Second");
+    assert(page.url().includes(LESSON), page.url());
+    await context.close();
+  });
+
+  test(`after an update from ${name}, a second tab leaves the first with its own version`, async () => {
+    deploy("First", { worker });
+    const context = await browser.newContext(STILL);
+    const [first, oldPart] = [await visit(context, LESSON), secondPart()];
+    await assertVersion(first, "First");
+    deploy("Second");
+    assert.equal(await update(first), "activated");
+    const second = await visit(context, LESSON);
+    await assertVersion(first, "First");
+    server.stop();
+    await stopWorker(first);
+    await assertVersion(second, "Second");
+    await assertVersion(first, "First");
+    assert(await first.evaluate(async (file) => (await fetch(file)).ok, oldPart), "a file that the new version lacks");
+    await context.close();
+  });
+}
+
+test("a tab that the released worker leaves empty loads by itself", async () => {
+  deploy("First", { worker: RELEASED_WORKER });
+  // A new worker cannot take over while the old one is busy.
+  const busy = `addEventListener("message", (event) => event.data === "work" && event.waitUntil(new Promise((done) => (self.rest = done))));
+    addEventListener("message", ({ data }) => data === "rest" && self.rest());`;
+  appendFileSync(join(folder, "offline.js"), busy);
+  const context = await browser.newContext(STILL);
+  const first = await visit(context, LESSON);
+  const tell = (word) => first.evaluate((word) => navigator.serviceWorker.controller.postMessage(word), word);
+  await tell("work");
+  deploy("Second");
+  assert.equal(await update(first, "installed"), "installed");
+  const second = await context.newPage();
+  await second.goto(server.url + LESSON);
+  await expect(second.locator("#page")).toHaveCount(0);
+  await tell("rest");
+  await second.locator("#page:not(.skeleton)").waitFor();
+  assert(second.url().includes(LESSON), second.url());
+  await assertVersion(second, "Second");
+  await assertVersion(first, "First");
+  await context.close();
+});
+
+test("while another page of an old version is open, that version stays, and no longer", async () => {
+  deploy("First");
   const context = await browser.newContext(STILL);
   const other = await visit(context);
   const page = await visit(context);
-  deploy("Second");
-  assert.equal(await update(page), "installed");
-  await reload(page);
-  assert.deepEqual(await versions(page), ["Faultline", "Faultline"]);
+  for (const title of ["Second", "Third"]) {
+    deploy(title);
+    assert.equal(await update(page), "activated");
+    await reload(page);
+    await assertVersion(page, title);
+    await expect.poll(() => countCopies(page)).toBe(2);
+    await assertVersion(other, "First");
+  }
   await other.close();
-  await reload(page);
-  assert.deepEqual(await versions(page), ["Second", "Second"]);
-  await context.close();
-});
-
-test("a second tab that opens while a new version waits leaves the first with its own", async () => {
-  const context = await browser.newContext(STILL);
-  const first = await visit(context);
-  deploy("Second");
-  assert.equal(await update(first), "installed");
-  const second = await context.newPage();
-  await second.goto(server.url, { waitUntil: "commit" });
-  await second.locator("#page:not(.skeleton)").waitFor();
-  assert.deepEqual(await versions(second), ["Faultline", "Faultline"]);
-  assert.doesNotMatch(await first.evaluate(async () => (await fetch("static/page.css")).text()), /Second/);
+  await expect.poll(() => countCopies(page)).toBe(1);
   await context.close();
 });
 
