@@ -143,3 +143,12 @@ fn another_branch_ends_a_comparison_and_its_verdict() {
     page.act(Act::Branch(BranchId(0)));
     assert!(page.comparison.is_none());
 }
+
+#[test]
+fn a_released_session_still_compares_with_the_run_before_its_fix() {
+    let session = include_str!("../../tests/data/released/2819c9a/compare.session");
+    let mut page = super::saved::restore(session, State::new(Lang::En, true)).unwrap();
+    page.compare(CompareWith::JustLeft);
+    let comparison = page.comparison.unwrap();
+    assert_eq!([0, 1].map(|side| comparison.verdict(side, Lang::En).1), [true, false]);
+}

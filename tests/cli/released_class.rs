@@ -12,6 +12,7 @@ use crate::common::command::faultline;
 
 const CLASS_OF_10E07BC: &str = include_str!("../data/released/10e07bc/class.json");
 const CLASS_OF_9E5A4C9: &str = include_str!("../data/released/9e5a4c9/class.json");
+const CLASS_OF_2819C9A: &str = include_str!("../data/released/2819c9a/class.json");
 const SECRET: &str = "0123456789abcdef";
 
 /// A server that was started where the class's file was left.
@@ -106,4 +107,24 @@ fn a_released_class_goes_on_with_its_open_vote() {
     assert_eq!(report["counted"]["counts"], json!([0, 1, 0]), "{report}");
 
     server.assert_keeps_exercises(CLASS_OF_9E5A4C9);
+}
+
+#[test]
+fn a_released_class_goes_on_with_each_phones_vote_and_score() {
+    let mut server = Server::start(CLASS_OF_2819C9A);
+    assert!(server.last_line().starts_with("The last class goes on"));
+
+    for (phone, vote, right) in
+        [("2747241b28d85dd7ec670828", Some(1), 0), ("9a57cc31312b77834eaa9b54", None, 3)]
+    {
+        let seen = &server.get(&format!("/class/now?device={phone}"), "")["seen"];
+        assert_eq!(
+            json!([seen["phase"], seen["mine"], seen["score"]]),
+            json!(["open", vote, [right, 5]])
+        );
+    }
+    let report = server.get("/class/now", &format!("Authorization: Bearer {SECRET}\r\n"));
+    assert_eq!(report["counted"]["counts"], json!([0, 1]), "{report}");
+
+    server.assert_keeps_exercises(CLASS_OF_2819C9A);
 }

@@ -219,6 +219,19 @@ fn an_opened_run_has_the_outcome_that_was_painted() {
     assert!(seen.len() >= by_tier(8, 200) && seen.contains(&SpotOutcome::Harm));
 }
 
+#[test]
+fn released_links_open_their_maps() {
+    let links = include_str!("../../../tests/data/released/2819c9a/links.tsv");
+    let maps = links.lines().filter_map(|line| line.split_once("\tmap\t")?.1.split('\t').next());
+    let hurts = maps.map(|link| {
+        let shown = Visitor::at(link).shown();
+        assert_eq!(shown.plan.fault, SpotFault::Pause(Span::s(40)));
+        shown.map.worst_window(&shown.plan).is_some()
+    });
+    // Only the first link turns fencing off.
+    assert_eq!(hurts.collect::<Vec<_>>(), [true, false]);
+}
+
 proptest! {
     #[test]
     fn a_fault_is_read_as_it_is_written_and_no_text_panics(us in 1..7_200_000_000u64, text in "(pause|crash|slow)?\\PC{0,12}") {

@@ -117,6 +117,21 @@ fn released_hand_ins_give_the_table_that_they_gave() {
 }
 
 #[test]
+fn a_released_hand_in_keeps_its_first_pick_and_its_hint() {
+    let read =
+        |name| std::fs::read_to_string(format!("tests/data/released/2819c9a/{name}")).unwrap();
+    let marking = collected(&[("", &read("hand-in-student-1.txt"))]);
+    assert_eq!(marking.csv(Lang::En), read("homework.csv"));
+
+    let session = read("own-lesson-and-homework.session");
+    let mut kept = saved::restore(&session, State::new(Lang::En, true)).unwrap().teach.marking;
+    while kept.waiting() > 0 {
+        kept.judge_some();
+    }
+    assert_eq!(rows(&kept), rows(&marking));
+}
+
+#[test]
 fn a_claim_without_a_run_that_meets_the_goal_does_not_count() {
     let honest = hinted("A");
     let (healthy, _) = honest.work[0].solution.split_once("drop").unwrap();
