@@ -17,7 +17,7 @@ const WIDTH: usize = 64;
 
 #[derive(Args)]
 pub(super) struct Compare {
-    /// First run: a script file, `-` for standard input, or a built-in script
+    /// First run: a script file, `-` for standard input, a built-in script, or a protocol
     #[arg(value_name = "SCRIPT|LESSON")]
     left: String,
     /// Second run [default: the first script, with --set or --seed]

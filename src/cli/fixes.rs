@@ -54,7 +54,7 @@ impl FixesReport {
             fix_it.remains.iter().filter(|remains| lessons::find(&remains.lesson).is_none())
         {
             complain(&format!(
-                "'remains {}' names no lesson; `faultline list` has their names",
+                "'remains {}' names no lesson; `faultline list PROTOCOL` has their names",
                 remains.lesson
             ));
         }

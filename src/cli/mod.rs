@@ -34,10 +34,12 @@ use std::net::{Ipv4Addr, TcpListener};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
+use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{CommandFactory, Parser, Subcommand};
 use clap_complete::Shell;
 use serde::Serialize;
 
+use crate::catalog::ARENAS;
 use crate::words::Lang;
 use crate::words::explore::with_commas;
 
@@ -218,8 +220,28 @@ impl From<Outcome> for ExitCode {
     }
 }
 
+/// Gives a better tip than clap, which only compares spellings, for `--lang` and for a protocol's name.
+fn with_tip(mut error: clap::Error) -> clap::Error {
+    let context = |kind| error.get(kind).map(ToString::to_string).unwrap_or_default();
+    let tip = match (error.kind(), context(ContextKind::InvalidArg).as_str()) {
+        (ErrorKind::UnknownArgument, "--lang") => Some("this command answers in English only; for Chinese, try `faultline why SCRIPT --lang zh`".to_owned()),
+        (ErrorKind::InvalidValue, "[ARENA|PROTOCOL]") if !ARENAS.iter().any(|arena| arena.id == context(ContextKind::SuggestedValue)) => {
+            guess::protocol(&context(ContextKind::InvalidValue)).map(|protocol| format!("did you mean '{protocol}'?"))
+        }
+        _ => None,
+    };
+    if let Some(tip) = tip {
+        error.remove(ContextKind::SuggestedArg);
+        error.remove(ContextKind::SuggestedValue);
+        error.remove(ContextKind::Usage);
+        error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
+    }
+    error
+}
+
 pub fn main() -> ExitCode {
-    let command = CommandLine::parse().command.unwrap_or(Command::Open);
+    let line = CommandLine::try_parse().unwrap_or_else(|error| with_tip(error).exit());
+    let command = line.command.unwrap_or(Command::Open);
     let mut out = Inert(BufWriter::new(io::stdout().lock()));
     let done = match &command {
         Command::List(list) => Ok((Outcome::Good, list.write(&mut out))),

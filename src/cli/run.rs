@@ -17,7 +17,7 @@ use crate::words::{Lang, narrate};
 
 #[derive(Args)]
 pub(super) struct Run {
-    /// Script file, `-` for standard input, a built-in script, or your own code (`lock.py`, `wallet.sql`)
+    /// Script file, `-` for standard input, a built-in script, a protocol (`lock/redis`), or your own code (`lock.py`, `wallet.sql`)
     #[arg(value_name = "SCRIPT|LESSON")]
     script: String,
     #[command(flatten)]
@@ -40,7 +40,7 @@ pub(super) struct Run {
     #[arg(long, requires = "fixes", conflicts_with_all = ["set", "cured", "then", "seed", "svg", "mermaid"])]
     harder: bool,
     /// Language of the picture, the diagram or the fixes: en or zh
-    #[arg(long, default_value = "en", value_parser = language, requires = "translated")]
+    #[arg(long, default_value = "en", value_parser = language)]
     lang: Lang,
 }
 
@@ -60,6 +60,9 @@ impl Run {
     }
 
     pub(super) fn play(&self) -> Result<Show, String> {
+        if self.lang != Lang::En && !self.svg && !self.mermaid {
+            return Err("--lang: the steps are in English only. For Chinese, add --svg or --mermaid, or use `faultline why`".into());
+        }
         let (script, as_written) =
             Source::read_with(&self.script, &self.python, &self.changes.set)?
                 .with(&self.changes)?;

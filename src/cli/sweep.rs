@@ -19,7 +19,7 @@ use vary::vary;
 
 #[derive(Args)]
 pub(super) struct SweepAll {
-    /// Script file, `-` for standard input, or a built-in script
+    /// Script file, `-` for standard input, a built-in script, or a protocol
     #[arg(value_name = "SCRIPT|LESSON")]
     script: String,
     #[command(flatten)]

@@ -5,6 +5,7 @@ use std::io::{self, Write};
 use clap::Args;
 use serde::Serialize;
 
+use super::real_python::PythonOption;
 use super::source::{self, Changes, Source};
 use super::{Outcome, language, write_json};
 use crate::engine::script::FixableScript;
@@ -13,7 +14,7 @@ use crate::engine::{Script, Timeline};
 use crate::lab::weak_spots::{MapRow, SpotMap, SpotPainter, SpotWindow, words};
 use crate::page::{picture, playground};
 use crate::words::text::labelled;
-use crate::words::{Lang, say};
+use crate::words::{Lang, Text, say};
 
 pub(super) const EXIT_CODES: &str = "\
 Exit codes:
@@ -21,6 +22,11 @@ Exit codes:
   1  a fault that ends breaks a law or leaves the run stuck; a crash for good counts only with --fault
   2  the request is invalid
   3  no harm was found, but a run was not judged, or none could be tried";
+
+const NOT_COUNTED: Text = Text::new(
+    "Crashes for good do not count for the exit code. To count them, add `--fault crash-for-good`.",
+    "崩溃后不再重启的情况不影响退出码。如需计入，请加上 `--fault crash-for-good`。",
+);
 
 #[derive(Args)]
 pub(super) struct WeakSpots {
@@ -72,32 +78,23 @@ impl WeakSpots {
 
     /// Plays the script, or the run with which the Playground opens the protocol.
     fn run(&self) -> Result<(Timeline, Option<FixableScript>), String> {
-        let (source, is_script) = match playground::find(&self.subject) {
-            Some(entry) => (
-                Source::of_script(&self.subject, Script::of(&playground::opening(entry), "")),
-                false,
-            ),
-            None => (
-                Source::read_with(
-                    &self.subject,
-                    &super::real_python::PythonOption::NONE,
-                    &self.changes.set,
-                )?,
-                true,
-            ),
-        };
+        if let Some(entry) = playground::find(&self.subject) {
+            // The run has only begun, so its later requests need no warning.
+            let (script, _) = Source::of_opening(entry).with(&self.changes)?;
+            return Ok((source::play_quietly(&script)?, None));
+        }
+        let source = Source::read_with(&self.subject, &PythonOption::NONE, &self.changes.set)?;
         let run = source::play(&source.with(&self.changes)?.0)?;
-        Ok((
-            run,
-            is_script
-                .then(|| FixableScript { fix_it: source.fix_it().ok(), script: source.written }),
-        ))
+        Ok((run, Some(FixableScript { fix_it: source.fix_it().ok(), script: source.written })))
+    }
+
+    /// Tells whether a map counts for the exit code.
+    fn counts(&self, plan: &SpotPlan) -> bool {
+        plan.fault != SpotFault::CrashForGood || !self.fault.is_empty()
     }
 
     pub(super) fn outcome(&self, maps: &[Painted]) -> Outcome {
-        let counted = maps
-            .iter()
-            .filter(|(plan, _)| plan.fault != SpotFault::CrashForGood || !self.fault.is_empty());
+        let counted = maps.iter().filter(|(plan, _)| self.counts(plan));
         match counted.flat_map(|(_, map)| &map.rows[0].marks).map(|mark| mark.outcome).max() {
             Some(SpotOutcome::Harm | SpotOutcome::Stuck) => Outcome::Bad,
             Some(SpotOutcome::NotJudged) | None => Outcome::Unfinished,
@@ -121,7 +118,12 @@ impl WeakSpots {
         let legend =
             words::LEGEND.map(|(outcome, text)| format!("{} {}", sign(outcome), text.say(lang)));
         writeln!(out, "{}", legend.join("   "))?;
-        maps.iter().try_for_each(|painted| write_map(painted, lang, out))?;
+        for painted @ (plan, map) in maps {
+            write_map(painted, lang, out)?;
+            if !self.counts(plan) && notable(&map.rows[0]).next().is_some() {
+                writeln!(out, "  {}", NOT_COUNTED.say(lang))?;
+            }
+        }
         let search = say(
             lang,
             " search all runs with `faultline explore`.",
@@ -136,7 +138,7 @@ impl WeakSpots {
 fn asked(text: &str, classic: &SpotPlan) -> Result<SpotFault, String> {
     let fault = SpotFault::parse(text, SpotFault::USUAL_LENGTH).ok_or_else(|| {
         let known = classic.faults().map(|fault| fault.to_string()).join(", ");
-        format!("--fault {text}: write one of these, with any length: {known}")
+        format!("--fault {text}: write one of these, with any positive length: {known}")
     })?;
     let usual = classic
         .faults()

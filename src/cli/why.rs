@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use super::explore::{cells_until_broken, outcome_of, verdict_of};
 use super::real_python::PythonOption;
-use super::source::{Changes, Source, is_program, is_sql, names_set, play};
+use super::source::{Changes, Source, is_program, is_sql, names_set, play, protocol_named};
 use super::transcript::TranscriptReport;
 use super::{Outcome, is_for_a_person, language, write_json};
 use crate::engine::script::judge;
@@ -38,7 +38,7 @@ const THEN_WHY: Text = Text::new(
 
 #[derive(Args)]
 pub(super) struct Why {
-    /// Script file, `-` for standard input, or a built-in script
+    /// Script file, `-` for standard input, a built-in script, or a protocol
     ///
     /// For FILE.sql, explains the run that `explore` finds. WORKER.py is played once, without faults.
     #[arg(value_name = "SCRIPT|LESSON")]
@@ -143,7 +143,10 @@ impl Why {
         let broken = asked.filter(|report| report.verdict == Verdict::Broken);
         let accounts: Vec<_> =
             broken.filter_map(|report| why::why(&timeline, report.law)).collect();
-        if accounts.is_empty() && !searches && (is_sql(&self.script) || is_program(&self.script)) {
+        let has_no_faults = is_sql(&self.script)
+            || is_program(&self.script)
+            || protocol_named(&self.script).is_some();
+        if accounts.is_empty() && !searches && has_no_faults {
             tried.notes.push(fill(ONE_RUN.say(self.lang), &[&self.script]));
             tried.notes.extend(is_program(&self.script).then(|| THEN_WHY.say(self.lang).into()));
         } else if accounts.is_empty() && !searches && !timeline.is_quiet() {

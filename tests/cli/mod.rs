@@ -4,6 +4,7 @@ mod code;
 mod commands;
 mod crash_sending;
 mod explore;
+mod first_commands;
 mod fixes;
 mod hints;
 mod json_fields;

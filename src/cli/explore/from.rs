@@ -1,10 +1,18 @@
-//! Notes on a script that a search begins with but cannot follow exactly.
+//! The script that a search begins with, and notes on what it cannot follow exactly.
 
 use crate::catalog::Setup;
+use crate::cli::real_python::PythonOption;
+use crate::cli::source::{Source, protocol_named};
 use crate::engine::Timeline;
 use crate::engine::script::Script;
 use crate::kernel::Seed;
 use crate::protocols::simulation::Event;
+
+/// Reads the script. A protocol's opening run is only begun: after its end, no fault could break a law.
+pub(super) fn source(script: &str, python: &PythonOption) -> Result<Source, String> {
+    let whole = Source::read_for(script, python)?;
+    Ok(protocol_named(script).map_or(whole, Source::of_opening))
+}
 
 /// Settings of the script that the searched protocol does not have.
 pub(super) fn left_behind(written: &Setup, setup: &Setup) -> Option<String> {

@@ -180,6 +180,20 @@ pub enum SettingError {
     },
 }
 
+impl SettingError {
+    /// Proposes a time in the setting's range for a number without a unit: `60s` for `60`.
+    #[doc(hidden)]
+    pub fn with_unit(&self) -> Option<String> {
+        let SettingError::OutOfRange { value, least, most, .. } = self else { return None };
+        if !value.ends_with(|sign: char| sign.is_ascii_digit()) {
+            return None;
+        }
+        let range = least.parse::<Span>().ok()?..=most.parse().ok()?;
+        let mut times = ["s", "ms"].into_iter().map(|unit| format!("{value}{unit}"));
+        times.find(|time| time.parse().is_ok_and(|span: Span| range.contains(&span)))
+    }
+}
+
 impl fmt::Display for SettingError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -190,7 +204,9 @@ impl fmt::Display for SettingError {
                 write!(f, "'{name}' cannot be '{}'; it can be: {}", Short(value), values.join(", "))
             }
             SettingError::OutOfRange { name, value, least, most } => {
-                write!(f, "'{name}' cannot be '{}'; it goes from {least} to {most}", Short(value))
+                write!(f, "'{name}' cannot be '{}'; it goes from {least} to {most}", Short(value))?;
+                self.with_unit()
+                    .map_or(Ok(()), |time| write!(f, ", and needs a unit: write {}", Short(&time)))
             }
         }
     }

@@ -56,8 +56,14 @@ impl SpotFault {
 
     /// Reads `pause-40s`, also with spaces, capitals, or a script's word for the kind. Without a length, it has the `usual` one.
     pub fn parse(text: &str, usual: Span) -> Option<SpotFault> {
+        let is_separator = |sign| " -_=:+".contains(sign);
+        // In `pause--5s` and `pause=-5s`, the length is negative.
+        let before_length = text.split(|sign: char| sign.is_ascii_digit()).next()?;
+        if before_length.strip_suffix('-').is_some_and(|kind| kind.ends_with(is_separator)) {
+            return None;
+        }
         let mut text = text.to_ascii_lowercase();
-        text.retain(|sign| !" -_=:+".contains(sign));
+        text.retain(|sign| !is_separator(sign));
         let (kind, length) =
             text.split_at(text.find(|sign: char| sign.is_ascii_digit()).unwrap_or(text.len()));
         let lasts = if length.is_empty() { usual } else { length.parse().ok()? };

@@ -195,8 +195,13 @@ pub fn last_exception(run: &Timeline) -> Option<Raised> {
     (1..=run.len()).rev().find_map(|step| exception(run, step))
 }
 
-/// The one that left the program in a step.
+/// Returns the exception that left the program in a step.
+///
+/// One that follows a call that is not simulated does not count: such a call gets no reply, and times out.
 pub fn exception(run: &Timeline, step: usize) -> Option<Raised> {
+    if run.index().broken_at(Law::EVERY_LINE_IS_SIMULATED).is_some_and(|gap| step > gap as usize) {
+        return None;
+    }
     told(run, step, RAISES.name)
 }
 

@@ -24,6 +24,14 @@ pub fn setting_error(lang: Lang, error: &SettingError) -> String {
         let names: Vec<String> = names.iter().map(|name| (*name).to_string()).collect();
         list(lang, &names)
     };
+    if let Some(time) = error.with_unit() {
+        return say(
+            lang,
+            "A time needs a unit: write {}.",
+            "时间要带单位，请写成{}。",
+            &[&quoted(&time)],
+        );
+    }
     match error {
         SettingError::Unknown { name, known } => say(
             lang,

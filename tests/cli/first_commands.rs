@@ -1,0 +1,74 @@
+//! What a newcomer types first. `hints.rs` has the refusals.
+
+use std::fs;
+use std::path::Path;
+
+use faultline_tiers::sweep;
+
+use crate::common::command::{faultline, json, run, run_script, said, stderr, stdout};
+
+#[test]
+fn a_protocols_name_plays_its_opening_run_to_the_end() {
+    for entry in sweep(faultline::catalog::all()) {
+        let output = run(&["run", &format!("{}/{}", entry.arena.id, entry.id), "--json"]);
+        assert_eq!(stderr(&output), "", "{}", entry.id);
+        let report = json(&output);
+        assert_eq!(report["protocol"], entry.id);
+        assert!(!report["laws"].to_string().contains("undecided"), "{}", entry.id);
+    }
+}
+
+#[test]
+fn every_command_takes_a_protocol_for_a_script() {
+    for (command, code, expected) in [
+        ("run lock/redis --lang en", 0, "charges order 42"),
+        ("why lock/redis", 0, "faultline explore lock/redis"),
+        ("why lock/redis --lang zh", 0, "没有注入任何故障"),
+        ("sweep lock/redis --vary lease", 0, "Order 42 charged once"),
+        ("compare lock/redis lock/none", 1, "redis"),
+        (
+            "explore --from lock/redis --set fencing=off --max-pauses 1 --law an_order_is_charged_once",
+            1,
+            "pause worker-a",
+        ),
+        ("weak-spots cache/cache-aside --fault second-request --json", 0, "second-request"),
+    ] {
+        let output = run(&command.split(' ').collect::<Vec<_>>());
+        let said = said(&output);
+        assert_eq!(output.status.code(), Some(code), "{command}: {said}");
+        assert!(said.contains(expected) && !said.contains("never happened"), "{command}: {said}");
+    }
+}
+
+#[test]
+fn a_file_comes_before_the_protocol_of_its_name() {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("first-commands");
+    fs::create_dir_all(folder.join("lock")).unwrap();
+    fs::write(folder.join("lock/redis"), "run lock/none\n").unwrap();
+    let output = faultline(&["run", "lock/redis", "--json"]).current_dir(folder).output().unwrap();
+    assert_eq!(json(&output)["protocol"], "none");
+}
+
+#[test]
+fn a_call_that_is_not_modelled_is_not_reported_as_a_time_out() {
+    let script = "run lock/python\nat 0s submit order 42\nplay until quiet\nprogram\n\
+        import redis\ndef pay(order):\n    redis.Redis().time()\n";
+    let output = run_script(&[], script.as_bytes());
+    assert_eq!(output.status.code(), Some(2));
+    assert_eq!(
+        stderr(&output),
+        "faultline: Cannot tell: line 3: in Redis, 'time' is not modelled by Faultline\n"
+    );
+}
+
+#[test]
+#[ignore = "thorough"]
+fn weak_spots_says_when_stuck_runs_do_not_count() {
+    for (options, code) in
+        [(["--lang", "en"], 0), (["--lang", "zh"], 0), (["--fault", "crash-for-good"], 1)]
+    {
+        let output = run(&[["weak-spots", "commit/two-phase"], options].concat());
+        assert_eq!(output.status.code(), Some(code));
+        assert_eq!(stdout(&output).contains("`--fault crash-for-good`"), code == 0);
+    }
+}
