@@ -6,6 +6,7 @@ mod crash_saving;
 mod crash_sending;
 mod explore;
 mod faults_end;
+mod first_commands;
 mod fixes;
 mod hints;
 mod json_fields;
