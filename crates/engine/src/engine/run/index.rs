@@ -260,7 +260,7 @@ impl Index {
     }
 
     /// Returns the node that crashed in the middle of a step.
-    pub(super) fn crashed_in(&self, step: usize) -> Option<NodeId> {
+    pub(in crate::engine) fn crashed_in(&self, step: usize) -> Option<NodeId> {
         Some(between(&self.mid_step_crashes, step, step, |(step, _)| *step).first()?.1)
     }
 
