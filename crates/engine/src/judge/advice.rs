@@ -10,7 +10,7 @@ use crate::words::narrate::list;
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
-/// `cannot tell: line 7: Redis.scan() is not simulated`
+/// Formats a gap, such as `Cannot tell: line 7: Redis.scan() is not simulated`.
 pub fn cannot_tell(lang: Lang, gap: &Raised) -> String {
     let words = match gap.line {
         0 => Text::new("Cannot tell: {1}", "无法判断：{1}"),
@@ -19,7 +19,8 @@ pub fn cannot_tell(lang: Lang, gap: &Raised) -> String {
     fill(words.say(lang), &[&gap.line.to_string(), &gap.error])
 }
 
-/// Says what it takes to break a law, what the program does wrong, and the cure. Nothing if the run is not of a program.
+/// Describes the faults that break `law`, the program's flaw, and the cure. Returns an empty list if the run has no
+/// Python program or cannot be diagnosed.
 pub fn advice(lang: Lang, run: &Timeline, law: Law) -> Vec<String> {
     let Some(found) = diagnose(run, law) else { return Vec::new() };
     let takes =
@@ -33,7 +34,7 @@ pub fn advice(lang: Lang, run: &Timeline, law: Law) -> Vec<String> {
     vec![takes, what.join(Text::new(" ", "").say(lang)), cure]
 }
 
-/// `a pause of worker-a that is longer than the lease`
+/// Describes the faults that break the law, such as `a pause of worker-a that is longer than the lease`.
 pub(super) fn takes(lang: Lang, run: &Timeline, found: &Diagnosis) -> String {
     let names = run.world().names();
     let name = |node: NodeId| &*names[node.index()];

@@ -26,7 +26,7 @@ const NO_PROOF: Text = Text::new(
     "这不是证明。未尝试：更多故障、{}连接立即被拒绝、大量订单、少见的数字或日期。",
 );
 
-/// The faults that defeat any key. They are tried only if the user lets the bank forget its keys.
+/// The phrase for faults that defeat any idempotency key. They are tried only if the user lets the bank forget keys.
 const OUTLASTING: Text = Text::new("delays that outlast a key, ", "超过幂等键有效期的延迟、");
 
 impl Judge {
@@ -48,7 +48,7 @@ impl Judge {
         say::with_cut_off(lang, &self.survey, verdict)
     }
 
-    /// Lists the standing of each law. After a gap, nothing is known of any but the law about gaps.
+    /// Lists the status of each law. After a gap, the law about gaps is broken, and every unbroken law is undecided.
     pub fn rows(&self, lang: Lang) -> Vec<Row<'_>> {
         let mut rows = say::rows(lang, &self.survey);
         let Some((finding, gap)) = self.first_gap() else { return rows };
@@ -66,7 +66,7 @@ impl Judge {
         rows
     }
 
-    /// Says what the breach of `law` takes and what cures it, and which other single faults break the law too.
+    /// Describes the faults that break `law`, the cure, and which other single faults also break it.
     pub fn remedy(&self, lang: Lang, finding: &Finding, law: Law) -> Vec<String> {
         let Some(case) = self.case_of(finding) else { return Vec::new() };
         let (mut enough, mut harmless): (Vec<String>, Vec<Fault>) = Default::default();
@@ -80,7 +80,7 @@ impl Judge {
                 harmless.push(fault);
             }
         }
-        // On its way to Redis, a message is late by a cut.
+        // A message to Redis is delayed by a cut link, so delays count as harmless only if cuts do.
         if !harmless.contains(&Fault::Cut) {
             harmless.retain(|fault| *fault != Fault::Delay);
         }
@@ -106,7 +106,7 @@ impl Judge {
         (!text.is_empty()).then(|| fill(words, &[&line.to_string(), text]))
     }
 
-    /// Says in a few lines what a program that passes was put to, and what it was not. Empty for any other answer.
+    /// Summarises what was and was not tried on a program that passes. Returns an empty list for any other answer.
     pub fn scope(&self, lang: Lang) -> Vec<String> {
         let Some(program) = self.program().filter(|_| self.passes_program()) else {
             return Vec::new();
@@ -132,7 +132,7 @@ impl Judge {
         lines
     }
 
-    /// Lists the details: the engine of a program, its exceptions, and the bounds.
+    /// Lists the details of the answer: the Python that ran the program, its exceptions, and the search's bounds.
     pub fn notes(&self, lang: Lang) -> Vec<String> {
         let mut notes =
             self.program().map_or_else(Vec::new, |program| self.notes_on(lang, program));
@@ -161,7 +161,7 @@ impl Judge {
         notes
     }
 
-    /// Lists the settings of the other worlds that a program has passed, and the counts of its searches.
+    /// Lists the searches' statistics, preceded by the other settings that were tried if the program passes.
     pub fn counts(&self, lang: Lang) -> Vec<String> {
         let mut counts = say::counts(lang, &self.survey);
         if self.passes_program() {
@@ -171,7 +171,7 @@ impl Judge {
     }
 }
 
-/// Puts a list into a sentence. `None` if the list is empty.
+/// Fills the sentence `words` with a list. Returns `None` if the list is empty.
 fn listed(
     lang: Lang,
     words: Text,
@@ -181,7 +181,7 @@ fn listed(
     (!parts.is_empty()).then(|| fill(words.say(lang), &[parts.join(sep(lang))]))
 }
 
-/// `No double charge found, and no false “paid”, under 1 fault`, as far as these laws were asked.
+/// Describes a pass, such as `No double charge found under 1 fault`. Mentions only laws that were checked.
 fn nothing_found(lang: Lang, survey: &SearchPlan, bounds: &Bounds) -> String {
     let (asked, under) = (&survey.question.laws, say::under(lang, survey, bounds));
     if !asked.contains(&Law::AN_ORDER_IS_CHARGED_ONCE) {
@@ -201,7 +201,7 @@ fn nothing_found(lang: Lang, survey: &SearchPlan, bounds: &Bounds) -> String {
     fill(words.say(lang), &[under])
 }
 
-/// `Line 7 never ran.`, `Lines 5–6, 9 never ran.`
+/// Names the lines that never ran, such as `Lines 5–6, 9 never ran.`
 fn never_ran(lang: Lang, met: &Coverage) -> Option<String> {
     let stretches = met.never_ran();
     let words = match stretches[..] {

@@ -1,4 +1,4 @@
-//! Reads a run in which somebody's program breaks a law: the fault that it took, and the lines that are to blame.
+//! Diagnoses a run in which the user's program breaks a law: finds the faults and the lines that caused the breach.
 
 use crate::engine::Timeline;
 use crate::engine::program::{Raised, last_exception, line_of};
@@ -36,21 +36,21 @@ pub(super) enum LockFate {
     Held,
     Expired,
     Released,
-    /// Another worker than its holder has deleted it.
+    /// A worker other than the holder deleted the lock.
     Stolen,
-    /// Redis has crashed, and granted it again.
+    /// Redis crashed and then granted the lock to another worker.
     Forgotten,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Flaw {
-    /// The line of the second charge. One of the two had no key.
+    /// One of the two charges had no idempotency key. Holds the line of the last charge without a key.
     NoKey(u32),
-    /// The line of the second charge.
+    /// The second charge, at this line, used a different idempotency key.
     OtherKey(u32),
-    /// The line of the second charge. The bank had forgotten the key by then.
+    /// The second charge, at this line, came after the bank had forgotten the key.
     KeyForgotten(u32),
-    /// The same, but it was a long lease that kept the retry waiting.
+    /// The second charge, at this line, waited for a long lease until the bank had forgotten the key.
     LeaseOutlivesKey(u32),
     /// `pay` returned after this line, but the order is not charged. The other order is.
     SharedByOrders(u32),
@@ -60,14 +60,14 @@ pub(super) enum Flaw {
     EndlessLock(u32),
     /// The call in this line has no time-out.
     Hangs(u32),
-    /// The bank refuses this line's key, as it came with other terms before.
+    /// The bank refuses this line's idempotency key, because it was used before with different parameters.
     KeyReused(u32),
     Raises(Raised),
-    /// `pay` goes on from this line, again and again, and the order stays open.
+    /// The order stays open, because no attempt of `pay` gets past this line.
     NeverDone(u32),
 }
 
-/// Returns `None` unless the run is of a Python program and breaks this law.
+/// Diagnoses a run that breaks `law`. Returns `None` if the run has no Python program or no flaw is identified.
 pub(super) fn diagnose(run: &Timeline, law: Law) -> Option<Diagnosis> {
     let program = run.setup().settings.program_in(Language::Python)?;
     let end = run.index().broken_at(law).map_or(run.len(), |step| step as usize);
@@ -99,13 +99,13 @@ struct Past<'r> {
 }
 
 impl Past<'_> {
-    /// Lists the steps in which an event happened.
+    /// Lists the steps that have the event `verb`.
     fn steps(&self, verb: &str) -> impl DoubleEndedIterator<Item = usize> {
         let events = self.run.index().events_between(1, self.end).iter();
         events.filter(move |(_, event)| event.verb.name == verb).map(|(step, _)| *step as usize)
     }
 
-    /// Returns the line that sent the request of a server's step.
+    /// Returns the program line that sent the request which a server handles in `step`.
     fn caller(&self, step: usize) -> Option<u32> {
         let sent = self.run.index().arrival(step)?.sent as usize;
         let events = self.run.index().events_between(sent, sent).iter();
@@ -145,7 +145,7 @@ impl Past<'_> {
         });
         let redis = self.run.world().nodes_as(Role::Server);
         let has_crashed = redis.iter().any(|node| self.faults().contains(&Blow::Crash(*node)));
-        // Without a crash, the other worker has taken a lock of another name.
+        // If Redis did not crash, the second grant was for a lock with a different name.
         fate.filter(|fate| has_crashed || *fate != LockFate::Forgotten).unwrap_or(LockFate::Held)
     }
 
@@ -197,7 +197,7 @@ impl Past<'_> {
         let granted = self.steps(GRANTS.name).next_back().filter(|step| Some(*step) > ended);
         let worker_steps =
             (1..=self.end).rev().filter_map(|step| Some((step, line_of(self.run, step)?)));
-        // The last step of a worker that has sent a request and set no timer.
+        // A call hangs if its worker has not crashed, but takes no further step while the run continues.
         let mut calls = self.steps(CALLS_BANK.name).chain(self.steps(CALLS_REDIS.name));
         let hangs = calls.find(|step| {
             let node = self.run.index().node(*step);

@@ -1,4 +1,4 @@
-//! The three flaws that a search cannot turn into a run, but that show in what a program sends or says.
+//! Detects three flaws for which a search finds no failing run, but which show in a program's requests or source.
 
 use crate::protocols::program::settings::FAR_ORDERS;
 use crate::protocols::program::{Coverage, Program};
@@ -7,13 +7,14 @@ use crate::text::Text;
 /// A reason to answer “cannot tell”, although every line was simulated.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Doubt {
-    /// 0 if no line is to blame.
+    /// The line that causes the doubt, or 0 if there is none.
     pub line: u32,
     /// The reason and the remedy.
     pub why: Text,
 }
 
-/// Two keys that differ in fewer letters, and do not name their orders, are the same for some other two orders.
+/// The minimum number of characters in which two orders' keys must differ, unless they contain the order number. With
+/// fewer, some other pair of orders is likely to share a key.
 const ENOUGH_LETTERS: usize = 12;
 
 const SHORT_KEY: Text = Text::new(
@@ -43,7 +44,7 @@ pub(super) fn find(program: &Program, met: &Coverage) -> Option<Doubt> {
     found.into_iter().find_map(|(line, why)| Some(Doubt { line: line?, why }))
 }
 
-/// Finds the line that gives a distant order nearly the same key as the first order.
+/// Finds the line that gives one of `FAR_ORDERS` nearly the same idempotency key as the first order.
 fn short_key(met: &Coverage) -> Option<u32> {
     let (first, far) =
         (met.keys.first()?, met.keys.iter().find(|key| FAR_ORDERS.contains(&key.order))?);
@@ -55,7 +56,7 @@ fn short_key(met: &Coverage) -> Option<u32> {
     is_short.then_some(far.line)
 }
 
-/// Finds a line that runs a script by its hash, unless the program expects that Redis may not know it.
+/// Finds a line that calls `EVALSHA`, unless the program also mentions the `NOSCRIPT` error.
 fn trusts_script_cache(program: &Program) -> Option<u32> {
     let source = program.source().to_ascii_lowercase();
     let code = || source.lines().map(|line| line.split('#').next().unwrap_or_default());

@@ -1,5 +1,5 @@
-//! Finds out whether a law breaks only because the simulation exaggerates: it stretches short sleeps, can make every random
-//! draw unlucky, and repeats random values. Such a run is no verdict on a program.
+//! Finds out whether a law breaks only because the simulation exaggerates: it stretches short sleeps, can make every
+//! random draw unlucky, and repeats random values. Such a run is no verdict on a program.
 
 use super::doubt::Doubt;
 use crate::engine::Script;
@@ -30,7 +30,8 @@ const EXAGGERATIONS: [(&str, &str, Text); 2] = [
     ),
 ];
 
-/// Plays a script that leaves an order open without each exaggeration, unless the user has chosen that setting.
+/// Replays a script that leaves an order open, turning off one exaggeration at a time. Returns a doubt if all laws then
+/// hold. Settings that the user chose are not changed.
 pub(super) fn doubt(script: &Script, is_chosen: impl Fn(&str) -> bool) -> Option<Doubt> {
     EXAGGERATIONS.into_iter().filter(|it| !is_chosen(it.0)).find_map(|(name, value, why)| {
         let mut plain = script.clone();
@@ -49,7 +50,7 @@ const REPEATED: Text = Text::new(
     "有不变量被违反，但只是因为 worker 的随机值取完 64 个后会重复。请设置 draws=100000 后重新搜索",
 );
 
-/// Plays a script that breaks a law with random values that do not come again.
+/// Replays a script that breaks `law` with random values that do not repeat. Returns a doubt if the law then holds.
 pub(super) fn doubt_draws(script: &Script, law: Law) -> Option<Doubt> {
     let mut plain = script.clone();
     plain.setup.settings.set(DRAWS.name, "1000000").ok()?;

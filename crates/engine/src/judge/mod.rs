@@ -1,10 +1,11 @@
-//! Judges somebody's own Python: the searches that only a program gets, and the answer that follows from them.
+//! Judges the user's Python program: runs the extra searches for programs, and derives the answer from them.
 //!
-//! A program that survives is searched in other `worlds`. One that does not is searched under each kind of fault
-//! alone, so that the answer can say what it takes. A run that meets a gap, or rests on an `exaggeration`, is no breach.
+//! A program that passes is searched again under other settings (`worlds`). A program that fails is searched under each
+//! kind of fault alone, so that the answer can say which faults break it. A run does not count as a breach if it
+//! depends on an `exaggeration`, or reaches a gap (an operation that is not simulated).
 //!
-//! The answer is a test result, not a proof: no reading of a program's text can tell what else may matter, so a pass
-//! names what was not tried. No rule here is for a single program.
+//! The answer is a test result, not a proof. A program's source cannot show what else may matter, so a pass names what
+//! was not tried. No rule here is specific to one program.
 //!
 //! A `Judge` owns a `SearchPlan`, judges each of its findings, and plans further searches. So the search itself knows
 //! nothing of Python.
@@ -32,12 +33,12 @@ use crate::protocols::program::settings::ORDERS;
 use crate::protocols::program::{Coverage, Language, Program};
 use doubt::Doubt;
 
-/// A survey, with further searches if it is of a Python program. Any other survey passes through unchanged.
+/// A wrapper around a search plan that adds searches for a Python program. Any other plan runs unchanged.
 pub struct Judge {
     pub survey: SearchPlan,
     /// The runs of the program that break a law, in the order of the survey's findings.
     cases: Vec<Case>,
-    /// The record of the program in all runs, unless the search begins after a script.
+    /// The program's coverage over all runs, or `None` if the search begins after a script.
     coverage: Option<Coverage>,
     /// The reason why the searches give no verdict, although they have met no gap.
     doubt: Option<Doubt>,
@@ -63,7 +64,7 @@ impl Judge {
         Judge { survey, cases: Vec::new(), coverage: None, doubt: None, has_worlds: false }
     }
 
-    /// Searches on for a moment. Returns whether there is more to do.
+    /// Continues the search for a short time. Returns whether there is more to do.
     pub fn go_on(&mut self) -> bool {
         if let Some(finding) = self.survey.search_on() {
             self.add(finding);
@@ -80,7 +81,7 @@ impl Judge {
         }
     }
 
-    /// Combines the answers that decide. `None`: no search has ended yet.
+    /// Combines the answers of the searches that decide the verdict. Returns `None` if no search has ended yet.
     pub fn answer(&self) -> Option<Answer> {
         let mut answer = self.survey.answer()?;
         if self.cannot_tell() {
@@ -94,13 +95,14 @@ impl Judge {
         self.gap().is_some() || self.doubt.is_some()
     }
 
-    /// Tells whether it is of a program in which every search has ended and found nothing.
+    /// Tells whether a Python program is being judged, and every search has ended without finding a problem.
     pub fn passes_program(&self) -> bool {
         self.program().is_some()
             && self.answer().is_some_and(|answer| answer.outcome == Outcome::Holds)
     }
 
-    /// Returns the gap that leaves the judge without a verdict. A breach in a run without one is a verdict.
+    /// Returns the gap that prevents a verdict. Returns `None` if a run without a gap breaks a law, as that is a
+    /// verdict.
     pub fn gap(&self) -> Option<(&Finding, &Raised)> {
         self.first_gap().filter(|_| !self.has_breach())
     }
@@ -174,7 +176,7 @@ impl Judge {
         Some(Case { finding: self.survey.findings.len(), run, gap, doubt })
     }
 
-    /// Begins anew if the program has read the time of day in runs that had no clock.
+    /// Restarts the searches with a clock if the program tried to read the time of day in runs that had none.
     fn start_again_with_a_clock(&mut self) {
         let SearchPlan { from, question, chosen, .. } = &self.survey;
         let setup = self.gap().and_then(|(_, gap)| with_clock_for(gap, from.setup()));
@@ -184,7 +186,7 @@ impl Judge {
         }
     }
 
-    /// Plans the other worlds of a program that has survived every question that was asked.
+    /// Plans the searches under other settings, once the program has passed all requested searches.
     fn plan_other_worlds(&mut self) {
         let SearchPlan { from, question, findings, planned, chosen, .. } = &mut self.survey;
         let is_next = !self.has_worlds
@@ -215,7 +217,8 @@ fn program_of(run: &Timeline) -> Option<&Program> {
     run.setup().settings.program_in(Language::Python).map(|program| &**program)
 }
 
-/// Plans a search in which another order only comes later, which a fault may have done no more than to cause.
+/// Plans a search without faults in which another order may arrive at any time. The fault that was found may have done
+/// nothing but delay that order.
 fn without_faults(broken: &Part, found: &Found) -> Option<Part> {
     let has_orders = broken.from.setup().settings.count_of(&ORDERS) > 1;
     let mut part = Part { purpose: Purpose::Rest, ..broken.clone() };

@@ -1,7 +1,8 @@
-//! The other worlds in which a Python program is searched, once it has survived the usual one.
+//! The other settings (“worlds”) under which a Python program is searched once it has passed the default search.
 //!
-//! The kernel only loses and delays messages. The program's view of that is a setting, and so are its luck, its clocks, its
-//! orders and the bank's moods. Each is tried alone, and only if the program could notice it.
+//! The kernel only loses and delays messages. A setting decides which error the program then sees. Other settings
+//! control its random values, clocks and orders, and the bank's behaviour. Each is tried alone, and only if the program
+//! could notice it.
 
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
@@ -24,13 +25,13 @@ use crate::protocols::settings::Setting;
 use crate::protocols::simulation::Health;
 use crate::text::Text;
 
-/// The time for faults in the worlds that have too many states for more.
+/// The period in which faults may occur, in searches that would have too many states with a longer one.
 const FIRST_TRY: Span = Span::s(3);
 
-/// The statuses of failures that other worlds have.
+/// The HTTP error statuses that other searches already cover.
 const TRIED: [u16; 6] = [402, 429, 500, 502, 503, 504];
 
-/// The registered statuses of failures, with those of nginx and Cloudflare.
+/// The registered HTTP error statuses, plus those of nginx and Cloudflare.
 const STATUSES: [RangeInclusive<u16>; 8] =
     [400..=418, 421..=426, 428..=428, 431..=431, 451..=451, 499..=508, 510..=511, 520..=524];
 
@@ -39,7 +40,7 @@ const TWO_ORDERS_DONE: &str = "at 0s submit order 43\nplay until 60s";
 const UNTIL_BACK: &str = "play until 70s";
 const TWO_HOURS: &str = "at 0s crash {} 7200s\nplay until 7201s";
 
-/// Redis restarts at each of a worker's first calls, up to this one.
+/// The number of the last call to Redis at which a restart of Redis is tried.
 const RESTARTS_UNTIL: u8 = 4;
 
 const CHARGED_ONCE: Option<Law> = Some(Law::AN_ORDER_IS_CHARGED_ONCE);
@@ -48,7 +49,7 @@ const PAID_IF_SAID: Option<Law> = Some(Law::AN_ACKNOWLEDGED_PAYMENT_SURVIVES);
 const OTHER_ORDERS: Text = Text::new("two other orders", "另外两个订单");
 const OUTAGE: Text = Text::new("an outage", "服务中断");
 
-/// The worlds in a word each, by the setting that makes them.
+/// A short label for each group of searches, keyed by the setting that the group changes.
 const THEMES: [(&str, Text); 7] = [
     (NO_ANSWER.name, Text::new("errors", "错误响应")),
     (ASK_AGAIN.name, Text::new("outages", "服务中断")),
@@ -85,7 +86,7 @@ pub(super) fn others(
     worlds.all
 }
 
-/// Lists the settings that the other worlds of a survey have changed.
+/// Lists the settings that the extra searches changed from the user's setup.
 pub(super) fn settings_tried(survey: &SearchPlan) -> Vec<Setting> {
     let own = survey.from.setup().settings.changed();
     let parts = survey.findings.iter().map(|finding| &finding.part);
@@ -94,7 +95,7 @@ pub(super) fn settings_tried(survey: &SearchPlan) -> Vec<Setting> {
     settings.filter(|setting| !own.contains(setting)).collect()
 }
 
-/// Names the kinds of worlds that a survey has tried.
+/// Returns the labels of the groups of extra searches that have run.
 pub(super) fn themes(survey: &SearchPlan) -> Vec<Text> {
     let tried = settings_tried(survey);
     let themes =
@@ -103,7 +104,7 @@ pub(super) fn themes(survey: &SearchPlan) -> Vec<Text> {
 }
 
 impl Worlds<'_> {
-    /// Changes settings, unless the user has chosen one of them.
+    /// Returns the setup with `settings` applied, or `None` if one of them is invalid or was chosen by the user.
     fn with(&self, settings: &[(&str, &str)]) -> Option<Setup> {
         let mut setup = self.from.setup().clone();
         for (name, value) in settings {
@@ -113,7 +114,8 @@ impl Worlds<'_> {
         Some(setup)
     }
 
-    /// Asks the questions again within other bounds: about all their laws, or about one.
+    /// Plans the original searches again with a new start and new bounds. They check `law` if given, or else all their
+    /// laws.
     fn ask(
         &mut self,
         start: &dyn Fn() -> Option<Timeline>,
@@ -145,7 +147,7 @@ impl Worlds<'_> {
         self.ask_with(&[(ORDERS.name, "3")], None, &|bounds| {
             Some(Bounds { any_time: true, ..faultless(bounds) })
         });
-        // The third order meets what the first has left in its worker.
+        // The third order sees any state that the first order left in the same worker.
         if let Some(setup) = self.with(&[(ORDERS.name, "3")]) {
             self.ask(&|| after(&setup, TWO_ORDERS_DONE), Some(OTHER_ORDERS), None, &|bounds| {
                 Some(Bounds { way: Way::Timed { faults: 1 }, ..only(bounds, &[Fault::Drop])? })
@@ -162,9 +164,9 @@ impl Worlds<'_> {
         });
     }
 
-    /// Lists what may come in place of the bank's answer, before or after the charge.
+    /// Lists the errors that may replace the bank's answer, before or after the charge.
     fn symptoms(&self) -> &'static [&'static str] {
-        // The module `bank` raises the same for every status.
+        // The module `bank` raises the same exception for every status.
         if self.met.uses_http { &["reset", "500", "502", "503", "504"] } else { &["reset", "500"] }
     }
 
@@ -197,7 +199,7 @@ impl Worlds<'_> {
                 only(bounds, &[Fault::Drop, Fault::Pause])
             });
         }
-        // While the gateway is down, any program would outwait its key.
+        // Only workers may fail: a long outage of the gateway would make any program retry after its key has expired.
         let workers = self.from.world().nodes_as(Role::Worker);
         self.ask_with(&[(KEY_LIFE.name, "one-day")], CHARGED_ONCE, &|bounds| {
             let victims = workers.iter().copied().filter(|it| bounds.may_suffer(*it)).collect();
@@ -212,7 +214,8 @@ impl Worlds<'_> {
         let may_crash = first.faults.of(Fault::Crash) > 0 && first.may_suffer(server);
         if let Some(setup) = self.with(settings).filter(|_| may_crash) {
             let script = script.replace("{}", &world.names()[server.index()]);
-            // A search does not follow the script, so a server that has crashed late must be back before it begins.
+            // The search does not run the script's rules, so a server that crashed late must restart before the search
+            // begins.
             let is_back = |it: &Timeline| it.world().health(server) == Some(Health::Up);
             let start = || {
                 after(&setup, &script)
@@ -223,15 +226,15 @@ impl Worlds<'_> {
         }
     }
 
-    /// Demands that the order is paid once a server is back.
+    /// Plans searches that check that the order is paid after a server's outage ends.
     fn outages(&mut self) {
-        // Nobody charges and then answers 429.
+        // 429 is tried only in an outage, because no bank charges and then answers 429.
         for symptom in self.symptoms().iter().chain(self.met.uses_http.then_some(&"429")) {
             self.outage(Role::Bank, FIRST_MINUTE, &[(NO_ANSWER.name, symptom)], None);
         }
         self.outage(Role::Server, FIRST_MINUTE, &[(NO_ANSWER.name, "reset")], None);
         for nth in 2..=RESTARTS_UNTIL {
-            // redis-py's own retries bridge the short one.
+            // redis-py's built-in retries outlast the short outage.
             for time in ["1s\nplay until 5s", "30s\nplay until 35s"] {
                 let restart = format!("when worker-a calls-redis #{nth} crash {{}} {time}");
                 self.outage(Role::Server, &restart, &[(NO_ANSWER.name, "reset")], None);
@@ -239,7 +242,7 @@ impl Worlds<'_> {
         }
     }
 
-    /// Turns charges down. A program may then give up, but it must not report success.
+    /// Plans searches in which charges are refused. A program may then give up, but it must not report success.
     fn refusals(&mut self) {
         self.ask_with(&[(CARD.name, "declined")], PAID_IF_SAID, &|bounds| {
             Some(early(bounds, &[Fault::Drop, Fault::Crash]).unwrap_or_else(|| faultless(bounds)))
@@ -255,11 +258,11 @@ impl Worlds<'_> {
             statuses.extend(STATUSES.into_iter().flatten());
         }
         for status in statuses.iter().filter(|it| self.met.uses_http && !TRIED.contains(it)) {
-            // An error of the server is no reason to give an order up.
+            // A 5xx error is no reason to give up an order, so all laws are checked for it.
             let law = PAID_IF_SAID.filter(|_| *status < 500);
             self.outage(Role::Bank, FIRST_MINUTE, &[(REFUSAL.name, &status.to_string())], law);
         }
-        // A gateway that still listens when the program has used up its tries.
+        // The gateway waits long enough to hear the answer after the program has used up its retries.
         for symptom in ["time-out", "reset", "503"] {
             let settings = [(NO_ANSWER.name, symptom), (ASK_AGAIN.name, "600s")];
             self.outage(Role::Bank, TWO_HOURS, &settings, PAID_IF_SAID);
@@ -271,7 +274,7 @@ pub(super) fn faultless(bounds: &Bounds) -> Bounds {
     Bounds { way: Way::Timed { faults: 0 }, faults: Faults::NONE, ..bounds.clone() }
 }
 
-/// Keeps only these kinds of faults. `None` if none of them is allowed.
+/// Restricts `bounds` to these kinds of faults. Returns `None` if it allows none of them.
 fn only(bounds: &Bounds, kinds: &[Fault]) -> Option<Bounds> {
     let faults =
         kinds.iter().fold(Faults::NONE, |kept, kind| kept.with(*kind, bounds.faults.of(*kind)));

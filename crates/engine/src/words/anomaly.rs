@@ -1,4 +1,4 @@
-//! A result of SQL that no serial order gives, in words.
+//! Describes a non-serializable result of SQL calls.
 
 use crate::protocols::actor::World;
 use crate::protocols::wallet;
@@ -15,7 +15,7 @@ const WRITERS: Text =
 const EXTRA: Text = Text::new("Only this run leaves {}.", "只有本次运行留下了 {}。");
 const MISSING: Text = Text::new("Only the serial order leaves {}.", "只有串行执行会留下 {}。");
 
-/// Says what differs, a sentence at a time.
+/// Describes how the result differs from that of the closest serial order, as a list of sentences.
 pub(crate) fn sentences(lang: Lang, anomaly: &Anomaly) -> Vec<String> {
     let (and, mut said) = (Text::new(" and ", " 和 ").say(lang), Vec::new());
     for (text, items, between) in [
@@ -35,7 +35,7 @@ pub(crate) fn sentences(lang: Lang, anomaly: &Anomaly) -> Vec<String> {
     said
 }
 
-/// Says the first difference, as a clause for a caption.
+/// Describes the first difference from the closest serial order, as a clause for a caption.
 pub(crate) fn briefly(lang: Lang, world: &World) -> Option<String> {
     let Anomaly { extra_writers, extra_rows, missing_rows, .. } = wallet::anomaly(world)?;
     let (text, what) = match (extra_writers.first(), missing_rows.first()) {
@@ -52,7 +52,7 @@ pub(crate) fn briefly(lang: Lang, world: &World) -> Option<String> {
     Some(fill(text.say(lang), &[what]))
 }
 
-/// Says what differs in a world, if it breaks the serial check.
+/// Describes how `world` differs from the closest serial order, if it fails the serial check.
 pub fn in_world(lang: Lang, world: &World) -> Option<String> {
     Some(sentences(lang, &wallet::anomaly(world)?).join(Text::new(" ", "").say(lang)))
 }

@@ -7,7 +7,8 @@ use crate::engine::compare::{Comparison, Side};
 
 pub const PARTING: Text = Text::new("From here on they differ", "从这里开始不同");
 
-/// A title, what happens in the first run, and what in the second. `None`: the runs are alike.
+/// Describes the first difference: a title, the step of the first run, and that of the second. Returns `None` if the
+/// runs do not differ.
 pub fn first_difference(
     lang: Lang,
     left: Side<'_>,
@@ -37,7 +38,7 @@ fn told(lang: Lang, which: Text, side: Side<'_>, step: Option<u32>) -> String {
     )
 }
 
-/// The headline of both books after a row of the comparison.
+/// Returns the ledger headline of each run after its given step.
 pub fn books(
     lang: Lang,
     left: Side<'_>,

@@ -103,7 +103,7 @@ pub fn broken(lang: Lang, found: &Found, states: u64) -> String {
     fill(words.say(lang), &[&list(lang, &laws), &needed, &with_commas(states)])
 }
 
-/// For a search without time, which does not count faults.
+/// Describes a breach found by an untimed search, which minimises steps rather than faults.
 #[deprecated(note = "read `engine::explore::Answer`, or ask `lab::Runner` for a sheet")]
 pub fn broken_without_time(lang: Lang, found: &Found, states: u64) -> String {
     let laws: Vec<String> =
@@ -126,7 +126,7 @@ pub fn unfinished(lang: Lang, why: Why, states: u64, within: &Bounds) -> String 
     fill(words.say(lang), &[&states, reason(why).say(lang), &bounds(lang, within)])
 }
 
-/// What is certain although the search did not end.
+/// Describes what an unfinished search has proved so far.
 #[deprecated(note = "read `engine::explore::Answer`, or ask `lab::Runner` for a sheet")]
 pub fn proved(lang: Lang, faults: u8) -> String {
     let words = match faults {
@@ -153,7 +153,7 @@ mod tests {
     use crate::words::explore::{left_out, round};
     use crate::words::unspaced;
 
-    /// Every kind of fault alone, none, and several of two kinds.
+    /// Returns sample fault budgets: each kind alone, no faults, and a mix of two kinds.
     fn every_purse() -> Vec<Faults> {
         let one = Fault::ALL.map(|fault| Faults::NONE.with(fault, 1));
         let two = Faults::NONE.with(Fault::Crash, 2).with(Fault::Pause, 1);

@@ -5,22 +5,22 @@ use crate::kernel::Refusal;
 use crate::ledger::Law;
 use crate::protocols::wording::Phrase;
 
-/// What the diagram says. See [`fill`] for `{}`.
+/// The diagram's labels in one language. See [`fill`] for the `{}` placeholders.
 #[derive(Debug)]
 pub struct DiagramWords {
     pub title: &'static str,
-    /// For screen readers: step, time, messages under way, timers.
+    /// The summary for screen readers. Placeholders: step, time, messages under way, timers.
     pub summary: &'static str,
-    /// Name, state.
+    /// A node's sentence in the summary. Placeholders: name, state.
     pub summary_node: &'static str,
     pub summary_break: &'static str,
     pub start: &'static str,
     pub step: &'static str,
     pub axis: &'static str,
-    /// How long, and how many steps without news.
+    /// The label of folded, uneventful steps. Placeholders: duration, number of steps.
     pub folded: &'static str,
     pub unfold: &'static str,
-    /// Right of the playhead.
+    /// The label of the area to the right of the playhead.
     pub under_way: &'static str,
 
     pub paused: &'static str,
@@ -30,9 +30,9 @@ pub struct DiagramWords {
 
     pub on_record: &'static str,
     pub believes: &'static str,
-    /// Where there is little room.
+    /// The short form of `believes`, for narrow spaces.
     pub believes_short: &'static str,
-    /// Where there is no room for the reason.
+    /// The label of a wrong belief, used where the reason does not fit.
     pub believes_but: &'static str,
     pub but_on_record: &'static str,
     pub in_doubt: &'static str,
@@ -40,13 +40,14 @@ pub struct DiagramWords {
     pub undoable: &'static str,
     pub works_on: &'static str,
     pub both_work_on: &'static str,
-    /// Leader, term.
+    /// The label of a leader. Placeholders: leader, term.
     pub leads: &'static str,
     pub leads_short: &'static str,
     pub but_replaced: &'static str,
-    /// A balance, who has another one, which.
+    /// The label of a stale balance. Placeholders: that balance, the node that has a different one, and that node's
+    /// balance.
     pub but_has: &'static str,
-    /// A payment's name, and how often it is booked.
+    /// The label of a booked payment. Placeholder: the payment's name.
     pub booked: &'static str,
     pub booked_again: &'static str,
     pub promised: &'static str,
@@ -66,12 +67,12 @@ pub struct DiagramWords {
     pub heal: &'static str,
     pub delayed: &'static str,
     pub doubled: &'static str,
-    /// Node, rule.
+    /// The label of a rule that ran. Placeholders: node, rule.
     pub ran: &'static str,
-    /// Node, timer.
+    /// The label of a timer that fired. Placeholders: node, timer.
     pub timer_ended: &'static str,
     pub by_hand: &'static str,
-    /// An event that was written durably.
+    /// The label of an event that was written durably.
     #[doc(hidden)]
     pub on_disk: &'static str,
 
@@ -82,9 +83,9 @@ pub struct DiagramWords {
     pub at_a_cut: &'static str,
     pub arrives_in: &'static str,
     pub later_by: &'static str,
-    /// Node, title, name in scripts, time left.
+    /// The description of a running timer. Placeholders: node, title, name in scripts, time left.
     pub timer: &'static str,
-    /// Where the run begins.
+    /// The label of a request that has yet to be submitted.
     pub request: &'static str,
 
     pub hint: &'static str,
@@ -99,7 +100,7 @@ pub struct DiagramWords {
     pub pause_for: &'static str,
     pub jump_by: &'static str,
     pub skew_by: &'static str,
-    /// All links of a node.
+    /// The label of the tool that cuts all links of a node.
     pub cut_off: &'static str,
     pub reconnect: &'static str,
     pub cut_link: &'static str,
@@ -108,7 +109,7 @@ pub struct DiagramWords {
     pub clock: &'static str,
     pub links: &'static str,
     pub close: &'static str,
-    /// Why a tool is disabled: tool, reason.
+    /// The explanation of a disabled tool. Placeholders: tool, reason.
     pub off: &'static str,
     pub go_to_step: &'static str,
 
@@ -128,7 +129,7 @@ impl DiagramWords {
         narrate::phrase(self.lang, phrase)
     }
 
-    /// A terse message with its meaning: `EN (miss)`.
+    /// Appends the meaning to a terse message, as in `EN (miss)`. Returns `None` if `gloss` is empty.
     pub fn glossed(&self, wire: &str, gloss: Text) -> Option<String> {
         let meaning = gloss.say(self.lang);
         let with = Text::new("{} ({})", "{}（{}）").say(self.lang);

@@ -1,4 +1,4 @@
-//! Measured chances, as figures and in words.
+//! Figures and descriptions of the probabilities that experiments measure.
 
 use super::Lang;
 use super::narrate::protocol_title;
@@ -31,12 +31,12 @@ pub fn figure(lang: Lang, measured: &Measured) -> Curves {
     }
 }
 
-/// A curve in words.
+/// The description of a curve.
 pub struct Course {
     pub curve: String,
-    /// Where it begins and ends.
+    /// The curve's first and last values, in words.
     pub goes: String,
-    /// How well a formula fits.
+    /// A description of how well a logistic curve fits the points.
     pub fit: Option<String>,
 }
 
@@ -50,13 +50,13 @@ pub fn courses(lang: Lang, measured: &Measured) -> Vec<Course> {
     experiment.curves.iter().zip(&measured.curves).map(course).collect()
 }
 
-/// `200 runs for each point.`
+/// States the sample size, such as `200 runs for each point.`
 pub fn runs(lang: Lang, measured: &Measured) -> String {
     let text = Text::new("{} runs for each point.", "每个点运行 {} 次。");
     fill(text.say(lang), &[measured.seeds().to_string()])
 }
 
-/// Everything, line by line.
+/// Formats an experiment and all its results as lines of text.
 pub fn summary(lang: Lang, measured: &Measured) -> String {
     let Experiment { title, gloss, finding, .. } = measured.experiment;
     let mut text = format!("{}\n{}\n{}\n", title.say(lang), gloss.say(lang), runs(lang, measured));
@@ -67,7 +67,7 @@ pub fn summary(lang: Lang, measured: &Measured) -> String {
     text + finding.say(lang) + "\n"
 }
 
-/// `0 % at 2, 100 % at 40, 50 % at 9.6`
+/// Describes a curve's ends and where it crosses 50 %, such as `0 % at 2, 100 % at 40, 50 % at 9.6`.
 fn goes(lang: Lang, experiment: &Experiment, tallies: &[Tally]) -> String {
     let chances = experiment.chances(tallies);
     let (Some((from, first)), Some((to, last))) = (chances.first(), chances.last()) else {
@@ -90,7 +90,7 @@ fn goes(lang: Lang, experiment: &Experiment, tallies: &[Tally]) -> String {
     ends + &fill(Text::new(", 50 % at {}", "，50 %（x = {}）").say(lang), &[format!("{half:.1}")])
 }
 
-/// How well a logistic curve fits.
+/// Describes how well a logistic curve fits the points.
 fn fit(lang: Lang, experiment: &Experiment, tallies: &[Tally]) -> Option<String> {
     let formula = experiment.fit(tallies)?;
     let chances = experiment.chances(tallies);
@@ -115,14 +115,14 @@ fn fit(lang: Lang, experiment: &Experiment, tallies: &[Tally]) -> Option<String>
     Some(fill(text.say(lang), &values))
 }
 
-/// `0 %`, `0.4 %`, `12 %`
+/// Formats a fraction as a percentage, such as `0 %`, `0.4 %` or `12 %`.
 fn percent(share: f64) -> String {
     let percent = share * 100.0;
     let places = usize::from(percent > 0.0 && percent < 9.95);
     format!("{percent:.places$} %")
 }
 
-/// What one payment costs under each protocol of an arena.
+/// Builds a bar chart of what one payment costs under each protocol of an arena.
 pub fn costs(lang: Lang, arena: &Arena, costs: &[(&Entry, PaymentCost)]) -> Bars {
     let gloss = Text::new(
         "What one payment costs until the customer has an answer, if nothing goes wrong.",
@@ -144,7 +144,7 @@ pub fn costs(lang: Lang, arena: &Arena, costs: &[(&Entry, PaymentCost)]) -> Bars
     }
 }
 
-/// The same, line by line.
+/// Formats a bar chart of costs as lines of text.
 pub fn costs_text(lang: Lang, costs: &Bars) -> String {
     let row = |(name, values): &(String, Vec<usize>)| {
         let values = costs

@@ -25,7 +25,7 @@ pub fn fault_title(lang: Lang, fault: Fault) -> &'static str {
     .say(lang)
 }
 
-/// `2 crashes and 1 pause`; `no faults`
+/// Formats fault counts, such as `2 crashes and 1 pause` or `no faults`.
 pub fn faults(lang: Lang, faults: Faults) -> String {
     let said: Vec<String> =
         faults.kinds().map(|fault| counted(lang, faults.of(fault), fault)).collect();
@@ -36,7 +36,7 @@ pub fn faults(lang: Lang, faults: Faults) -> String {
     }
 }
 
-/// Names a kind of fault as it is counted: `drop`, `丢失`.
+/// Returns the noun for a kind of fault, such as `drop` or `丢失`.
 pub(crate) fn kind(lang: Lang, fault: Fault) -> &'static str {
     let chinese = match fault {
         Fault::Crash => "崩溃",
@@ -56,7 +56,7 @@ pub(super) fn counted(lang: Lang, count: u8, fault: Fault) -> String {
     say(lang, "{0} {1}", "{0} 次{2}", &[&count.to_string(), english, kind(lang, fault)])
 }
 
-/// What a search with these bounds did not try; empty if it tried everything.
+/// Describes what a search with these bounds did not try. Returns an empty string if it tried everything.
 pub fn left_out(lang: Lang, names: &[String], bounds: &Bounds) -> String {
     let nodes = (0..).take(names.len()).map(NodeId);
     let LeftOut { faults, nodes } = bounds.left_out(nodes);
@@ -76,7 +76,7 @@ pub fn left_out(lang: Lang, names: &[String], bounds: &Bounds) -> String {
     [faults, nodes].into_iter().flatten().collect::<Vec<_>>().join(space)
 }
 
-/// In how many steps of the runs.
+/// Lists each kind of event with the number of searched steps in which it occurred.
 pub fn happened(lang: Lang, happened: &Happened) -> String {
     let restarts = (Text::new("restart", "重启"), happened.restarts);
     let events = happened.events.iter().map(|(verb, steps)| (verb.label, *steps));
@@ -135,7 +135,7 @@ pub(crate) fn quoted(lang: Lang, text: &str) -> String {
     fill(Text::new("“{}”", "“{}”").say(lang), &[text])
 }
 
-/// `48,211`
+/// Formats a number with thousands separators, such as `48,211`.
 pub fn with_commas(number: u64) -> String {
     let digits = number.to_string();
     let comma = |(at, digit): (usize, char)| {

@@ -33,7 +33,8 @@ pub fn goal(lang: Lang, fix_it: &FixIt) -> String {
     }
 }
 
-/// Tells what the author expects of a fix, and why. It is for the speaker and the hand-out, where no search runs.
+/// Describes the result that the lesson's author expects of a fix, and why. The speaker's notes and the hand-out use
+/// this text, because no search runs there.
 pub fn foretold(lang: Lang, fix_it: &FixIt, fix: &Fix) -> String {
     let answer = match fix.expected {
         None => Text::new("", ""),
@@ -188,13 +189,13 @@ pub fn remains(lang: Lang, what: &str) -> String {
     say(lang, "What remains: {}.", "仍有隐患：{}。", &[what])
 }
 
-/// Writes the line that stands for a fix's restart in its diff.
+/// Returns the line that shows a fix's automatic restart in its diff, if the fix has one.
 pub fn restart(lang: Lang, fix: &Fix) -> Option<String> {
     let after = span(lang, fix.restart()?);
     Some(say(lang, "A crashed machine restarts after {}", "崩溃的机器在 {}后自动重启", &[&after]))
 }
 
-/// Says what broke and by which faults, or what holds under which.
+/// Describes the faults that break the fix, or the faults under which its goal holds.
 pub fn sentence(lang: Lang, ruling: &Ruling) -> String {
     let mut said = vec![match &ruling.conclusion {
         Conclusion::Fails(breach) if breach.faults == Faults::NONE => {
@@ -258,7 +259,7 @@ pub fn sentence(lang: Lang, ruling: &Ruling) -> String {
     joined(lang, &said)
 }
 
-/// Tells whether the goal is searched under only a part of the attack.
+/// Tells whether the goal was checked under only some of the attack's faults.
 fn is_goal_spared(ruling: &Ruling) -> bool {
     let named = |bounds: &Bounds| under(Lang::En, ruling, bounds);
     ruling.goal.costs_only_time()
@@ -272,7 +273,7 @@ fn cause(lang: Lang, breach: &Breach) -> String {
     // A message that is delivered by hand cuts its delay short, so the delay's length would be untrue.
     let is_hurried = made.iter().any(|one| matches!(one.action(), Some(Action::Deliver(_))));
     made.retain(|one| one.action().and_then(fault_of).is_some());
-    // No envelope is under way at the start, so none is taken for the one that a fault has hit.
+    // No message is under way at step 0, so `suggestion` cannot mistake another message for the one that a fault hit.
     run.seek(0);
     match made.len() {
         _ if breach.faults == Faults::NONE => say(lang, "without any fault", "不需要任何故障", &[]),
@@ -355,7 +356,8 @@ fn undecided(lang: Lang, doubt: &Doubt) -> String {
     }
 }
 
-/// Gives the small print: how far the search went, and what it left out. Empty if there was no search.
+/// Describes how far the search went and what it left out. Returns an empty string unless the fix works or the search
+/// broke it.
 pub fn bounds(lang: Lang, ruling: &Ruling) -> String {
     let mut said = Vec::new();
     if ruling.grade().works() {

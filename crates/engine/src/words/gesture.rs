@@ -25,7 +25,7 @@ pub fn of_clock(action: Action) -> Text {
     }
 }
 
-/// Says what to press. `None`: the action is neither a fault nor a turn.
+/// Describes what to press to perform `action`. Returns `None` unless it is a fault or fires a timer.
 pub fn how(lang: Lang, names: &[String], action: Action) -> Option<String> {
     let (text, nodes, button) = match action {
         Action::Crash { node, .. } | Action::CrashSending { node, .. } => {

@@ -69,7 +69,8 @@ pub(crate) fn verdict(lang: Lang, verdict: &Verdict) -> String {
     text.say(lang).to_owned()
 }
 
-/// Says the verdict of a cell. A result that no serial order gives, or missing logic, takes the place of “safe”.
+/// Returns a cell's label. A warning replaces “safe” if a result is not serializable or the SQL lacks application
+/// logic.
 pub fn cell(lang: Lang, cell: &Cell) -> String {
     if cell.is_untested() {
         return Text::new("not tested: see below", "未测到，见下文").say(lang).to_owned();
@@ -91,7 +92,7 @@ pub fn refusal(lang: Lang, refusal: &Refusal) -> String {
     text
 }
 
-/// Says one cause of a refusal, after the engine that alone has it.
+/// Formats one cause of a refusal. If the cause applies to only one `engine`, that engine's name comes first.
 pub fn cause(lang: Lang, refusal: &Refusal, engine: Option<&str>) -> String {
     match (refusal.say(lang), engine) {
         (text, Some(engine)) if !text.starts_with(engine) => format!("{engine} – {text}"),
@@ -319,7 +320,7 @@ pub fn run_found(lang: Lang, cell: &Cell) -> String {
     fill(text.say(lang), &titles)
 }
 
-/// Names `some` of the cells by their engines, and by their levels unless these are all.
+/// Names the cells in `some` by engine. Adds their isolation levels unless they cover the engine's whole row.
 fn places(lang: Lang, some: &[&Cell], cells: &[Cell]) -> String {
     let engine = |cell: &Cell| engine(lang, cell);
     let comma = Text::new(", ", "、").say(lang);
@@ -386,7 +387,7 @@ pub fn notes(lang: Lang, cells: &[Cell]) -> Vec<Note> {
     remarks.chain(notes.into_iter().map(|text| Note { text, is_urgent: false })).collect()
 }
 
-/// Says where every order was tried.
+/// Describes for which cells every order of the statements was tried.
 pub fn scope(lang: Lang, cells: &[Cell]) -> String {
     let done: Vec<&Cell> = cells.iter().filter(|cell| cell.is_exhaustive()).collect();
     let text = match done.len() {

@@ -1,4 +1,4 @@
-//! What a person reads: the page's labels, sentences about steps, events and laws, in every language.
+//! The user-facing text in every language: the page's labels, and sentences about steps, events and laws.
 
 #[doc(hidden)]
 pub mod anomaly;
@@ -39,8 +39,8 @@ pub fn say(lang: Lang, en: &'static str, zh: &'static str, values: &[&str]) -> S
     text::fill(Text::new(en, zh).say(lang), values)
 }
 
-/// Where a Chinese character and a Latin letter or a digit stand side by side without a blank, which the
-/// house style wants between them; `None`: nowhere.
+/// Returns the first pair of a Chinese character and an adjacent Latin letter or digit, if any. The style guide
+/// requires a space between them.
 #[doc(hidden)]
 pub fn unspaced(text: &str) -> Option<String> {
     let is_chinese = |one: char| ('\u{4e00}'..='\u{9fff}').contains(&one);
@@ -56,7 +56,7 @@ pub fn not_modelled(lang: Lang) -> Vec<&'static str> {
     terms::limits().map(|limit| limit.say(lang)).collect()
 }
 
-/// Terms, each with its explanation.
+/// Lists the glossary's terms, each with its explanation.
 pub fn glossary(lang: Lang) -> Vec<(&'static str, &'static str)> {
     terms::all().iter().map(|term| (term.name.say(lang), term.meaning.say(lang))).collect()
 }

@@ -1,4 +1,4 @@
-//! A run as text: for a ticket, and for those who listen to a page instead of looking at it.
+//! A run as plain text, for tickets and screen readers.
 
 use std::ops::RangeInclusive;
 
@@ -12,11 +12,10 @@ use crate::engine::Timeline;
 use crate::kernel::{Action, Fate, Span};
 use crate::ledger::{Law, Verdict};
 
-/// Of a longer run only the first and the last steps are told.
+/// The most steps that a report lists. For a longer run, it lists only the first and the last steps.
 const MOST_TOLD: usize = 200;
 
-/// The run up to here, as plain text: how it was set up, what happened, which laws broke, what is in
-/// the books.
+/// Formats the run up to its current step as plain text: the setup, the events, the broken laws and the ledger.
 pub fn incident_report(lang: Lang, timeline: &Timeline) -> String {
     let sections = [
         (None, title(lang, timeline)),
@@ -39,8 +38,8 @@ pub fn incident_report(lang: Lang, timeline: &Timeline) -> String {
     report
 }
 
-/// The steps of a range as sentences with their numbers and times, steps counted from 1. Steps that
-/// the current branch has not got are left out.
+/// Returns each step in `range` as its number, counted from 1, and a sentence with its time. Skips steps that the
+/// current branch does not have.
 pub fn transcript(
     lang: Lang,
     timeline: &Timeline,
@@ -56,7 +55,7 @@ pub fn transcript(
     (*range.start()..=last).filter_map(line).collect()
 }
 
-/// Since the start, to the millisecond.
+/// Formats the time since the start of a run, to the millisecond.
 pub(super) fn stamp(time: Span) -> String {
     let us = time.as_us();
     format!("{:>3}.{:03} s", us / 1_000_000, us / 1_000 % 1_000)
@@ -87,8 +86,7 @@ fn setup(lang: Lang, timeline: &Timeline) -> Vec<String> {
     settings.chain([labelled(lang, seed, &setup.seed.to_string())]).chain(note).collect()
 }
 
-/// The steps that matter: something happened in the words of the domain, somebody interfered, or a
-/// message was lost.
+/// Lists the steps that have a domain event, a fault or repair, or a lost message.
 fn steps_that_matter(timeline: &Timeline) -> Vec<usize> {
     let here = timeline.position();
     let index = timeline.index();
@@ -157,7 +155,7 @@ fn laws(lang: Lang, timeline: &Timeline) -> Vec<String> {
     let here = timeline.position();
     let verdicts = timeline.world().verdicts(timeline.is_over());
     let line = |(law, verdict): (Law, Verdict)| {
-        // The law of the end is judged at the end: an order left open can still be helped on by hand.
+        // A liveness law is judged only at the end, because the user can still intervene to finish an open order.
         let ever = (!law.is_of_the_end).then(|| timeline.index().broken_at(law));
         let broken = ever.flatten().filter(|step| *step as usize <= here);
         let said = match broken {
@@ -190,7 +188,7 @@ fn ledger(lang: Lang, timeline: &Timeline) -> Vec<String> {
         .collect()
 }
 
-/// What tells this run from another: where it was cut off, and the fingerprint of the world there.
+/// Returns the lines that identify a run: its current step, the world's fingerprint there, and Faultline's version.
 fn identity(lang: Lang, timeline: &Timeline) -> Vec<String> {
     let steps = [timeline.position(), timeline.len()].map(|steps| steps.to_string());
     let place = fill(Text::new("  Step {} of {}", "  第 {} 步，共 {} 步").say(lang), &steps);

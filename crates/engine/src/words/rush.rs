@@ -51,7 +51,7 @@ const FIX_DAMAGE: Text = Text::new("With the change, {0}: {2}.", "改动后有 {
 const FIX_NO_DAMAGE: Text =
     Text::new("With the change, none of these is harmed.", "改动后，这批用户没有出现资损。");
 const MORE_UNANSWERED: Text = Text::new("No answer reaches {} more.", "另有 {} 位没有得到答复。");
-/// The other outcomes that a closing sentence names, each with its English for one customer.
+/// The other outcomes that the summary names, each with its English singular and its general text.
 const DISAPPOINTMENTS: [(Kind, &str, Text); 3] = [
     (Kind::Unanswered, "1 gets no answer.", Text::new("{} get no answer.", "{} 位没有得到答复。")),
     (Kind::Declined, "1 is declined.", Text::new("{} are declined.", "{} 位被拒绝。")),
@@ -95,7 +95,7 @@ pub fn count(number: usize) -> String {
     with_commas(number as u64)
 }
 
-/// Writes `2,000.00`.
+/// Formats an amount without its sign, such as `2,000.00`.
 pub fn money(Cents(cents): Cents) -> String {
     format!("{}.{:02}", with_commas(cents.unsigned_abs() / 100), cents.unsigned_abs() % 100)
 }
@@ -144,7 +144,7 @@ pub fn changes(lang: Lang, plan: &RushHour, changes: &[Change]) -> String {
     named.collect::<Vec<_>>().join(" · ")
 }
 
-/// Writes `worker-a paused for 40 s`.
+/// Describes a fault, such as `worker-a paused for 40 s`.
 pub fn fault(lang: Lang, fault: &Fault) -> String {
     let text = match (&fault.harm, fault.lasts) {
         (Harm::Pause(_), Some(_)) => Text::new("{} paused for {}", "{} 暂停 {}"),
@@ -158,13 +158,13 @@ pub fn fault(lang: Lang, fault: &Fault) -> String {
     fill(text.say(lang), &[fault.harm.nodes().join(" → "), lasts])
 }
 
-/// Writes a time to a tenth of a second.
+/// Formats a duration. From one second on, it is rounded to tenths of a second.
 pub fn rounded(lang: Lang, time: Span) -> String {
     let tenths = Span::ms((time.as_ms() + 50) / 100 * 100);
     narrate::span(lang, if time < Span::s(1) { time } else { tenths })
 }
 
-/// Lists what a row's protocol costs in time and messages, and what else is to know about the row.
+/// Lists a row's details: waiting times, messages per payment, near misses, and faults that were left out.
 pub fn small_print(lang: Lang, row: &Row, counts: &Counts) -> Vec<String> {
     let waits = counts.waits.map(|waits| match waits.map(|wait| Some(rounded(lang, wait?))) {
         [Some(median), Some(nearly_all)] => fill(WAITS.say(lang), &[median, nearly_all]),
@@ -186,7 +186,7 @@ pub fn limit(lang: Lang, plan: &RushHour) -> Option<String> {
     plan.is_cut_short().then(|| fill(CUT_SHORT.say(lang), &values))
 }
 
-/// Sums up the rows. Without damage it speaks of these customers only, and never of safety.
+/// Summarises the rows. If there is no damage, the text covers only these customers, and never claims safety.
 pub fn verdict(lang: Lang, rows: &[(&Row, Counts)]) -> String {
     let mut sentences = Vec::new();
     let mut say = |text: Text, values: &[String]| sentences.push(fill(text.say(lang), values));
@@ -206,7 +206,7 @@ pub fn verdict(lang: Lang, rows: &[(&Row, Counts)]) -> String {
         for (kind, one, many) in DISAPPOINTMENTS {
             match counts.customers(kind) {
                 0 => {}
-                // Those who were never told got none either.
+                // Say “more”, because the customers who were charged but never told also got no answer.
                 customers if kind == Kind::Unanswered && counts.customers(Kind::Untold) > 0 => {
                     say(MORE_UNANSWERED, &[count(customers)])
                 }
@@ -218,7 +218,7 @@ pub fn verdict(lang: Lang, rows: &[(&Row, Counts)]) -> String {
     sentences.join(Text::new(" ", "").say(lang))
 }
 
-/// Says what each customer does, and what customers do not share. The counts hold only for that.
+/// Describes what each customer does, and what customers do not share. The counts apply only to this workload.
 pub fn workload(lang: Lang, row: &Row) -> String {
     let mut sentences = vec![SHARED.say(lang).to_owned()];
     let mut say = |text: Text, values: &[String]| sentences.push(fill(text.say(lang), values));

@@ -41,7 +41,7 @@ pub struct Mention {
     pub bytes: Range<usize>,
 }
 
-/// The spellings to look for in one script and language. One without a term is a phrase that only looks like one.
+/// The spellings to look for in one script and language. A spelling paired with `None` only looks like a term.
 pub struct Vocabulary(Vec<(&'static str, Option<&'static Term>)>);
 
 impl Vocabulary {
@@ -80,7 +80,8 @@ impl Vocabulary {
     }
 }
 
-/// Returns the length of the form or its plural, if the text begins with it. Case counts for a form with a capital first.
+/// Returns the length of `form` or its plural, if `text` begins with it. The match is case-sensitive only if `form`
+/// begins with a capital letter.
 fn spelt(text: &[u8], form: &[u8]) -> Option<usize> {
     let start = text.get(..form.len())?;
     let is_same =

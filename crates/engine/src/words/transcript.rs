@@ -8,7 +8,8 @@ use crate::words::{Lang, Text, anomaly};
 const NOT_SERIAL: Text =
     Text::new("No serial order gives this result.", "任何串行顺序都得不到这个结果。");
 
-/// Tells a run up to the first row that a `never` query finds, or else to its end. `None` if it is not one of SQL.
+/// Describes a run up to the first row that a `never` query finds, or else to its end. Returns `None` for a run without
+/// SQL.
 pub fn tell(lang: Lang, run: &Timeline) -> Option<Told> {
     let (setup, start) = (run.setup(), run.branch().world(0));
     let steps = (0..).zip(run.branch().log()).map(|(nth, entry)| (entry.step, setup.seed.rng(nth)));

@@ -9,14 +9,14 @@ use crate::engine::trials::{Candidate, Ending, Fate};
 use crate::ledger::Settlement;
 use crate::protocols::trial::Column;
 
-/// The protocol, and its settings that are not the recommended ones.
+/// Returns the protocol's title, and a list of the settings that differ from the recommended ones.
 pub fn candidate(lang: Lang, candidate: &Candidate) -> (String, String) {
     let title = protocol_title(lang, candidate.entry.arena, candidate.entry.id).to_owned();
     let set = candidate.set.iter().map(|it| setting(lang, it));
     (title, set.collect::<Vec<_>>().join(Text::new("; ", "；").say(lang)))
 }
 
-/// `charged twice`, or the law that was broken if the payment itself looks fine.
+/// Describes a trial's outcome, such as `charged twice`. Names the broken law if the payment itself looks fine.
 pub fn ending(lang: Lang, arena: &Arena, ending: &Ending) -> String {
     let (outcome, is_bad) = payment_outcome(lang, arena, &ending.payment);
     match (ending.fate, ending.broken) {
@@ -36,7 +36,7 @@ pub fn ending(lang: Lang, arena: &Arena, ending: &Ending) -> String {
     }
 }
 
-/// `messages: 4N`
+/// Formats a cost with its column's title, such as `messages: 4N`.
 pub fn labelled_cost(lang: Lang, column: &Column, of: &Cost) -> String {
     labelled(lang, column.title.say(lang), &cost(lang, of))
 }
@@ -57,7 +57,7 @@ pub fn cost(lang: Lang, cost: &Cost) -> String {
     }
 }
 
-/// `3N + 1`, of the counts for two banks and more; as they are, if they are on no line.
+/// Formats the counts for 2, 3, … banks as a formula such as `3N + 1`. Lists the counts if they are not linear.
 fn by_banks(counts: &[usize]) -> String {
     let Some([two, three]) = counts.first_chunk().map(|them| them.map(|it| it as i64)) else {
         return String::new();
@@ -79,7 +79,7 @@ fn by_banks(counts: &[usize]) -> String {
     }
 }
 
-/// `1.7 ms, 1 request, 2 messages`
+/// Formats a lock's cost, such as `1.7 ms, 1 request, 2 messages`.
 fn lock_cost(lang: Lang, cost: LockCost) -> String {
     let counted = |count: usize, one: Text, several: Text| {
         fill(if count == 1 { one } else { several }.say(lang), &[&count.to_string()])

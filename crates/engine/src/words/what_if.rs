@@ -1,4 +1,4 @@
-//! What comes of other values of a number, in words.
+//! Describes how a run ends with other values of a setting or of a fault's duration.
 
 use super::narrate::{instruction_phrase, message_phrase, news, span};
 use super::text::{fill, labelled};
@@ -29,7 +29,8 @@ pub fn of_each_step(lang: Lang) -> String {
     fill(text.say(lang), &[&WAYS.to_string()])
 }
 
-/// `Before it, 0 of 20 ways to go on end like this; after it, 20.`
+/// Describes the step that decided a breach. `before` and `after` count the sampled continuations that break `law`,
+/// starting before and after that step.
 pub fn decided(lang: Lang, law: Law, before: u32, after: u32) -> String {
     let text = Text::new(
         "This step decided it: {}. Going on from the step before, with no further fault, {} of {} runs end like this; from \
@@ -40,7 +41,7 @@ pub fn decided(lang: Lang, law: Law, before: u32, after: u32) -> String {
     fill(text.say(lang), &[law.breach.say(lang), &before, &ways, &after])
 }
 
-/// `Lease: 30 s`, `How long to pause worker-a: 40 s`
+/// Formats a parameter with its value, such as `Lease: 30 s` or `How long to pause worker-a: 40 s`.
 pub fn title(lang: Lang, names: &[String], which: &Dial, at: u64) -> String {
     labelled(lang, &dial(lang, names, which), &value(lang, which, at))
 }
@@ -71,7 +72,7 @@ pub fn value(lang: Lang, dial: &Dial, value: u64) -> String {
     }
 }
 
-/// `up to 29.9 s`
+/// Formats the range of values in `stretch`, such as `up to 29.9 s`.
 pub fn range(lang: Lang, sweep: &Sweep, stretch: &Stretch) -> String {
     let say = |at| value(lang, &sweep.dial, at);
     let (from, to) = (say(stretch.from), say(stretch.to));
@@ -100,14 +101,14 @@ pub fn tried(lang: Lang, sweep: &Sweep) -> String {
     )
 }
 
-/// `Order 42 charged twice`
+/// Describes how a run ends, such as `Order 42 charged twice`.
 pub fn ending(lang: Lang, arena: &Arena, ending: &Ending) -> String {
     let told = news(lang, arena, &ending.books, ending.broken.iter().copied()).0;
     let late = Text::new("{}; old balance until it expires", "{}；过期之前一直是旧余额");
     if ending.expired_late { fill(late.say(lang), &[&told]) } else { told }
 }
 
-/// Tells the ending of a stretch, and what sets it apart from others whose payments end alike.
+/// Describes the ending of `stretch`, and how it differs from other ranges whose payments end the same way.
 #[doc(hidden)]
 pub fn ending_among(lang: Lang, sweep: &Sweep, stretch: &Stretch) -> String {
     let (told, broken) = (ending(lang, sweep.arena, stretch.ending), &stretch.ending.broken);
@@ -120,7 +121,7 @@ pub fn ending_among(lang: Lang, sweep: &Sweep, stretch: &Stretch) -> String {
     more.fold(told, |told, more| told + Text::new("; ", "；").say(lang) + more.say(lang))
 }
 
-/// The map of two numbers.
+/// Builds the figure that shows the ending for each combination of two parameters.
 pub fn map(lang: Lang, title: &str, run: &Timeline, dials: [&Dial; 2], map: &Map) -> figure::Map {
     let names = run.world().names();
     let mut kinds: Vec<Kind> = Vec::new();

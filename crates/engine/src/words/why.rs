@@ -13,18 +13,18 @@ use crate::protocols::simulation::Health;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageWords {
     pub step: u32,
-    /// Since the start, to the millisecond.
+    /// The time since the start of the run, to the millisecond.
     pub time: String,
-    /// How it hangs together with what was told before: `Because of that`, `Meanwhile`; empty where
-    /// it just goes on.
+    /// The words that connect this step to the previous one, such as `Because of that` or `Meanwhile`. Empty if the
+    /// step simply follows.
     pub link: String,
     pub sentence: String,
-    /// What it means for the breach; may be empty.
+    /// A note on the step's role in the breach. May be empty.
     pub note: String,
 }
 
 impl MessageWords {
-    /// `Because of that: worker-a resumes …`
+    /// Joins the connecting words and the sentence: `Because of that: worker-a resumes …`.
     pub fn line(&self, lang: Lang) -> String {
         if self.link.is_empty() {
             self.sentence.clone()
@@ -57,7 +57,7 @@ pub fn account(lang: Lang, timeline: &Timeline, account: &Account) -> Vec<Messag
     account.links.iter().enumerate().filter_map(said).collect()
 }
 
-/// `Why “An order is charged once” broke at step 27`
+/// Returns the heading, such as `Why “An order is charged once” broke at step 27`.
 pub fn heading(lang: Lang, account: &Account) -> String {
     let law = account.law.title.say(lang);
     say(
@@ -68,7 +68,7 @@ pub fn heading(lang: Lang, account: &Account) -> String {
     )
 }
 
-/// What the account leaves out, and how sure it is.
+/// Lists remarks on what the explanation omits, and on how certain it is.
 pub fn remarks(lang: Lang, account: &Account) -> Vec<String> {
     let told: Vec<u32> = account.links.iter().map(|link| link.step).collect();
     let more = account.past.iter().filter(|step| !told.contains(step)).count();
@@ -103,7 +103,7 @@ pub fn remarks(lang: Lang, account: &Account) -> Vec<String> {
     past.into_iter().chain(spare).chain(hasty).collect()
 }
 
-/// How a step relates to the one before it in the account.
+/// Returns the words that connect a step to the previous one in the explanation.
 fn connective(lang: Lang, timeline: &Timeline, before: Option<&Link>, link: &Link) -> String {
     let Some(before) = before else { return String::new() };
     let goes_on = link.after.contains(&before.step);
@@ -129,8 +129,8 @@ fn is_fault(timeline: &Timeline, step: u32) -> bool {
     })
 }
 
-/// Tells whether a step that is not needed is a fault that is not spare either. A slow wire's delay is no fault of its
-/// own: it follows from the step that slowed the wire.
+/// Tells whether `step`, which the breach does not need, is an injected fault that is not in `account.spare`. A delay
+/// on a slow link is not a separate fault: it follows from the step that slowed the link.
 fn is_replaceable(timeline: &Timeline, account: &Account, step: u32) -> bool {
     let entry = &timeline.branch().log()[step as usize - 1];
     let action = entry.step.action;
@@ -140,7 +140,7 @@ fn is_replaceable(timeline: &Timeline, account: &Account, step: u32) -> bool {
         && !account.spare.contains(&step)
 }
 
-/// Why a bank with such a claim cannot end its wait by itself.
+/// The reason, for each kind of claim, why a bank cannot end its wait by itself.
 const WAITS: [(Claimed, Text); 3] = [
     (
         Claimed::InDoubt,
@@ -166,7 +166,7 @@ const WAITS: [(Claimed, Text); 3] = [
     ),
 ];
 
-/// Says why the banks that are up still wait at a step. No step shows that, as it is what they do not do.
+/// Explains why the running banks are still waiting at `step`. No step shows this, because waiting is not an action.
 fn waiting_banks(lang: Lang, timeline: &Timeline, step: usize) -> Vec<String> {
     let world = timeline.branch().world(step);
     let names = world.names();
@@ -238,7 +238,7 @@ mod tests {
     use crate::engine::Script;
     use crate::engine::why::why;
 
-    /// The lock that expired, with a fault that plays no part.
+    /// Plays the expired-lock scenario, with one extra fault that is irrelevant to the breach.
     fn run() -> Timeline {
         let script = "run lock/redis\nset fencing off\nset ask-again 25s\nat 0s submit order 42\n\
             at 3s pause bank 1s\nwhen worker-a acquires pause worker-a 40s\nplay until quiet\n";

@@ -1,4 +1,4 @@
-//! Runs the Python or SQL that somebody brought, without faults.
+//! Runs the user's Python or SQL without faults.
 
 pub mod grid;
 pub mod program;

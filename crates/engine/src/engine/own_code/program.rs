@@ -1,5 +1,6 @@
-//! Runs a program that somebody brought, once and without faults. One that pays nobody breaks no law about charges,
-//! whatever happens: that would look like a proof.
+//! Runs the user's program once, without faults.
+//!
+//! A program that never pays breaks no law about charges under any fault. Without this check, it would look correct.
 
 use std::fmt;
 
@@ -18,13 +19,13 @@ use crate::protocols::wallet::{self, ENGINE};
 
 const UNDISTURBED: &str = "run lock/python\n\nat 0s submit order 42\n\nplay until quiet\n";
 
-/// The script of a program that comes alone.
+/// Returns the default script for a program that was given without a script.
 pub fn script_of(program: &str) -> String {
     format!("{UNDISTURBED}\nprogram\n{program}")
 }
 
-/// Writes the script of a program that comes alone, if it needs other settings than the defaults: a clock, or a bank that
-/// finds an unpaid payment. Banks differ in that, and a program is written for one of them.
+/// Returns a script for the program if it needs non-default settings: a clock, or a bank that answers 200 for an unpaid
+/// payment. Banks differ in that answer, and each program is written for one bank.
 #[doc(hidden)]
 pub fn script_that_fits(setup: &Setup) -> Option<String> {
     let program = setup.settings.program_in(Language::Python)?;
@@ -42,7 +43,7 @@ pub fn script_that_fits(setup: &Setup) -> Option<String> {
     (fitting != *setup).then(|| script_with(program.text(), &fitting.settings.changed()))
 }
 
-/// Writes the script of a program that comes with settings.
+/// Returns the default script for a program, with `settings` added.
 #[doc(hidden)]
 pub fn script_with(program: &str, settings: &[Setting]) -> String {
     let lines = settings
@@ -51,14 +52,14 @@ pub fn script_with(program: &str, settings: &[Setting]) -> String {
     script_of(program).replacen('\n', &lines, 1)
 }
 
-/// Gives the workers a clock, if this gap is only the lack of one.
+/// Returns `setup` with the workers' clocks enabled, if a missing clock caused `gap`.
 pub(crate) fn with_clock_for(gap: &Raised, setup: &Setup) -> Option<Setup> {
     let mut timed = setup.clone();
     timed.settings.set(TIME_OF_DAY.name, "on").ok()?;
     (gap.error == HIDDEN_CLOCK && timed != *setup).then_some(timed)
 }
 
-/// Writes the script of SQL that comes alone: its calls begin together, in the first engine that it is written for.
+/// Returns the default script for SQL. All calls begin together, on the first engine that the SQL is written for.
 #[doc(hidden)]
 pub fn script_of_sql(sql: &str) -> Script {
     let own = catalog::find(wallet::ARENA.id, wallet::OWN).expect("it is in the catalog");
@@ -80,15 +81,15 @@ pub fn script_of_sql(sql: &str) -> Script {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
     pub law: Law,
-    /// The first thing that went wrong in the program: what comes later may only follow from it.
+    /// The first error in the program. Later errors may be only its consequences.
     pub raised: Option<Raised>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Raised {
-    /// Of the program, from 1.
+    /// The line of the program, counted from 1, or 0 if no line is known.
     pub line: u32,
-    /// `KeyError: 'token'`
+    /// The error message, such as `KeyError: 'token'`.
     pub error: String,
 }
 
@@ -111,7 +112,7 @@ pub fn fails_undisturbed(setup: &Setup) -> Option<Failure> {
     failure_in(&undisturbed(setup)?)
 }
 
-/// Judges the run of one order without faults, at its end.
+/// Judges a finished run of one order without faults, and returns its failure, if any.
 #[doc(hidden)]
 pub fn failure_in(run: &Timeline) -> Option<Failure> {
     if let Some(gap) = gap(run) {
@@ -124,7 +125,7 @@ pub fn failure_in(run: &Timeline) -> Option<Failure> {
         exception(run, step).or(denied)
     };
     let raised = (1..=run.len()).find_map(first);
-    // To charge twice without a fault is a verdict, which the search gives.
+    // A double charge without a fault is not reported here: the search reports it as a verdict.
     let is_verdict = raised.is_none() && broken.law == Law::AN_ORDER_IS_CHARGED_ONCE;
     let raised = raised.or_else(|| other_order(run)).or_else(|| too_late(run));
     (!is_verdict).then_some(Failure { law: broken.law, raised })
@@ -136,12 +137,12 @@ fn first_step_that(run: &Timeline, verb: &str) -> Option<usize> {
     })
 }
 
-/// Returns the line from which a worker went on in a step.
+/// Returns the program line at which a worker resumed in `step`.
 pub fn line_of(run: &Timeline, step: usize) -> Option<u32> {
     run.record(step)?.rule?.strip_prefix("line ")?.parse().ok()
 }
 
-/// Finds a program that has an order charged, and says that it is not paid.
+/// Returns an error if the program reports “not paid” in `step`. The caller checks that the order was charged earlier.
 fn denial(run: &Timeline, step: usize) -> Option<Raised> {
     let record = run.record(step)?;
     record.sent.iter().find(|sent| sent.text == NOT_PAID)?;
@@ -151,7 +152,7 @@ fn denial(run: &Timeline, step: usize) -> Option<Raised> {
     Some(Raised { line, error: error.into() })
 }
 
-/// Finds a charge in which the bank reads another order than `pay` was given.
+/// Returns an error if the bank's first charge is for a different order than the one passed to `pay`.
 fn other_order(run: &Timeline) -> Option<Raised> {
     let number = |step: usize, verb: &str, name: &str| {
         run.record(step)?.events.iter().find(|it| it.verb.name == verb)?.number(name)
@@ -176,7 +177,7 @@ fn too_late(run: &Timeline) -> Option<Raised> {
     Some(Raised { line, error: error.into() })
 }
 
-/// For how long a program sleeps or keeps its lock: its settings do not say.
+/// Returns the longest timer in a run without faults. Settings do not show how long a program sleeps or holds its lock.
 pub fn longest_timer(setup: &Setup) -> Span {
     let Some(run) = undisturbed(setup) else { return Span::ZERO };
     let records = (1..=run.len()).filter_map(|step| run.record(step));
@@ -190,12 +191,12 @@ pub fn longest_timer(setup: &Setup) -> Span {
     longest.max().unwrap_or_default()
 }
 
-/// The last that left the program.
+/// Returns the program's last uncaught exception.
 pub fn last_exception(run: &Timeline) -> Option<Raised> {
     (1..=run.len()).rev().find_map(|step| exception(run, step))
 }
 
-/// The one that left the program in a step.
+/// Returns the uncaught exception that the program raised in `step`, if any.
 pub fn exception(run: &Timeline, step: usize) -> Option<Raised> {
     told(run, step, RAISES.name)
 }
@@ -206,7 +207,8 @@ pub fn gap(run: &Timeline) -> Option<Raised> {
     told(run, run.index().broken_at(Law::EVERY_LINE_IS_SIMULATED)? as usize, "cannot-tell")
 }
 
-/// Reads what a step with this event tells the gateway: `500 line 12: KeyError: 'token'`.
+/// Parses the error that `step` sends to the gateway, such as `500 line 12: KeyError: 'token'`. Returns `None` unless
+/// the step has the event `verb`.
 fn told(run: &Timeline, step: usize, verb: &str) -> Option<Raised> {
     let record = run.record(step)?;
     let line = record.events.iter().find(|event| event.verb.name == verb)?.number("line")?;
@@ -215,7 +217,7 @@ fn told(run: &Timeline, step: usize, verb: &str) -> Option<Raised> {
     Some(Raised { line: line as u32, error: error.into() })
 }
 
-/// Why a program cannot even begin.
+/// Returns the error that prevents a program from starting, if any.
 pub fn cannot_begin(program: &Program) -> Option<Raised> {
     program.trouble().map(|(line, error)| Raised { line, error })
 }

@@ -2,8 +2,8 @@
 //!
 //! `bank gets a request from worker-b, and charges order 42: alice now has 400.00.`
 //!
-//! A message goes by what it means or by its envelope, never by its text on the wire. Counts, commits and balances
-//! come from comparing the worlds before and after the step. The list of steps tells the rest.
+//! A caption names a message by its meaning or its short label, never by its text on the wire. Counts, commits and
+//! balances come from comparing the worlds before and after the step. The list of steps has the other details.
 
 mod cause;
 mod changes;
@@ -20,10 +20,10 @@ use crate::words::text::labelled;
 use crate::words::{Lang, say};
 use cause::Cause;
 
-/// A longer caption leaves out its cause, and then its consequence.
+/// The word limit of a caption. A longer caption drops its cause first, and then its consequence.
 const MOST_WORDS: usize = 22;
 
-/// A step, and the language in which it is told.
+/// A step to describe, with its context and the caption's language.
 struct Step<'a> {
     lang: Lang,
     names: &'a [String],
@@ -34,7 +34,7 @@ struct Step<'a> {
     who: String,
 }
 
-/// Tells the current step of a run. `None` before the first.
+/// Returns the caption of a run's current step, or `None` before the first step.
 pub fn caption(lang: Lang, run: &Timeline) -> Option<String> {
     let record = &*run.record(run.position())?;
     let (before, after) = (&run.branch().world(run.position() - 1), run.world());
@@ -121,12 +121,12 @@ impl Step<'_> {
         news
     }
 
-    /// Gives deeds their subject.
+    /// Joins the clauses in `deeds`, and puts the subject `who` before them.
     fn done(&self, who: &str, deeds: &[String]) -> String {
         self.say("{} {}", "{}{}", &[who, &joined(self.lang, deeds)])
     }
 
-    /// Tells why a run does not go on, and what comes of that.
+    /// Describes why a run is blocked, and the consequence.
     fn stuck(&self, obstacles: &str, breach: &str, deeds: &[String]) -> String {
         let gives_up = self.record.events.iter().any(|event| *event.verb == GIVES_UP);
         if obstacles.is_empty() {
@@ -154,7 +154,7 @@ impl Step<'_> {
         }
     }
 
-    /// Makes a sentence of a clause. A name or a key at its start keeps its small letter.
+    /// Turns a clause into a sentence. A node's name or a key at its start is not capitalised.
     fn finished(&self, clause: &str) -> String {
         let mut told = sentence(self.lang, clause.trim_end());
         let first = told.split([' ', '’']).next().unwrap_or_default();

@@ -1,4 +1,4 @@
-//! Nothing that a protocol, a script or a link can show is left without words in either language.
+//! Tests that everything a protocol, a script or a link can show has text in both languages.
 
 use faultline_tiers::sweep;
 
@@ -16,7 +16,7 @@ use crate::protocols::settings::SettingError;
 use crate::protocols::wording::Phrase;
 use crate::words::Lang;
 
-/// Every setup with one switch set to each of its values; a watchdog needs long work to wake up.
+/// Returns a setup for each value of each switch. Watchdog setups get a long work time, so that the watchdog fires.
 fn setups() -> Vec<Setup> {
     let mut setups = Vec::new();
     // A program's own code and variables are the same in every language.
@@ -36,7 +36,7 @@ fn setups() -> Vec<Setup> {
     setups
 }
 
-/// Whatever is shown in such runs: badges, labels, values, and the titles of timers.
+/// Collects the badges, labels, values and timer titles that runs with every kind of fault show.
 fn shown() -> Vec<Phrase> {
     let mut shown: Vec<Phrase> = Vec::new();
     for setup in setups() {
@@ -77,8 +77,8 @@ const SQL: [&str; 13] = [
     "NULL",
 ];
 
-/// Numbers, a time of day, a sum, a key of Redis, a file with its tokens, a row of a table, a node or a session of
-/// ZooKeeper, or the mark of an attempt, which are the same in every language.
+/// Tells whether `text` is data that needs no translation: numbers, a time of day, an amount, a Redis key, a file with
+/// its tokens, a table row, a ZooKeeper node or session, or the id of an attempt.
 fn is_data(text: &str) -> bool {
     let mark = text.get(1..).is_some_and(|number| number.parse::<u32>().is_ok());
     let file = text.starts_with("order-42") || text.chars().all(|c| c == '.');

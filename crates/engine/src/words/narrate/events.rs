@@ -10,7 +10,7 @@ pub fn event_sentence(lang: Lang, names: &[String], event: &Event) -> String {
     sentence(lang, &event_clause(lang, names, event, &who))
 }
 
-/// An event as a clause, with `who` as its subject.
+/// Describes an event as a clause, with `who` as its subject.
 pub(super) fn event_clause(lang: Lang, names: &[String], event: &Event, who: &str) -> String {
     let mut clause = (event.verb.says)(&|name| event.number(name)).say(lang).replace("{who}", who);
     for (name, number) in &event.numbers {

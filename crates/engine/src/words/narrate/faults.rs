@@ -6,7 +6,7 @@ use crate::protocols::simulation::StepRecord;
 use crate::words::text::fill;
 use crate::words::{Lang, Text, say};
 
-/// `None`: the action is no fault.
+/// Describes a step's fault, repair or wait as a clause. Returns `None` for a delivery, a timer or a command.
 pub(super) fn fault_clause(lang: Lang, names: &[String], record: &StepRecord) -> Option<String> {
     let node = |id| name(names, id);
     let time = |by| span(lang, by);
@@ -131,7 +131,7 @@ pub(super) fn fault_clause(lang: Lang, names: &[String], record: &StepRecord) ->
     Some(fill(text.say(lang), &values))
 }
 
-/// A message that does not arrive, and why.
+/// Describes a lost message, followed by the reason `why`.
 pub(super) fn lost(lang: Lang, message: &str, from: &str, to: &str, why: Text) -> String {
     let why = why.say(lang);
     say(

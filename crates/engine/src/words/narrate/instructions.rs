@@ -12,7 +12,7 @@ use crate::protocols::wording::next_statement;
 use crate::words::text::fill;
 use crate::words::{Lang, Text, say};
 
-/// `pause worker-a for 40 s`
+/// Describes an instruction, such as `pause worker-a for 40 s`.
 pub fn instruction_phrase(
     lang: Lang,
     names: &[String],
@@ -44,7 +44,7 @@ fn lasting(lang: Lang, phrase: String, lasts: Option<Span>) -> String {
     }
 }
 
-/// `replica-a | replica-b, replica-c`
+/// Formats the two sides of a partition, such as `replica-a | replica-b, replica-c`.
 pub fn groups(lang: Lang, names: &[String], partition: &Partition) -> String {
     let group = |nodes: &Vec<_>| {
         nodes
@@ -56,7 +56,7 @@ pub fn groups(lang: Lang, names: &[String], partition: &Partition) -> String {
     partition.0.each_ref().map(group).join(" | ")
 }
 
-/// Says what was done to a run, without its length. A message goes by the words on its envelope.
+/// Describes an interference with a run, without its duration. Names a message by its short label.
 pub fn interference(lang: Lang, run: &Timeline, it: &Interference) -> String {
     let (names, first) = (run.world().names(), &it.instructions[0]);
     let (text, values) =
@@ -114,7 +114,7 @@ pub fn interference(lang: Lang, run: &Timeline, it: &Interference) -> String {
     fill(text.say(lang), &values)
 }
 
-/// Finds the keyword of the statement that somebody has let a node run.
+/// Returns the keyword of the SQL statement that the user let `node` run.
 fn statement(run: &Timeline, turn: &Interference, node: NodeId) -> Option<&'static str> {
     let Source::Hand(steps, _) = &turn.source else { return None };
     run.branch().world(steps.start - 1).card(node)?.code()?.keyword()
@@ -127,7 +127,7 @@ fn changed_link(instruction: &Instruction) -> Option<(NodeId, NodeId)> {
     }
 }
 
-/// Says a fault that the learner could make, with its length. An envelope that is under way goes by its words.
+/// Describes a fault that the learner could inject, with its duration. Names a message under way by its short label.
 pub fn suggestion(lang: Lang, run: &Timeline, fault: &Interference) -> String {
     let (names, first) = (run.world().names(), &fault.instructions[0]);
     let message = |at: InFlight| {
@@ -152,7 +152,7 @@ pub fn suggestion(lang: Lang, run: &Timeline, fault: &Interference) -> String {
     lasting(lang, what, fault.lasts)
 }
 
-/// Names the crash within a step at which so many of its messages have left: `Crash transfers after writing, before sending`.
+/// Describes a crash during `step`, after `sends` messages were sent: `Crash transfers after writing, before sending`.
 pub fn crash_within(lang: Lang, run: &Timeline, step: usize, sends: u16) -> Option<String> {
     let (record, names) = (run.record(step)?, run.world().names());
     let node = name(&names, record.node?);
@@ -192,7 +192,7 @@ fn envelope(run: &Timeline, it: &Interference, at: InFlight) -> Option<Phrase> {
     )
 }
 
-/// Names a message by its place: `message 1 from worker-a to bank`.
+/// Names a message by its position on its link: `message 1 from worker-a to bank`.
 pub(crate) fn message_phrase(lang: Lang, names: &[String], at: InFlight) -> String {
     let node = |id| name(names, id);
     let words = match at.is_every() {

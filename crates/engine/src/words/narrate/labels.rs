@@ -1,4 +1,4 @@
-//! What protocols say of themselves, in a language.
+//! Renders the phrases that protocols define, in a given language.
 
 use super::units::{quoted, span, subject};
 use crate::kernel::Span;
@@ -20,8 +20,8 @@ fn with(lang: Lang, words: Text, values: &[Phrase], first: Option<&str>) -> Stri
     fill(words.say(lang), &values)
 }
 
-/// What sending a message means, as a clause without its subject: `asks bank whether order 42 is paid`. A text
-/// that says enough is quoted; `answers` tells whether it goes to the node that has just asked.
+/// Describes the sending of a message, as a clause without a subject: `asks bank whether order 42 is paid`. Quotes
+/// `text` if `means` has no words for it. `answers` is whether the message goes to the node that has just asked.
 pub(super) fn send_clause(
     lang: Lang,
     to: &str,
@@ -36,12 +36,12 @@ pub(super) fn send_clause(
     }
 }
 
-/// That a timer has ended.
+/// Returns the clause that reports that a timer fired.
 pub(super) fn fired_clause(lang: Lang, who: &str, timer: &TimerWords) -> String {
     fill(&timer.fired.say(lang).replace("{it}", &subject(lang, who)), &[&timer.of])
 }
 
-/// That a timer was set, as a clause without its subject. `None`: not worth saying.
+/// Returns the clause, without a subject, that reports that a timer was set, or `None` if that is not worth reporting.
 pub(super) fn set_clause(lang: Lang, timer: &TimerWords, after: Span) -> Option<String> {
     let set = timer.set?.say(lang).replace("{after}", &span(lang, after));
     Some(fill(&set, &[&timer.of]))

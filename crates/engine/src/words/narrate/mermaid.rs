@@ -1,6 +1,7 @@
 //! A run as a Mermaid sequence diagram.
 //!
-//! Mermaid's arrows are level, so each stands where its message arrives or is lost. One that was held up says so.
+//! Mermaid's arrows are horizontal, so each is drawn at the step where its message arrives or is lost. The arrow of a
+//! delayed message has a remark.
 
 #[cfg(test)]
 mod tests;
@@ -19,13 +20,13 @@ use crate::words::{Lang, Text};
 use text::{one_line, wrapped};
 
 const MOST_STEPS: usize = 200;
-/// The room for the steps, and for the messages still under way. Mermaid refuses more than 50,000 characters in all.
+/// The size limits for the steps and for the messages still under way. Mermaid accepts at most 50,000 characters.
 const STEP_BYTES: usize = 36_000;
 const FLIGHT_BYTES: usize = 4_000;
-/// A shorter wait gets no note.
+/// The shortest wait before a step that gets a note.
 const LONG_WAIT: Span = Span::s(1);
 
-/// Translucent, for light and dark wikis alike.
+/// The background of a fault. The colours are translucent, so that they suit both light and dark pages.
 const AMBER: &str = "rgba(230, 159, 0, 0.4)";
 const RED: &str = "rgba(213, 40, 0, 0.3)";
 
@@ -37,7 +38,7 @@ const UNDER_WAY: Text = Text::new("(still under way)", "（仍在途中）");
 const LEFT_OUT: Text = Text::new("… steps left out: {} …", "……此处省略 {} 步……");
 const MORE_UNDER_WAY: Text = Text::new("More messages under way: {}", "另有 {} 条消息在途中");
 
-/// Writes the run up to its current step. Without a title, it gets the protocol's.
+/// Renders the run up to its current step as a Mermaid diagram. Uses the protocol's title if `title` is empty.
 pub fn mermaid(lang: Lang, run: &Timeline, title: &str) -> String {
     let sequence = Sequence { lang, run, names: run.world().names(), broken: run.broken() };
     let entry = run.setup().entry;
@@ -57,7 +58,7 @@ pub fn mermaid(lang: Lang, run: &Timeline, title: &str) -> String {
     text + &sequence.flights() + &sequence.note(None, &headline)
 }
 
-/// The order in which the steps of a long run get room.
+/// The priority of a step when a long run must be shortened, highest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Rank {
     Breach,
@@ -81,7 +82,7 @@ impl Sequence<'_> {
         ranked.retain(|(rank, _)| count <= MOST_STEPS || *rank != Rank::Repeat);
         ranked.sort_unstable();
         let (mut steps, mut bytes) = (vec![None; count], 0);
-        // Each step may bring a gap with it.
+        // Reserve room for one “steps left out” note for each step.
         let gap = self.remark(LEFT_OUT, &count.to_string()).len();
         for (_, step) in ranked.into_iter().take(MOST_STEPS) {
             let Some(record) = self.run.record(step) else { continue };

@@ -1,7 +1,7 @@
-//! Sentences about what happens, from the records alone: steps, events, laws, refusals, settings.
+//! Sentences about steps, events, laws, refusals and settings, built from the records alone.
 //!
-//! Nothing here knows a lesson. Names that are not known are said as they are, so that a protocol
-//! that comes later can be told before anybody has written words for it.
+//! Nothing here depends on a lesson. Unknown names are printed unchanged, so that a new protocol can be described
+//! before its texts are written.
 
 mod caption;
 #[cfg(test)]

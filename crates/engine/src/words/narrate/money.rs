@@ -21,8 +21,8 @@ const LEADS: Text =
 const NO_LEADER: Text =
     Text::new("{} of {} replicas up, and no leader", "{}/{} 个副本在运行，没有领导者");
 
-/// `Order 42 charged twice`, and the money that was created or lost. Nothing is said of a payment that nobody has
-/// asked for, unless there is no other.
+/// Summarises the payments and any money created or lost, such as `Order 42 charged twice`. Omits payments that were
+/// never requested, unless there are no others.
 pub fn headline(lang: Lang, arena: &Arena, books: &Books) -> String {
     headline_of_calls(lang, arena, &[], books)
 }
@@ -37,7 +37,7 @@ pub(crate) fn headline_of_calls(
     headline_with(lang, arena, calls, books, &|_| None)
 }
 
-/// `blocked_for` tells for how long a payment was blocked before it came to its end.
+/// Builds the headline. `blocked_for` returns how long a payment was blocked before it finished.
 fn headline_with(
     lang: Lang,
     arena: &Arena,
@@ -60,8 +60,8 @@ fn headline_with(
     parts.join(Text::new("; ", "；").say(lang))
 }
 
-/// The headline, and whether it is bad news. If the payments look fine, it names the law that was broken: `Payment 1
-/// done; old balance in the cache`.
+/// Returns the headline, and whether it is bad news. If the payments look fine, the headline also names a broken law:
+/// `Payment 1 done; old balance in the cache`.
 pub fn news(
     lang: Lang,
     arena: &Arena,
@@ -71,7 +71,7 @@ pub fn news(
     with_breach(lang, arena, headline(lang, arena, books), books, &mut broken.into_iter())
 }
 
-/// Tells the [`news`] of a run at its current step.
+/// Returns the [`news`] of a run at its current step.
 pub fn news_of_run(
     lang: Lang,
     run: &Timeline,
@@ -104,9 +104,9 @@ fn is_begun(payment: &Payment) -> bool {
     payment.settlement != Settlement::NotSubmitted || !payment.bookings.is_empty()
 }
 
-/// Says how a run stands in which nobody has asked for a payment by `step`. `None` if somebody has.
+/// Describes the state of a run in which no payment was requested up to `step`. Returns `None` if one was.
 pub fn without_requests(lang: Lang, run: &Timeline, step: usize, books: &Books) -> Option<String> {
-    // A scheduled job answers nobody, so its order is in no book until it is charged.
+    // A scheduled job has no customer to answer, so its order is not in the books until it is charged.
     let mut events = run.index().events_between(1, step).iter();
     if books.payments.iter().any(is_begun) || events.any(|(_, event)| *event.verb == SUBMITS) {
         return None;
@@ -148,7 +148,7 @@ fn with_breach(
     }
 }
 
-/// `Order 42`
+/// Names a payment, such as `Order 42`.
 pub fn payment_name(lang: Lang, arena: &Arena, payment: &Payment) -> String {
     request_name(lang, arena, &[], payment.id)
 }
@@ -159,12 +159,13 @@ pub fn request_name(lang: Lang, arena: &Arena, calls: &[String], id: PaymentId) 
     call_name(calls, id).cloned().unwrap_or_else(numbered)
 }
 
-/// Whose account it is, as the scoreboard has it.
+/// Returns the label of `owner`'s account on the scoreboard.
 pub fn account_name(lang: Lang, arena: &Arena, owner: &str) -> String {
     arena.account.say(lang).replace("{owner}", owner)
 }
 
-/// Tells whether the books' balances mean anything yet. One that stands for a phone's screen needs a first answer.
+/// Tells whether the balances in the books are meaningful yet. A balance shown on a phone is meaningful only after the
+/// phone's first answer arrives.
 pub fn has_balances(run: &Timeline) -> bool {
     let mut events = run.index().events().iter();
     run.world().score().reads.is_empty()
@@ -172,13 +173,13 @@ pub fn has_balances(run: &Timeline) -> bool {
             .any(|(step, event)| *step as usize <= run.position() && event.verb.name == SEES.name)
 }
 
-/// `charged twice`, and whether that is bad.
+/// Returns a payment's outcome, such as `charged twice`, and whether it is bad.
 pub fn payment_outcome(lang: Lang, arena: &Arena, payment: &Payment) -> (String, bool) {
     let Outcome { text, is_bad } = (arena.outcome)(payment);
     (text.say(lang).replace("{times}", &payment.times().to_string()), is_bad)
 }
 
-/// `once`, `twice`, `3 times`
+/// Formats a count as `once`, `twice`, `3 times` and so on.
 pub fn times(lang: Lang, times: u32) -> String {
     let words = match times {
         0 => Text::new("not at all", "零次"),

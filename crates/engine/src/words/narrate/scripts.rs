@@ -62,7 +62,7 @@ pub fn halt(lang: Lang, names: &[String], halt: &Halt) -> String {
     fill(text, &[&halt.text, &why, &remedy])
 }
 
-/// An expectation that was not met, and what happened instead.
+/// Describes an unmet expectation, and what happened instead.
 pub fn unmet(lang: Lang, unmet: &Unmet) -> String {
     let found = match unmet.found {
         Found::Law(LawReport { law, verdict, broken_at }) => {
@@ -88,7 +88,7 @@ pub fn unmet(lang: Lang, unmet: &Unmet) -> String {
     fill(text.say(lang), &[&unmet.line.to_string(), &unmet.text, &found])
 }
 
-/// Gives a message its capital and its full stop, where it lacks them.
+/// Capitalises a message, and adds a full stop unless it ends with a question mark or a Chinese full stop.
 fn sentence(mut clause: String) -> String {
     if let Some(first) = clause.get_mut(..1) {
         first.make_ascii_uppercase();

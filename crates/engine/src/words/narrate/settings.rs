@@ -5,12 +5,12 @@ use crate::protocols::settings::{Setting, SettingError, Value};
 use crate::text::labelled;
 use crate::words::{Lang, say};
 
-/// `Fencing tokens: off`
+/// Formats a setting with its value, such as `Fencing tokens: off`.
 pub fn setting(lang: Lang, setting: &Setting) -> String {
     labelled(lang, setting.title.say(lang), &value(lang, &setting.value))
 }
 
-/// `delete without checking`, `30 s`, `2`
+/// Formats a setting's value, such as `delete without checking`, `30 s` or `2`.
 pub fn value(lang: Lang, value: &Value) -> String {
     match value {
         Value::Choice(choice) => choice.title.say(lang).into(),

@@ -12,10 +12,9 @@ use crate::protocols::wording::{MessageWords, Subject};
 use crate::text::{fill, labelled};
 use crate::words::{Lang, Text, say};
 
-/// From the record alone:
+/// Describes a step using only its record. For example:
 ///
-/// `worker-a gets “OK” from redis: it now believes it holds the lock. It asks bank whether order
-/// 42 is paid.`
+/// `worker-a gets “OK” from redis: it now believes it holds the lock. It asks bank whether order 42 is paid.`
 pub fn step_sentence(lang: Lang, names: &[String], record: &StepRecord) -> String {
     let cause = cause_clause(lang, names, record);
     let told = events_clause(lang, names, record);
@@ -83,7 +82,7 @@ fn command_clause(lang: Lang, who: &str, command: &str, record: &StepRecord) -> 
     }
 }
 
-/// The events of the step.
+/// Describes the step's events in one clause, or else reports that the step had no effect, if so.
 fn events_clause(lang: Lang, names: &[String], record: &StepRecord) -> Option<String> {
     let it = if speaks_of_another(record) {
         subject(lang, &acting(names, record))
@@ -116,14 +115,14 @@ pub(super) fn event_clauses(
     clauses
 }
 
-/// Whether the cause has another subject than the node that acts, so that "it" would be anybody: "A
-/// customer submits order 42 to gateway", "lock:order:42 expires at redis".
+/// Tells whether the cause's subject is not the acting node, so that "it" would be ambiguous. Examples: "A customer
+/// submits order 42 to gateway", "lock:order:42 expires at redis".
 fn speaks_of_another(record: &StepRecord) -> bool {
     record.command.is_some()
         || record.fired.as_ref().is_some_and(|timer| timer.subject() == Subject::Thing)
 }
 
-/// Worded so when the deleted lock was another worker's.
+/// Returns a remark that names the request's sender, if the step deleted another worker's lock.
 fn whose_lock(lang: Lang, names: &[String], record: &StepRecord, verb: &str) -> Option<String> {
     let from = record.arrived.as_ref()?.at.from;
     let event =
@@ -149,13 +148,13 @@ pub(super) fn ignored_clause(lang: Lang, it: &str, record: &StepRecord) -> Optio
     Some(fill(words.say(lang), &[it]))
 }
 
-/// Whether an event says the same as this message: "gateway asks worker-a to pay order 42".
+/// Tells whether an event already describes this message: "gateway asks worker-a to pay order 42".
 fn is_told(record: &StepRecord, sent: &Sent) -> bool {
     let mut asks = record.events.iter().filter(|event| *event.verb == ASKS);
     asks.any(|event| event.number("node") == Some(sent.at.to.into()))
 }
 
-/// The messages sent and the timers set.
+/// Describes the messages that the step sent, the timers that it set, and any crash in mid-step.
 fn effects_clause(lang: Lang, names: &[String], record: &StepRecord) -> Option<String> {
     let asker = record.arrived.as_ref().map(|arrived| arrived.at.from);
     let sends = record.sent.iter().filter(|sent| !is_told(record, sent)).map(|sent| {

@@ -1,4 +1,5 @@
-//! Every knob, law, verb, refusal and protocol has words in every language, and Chinese is Chinese.
+//! Tests that every setting, law, verb, refusal and protocol has text in every language, with no English in the
+//! Chinese.
 
 use faultline_tiers::sweep;
 
@@ -14,13 +15,13 @@ use crate::protocols::{ARENAS, lock};
 use crate::words::Lang;
 use crate::words::{glossary, not_modelled, unspaced};
 
-/// A text without what is quoted from the wire.
+/// Removes the quoted wire messages from `text`.
 fn unquoted(text: &str) -> String {
     let parts = text.split('“').map(|part| part.rsplit('”').next().unwrap_or(part));
     parts.collect()
 }
 
-/// More Latin words in a row than any name or command has.
+/// Tells whether `text` has three lowercase Latin words in a row, which no name or command has.
 fn has_an_english_sentence(text: &str) -> bool {
     let mut row = 0;
     unquoted(text).split([' ', ',', '.']).any(|word| {
@@ -34,7 +35,7 @@ pub(super) fn is_chinese(text: &str) -> bool {
     text.chars().any(|c| ('\u{4e00}'..='\u{9fff}').contains(&c))
 }
 
-/// Both languages say something, each in its own words.
+/// Asserts that `say` returns well-formed, non-empty text in each of the two languages.
 pub(super) fn both(say: impl Fn(Lang) -> String) {
     let (en, zh) = (say(Lang::En), say(Lang::Zh));
     assert!(!en.is_empty() && !zh.is_empty(), "{en:?} {zh:?}");
@@ -241,10 +242,10 @@ fn sentences(lang: Lang, entry: &'static Entry) -> Vec<String> {
     records.map(|record| step_sentence(lang, &names, &record)).collect()
 }
 
-/// How much of such a run is played: long after its last fault.
+/// The number of steps that `through_every_fault` plays, enough to go well past the last fault.
 const MOST_PLAYED: u32 = 400;
 
-/// A run with every kind of fault, at its end or thereabouts.
+/// Plays a run with every kind of fault, to its end or for `MOST_PLAYED` steps.
 pub(super) fn through_every_fault(setup: Setup) -> Timeline {
     let names = setup.open().names();
     let bank = NodeId(names.len() as u8 - 1);
@@ -269,7 +270,7 @@ pub(super) fn through_every_fault(setup: Setup) -> Timeline {
         rule(53_000, Action::Jump(worker, Jump::Back(Span::s(2))), None),
     ];
     let mut timeline = Timeline::new(setup, rules.to_vec());
-    // Some go round and round.
+    // Limit the steps, because some protocols never become quiet.
     let _ = timeline.play(Until::Steps(MOST_PLAYED));
     timeline
 }
@@ -287,7 +288,7 @@ fn every_step_has_a_sentence() {
     }
 }
 
-/// Nothing is said of a message but what its own definition says.
+/// Checks that a step's sentence describes each message with the words from that message's definition.
 #[test]
 fn a_message_is_told_in_its_own_words() {
     for entry in sweep(catalog::all()) {
@@ -298,7 +299,7 @@ fn a_message_is_told_in_its_own_words() {
             let record = timeline.record(step).expect("it was played");
             let told = Lang::ALL.map(|lang| (lang, step_sentence(lang, &names, &record)));
             let sent = |at| record.sent.iter().any(|sent| sent.at == at);
-            // What an event of the step says already is not said twice.
+            // The sentence omits a message that an event of the step already describes.
             let asks = record.events.iter().any(|event| event.verb.name == "asks");
             let flights = timeline.world().world().network().flights();
             for (_, flight) in flights.filter(|(at, _)| sent(*at) && !asks) {

@@ -1,4 +1,4 @@
-//! Why a rule of a script had no effect, and what would have one.
+//! Explains why a rule of a script had no effect, and what to write instead.
 
 use super::money::times;
 use super::refusals::refusal;
@@ -21,7 +21,7 @@ pub fn undone(lang: Lang, run: &Timeline, undone: &Undone) -> String {
     fill(text.say(lang), &[rule, why_undone(lang, run, undone)])
 }
 
-/// Gives the reason alone, as a clause.
+/// Returns only the reason why a rule had no effect, as a clause.
 pub fn why_undone(lang: Lang, run: &Timeline, undone: &Undone) -> String {
     let Some((step, why)) = undone.refused else {
         return why_not_struck(lang, run, undone).unwrap_or_else(|| why_not_due(lang, run, undone));
@@ -38,7 +38,7 @@ pub fn why_refused(
     instruction: &Instruction,
     why: Refusal,
 ) -> String {
-    // After its first sentence comes advice for somebody who clicks.
+    // Only the first sentence is used. The rest is advice for users of the page.
     let chinese = refusal(Lang::Zh, &run.world().names(), &why);
     let said = say(
         lang,
@@ -65,7 +65,8 @@ pub fn why_refused(
     }
 }
 
-/// Names the step that sends the message for which a rule came too early, and the fault of the link that would meet it.
+/// Describes the later step that sends the message which a rule tried to hit too early. Suggests a link fault that
+/// would hit that message.
 fn sent_later(
     lang: Lang,
     run: &Timeline,
@@ -100,7 +101,7 @@ fn sent_later(
     Some(told + &fill(text.say(lang), &[names.action(&fault)]))
 }
 
-/// Says why an armed crash has not struck. `None` for any other instruction.
+/// Explains why a planned mid-step crash has not happened. Returns `None` if `undone` is not such a crash.
 fn why_not_struck(lang: Lang, run: &Timeline, undone: &Undone) -> Option<String> {
     let Instruction::Do(crash @ Action::CrashSending { node, sends }) = undone.instruction else {
         return None;

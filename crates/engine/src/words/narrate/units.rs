@@ -3,8 +3,7 @@
 use crate::kernel::{NodeId, Rate, Span};
 use crate::words::{Lang, Text, say};
 
-/// A span as people say it: `40 s`, `1.5 s`, `5 ms`. Rounded: a message under way for 7.313 ms has
-/// 7.3 ms to go.
+/// Formats a duration, such as `40 s`, `1.5 s` or `5 ms`. The value is rounded: 7.313 ms becomes `7.3 ms`.
 pub fn span(lang: Lang, span: Span) -> String {
     let us = span.as_us();
     let minutes = us / 60_000_000;
@@ -31,8 +30,7 @@ pub fn span(lang: Lang, span: Span) -> String {
     format!("{number} {}", Text::new(en, zh).say(lang))
 }
 
-/// `us` in units of `unit · 10^places` microseconds, rounded to `places` decimals, without trailing
-/// zeros.
+/// Formats `us` in units of `unit · 10^places` microseconds, rounded to `places` decimals, without trailing zeros.
 fn decimal(us: u64, unit: u64, places: u32) -> String {
     let rounded = (us + unit / 2) / unit;
     let scale = 10u64.pow(places);
@@ -44,7 +42,7 @@ fn decimal(us: u64, unit: u64, places: u32) -> String {
     format!("{whole}.{}", digits.trim_end_matches('0'))
 }
 
-/// `2`, `0.5`
+/// Formats a clock rate as a factor, such as `2` or `0.5`.
 pub(super) fn factor(rate: Rate) -> String {
     let permille = u64::from(rate.as_permille());
     decimal(permille, 1, 3)
@@ -54,7 +52,7 @@ pub(super) fn name(names: &[String], id: NodeId) -> String {
     names.get(id.index()).cloned().unwrap_or_else(|| id.to_string())
 }
 
-/// Places count from 0, people from 1.
+/// Formats a zero-based index as a number counted from 1.
 pub(super) fn ordinal(place: impl Into<u32>) -> String {
     (place.into() + 1).to_string()
 }
@@ -63,7 +61,7 @@ pub(super) fn quoted(text: &str) -> String {
     format!("“{text}”")
 }
 
-/// `a, b and c`
+/// Joins items into a list, such as `a, b and c`.
 pub fn list(lang: Lang, things: &[String]) -> String {
     let [comma, and] =
         [Text::new(", ", "、"), Text::new(" and ", " 和 ")].map(|sign| sign.say(lang));
@@ -78,7 +76,7 @@ pub(super) fn sentence(lang: Lang, clause: &str) -> String {
     say(lang, "{}.", "{}。", &[clause])
 }
 
-/// In Chinese a space separates a Latin name from what follows.
+/// Formats a name as the subject of a clause. In Chinese, a space separates a Latin name from what follows.
 pub(super) fn subject(lang: Lang, name: &str) -> String {
     say(lang, "{}", "{} ", &[name])
 }

@@ -50,7 +50,7 @@ fn turns_cures_off(survey: &SearchPlan, finding: &Finding) -> bool {
         && mistakes(finding.part.from.setup()) > mistakes(survey.from.setup())
 }
 
-/// `Not safe: “An order is charged once” breaks with 1 pause.`
+/// Returns the verdict for a breach, such as `Not safe: “An order is charged once” breaks with 1 pause.`
 pub(crate) fn broken(lang: Lang, finding: &Finding, law: Law) -> String {
     let words = if finding.costs_only_time(law) {
         ALONE
@@ -60,7 +60,7 @@ pub(crate) fn broken(lang: Lang, finding: &Finding, law: Law) -> String {
     fill(words.say(lang), &[breach(lang, finding, law)])
 }
 
-/// Gives the verdict of a survey without a breach. `holds` words what is known within some bounds.
+/// Returns the verdict of a survey that found no breach. `holds` describes what is proved within the given bounds.
 pub(crate) fn unbroken(
     lang: Lang,
     survey: &SearchPlan,
@@ -107,7 +107,7 @@ pub(crate) fn unbroken(
     }
 }
 
-/// Adds to a verdict the number of runs that it says nothing about.
+/// Appends to `verdict` the number of runs that limits cut off, if there are any.
 pub(crate) fn with_cut_off(lang: Lang, survey: &SearchPlan, verdict: String) -> String {
     let held =
         survey.findings.iter().filter(|it| it.decides() && it.answer.outcome == Outcome::Holds);
@@ -123,13 +123,13 @@ pub(crate) fn with_cut_off(lang: Lang, survey: &SearchPlan, verdict: String) -> 
 const ALONE: Text = Text::new("{}.", "{}。");
 const BUT: Text = Text::new("{}, but {}.", "{}，但{}。");
 
-/// Returns a listed mistake that is set and breaks a law, although the survey has not found how.
+/// Returns a mistake in the setup that is known to break a law, if the survey found no breach.
 pub fn unshown_mistake(survey: &SearchPlan) -> Option<Mistake> {
     Mistake::all_in(survey.from.setup())
         .find(|it| it.breaks_a_law && survey.breaches().next().is_none())
 }
 
-/// `“fencing off” is a known mistake`
+/// Returns a clause such as `“fencing off” is a known mistake`.
 fn is_known(lang: Lang, mistake: Mistake) -> String {
     let Some(setting) = mistake.setting else {
         return Text::new("this protocol has a known flaw", "这个协议有已知的缺陷")
@@ -142,7 +142,7 @@ fn is_known(lang: Lang, mistake: Mistake) -> String {
     )
 }
 
-/// `The money is safe under 1 fault`, or the same of the laws that were named.
+/// Describes what holds within `bounds`: `The money is safe under 1 fault`, or a similar clause about the checked laws.
 fn holds(lang: Lang, survey: &SearchPlan, bounds: &Bounds) -> String {
     let (asked, under) = (&survey.question.laws, under(lang, survey, bounds));
     let all = survey.from.world().laws();
@@ -162,13 +162,13 @@ fn holds(lang: Lang, survey: &SearchPlan, bounds: &Bounds) -> String {
     }
 }
 
-/// `“An order is charged once” breaks with 1 pause`
+/// Describes a breach, such as `“An order is charged once” breaks with 1 pause`.
 fn breach(lang: Lang, finding: &Finding, law: Law) -> String {
     let words = Text::new("{} breaks {}", "{}{}被违反");
     fill(words.say(lang), &[quoted(lang, law.title.say(lang)), with(lang, finding)])
 }
 
-/// Says what a breach takes: `with 1 pause`.
+/// Describes the faults and conditions that a breach needs, such as `with 1 pause`.
 pub(crate) fn with(lang: Lang, finding: &Finding) -> String {
     let used = finding.found().map_or(Faults::NONE, |found| found.faults);
     let words = match (finding.part.purpose, &finding.part.question.bounds.way, used) {
@@ -209,14 +209,14 @@ pub(crate) fn with(lang: Lang, finding: &Finding) -> String {
                 &[takes, settings()],
             );
         }
-        // A search from the start has only the first request behind it.
+        // A search from the start begins after just one step, the first request.
         _ if from.len() > 1 => Text::new("{} after the first steps", "在已有步骤之后，{}"),
         _ => return takes,
     };
     fill(when.say(lang), &[takes])
 }
 
-/// Says whose outage loses money for good, and what holds all the same.
+/// Describes how an outage of `node` loses money permanently, and that the other laws still hold.
 fn loses(lang: Lang, survey: &SearchPlan, node: NodeId, finding: &Finding) -> String {
     let words = Text::new(
         "Money can be lost for good: 1 crash of {} (down for {}) uses up every retry.",
@@ -231,7 +231,7 @@ fn loses(lang: Lang, survey: &SearchPlan, node: NodeId, finding: &Finding) -> St
     fill(words.say(lang), &[lost, under(lang, survey, &survey.question.bounds)])
 }
 
-/// `1 crash of the coordinator blocks the transfer`
+/// Describes how a crash of `node` blocks a payment, such as `1 crash of the coordinator (…) blocks the transfer`.
 fn blocks(lang: Lang, survey: &SearchPlan, node: NodeId, finding: &Finding) -> String {
     let payment =
         survey.from.setup().entry.arena.payment.say(lang).replace(" {id}", "").to_lowercase();
@@ -318,7 +318,7 @@ pub(crate) fn under(lang: Lang, survey: &SearchPlan, bounds: &Bounds) -> String 
     )
 }
 
-/// `1 run`, `1,200 runs`
+/// Formats a number of runs, such as `1 run` or `1,200 runs`.
 pub fn counted_runs(lang: Lang, runs: u64) -> String {
     let words = if runs == 1 {
         Text::new("{} run", "{} 次运行")
@@ -328,7 +328,7 @@ pub fn counted_runs(lang: Lang, runs: u64) -> String {
     fill(words.say(lang), &[with_commas(runs)])
 }
 
-/// Says what came of random runs: the last of them has broken `law`, or none has broken any.
+/// Summarises random runs. `law` is the law that the last run broke, or `None` if no run broke a law.
 pub fn random_headline(lang: Lang, runs: u64, law: Option<Law>) -> String {
     if law == Some(Law::EVERY_LINE_IS_SIMULATED) {
         let words = Text::new(

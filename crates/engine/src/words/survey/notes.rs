@@ -69,7 +69,7 @@ pub(crate) fn counts(lang: Lang, survey: &SearchPlan) -> Vec<String> {
     counts
 }
 
-/// Explains each listed mistake of a setup, for an answer that has not shown it.
+/// Explains each known mistake in `setup`, for use when the search has not exposed it.
 pub fn known_mistakes(lang: Lang, setup: &Setup) -> Vec<String> {
     let explain = |mistake: Mistake| match mistake.setting {
         Some(setting @ Setting { value: Value::Choice(choice), .. }) => {
@@ -95,7 +95,7 @@ pub fn known_mistakes(lang: Lang, setup: &Setup) -> Vec<String> {
     Mistake::all_in(setup).map(explain).collect()
 }
 
-/// Says which workload the search took by itself, or else what the listed mistakes in the settings do.
+/// Describes the workload that the search chose to expose a mistake. Without a breach, explains the known mistakes.
 fn mistakes(lang: Lang, survey: &SearchPlan) -> Vec<String> {
     let Some((finding, _)) = survey.breaches().next() else {
         return known_mistakes(lang, survey.from.setup());
@@ -118,7 +118,7 @@ fn mistakes(lang: Lang, survey: &SearchPlan) -> Vec<String> {
     vec![fill(words.say(lang), &[is_known(lang, mistake), took.join(sep(lang))])]
 }
 
-/// Explains the laws that are undecided because their search, after a breach, has used up its share.
+/// Explains that some laws are undecided because the short search that follows a breach reached its state limit.
 fn cut_short(lang: Lang, survey: &SearchPlan) -> Option<String> {
     let short = survey.findings.iter().filter(|finding| {
         finding.part.purpose == Purpose::Rest
@@ -133,7 +133,7 @@ fn cut_short(lang: Lang, survey: &SearchPlan) -> Option<String> {
     is_open.then(|| words.say(lang).to_owned())
 }
 
-/// Counts the runs that each limit cut off in several searches, and names the lowest value that it had.
+/// Reports, for each limit, how many runs it cut off over all searches, and the lowest value at which it did so.
 fn cut_off(lang: Lang, all: Vec<CutOff>) -> impl Iterator<Item = String> {
     let crowded = Text::new(
         "Not followed to the end: {} in which the messages under way exceeded {}.",
@@ -154,7 +154,7 @@ fn cut_off(lang: Lang, all: Vec<CutOff>) -> impl Iterator<Item = String> {
     })
 }
 
-/// States the assumption that faults end, and warns where the customer's patience is short beside the time-outs.
+/// States the assumption that faults end, and warns if the customer gives up too early compared with the time-outs.
 fn deadline(lang: Lang, survey: &SearchPlan) -> Vec<String> {
     let Some(deadline) = survey.deadline() else { return Vec::new() };
     let assumed = Text::new(

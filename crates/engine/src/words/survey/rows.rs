@@ -14,7 +14,7 @@ pub enum Standing {
     Broken,
     /// A crash that the protocol does not claim to survive leaves a payment open.
     Blocked,
-    /// After such a crash everybody gives up on a customer who has paid, so a restart does not help.
+    /// After a crash, all retries for a customer who has paid are used up, so a restart does not help.
     Lost,
     Undecided,
 }
@@ -51,7 +51,7 @@ impl Row<'_> {
         Row { law, standing, faults, otherwise: Vec::new(), shown_by: None }
     }
 
-    /// Says its standing as a clause, for a row that has a worse one.
+    /// Formats this row's status as a clause, to be added to a row with a worse status.
     fn as_clause(&self, lang: Lang) -> String {
         let words = match self.standing {
             Standing::Holds => Text::new("otherwise it holds {}", "除此之外，{}成立"),
@@ -107,7 +107,8 @@ fn row(lang: Lang, survey: &SearchPlan, law: Law) -> Row<'_> {
     }
 }
 
-/// Adds to a law's row the crashes that were tried alone. They change its standing where they change the headline.
+/// Adds the results of the single-crash searches to a law's row. They change the row's status only if they also change
+/// the headline.
 fn with_outages<'s>(lang: Lang, survey: &'s SearchPlan, mut row: Row<'s>) -> Row<'s> {
     let is_broken = row.standing == Standing::Broken;
     for standing in [Standing::Holds, Standing::Blocked, Standing::Lost] {
@@ -134,7 +135,7 @@ fn with_outages<'s>(lang: Lang, survey: &'s SearchPlan, mut row: Row<'s>) -> Row
     row
 }
 
-/// Names the crashes that leave a law in a standing, and returns the search that shows it best.
+/// Describes the crashes that give `law` the status `standing`, and returns the search that shows this best.
 fn outage(
     lang: Lang,
     survey: &SearchPlan,

@@ -4,20 +4,20 @@ mod labels;
 
 use super::Lang;
 
-/// Every label of the page. A sentence with numbers in it is a function of them.
+/// All labels of the page. A label that contains values is a function of those values.
 #[derive(Debug)]
 pub struct Ui {
-    /// What the page is, in a sentence.
+    /// The page's tagline.
     pub lead: &'static str,
     pub tools: &'static str,
-    /// From the damage to its explanation.
+    /// The label of the button that leads from the damage to its explanation.
     pub how: &'static str,
     pub lessons: &'static str,
     pub more_lessons: &'static str,
-    /// Of a lesson.
+    /// The label of a completed lesson.
     pub done: &'static str,
     pub minutes: fn(usize) -> String,
-    /// Where no lesson is open.
+    /// The hint in the Playground's list of faults while the user has made none.
     pub opening_more: &'static str,
     pub settings: &'static str,
     pub script: &'static str,
@@ -56,7 +56,7 @@ pub struct Ui {
     pub why: &'static str,
     pub history: &'static str,
     pub lab_waits: &'static str,
-    /// What comes of other values of the run's numbers.
+    /// The label of the tool that tries other values for the run's numbers.
     pub what_if: &'static str,
     pub find_break: &'static str,
     pub try_prove: &'static str,
@@ -64,17 +64,17 @@ pub struct Ui {
     pub challenge: &'static str,
     pub challenge_take: &'static str,
     pub challenge_again: &'static str,
-    /// What is to happen: `order charged twice`.
+    /// The goal of a challenge. Takes the breach to cause, such as `order charged twice`.
     pub challenge_goal: fn(&str) -> String,
     pub faults_used: &'static str,
     pub par: &'static str,
-    /// Won with so many faults; how many are needed is not known.
+    /// The message for a win when the minimum number of faults is unknown. Takes the breach and the faults used.
     pub challenge_won: fn(&str, u32) -> String,
-    /// Won with as few faults as possible.
+    /// The message for a win with the minimum number of faults.
     pub challenge_won_par: fn(u32) -> String,
-    /// Won with so many faults, though so many are enough.
+    /// The message for a win with more faults than necessary. Takes the number used and the minimum.
     pub challenge_won_over: fn(u32, u32) -> String,
-    /// The laboratory could not be loaded, or crashed.
+    /// The error shown when the laboratory fails to load or crashes.
     pub no_lab: &'static str,
     pub every_protocol: &'static str,
     pub breaks: &'static str,
@@ -99,7 +99,7 @@ pub struct Ui {
     pub no_source: &'static str,
     pub show_source: &'static str,
     pub no_rule: &'static str,
-    /// A row that the last step removed.
+    /// The label of a row that the last step removed.
     pub gone: &'static str,
     pub steps: &'static str,
     pub before_first: &'static str,
@@ -136,7 +136,7 @@ pub struct Ui {
     pub next: &'static str,
     pub previous: &'static str,
     pub predict: &'static str,
-    /// Where a slide clicker stops.
+    /// The notice shown when a slide clicker stops at an unanswered question.
     pub asking: &'static str,
     pub right: &'static str,
     pub not_quite: &'static str,
@@ -170,17 +170,17 @@ pub struct Ui {
     pub range: fn(&str, &str) -> String,
     pub line_column: fn(usize, usize) -> String,
     pub refused: fn(&str) -> String,
-    /// How many parts of the old run no longer apply, and the first of them.
+    /// The notice about faults of the old run that no longer apply. Takes their number and the first of them.
     pub lapsed: fn(usize, &str) -> String,
     pub you_said: fn(&str) -> String,
     pub beat: fn(usize, usize) -> String,
     pub rule_at: fn(&str, usize) -> String,
-    /// Keys and what they do.
+    /// The keyboard shortcuts, each with its description.
     pub key_list: &'static [(&'static str, &'static str)],
 }
 
 impl Ui {
-    /// The labels of a language.
+    /// Returns the labels in `lang`.
     pub fn of(lang: Lang) -> &'static Ui {
         &labels::LABELS[lang as usize]
     }

@@ -20,7 +20,8 @@ pub(crate) fn elsewhere(status: u16) -> Event<'static> {
     }
 }
 
-/// Puts the bank's answer into the form of its request. `None`: the key belongs to another payment.
+/// Converts the bank's answer to the event that `api` expects. An `answer` of `None` means that the idempotency key
+/// belongs to another payment.
 pub(crate) fn from_bank(answer: Option<Answer>, api: Api) -> Event<'static> {
     let charged =
         |word| format!(r#"{{"id": "ch_1", "object": "charge", "paid": true, "status": "{word}"}}"#);

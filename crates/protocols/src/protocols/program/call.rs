@@ -1,8 +1,8 @@
 //! The calls of a program, as the simulation understands them. Three engines make the same ones: our interpreter
 //! (`python/modules/`), a real CPython (`python/cpython/`), and a recording of its calls.
 //!
-//! Most calls are answered at once. `wait` and `order` take time: each of their arguments is a list that starts or stops
-//! something on a `Channel`, and their reply is the first `Event` on any channel.
+//! Most calls are answered at once. `wait` and `order` take time: each of their arguments is a list that starts or
+//! stops something on a `Channel`, and their reply is the first `Event` on any channel.
 
 #[allow(deprecated)]
 pub use super::compat::{Call, exception, from_redis, nothing, text};
@@ -12,12 +12,12 @@ use crate::ledger::PaymentId;
 use crate::python::{Data, Reply};
 use crate::services::redis;
 
-/// One of a worker's connections or sleepers. It has at most one request and one timer.
+/// The index of one of a worker's connections or concurrent sleeps. A channel has at most one request and one timer.
 pub(crate) type Channel = u8;
 
 const CHANNELS: i64 = 16;
 
-/// The call at which a program stands, as a worker answers it.
+/// The call at which a program is paused, which the worker must answer.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Need {
     Now,
@@ -37,7 +37,7 @@ pub(crate) enum Need {
 /// A request or timer that a program begins on a channel before it waits.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Start {
-    /// Commands that travel together.
+    /// Redis commands that are sent in one message.
     Redis {
         address: String,
         db: u8,
@@ -55,20 +55,20 @@ pub(crate) enum Start {
 pub(crate) struct BankRequest {
     pub order: Order,
     pub token: Option<u64>,
-    /// `None`: it only asks whether the order is paid.
+    /// The charge to make, or `None` if the request only asks whether the order is paid.
     pub charge: Option<Charge>,
     pub api: Api,
-    /// Empty for the module `bank`.
+    /// The host of the request's URL, or an empty string for the module `bank`.
     pub host: String,
 }
 
 /// The way in which a request names its order.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Order {
-    /// Not at all: it is the one that the program works on.
+    /// The request names no order, so it refers to the one that the program is working on.
     Current,
     Number(PaymentId),
-    /// By a name with several numbers, such as `EU1-42`.
+    /// The request uses a name with several numbers, such as `EU1-42`.
     Among(Vec<PaymentId>),
 }
 
@@ -89,7 +89,8 @@ impl Order {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Charge {
     pub key: Option<String>,
-    /// A hash of what must be the same whenever the key is used again. `None`: the bank does not compare.
+    /// A hash of the parameters that must match whenever the key is reused, or `None` if the bank does not compare
+    /// them.
     pub terms: Option<u64>,
 }
 
@@ -103,14 +104,14 @@ pub(crate) enum Api {
     Stripe,
 }
 
-/// The end of the wait on a channel.
+/// An event that ends the wait on a channel.
 pub(crate) enum Event<'e> {
     Timeout,
     Reset,
     Redis(&'e [redis::Reply]),
     Http(u16, String),
     Bank(Data),
-    /// The class of the module `bank`'s exception, and its text.
+    /// An exception from the module `bank`: its class and its message.
     Refused(&'static str, String),
 }
 

@@ -15,22 +15,22 @@ use crate::protocols::lock::ledger::{Answer, Fence};
 use crate::python::{Data, Reply};
 use crate::services::redis;
 
-/// The most calls in a row that a walk answers by itself.
+/// The maximum number of consecutive calls that `Program::after` answers by itself.
 const MOST_SKIPPED: usize = 200;
 
-/// The call at which a program stands.
+/// The call at which a program is paused.
 #[derive(Clone, Debug, PartialEq)]
 #[deprecated(note = "use `python::run`, which returns a `python::Call`")]
 pub enum Call {
     Redis(redis::Request),
     IsPaid {
-        /// `None`: the one that the program works on.
+        /// The order to look up, or `None` for the one that the program is working on.
         order: Option<PaymentId>,
         token: Option<u64>,
     },
     Charge {
         order: Option<PaymentId>,
-        /// `None`: a new one for this request.
+        /// The idempotency key, or `None` to generate a new key for this request.
         key: Option<String>,
         token: Option<u64>,
     },
@@ -72,8 +72,8 @@ pub fn from_redis(reply: &redis::Reply) -> Reply {
 impl Program {
     /// Answers the [`Call`] at a place, and runs the program up to its next one.
     ///
-    /// Random numbers are 0.5, the process number is 1, and notices succeed. A program that needs something for which there is
-    /// no `Call`, such as a pipeline, ends with [`Ending::Raised`].
+    /// Random numbers are 0.5, the process number is 1, and notices succeed. A program that needs something for which
+    /// there is no `Call`, such as a pipeline, ends with [`Ending::Raised`].
     #[deprecated(note = "use `python::run`, or play a script of `lock/python`")]
     pub fn after(&self, place: &Place, reply: Reply) -> Next {
         let known = lock(&self.places).get(&place.state).cloned();
@@ -102,7 +102,7 @@ impl Program {
     }
 }
 
-/// Returns the one thing that a program waits for.
+/// Returns the request or sleep that a program waits for, or `None` unless there is exactly one.
 fn request(place: &Place) -> Option<&(u8, Start)> {
     let mut all =
         place.starts.iter().filter(|it| !matches!(it.1, Start::Timeout(_) | Start::Close));
@@ -183,7 +183,7 @@ fn translate(place: &Place, reply: Reply) -> Reply {
     event.on(*channel)
 }
 
-/// Tells whether a program was run before there was an interpreter.
+/// Tells whether a program was run before its interpreter had been loaded.
 #[deprecated(note = "ask `can_run` before running a program")]
 pub fn is_awaited() -> bool {
     super::awaited().is_some()

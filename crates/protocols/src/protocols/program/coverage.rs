@@ -1,4 +1,5 @@
-//! The record of what a program did in the runs of a search. That every law holds says nothing of a line that never ran.
+//! The record of what a program did in the runs of a search. A passing search proves nothing about a line that never
+//! ran.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,20 +15,20 @@ pub struct Coverage {
     /// The first lines of all statements.
     lines: BTreeSet<u32>,
     ran: BTreeSet<u32>,
-    /// The classes of the exceptions that left `pay`, with their lines.
+    /// The classes of the exceptions that `pay` did not catch, with their lines.
     pub raised: BTreeMap<String, BTreeSet<u32>>,
     pub uses_http: bool,
     pub uses_random: bool,
     pub uses_clock: bool,
-    /// Whether a worker's random values have come again.
+    /// Whether a worker's random values have started to repeat.
     pub repeats_draws: bool,
-    /// The environment variables that it has looked for. None is set.
+    /// The environment variables that the program looked up. None of them is set.
     pub unset: BTreeSet<String>,
-    /// The first key of each order.
+    /// The first idempotency key sent for each order.
     pub keys: Vec<SentKey>,
-    /// The terms of each charge, by a hash of its order and key.
+    /// The parameter hash of each charge, keyed by a hash of its order and idempotency key.
     terms: LiteMap<u64, u64>,
-    /// A line that has sent an order's key with other terms than before, in this run or in another.
+    /// The first line that reused an order's idempotency key with different parameters, in any run.
     pub changes_terms: Option<u32>,
 }
 
@@ -39,12 +40,12 @@ pub struct SentKey {
     pub text: String,
 }
 
-/// The lines that an engine reports with a call.
+/// The coverage data that an interpreter reports with a call.
 #[derive(Debug, Default)]
 pub struct Lines {
-    /// Since the last reply.
+    /// The lines that ran since the last reply.
     ran: Vec<u32>,
-    /// All statements, if the program was loaded since the last reply.
+    /// The lines of all statements, if the program was loaded since the last reply.
     all: Vec<u32>,
     /// The environment variables that were looked for since the last reply.
     unset: Vec<String>,

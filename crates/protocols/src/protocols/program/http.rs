@@ -1,6 +1,6 @@
-//! The meaning of a program's HTTP request: a charge, a question to the bank, or a message to somebody else.
+//! Classifies a program's HTTP request as a charge, a query to the bank, or a notice to another service.
 //!
-//! A request that fits none of these is a gap. To take it for harmless could hide a second charge.
+//! Any other request is a gap (not simulated). Treating it as harmless could hide a second charge.
 
 use serde_json::Value;
 use xxhash_rust::xxh3::xxh3_64;
@@ -8,7 +8,7 @@ use xxhash_rust::xxh3::xxh3_64;
 use super::call::{Api, BankRequest, Charge, Order, Start};
 use crate::ledger::PaymentId;
 
-/// Ends of paths that charge. Names are compared without case, `-` and `_`.
+/// The last path segments that mark a charge. Comparison ignores case, `-` and `_`.
 const CHARGES: &[&str] = &["charge", "charges", "pay", "payment", "payments", "paymentintents"];
 const ORDERS: &[&str] = &["order", "orders"];
 
@@ -40,7 +40,7 @@ const TOKENS: &[&str] = &["fencingtoken", "xfencingtoken", "fence"];
 struct Fields(Vec<(String, String)>);
 
 impl Fields {
-    /// `metadata[order_id]` counts as `orderid`.
+    /// Adds a field under its normalised name: `metadata[order_id]` becomes `orderid`.
     fn add(&mut self, name: &str, value: &str) {
         let name = name.trim_end_matches(']').rsplit('[').next().unwrap_or_default();
         self.0.push((plain(name), value.trim().into()));
@@ -113,7 +113,7 @@ pub(super) fn route(
     let is_stripe = host.ends_with("stripe.com");
     let charges = path.last().is_some_and(|it| is_among(CHARGES, it));
     let has_bystander = names_bystander(&host) || path.iter().any(names_bystander);
-    // `/webhooks/payments` and `/charge-with-receipt` may be either.
+    // `/webhooks/payments` and `/charge-with-receipt` may be either a charge or a notice.
     let may_charge = path.last().is_some_and(|it| it.contains("charge") || it.contains("pay"));
     let is_notice = has_bystander && !may_charge;
     let noun = path.iter().rposition(|it| is_among(ORDERS, it) || is_among(CHARGES, it));
@@ -166,7 +166,7 @@ pub(super) fn route(
     Ok(Start::Bank(BankRequest { order, token, charge, api, host }))
 }
 
-/// Reads `42`, `order-42`, `ORD00042` or `EU1-42`.
+/// Parses an order's name, such as `42`, `order-42`, `ORD00042` or `EU1-42`.
 fn order_in(name: &str) -> Result<Order, String> {
     let numbers = name.split(|c: char| !c.is_ascii_digit()).filter(|it| !it.is_empty());
     match &numbers.map(|it| it.parse().ok().map(PaymentId)).collect::<Vec<_>>()[..] {

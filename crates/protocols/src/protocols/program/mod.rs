@@ -1,10 +1,10 @@
-//! Somebody's own program, as part of a run.
+//! The user's program, as part of a run.
 //!
-//! A worker remembers only its [`Place`] in the program. A place remembers where each reply led, so a search
-//! interprets a few hundred steps and looks up the rest.
+//! A worker stores only its [`Place`] in the program. A place caches where each reply led, so a search interprets a few
+//! hundred steps and looks up the rest.
 //!
-//! A real Python is found by the program's text, in one global. Scripts are printed and read again, and a [`Program`]
-//! that owned its engine would lose it.
+//! A real Python interpreter is kept in a global, and matched by the program's text. A [`Program`] cannot own it,
+//! because it would be lost when a script is printed and parsed again.
 
 pub(crate) mod answers;
 pub mod call;
@@ -34,15 +34,15 @@ pub use coverage::{Coverage, Lines};
 pub use lua::{Server as LuaServer, connect_runner as connect_lua_runner};
 use recording::Recording;
 
-/// None while it has not been loaded.
+/// A function that runs a program with the given replies. It returns `None` until the interpreter is loaded.
 type Interpreter = fn(&str, &[Reply]) -> Option<Paused>;
 
-/// Natively it is part of this program. A browser loads it only for those who bring a program.
+/// The Python interpreter. Native builds link it in; a browser loads it only when the user supplies a program.
 static INTERPRETER: OnceLock<Interpreter> = OnceLock::new();
-/// By [`Language`].
+/// Whether a program is waiting for its interpreter to load, indexed by [`Language`].
 static AWAITED: [AtomicBool; 2] = [AtomicBool::new(false), AtomicBool::new(false)];
 
-/// The language of a program that somebody brings. A browser loads the code for each when it is needed.
+/// The language of a user's program. A browser loads the interpreter for each language on demand.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[doc(hidden)]
 pub enum Language {
@@ -59,13 +59,13 @@ impl Language {
     }
 }
 
-/// `scripts` runs those in Lua that programs send to Redis.
+/// Installs the Python interpreter, and the interpreter for the Lua scripts that programs send to Redis.
 pub fn connect(interpreter: Interpreter, scripts: lua::Interpreter) {
     let _ = INTERPRETER.set(interpreter);
     lua::connect(scripts);
 }
 
-/// Returns the language of a program that was run before its code had been loaded.
+/// Returns the language of a program that was run before its interpreter had been loaded.
 #[doc(hidden)]
 pub fn awaited() -> Option<Language> {
     let mut all = [Language::Python, Language::Sql].into_iter();
@@ -94,7 +94,7 @@ fn run(text: &str, replies: &[Reply]) -> Option<Paused> {
 pub trait RealPython: Send + Sync {
     fn run(&self, replies: &[Reply]) -> Paused;
 
-    /// Names itself and the libraries of the program.
+    /// Returns the versions of this Python and of the program's libraries.
     fn versions(&self) -> String;
 }
 
@@ -114,7 +114,7 @@ const CLOCKS: [&str; 6] = ["now", "utcnow", "today", "uuid1", "uuid7", "time_ns"
 /// The order with which a program is tried first.
 const FIRST_ORDER: i64 = 42;
 
-/// How a worker tells the gateway that `pay` returned `False`.
+/// The message with which a worker tells the gateway that `pay` returned `False`.
 pub const NOT_PAID: &str = "409 not paid";
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -124,29 +124,29 @@ pub enum Ending {
     Raised { error: String, line: u32 },
 }
 
-/// Where a reply leads.
+/// The result of giving a reply to a paused program.
 #[derive(Clone)]
 pub struct Next {
     pub place: Arc<Place>,
-    /// If the reply ended the work on an order.
+    /// The outcome of `pay`, if the reply ended the work on an order.
     pub ended: Option<Ending>,
 }
 
 pub struct Place {
-    /// Equal if the program goes on alike.
+    /// A hash of the program's state. Places with equal hashes behave the same from here on.
     state: u128,
-    /// The call for a walk with [`Program::after`]. Only the places of such a walk have it.
+    /// The pending call. It is valid only in places that [`Program::after`] takes and returns.
     #[allow(deprecated)]
     #[deprecated(note = "use `python::Paused::call`")]
     pub call: Call,
     pub(crate) need: Need,
     /// The requests and timers that the program begins before it waits.
     pub(crate) starts: Vec<(Channel, Start)>,
-    /// Of the program; 0 if it waits for an order.
+    /// The line that the program is paused at, or 0 between orders.
     pub line: u32,
-    /// Names and values, for people.
+    /// The variables' names and values, for display.
     pub variables: Vec<(String, String)>,
-    /// Those that lead here, from the start.
+    /// The replies that lead from the program's start to this place.
     replies: Vec<Reply>,
     next: Mutex<HashMap<Reply, (Next, Lines)>>,
 }
@@ -194,7 +194,7 @@ impl fmt::Debug for Program {
 }
 
 impl Program {
-    /// The program with this text. The last one is kept: a script is read again and again.
+    /// Returns the program with this text. Caches the most recent program, because a script is parsed many times.
     pub fn of(text: &str) -> Arc<Program> {
         static LAST: Mutex<Option<Arc<Program>>> = Mutex::new(None);
         let mut last = lock(&LAST);
@@ -204,7 +204,7 @@ impl Program {
         program
     }
 
-    /// Makes a program that remembers no step yet.
+    /// Creates a program with an empty cache of steps.
     #[doc(hidden)]
     pub fn anew(text: &str) -> Arc<Program> {
         Arc::new(Program {
@@ -254,7 +254,7 @@ impl Program {
         lock(&self.coverage).note_key(order, line, key, terms);
     }
 
-    /// Tells, without running it, whether the program may have a request that the module `bank` does not send.
+    /// Guesses, without running the program, whether it sends HTTP requests other than through the module `bank`.
     #[doc(hidden)]
     pub fn may_use_http(&self) -> bool {
         self.versions().is_some() || self.source().contains("requests")
@@ -270,8 +270,8 @@ impl Program {
         at.and_then(|at| self.text.lines().nth(at)).map_or("", str::trim)
     }
 
-    /// Whether it may read the time of day. Only then do runs differ by when something happens. A program that reads
-    /// it although its text does not look so needs the setting `time-of-day`.
+    /// Guesses from its source whether the program reads the time of day. Only then does timing make runs differ. If
+    /// the guess misses a read, the program needs the setting `time-of-day`.
     pub fn reads_clock(&self) -> bool {
         let code = self.source().lines().filter(|line| !line.trim_start().starts_with('#'));
         code.map(str::trim).filter(|line| *line != "import time").any(|line| {
@@ -283,7 +283,8 @@ impl Program {
         })
     }
 
-    /// Why it cannot even begin, after the line: it is no Python, imports what there is not, or has no `pay`.
+    /// Returns the line and the error that prevent the program from starting: invalid syntax, an unknown import, or a
+    /// missing `pay`.
     pub fn trouble(&self) -> Option<(u32, String)> {
         let Paused { call, ended, .. } = self.paused(&[Reply::Value(Data::Int(FIRST_ORDER))])?;
         match ended? {
@@ -294,7 +295,7 @@ impl Program {
         }
     }
 
-    /// A process that has started. It loads the program with its first order.
+    /// Returns the place of a newly started process, which loads the program when its first order arrives.
     pub fn start(&self) -> Arc<Place> {
         Arc::clone(self.start.get_or_init(|| {
             let start = Place {
@@ -312,7 +313,7 @@ impl Program {
         }))
     }
 
-    /// Answers what a program needs at a place.
+    /// Gives `reply` to the program paused at `place`, and runs it to its next call. Caches the result.
     pub(crate) fn step(&self, place: &Place, reply: Reply) -> Next {
         if let Some((next, lines)) = lock(&place.next).get(&reply) {
             lock(&self.coverage).note(next, lines);
@@ -332,7 +333,7 @@ impl Program {
     fn paused(&self, replies: &[Reply]) -> Option<Paused> {
         match (self.real_python(), &self.recording) {
             (Some(python), _) => Some(python.run(replies)),
-            // Its scripts in Lua need the interpreters all the same.
+            // A recorded program still needs the interpreters, for its Lua scripts.
             (None, Some(recording)) => can_run().then(|| recording.run(replies)),
             (None, None) => run(self.source(), replies),
         }

@@ -1,4 +1,4 @@
-//! Programs to begin from: what articles pass on, and the cures.
+//! Example programs: patterns that articles commonly recommend, and their fixes.
 
 use crate::text::Text;
 

@@ -1,4 +1,4 @@
-//! The settings that make the world around a program hostile in other ways. A search tries them by itself.
+//! The settings that make a program's environment hostile, beyond the usual faults. A search tries them automatically.
 
 use crate::protocols::settings::{Choice, Quantity, Range, Settings, Switch, choice};
 use crate::text::Text;
@@ -23,7 +23,8 @@ pub const SECOND_ORDER: Quantity = Quantity {
     range: Range::Count { default: 43, least: 43, most: u32::MAX as u64 - 1 },
 };
 
-/// Orders that look like 42. The first does modulo 3, 2¹⁶ and 10⁶; the second modulo 7 and 10⁸, and it begins alike.
+/// Large order numbers that collide with 42 when shortened. The first equals 42 modulo 3, 2¹⁶ and 10⁶. The second
+/// equals 42 modulo 7 and 10⁸, and also begins with 42.
 pub const FAR_ORDERS: [u32; 2] = [3_072_000_042, 4_200_000_042];
 
 pub const REFUSAL: Quantity = Quantity {
@@ -115,7 +116,8 @@ pub const LUCK: Quantity = Quantity {
     range: Range::Count { default: 0, least: 0, most: 99 },
 };
 
-/// Without a limit, a worker that draws in every turn of an endless loop would never be where it was.
+/// The number of random values after which they repeat. Without a limit, an endless loop that draws in every iteration
+/// would never return to an earlier state.
 pub const DRAWS: Quantity = Quantity {
     name: "draws",
     title: Text::new("Different random values", "不重复的随机值个数"),
@@ -237,6 +239,6 @@ pub const TIME_OF_DAY: Switch = Switch {
     ],
 };
 
-/// The gap of a program that reads the time of day in a run without a clock.
+/// The error message for a program that reads the time of day in a run without a clock.
 pub const HIDDEN_CLOCK: &str =
     "the time of day is read here, but this run has no clock; set time-of-day=on";

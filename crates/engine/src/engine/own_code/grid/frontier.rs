@@ -1,41 +1,41 @@
 //! The states that a search has yet to expand, and the moves that lead to them.
 //!
-//! A world takes kilobytes, and a move eight bytes. So worlds are kept only while there is room. The others are played
-//! again when their turn comes. That takes few moves, as neighbours in the queue share most of their run.
+//! A world takes kilobytes, and a move eight bytes. So worlds are kept only up to a memory limit. The others are
+//! rebuilt by replaying their runs. A replay takes few moves, as neighbours in the queue share most of their run.
 
 use std::collections::VecDeque;
 
 use crate::kernel::{Action, NodeId};
 use crate::protocols::actor::World;
 
-/// The end of a timer, with the timer's node and name.
+/// An action that fires a timer, with the timer's node and name.
 pub(super) type Move = (Action, NodeId, String);
 
-/// A run, by the number of its last link. `None` has no moves.
+/// A run, identified by the index of its last link. `None` is the run without moves.
 pub(super) type RunId = Option<u32>;
 
 /// A run's last move.
 #[derive(Clone, Copy)]
 struct Link {
-    /// One more than the number of the link before; 0 at the start.
+    /// The index of the previous link plus one, or 0 for a run's first link.
     before: u32,
-    /// The place in [`Frontier::moves`].
+    /// The move's index in [`Frontier::moves`].
     made: u32,
 }
 
 pub(super) struct Frontier {
     start: World,
-    /// Each different move once.
+    /// The distinct moves, each stored once.
     moves: Vec<Move>,
     links: Vec<Link>,
     waiting: VecDeque<RunId>,
-    /// The worlds of some waiting runs, in the same order.
+    /// The cached worlds of some runs in `waiting`, in the same order.
     kept: VecDeque<(RunId, World)>,
-    /// The links of the run that was last played again, each with the world after it.
+    /// The links of the most recently replayed run, each with the world after it.
     replayed: Vec<(u32, World)>,
     /// The estimated memory of the largest world so far.
     world_bytes: u64,
-    /// The memory for kept worlds.
+    /// The memory limit for `kept`, in bytes.
     room: u64,
 }
 
@@ -62,7 +62,7 @@ impl Frontier {
         (self.kept.len() + self.replayed.len()) as u64 * self.world_bytes
     }
 
-    /// Returns the run that is one move longer.
+    /// Returns a new run that consists of `run` followed by the move `made`.
     pub(super) fn extend(&mut self, run: RunId, made: Move) -> RunId {
         let place = self.moves.iter().position(|known| *known == made).unwrap_or_else(|| {
             self.moves.push(made);
@@ -72,7 +72,7 @@ impl Frontier {
         Some(self.links.len() as u32 - 1)
     }
 
-    /// Queues a run, whose world takes about so many bytes.
+    /// Queues a run with its world. `bytes` is the world's estimated size.
     pub(super) fn push(&mut self, run: RunId, world: World, bytes: u64) {
         self.waiting.push_back(run);
         self.kept.push_back((run, world));
@@ -101,7 +101,7 @@ impl Frontier {
         self.links_of(run).map(|link| self.move_at(link))
     }
 
-    /// Frees everything except these runs, which get new numbers. Nothing waits afterwards.
+    /// Empties the queue and frees all runs except `runs`, whose ids are updated in place.
     pub(super) fn keep_only<'r>(&mut self, runs: impl Iterator<Item = &'r mut RunId>) {
         let mut rest = Frontier::new(self.start.clone(), self.room);
         rest.waiting.clear();

@@ -30,7 +30,8 @@ pub enum Verdict {
     Deadlock,
     Unfinished,
     CannotTell(Gap),
-    /// These `never` queries can find a row. If there are none, the serial check is a law, and fails.
+    /// The names of the `never` queries that can find a row. An empty list means that the serial check is a law and
+    /// fails.
     Broken(Vec<String>),
 }
 
@@ -86,13 +87,13 @@ pub fn cells(setup: Setup, fixed: &[String], limits: Limits) -> Vec<Cell> {
     setups.map(|setup| Cell::new(setup, fixed, limits)).collect()
 }
 
-/// Says why the cells lack an engine that could run the file, and returns that engine's name in settings.
+/// Returns the reason why the grid omits an engine that could run the file, and that engine's name in settings.
 pub fn engine_left_out(cells: &[Cell]) -> Option<(Refusal, &'static str)> {
     let other = missing_engine(cells)?;
     Some((refusals::left_out(&other)?, other.settings.choice_of(&wallet::ENGINE)))
 }
 
-/// Says why the cells lack an engine, whether or not it could run the file.
+/// Returns the reason why the grid omits an engine, whether or not that engine could run the file.
 #[doc(hidden)]
 pub fn why_one_engine(cells: &[Cell]) -> Option<Refusal> {
     let other = missing_engine(cells)?;
@@ -106,7 +107,8 @@ fn missing_engine(cells: &[Cell]) -> Option<Setup> {
     varied(cells.first()?.worst().setup.clone(), &wallet::ENGINE, &[]).into_iter().find(is_missing)
 }
 
-/// Returns the row of the engine that has all its verdicts and that of the other, if the other cannot tell at any level.
+/// Returns the two engines' rows if one has a verdict in every cell and the other has only “cannot tell”. The row with
+/// the verdicts comes first.
 pub fn answered_and_not(cells: &[Cell]) -> Option<(&[Cell], &[Cell])> {
     let engine = |cell: &Cell| cell.worst().setup.settings.choice_of(&wallet::ENGINE);
     let (first, second) =
@@ -117,7 +119,7 @@ pub fn answered_and_not(cells: &[Cell]) -> Option<(&[Cell], &[Cell])> {
     })
 }
 
-/// Lists the signs that somebody's SQL lacks what the application decides or computes.
+/// Lists the warnings that the user's SQL omits decisions or computations of the application.
 pub fn missing_logic(setup: &Setup) -> Vec<Warning> {
     if setup.entry.id != wallet::OWN {
         return Vec::new();
@@ -130,7 +132,7 @@ fn is_about_logic(warning: &Warning) -> bool {
     matches!(warning, Warning::UnusedRead(_) | Warning::LoggedValue(_))
 }
 
-/// Lists a setup with each value of a switch, or as it is if the switch is `fixed`.
+/// Returns one copy of `setup` for each value of `switch`, or just `setup` if the switch is in `fixed`.
 fn varied(setup: Setup, switch: &Switch, fixed: &[String]) -> Vec<Setup> {
     if fixed.iter().any(|name| name == switch.name) {
         return vec![setup];
@@ -142,7 +144,7 @@ fn varied(setup: Setup, switch: &Switch, fixed: &[String]) -> Vec<Setup> {
     switch.values.iter().filter_map(|value| with(value.name)).collect()
 }
 
-/// Makes the serial check a law of somebody's own SQL, if it is not one yet.
+/// Adds the serial check to the laws of the user's SQL, unless it is already among them.
 fn with_serial_check(mut setup: Setup) -> Setup {
     if !setup.open().laws().contains(&Law::A_SERIAL_ORDER_GIVES_THE_RESULT) {
         // A built-in recipe has no such setting.
@@ -151,7 +153,7 @@ fn with_serial_check(mut setup: Setup) -> Setup {
     setup
 }
 
-/// Starts a run whose requests all come at once, and takes their steps.
+/// Starts a run that submits all requests at time zero, and plays the steps that submit them.
 pub fn all_at_once(setup: Setup) -> Timeline {
     let rule = |nth| {
         let instruction = Instruction::Do(Action::Command(nth));
@@ -164,12 +166,12 @@ pub fn all_at_once(setup: Setup) -> Timeline {
     };
     let commands = setup.open().commands().len() as u16;
     let mut run = Timeline::new(setup, (0..commands).map(rule).collect());
-    // A rule is always a step.
+    // Each rule produces a step, so this cannot fail.
     let _ = run.play(Until::Steps(commands.into()));
     run
 }
 
-/// One engine at one level.
+/// A cell of the grid: one database engine at one isolation level.
 pub struct Cell {
     /// One search, or one for each way in which MySQL counts rows.
     pub searches: Vec<Search>,
@@ -213,13 +215,14 @@ impl Cell {
         &self.worst().verdict
     }
 
-    /// Returns the search that found a result of no serial order, if that stands beside a verdict which is not “broken”.
+    /// Returns the search that found a non-serializable result, unless the cell's verdict is already “broken”.
     pub fn beside(&self) -> Option<&Search> {
         let found = self.searches.iter().find(|search| search.has_anomaly());
         if self.verdict().is_broken() { None } else { found }
     }
 
-    /// Plays the run that shows the most: the one [beside](Cell::beside) a safe verdict, or else that of the verdict.
+    /// Plays the most informative run: the non-serializable one found [beside](Cell::beside) a safe verdict, or else
+    /// the one that shows the verdict.
     pub fn run(&self) -> Timeline {
         let beside = if self.verdict().is_safe() { self.beside() } else { None };
         beside.and_then(Search::anomalous_run).unwrap_or_else(|| self.worst().run())
@@ -246,7 +249,7 @@ impl Cell {
         self.coverage.warnings(self.is_exhaustive())
     }
 
-    /// Lists the lines with a check that no order turns, if the cell is safe.
+    /// Lists the lines whose condition has the same outcome in every order. The list is empty unless the cell is safe.
     pub fn one_way_checks(&self) -> Vec<u32> {
         if self.verdict().is_safe() { self.coverage.one_way_checks() } else { Vec::new() }
     }
@@ -261,7 +264,7 @@ impl Cell {
         self.verdict().is_safe() && self.warnings().iter().any(is_about_logic)
     }
 
-    /// Searches on from one state. Returns whether there was one.
+    /// Expands one state. Returns `false` if no state was left.
     pub fn go_on(&mut self) -> bool {
         for search in &mut self.searches {
             let columns = search.unobserved.len();
@@ -276,7 +279,8 @@ impl Cell {
         false
     }
 
-    /// Begins again, after a gap lock has shown that the order of some other ids matters.
+    /// Restarts the searches after a gap lock has shown that the order of some generated ids matters. `unobserved`
+    /// lists the columns whose order can still be ignored.
     fn restart(&mut self, unobserved: &[ids::UnobservedIds]) {
         self.coverage.clear();
         for search in &mut self.searches {

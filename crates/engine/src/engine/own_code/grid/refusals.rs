@@ -1,4 +1,4 @@
-//! The refusals of SQL that no engine reads, or not the chosen one.
+//! The reasons why SQL is refused, by all engines or by the chosen one.
 
 use crate::catalog::Setup;
 use crate::protocols::wallet::{self, ENGINE, Refusal};
@@ -18,7 +18,7 @@ pub fn is_foreign(setup: &Setup) -> bool {
     left_out(setup).is_some() || refusal(setup).is_some_and(|why| why.is_for_other_engine)
 }
 
-/// Lists a setup for each engine that an answer is about: the `fixed` one, the one that the file is written for, or both.
+/// Returns a setup for each engine to search: the `fixed` one, the one that the file is written for, or else both.
 pub(super) fn engines(setup: Setup, fixed: &[String]) -> Vec<Setup> {
     let mut setups = super::varied(setup, &ENGINE, fixed);
     if let Some(other) = setups.iter().position(is_foreign).filter(|_| setups.len() > 1) {

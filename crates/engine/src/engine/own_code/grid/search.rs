@@ -1,7 +1,7 @@
 //! Tries every order of the statements under one setup.
 //!
-//! A move is one statement with all its messages, or the database's choice of whom to wake or to end. No time passes, and
-//! there are no faults. The search is breadth-first, so each run that it shows is a shortest one.
+//! A move is one statement with all its messages, or the database's choice of which transaction to wake or abort. No
+//! time passes, and there are no faults. The search is breadth-first, so each run that it shows is a shortest one.
 
 use std::collections::HashSet;
 
@@ -19,9 +19,9 @@ use crate::protocols::wallet::ids::{self, UnobservedIds};
 use crate::protocols::wallet::{self, event};
 use crate::protocols::wording::{Timed, is_choice};
 
-/// The memory for a state's fingerprint, link and place in the queue, at the moment when their tables grow.
+/// The peak memory for one state's fingerprint, link and queue entry, which is reached while their tables grow.
 const STATE_BYTES: u64 = 96;
-/// The most memory for worlds that could be played again instead.
+/// The memory limit for cached worlds. Worlds beyond it are rebuilt by replay.
 const MOST_KEPT_BYTES: u64 = 128 << 20;
 
 pub struct Search {
@@ -35,9 +35,10 @@ pub struct Search {
     frontier: Frontier,
     seen: HashSet<Fingerprint>,
     states: usize,
-    /// The ids that each call draws from its own series. The search is void once it has removed one.
+    /// The columns for which each call generates ids from its own sequence. Once a column is removed from this list,
+    /// the search is invalid and must restart.
     pub(super) unobserved: Vec<UnobservedIds>,
-    /// The last move of the run that shows the verdict.
+    /// The run that shows the verdict.
     shown: RunId,
     /// Whether some order commits a change.
     has_written: bool,
@@ -53,7 +54,7 @@ impl Search {
         let mut start = with_serial_check(setup.clone()).open().world().clone();
         let calls = start.protocol().commands.len() as u8;
         for nth in 0..calls.into() {
-            // Every node is up.
+            // This cannot fail, because every node is up.
             let _ = start.apply(&Step::now(Action::Command(nth)), &mut Rng::Least);
         }
         if !unobserved.is_empty() {
@@ -86,7 +87,7 @@ impl Search {
         self.frontier.is_empty() && !self.is_cut_short
     }
 
-    /// Searches on from one state. Returns whether there was one.
+    /// Expands one state. Returns `false` if no state was left.
     pub(super) fn go_on(&mut self, coverage: &mut Coverage) -> bool {
         let replay = |world: &World, action| make(world, action, &mut |_| {}).0;
         let Some((last, world)) = self.frontier.pop(replay) else { return false };
@@ -94,7 +95,7 @@ impl Search {
         for name in wallet::found(&world) {
             self.note(Verdict::Broken(vec![name.clone()]), last);
         }
-        // Beside a “never” query, the serial check does not decide, and neither does its doubt.
+        // If only `never` queries decide the verdict, an undecidable serial check does not cause “cannot tell”.
         if let Some(refusal) = wallet::refusal(&world)
             && (self.laws.contains(&Law::A_SERIAL_ORDER_GIVES_THE_RESULT)
                 || wallet::serial_doubt(&world) != Some(refusal))
@@ -174,13 +175,14 @@ impl Search {
         self.anomaly.is_some()
     }
 
-    /// Plays the shortest run with such a result. The serial check is one of its laws.
+    /// Plays the shortest run with a non-serializable result, with the serial check among its laws.
     pub fn anomalous_run(&self) -> Option<Timeline> {
         let last = self.anomaly?;
         Some(self.play(with_serial_check(self.setup.clone()), last))
     }
 
-    /// Takes a verdict if it is worse than the one so far.
+    /// Records `verdict` and its run if it is worse than the current verdict. Merges the names of two “broken”
+    /// verdicts.
     fn note(&mut self, verdict: Verdict, after: RunId) {
         match (&mut self.verdict, verdict) {
             (Verdict::Broken(known), Verdict::Broken(mut new)) => {
@@ -218,7 +220,7 @@ fn world_bytes(length: usize) -> u64 {
     4096 + 2 * length as u64
 }
 
-/// Ends a timer, and delivers all that follows from it. Returns the next world, and the worst error on the way.
+/// Fires a timer and delivers all resulting messages. Returns the next world and the worst error that occurred.
 fn make(
     before: &World,
     mut action: Action,
@@ -242,7 +244,7 @@ fn make(
     (world, worst)
 }
 
-/// Lists the timers that a scheduler may end, each with its node and its name.
+/// Lists the timers that a scheduler may fire, each with its node and its name.
 fn choices(world: &World) -> Vec<Move> {
     let mut all = Vec::new();
     for (node, state) in world.nodes() {

@@ -13,17 +13,17 @@ use crate::words::narrate::steps::{cause_clause, event_clauses};
 use crate::words::narrate::units::{name, subject};
 use crate::words::text::labelled;
 
-/// A cause as a clause, by how the node's deeds follow it.
+/// The clause for a step's cause. The variant decides how the node's actions are joined to it.
 pub(super) enum Cause {
     /// A clause whose subject is the node that acts.
     Own(String),
     /// A clause with another subject.
     Other(String),
-    /// The node's time has come, and the deeds follow with “it”.
+    /// A clause about the node's own timer. The node's actions follow with the subject “it”.
     Moment(String),
-    /// A clause that tells the deeds, too.
+    /// A clause that already includes the node's actions.
     Whole(String),
-    /// The deeds say it.
+    /// No clause, because the node's actions imply the cause.
     Implied,
 }
 
@@ -107,7 +107,7 @@ impl Step<'_> {
         })
     }
 
-    /// Tells a `COMMIT` that succeeds as its sender's deed: `shop-a commits: order 42 is now paid`.
+    /// Describes a successful `COMMIT` with its sender as the subject: `shop-a commits: order 42 is now paid`.
     fn commit(&self, from: &str) -> Option<String> {
         let commits = self.say("{} commits", "{} 提交事务", &[from]);
         let events = &self.record.events;

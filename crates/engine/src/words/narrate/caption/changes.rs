@@ -24,7 +24,7 @@ pub(super) fn items(card: &Card) -> impl Iterator<Item = &Item> {
     card.memory.iter().chain(&card.disk)
 }
 
-/// Lists the counts that the step has raised or ended, as clauses without their subject: `has 3 of 5 grants`.
+/// Lists the vote counts that the step updated or completed, as clauses without a subject: `has 3 of 5 grants`.
 pub(super) fn counts(step: &Step<'_>) -> Vec<String> {
     let Step { lang, record, before, .. } = *step;
     let Some((old, new)) = cards(step) else { return Vec::new() };
@@ -45,7 +45,7 @@ pub(super) fn counts(step: &Step<'_>) -> Vec<String> {
         let yes = match (open, vote) {
             (Some(open), _) if open.yes > count.yes => open.yes,
             (Some(open), Some((_, false))) => open.yes,
-            // The vote that ends a count is on no card.
+            // A completed count disappears from the card, so its last vote is added here.
             (None, Some((voter, is_yes))) => {
                 count.yes + usize::from(is_yes && !count.voters.contains(&voter))
             }
@@ -88,8 +88,8 @@ fn is_copy(one: &Cell, other: &Cell) -> bool {
     (one.index, one.term, &one.text) == (other.index, other.term, &other.text)
 }
 
-/// Tells of the last entry that the step has committed, as a clause without its subject. A majority is not counted
-/// out: the node may know of fewer copies than there are.
+/// Describes the last log entry that the step committed, as a clause without a subject. Gives no exact count for a
+/// majority, because the node may know of fewer copies than exist.
 pub(super) fn commit(step: &Step<'_>) -> Option<String> {
     let Step { lang, after, .. } = *step;
     let (old, new) = cards(step)?;
@@ -113,7 +113,7 @@ pub(super) fn commit(step: &Step<'_>) -> Option<String> {
     Some(narrate::phrase(lang, &words.with([entry(cell), copies.into(), all.into()])))
 }
 
-/// Tells of the last entry that is new in the node's log, as a clause without its subject.
+/// Describes the last entry that the step added to the node's log, as a clause without a subject.
 pub(super) fn appended(step: &Step<'_>) -> Option<String> {
     let (old, new) = cards(step)?;
     let is_new =
@@ -136,7 +136,7 @@ pub(super) fn money(step: &Step<'_>) -> Option<String> {
     Some(step.say("{} now has {}", "{} 的余额变为 {}", &values))
 }
 
-/// Names a statement by its keyword where a clause has its line, since the code may not be in sight.
+/// Replaces the line number in `clause` with the statement's keyword, because the code may not be visible.
 pub(super) fn with_statement(step: &Step<'_>, clause: String) -> String {
     let named = || {
         let line = step.record.events.iter().find_map(|event| event.number("line"))?.to_string();

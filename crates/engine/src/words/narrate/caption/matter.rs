@@ -11,7 +11,8 @@ use crate::words::narrate::{drift, news_of_run};
 use crate::words::text::fill;
 use crate::words::{Lang, Text, anomaly};
 
-/// Names the law that the current step breaks, and what blocks the run. An idle step says so if it is still blocked.
+/// Describes the law that the current step breaks, and what blocks the run. For an idle step, a liveness law that is
+/// still broken counts too.
 pub(super) fn damage(lang: Lang, run: &Timeline, is_idle: bool) -> Option<(String, Vec<String>)> {
     let step = run.position();
     let breaks = || run.index().standing_breaks(step);
@@ -32,7 +33,7 @@ pub(super) fn damage(lang: Lang, run: &Timeline, is_idle: bool) -> Option<(Strin
     Some((breach, obstacles))
 }
 
-/// Lists the [`blockers`], and who is away.
+/// Lists the [`blockers`], followed by the nodes that are down or paused.
 fn obstacles(lang: Lang, world: &Simulation) -> Vec<String> {
     let away = [
         (Text::new("{} {} down", "{} 已宕机"), Health::Down),
@@ -44,7 +45,7 @@ fn obstacles(lang: Lang, world: &Simulation) -> Vec<String> {
     blockers(lang, world).into_iter().chain(away.into_iter().flatten()).collect()
 }
 
-/// Says something of some nodes, if there are any.
+/// Fills `words` with the names of the nodes that match `is_one`. Returns `None` if no node matches.
 fn said_of(
     lang: Lang,
     world: &Simulation,
@@ -62,7 +63,7 @@ fn said_of(
     (!who.is_empty()).then(|| fill(words.say(lang), &[list(lang, &who).as_str(), is]))
 }
 
-/// Lists who waits, and who keeps a lock or money.
+/// Lists clauses about the nodes that wait, are in doubt, or still hold a lock or reserved money.
 pub fn blockers(lang: Lang, world: &Simulation) -> Vec<String> {
     let (names, claims) = (world.names(), world.score().claims);
     let nodes = || (0..names.len() as u8).map(NodeId);

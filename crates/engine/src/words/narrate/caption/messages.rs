@@ -9,11 +9,11 @@ use crate::words::Lang;
 use crate::words::narrate::labels::{phrase, send_clause};
 use crate::words::narrate::units::{list, name};
 
-/// An envelope's label, as far as a sentence can use it.
+/// A message's short label, classified by how a sentence can use it.
 pub(super) enum Label {
     /// A protocol's name for a message: `PREPARE`, `Promise 2b`.
     Name(String),
-    /// `unpaid`, `100.00`
+    /// Plain words or an amount, such as `unpaid` or `100.00`.
     Words(String),
     None,
 }
@@ -35,7 +35,7 @@ impl Step<'_> {
         let label = phrase(self.lang, short);
         let is_data = matches!(short, Phrase::Data(_));
         let is_amount = label.trim_matches(|sign: char| "-.0123456789".contains(sign)).is_empty();
-        // A name is not translated.
+        // A message's name is not translated, so it is ASCII even in Chinese.
         let is_name = phrase(Lang::Zh, short).is_ascii()
             && label.starts_with(|letter: char| letter.is_ascii_uppercase());
         // A database's answer only repeats the statement's keyword.
@@ -48,7 +48,8 @@ impl Step<'_> {
         }
     }
 
-    /// Tells the node's first message as a clause without its subject. A broadcast counts as one.
+    /// Describes the main message that the node sends, as a clause without a subject. A broadcast counts as one
+    /// message.
     pub(super) fn sends(&self) -> Vec<String> {
         let Step { lang, names, record, .. } = *self;
         let asker = record.arrived.as_ref().map(|arrived| arrived.at.from);

@@ -1,4 +1,4 @@
-//! `tests/page/export.test.mjs` hands the diagrams to Mermaid itself.
+//! Tests of the diagrams' text. `tests/page/export.test.mjs` checks the diagrams with Mermaid itself.
 
 use super::*;
 use crate::engine::Script;

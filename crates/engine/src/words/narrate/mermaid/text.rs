@@ -1,10 +1,10 @@
-//! Any text as a label that Mermaid shows as it is.
+//! Escapes and wraps text, so that Mermaid shows it literally in a label.
 
-/// A longer text ends with an ellipsis.
+/// The length limit of a label. A longer text is truncated, and ends with an ellipsis.
 const MOST_CHARACTERS: usize = 300;
-/// These begin a statement, a comment, a directive, markup or a formula.
+/// The characters that begin a statement, a comment, a directive, markup or a formula in Mermaid.
 const SYNTAX: &str = ";#%<>&$`\\";
-/// Mermaid takes a colon after these words for its own, also inside a label.
+/// The words after which Mermaid parses a colon as syntax, even inside a label.
 const KEYWORDS: [&str; 3] = ["wrap", "style", "classdef"];
 
 pub(super) fn one_line(text: &str) -> String {

@@ -82,13 +82,13 @@ fn prepare_transaction(
     cx.send(from, XaMessage::Prepared(txn, is_prepared));
 }
 
-/// Tells any session what is prepared. With one account, that is at most one transaction.
+/// Lists the prepared transactions for any session that asks. With one account, there is at most one.
 fn list_prepared(from: NodeId, findings: Option<super::recovery::Findings>, cx: &mut Context) {
     cx.send(from, XaMessage::Listed(findings, cx.disk().in_doubt()));
 }
 
 impl ResourceManager {
-    /// Ends a transaction by name. One that has ended already is an error, whichever way it went.
+    /// Commits or rolls back a prepared transaction by name. Replies with an error if it has already ended, either way.
     fn end_prepared(
         &self,
         bank: &mut Bank,
@@ -96,7 +96,7 @@ impl ResourceManager {
         (txn, decision): (Transaction, Decision),
         cx: &mut Context,
     ) {
-        // Dropping a waiting branch stands for its `lock_timeout`. PostgreSQL's ROLLBACK PREPARED would leave it waiting.
+        // Dropping a waiting branch models its `lock_timeout`. PostgreSQL's ROLLBACK PREPARED would leave it waiting.
         bank.account.retain_waiting(|_, message| !matches!(message.get(), Some(XaMessage::Prepare(waiting, _)) if *waiting == txn));
         let exists = bank.account.in_doubt() == Some(txn);
         let waiting =

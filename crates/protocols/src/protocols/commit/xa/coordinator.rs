@@ -26,17 +26,17 @@ pub(super) struct TransactionManager {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct ManagerMemory {
-    /// The transaction that collects its votes, and the banks that have not voted.
+    /// The transaction that is collecting votes. `missing` lists the banks that have not voted.
     pub(super) running: Option<Transaction>,
     missing: Vec<NodeId>,
-    /// The banks whose second list the job waits for.
+    /// The recovery job's findings for each bank whose second list it still awaits.
     pub(super) found: Vec<(NodeId, Findings)>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct ManagerTables {
     epoch: u8,
-    /// The answer for a customer who asks again. The job does not read it.
+    /// The stored decision, used to answer a customer who asks again. The recovery job does not read it.
     decided: Option<(Transaction, Decision)>,
     /// The branches that are to be committed.
     pub(super) records: Vec<(NodeId, Transaction)>,
@@ -172,7 +172,7 @@ impl TransactionManager {
         }
     }
 
-    /// Decides at the first error, or when every branch is prepared.
+    /// Aborts at the first error, or commits when every branch is prepared.
     fn on_vote(&self, memory: &mut ManagerMemory, from: NodeId, is_yes: bool, cx: &mut Context) {
         memory.missing.retain(|bank| *bank != from);
         if !is_yes || memory.missing.is_empty() {
@@ -180,7 +180,8 @@ impl TransactionManager {
         }
     }
 
-    /// Stores the decision with its records in one write. A bank that does not hear of it is left to the job.
+    /// Stores the decision and its branch records in one write, then tells each bank once. The recovery job handles any
+    /// bank that misses the message.
     fn decide(&self, memory: &mut ManagerMemory, decision: Decision, cx: &mut Context) {
         let Some(txn) = memory.running.take() else { return };
         memory.missing.clear();

@@ -5,7 +5,7 @@
 //! A database does not know its coordinator, so unlike a bank of [`two_phase`](super::two_phase) it asks nobody. A
 //! prepared transaction keeps its locks through any crash, until some session ends it by name. The coordinator stores a
 //! record for each branch in one local transaction, which is the decision. It tells each bank once. Whatever is left
-//! over belongs to its recovery job.
+//! over is ended by its recovery job.
 //!
 //! # The mistakes
 //! - `recovery: none`. After a crash or a lost message, an account stays locked although every server is up.

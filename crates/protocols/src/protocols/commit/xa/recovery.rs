@@ -1,8 +1,8 @@
 //! The recovery job, which runs inside the coordinator.
 //!
-//! It reads in this order: a bank's prepared transactions, the running ones, the records, and the prepared ones again.
-//! One that is in the first list and no longer running has had its last chance of a record. A record whose branch is
-//! not in the second list has done its work.
+//! It reads in this order: a bank's prepared transactions, the running transactions, the commit records, and the
+//! prepared transactions again. A transaction that is in the first list and no longer running cannot get a record
+//! later. A record whose branch is not in the second list is no longer needed.
 
 use super::coordinator::{Context, ManagerMemory, ManagerTimer};
 use super::wire::XaMessage;
@@ -17,7 +17,7 @@ pub(super) struct RecoveryJob {
     pub(super) skips_running: bool,
 }
 
-/// The job's knowledge of one bank before its second list.
+/// The facts that the job has read about one bank before it asks for the second list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Findings {
     /// The transaction of the first list, if the job may end it.
@@ -26,12 +26,13 @@ pub(super) struct Findings {
 }
 
 impl RecoveryJob {
-    /// Returns the time from a start to the first round. However rare rounds are, one may meet a running transfer.
+    /// Returns the delay from startup to the first round. It is capped, so that a round can overlap a running transfer
+    /// even if rounds are rare.
     pub(super) fn first_wait(self) -> Span {
         self.every.min(Span::s(5))
     }
 
-    /// Asks every bank. One that has not answered in the last round was skipped.
+    /// Asks every bank for its prepared transactions. Stops waiting for second lists from the previous round.
     pub(super) fn begin_round(self, memory: &mut ManagerMemory, cx: &mut Context) {
         memory.found.clear();
         for bank in self.workload.banks() {
@@ -40,7 +41,8 @@ impl RecoveryJob {
         cx.set_timer(ManagerTimer::Recovery, self.every);
     }
 
-    /// Reads the running transactions, then the records. Another coordinator's transactions have other names.
+    /// Reads the running transactions, then the records, and asks for a second list if needed. Recognises another
+    /// coordinator's transactions by name, and ignores them.
     pub(super) fn on_first_list(
         self,
         memory: &mut ManagerMemory,
@@ -60,7 +62,8 @@ impl RecoveryJob {
         }
     }
 
-    /// Ends what is left over, and deletes a record that is done. A branch that is only in this list waits for a round.
+    /// Commits or rolls back a leftover branch, and deletes the record of a finished one. A branch that appears only in
+    /// the second list waits for the next round.
     pub(super) fn on_second_list(
         self,
         memory: &mut ManagerMemory,

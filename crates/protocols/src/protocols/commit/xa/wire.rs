@@ -12,9 +12,10 @@ pub(super) enum XaMessage {
     Prepare(Transaction, Cents),
     Prepared(Transaction, bool),
     End(Transaction, Decision),
-    /// Whether there was such a transaction to end.
+    /// The reply to `End`. The flag is whether the prepared transaction existed.
     Ended(Transaction, bool),
-    /// The job's second query carries what it has found, and gets that back. A real one knows its reply by the connection.
+    /// A query for prepared transactions. The job's second query carries its findings, and the reply returns them. A
+    /// real job would match the reply by its connection.
     List(Option<Findings>),
     Listed(Option<Findings>, Option<Transaction>),
 }

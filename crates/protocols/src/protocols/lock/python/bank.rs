@@ -16,19 +16,20 @@ use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::text::Text;
 
-/// The charges that a declined card fails. More than a program's own retries, and few enough to end an endless loop.
+/// The number of charges that fail on a declined card. It exceeds a program's own retries, but lets an endless retry
+/// loop finish.
 const DECLINES: u8 = 12;
 
 const DAY: Span = Span::s(86_400);
 
 pub(super) struct Bank {
-    /// Whether it declines the first charges.
+    /// Whether the bank declines the first `DECLINES` charges.
     pub declines: bool,
-    /// Whether it forgets its keys a day after a charge.
+    /// Whether the bank forgets its idempotency keys a day after a charge.
     pub forgets: bool,
 }
 
-/// The end of the life of idempotency keys.
+/// The timer that expires the idempotency keys.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Forget;
 
@@ -45,20 +46,20 @@ impl Timed for Forget {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Books {
     ledger: Ledger,
-    /// The order and the terms of each key that was charged over HTTP.
+    /// The order and the parameter hash for each idempotency key that was charged over HTTP.
     terms: LiteMap<u64, (PaymentId, u64)>,
-    /// The charges that it will still decline.
+    /// The number of charges that the bank will still decline.
     declines: u8,
-    /// The number of times that it has forgotten its keys.
+    /// The number of times that the bank has forgotten its idempotency keys.
     era: u8,
-    /// The route of the charges that it has made or declined.
+    /// The route of the charges that the bank has made or declined.
     route: Option<Route>,
 }
 
 impl Dated for Books {}
 
 impl Books {
-    /// Answers a request. `None`: its key belongs to another payment.
+    /// Answers a request. Returns `None` if its idempotency key belongs to another payment.
     fn answer(&mut self, ask: &Ask) -> Option<Answer> {
         let (order, key, terms, fence) = match *ask {
             Ask::Read { order, fence } => return Some(self.ledger.read(order, fence)),
@@ -143,7 +144,7 @@ impl Actor for Bank {
 }
 
 impl Bank {
-    /// Takes every key for new from now on.
+    /// Forgets all idempotency keys, so that a repeated key counts as new.
     fn forget(&self, cx: &mut Cx<'_, '_, Self>) {
         cx.write(|books| books.era = books.era.wrapping_add(1));
         cx.sync();

@@ -12,28 +12,30 @@ const BEGINNING: f64 = 1_798_761_595.0;
 /// The seconds by which each worker's clock is ahead of the one before it.
 const AHEAD: f64 = 0.013_7;
 
-/// A lead in seconds that changes every part of a date, the weekday too: 400 days, 13 hours, 31 minutes and 17 seconds.
+/// A clock offset in seconds that changes every part of a date, including the weekday: 400 days, 13 hours, 31 minutes
+/// and 17 seconds.
 pub(super) const FAR_AHEAD: f64 = 34_608_677.0;
 
-/// The part of 0 to 1 from which `random.random()` draws.
+/// The interval within 0 to 1 from which `random.random()` draws.
 #[derive(Clone, Copy)]
 pub(super) struct Chance {
     pub from: f64,
     pub width: f64,
-    /// So many values are new, then they come again.
+    /// The number of random values after which the sequence repeats.
     pub draws: u32,
 }
 
 /// The seconds between two readings of a clock with no wait between them.
 pub(super) const TICK: f64 = 1e-6;
 
-/// A worker's machine, which is the same after a crash.
+/// The state of a worker's machine, which survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Machine {
     pub starts: Starts,
     drawn: u32,
-    /// Counts down from the start of the run if the program may read the time of day, or else from its first look at
-    /// the monotonic clock. Worlds then differ by when something happens, so all other programs go without.
+    /// A countdown that measures elapsed time. It starts with the run if the program may read the time of day, or else
+    /// at the first read of the monotonic clock. Other programs get no clock, because a clock keeps the search from
+    /// merging worlds that differ only in timing.
     clock: Option<Countdown>,
     pub knows_time_of_day: bool,
 }
@@ -71,7 +73,7 @@ pub(super) fn time_of_day(cx: &mut Context) -> Option<f64> {
     cx.disk().knows_time_of_day.then(|| BEGINNING + AHEAD * f64::from(cx.me().0) + passed(cx))
 }
 
-/// Returns the seconds since the machine was started, which was on another day for each.
+/// Returns the seconds since the machine booted. Each machine booted on a different day.
 pub(super) fn monotonic(cx: &mut Context) -> f64 {
     100_000.0 * f64::from(cx.me().0) + passed(cx)
 }
@@ -87,7 +89,7 @@ impl Worker {
         }
         let drawn = cx.disk().drawn % self.chance.draws + 1;
         cx.save(Machine { drawn, ..cx.disk().clone() });
-        // Stored recordings need the first values as they are: a hash of two bytes.
+        // The first 255 values hash only two bytes, so that stored recordings stay valid.
         let [low, middle, high, _] = drawn.to_le_bytes();
         xxh3_128(&[cx.me().0, low, middle, high][..if drawn < 256 { 2 } else { 4 }])
     }

@@ -11,7 +11,7 @@ use crate::protocols::program::call::{Api, Channel, Event};
 pub(super) struct Line {
     pub redis: Connection,
     pub bank: Connection,
-    /// The form of the open request to the bank.
+    /// The API that the open request to the bank uses.
     pub api: Option<Api>,
     /// Whether Redis keeps watched keys or a transaction for this connection.
     pub continues: bool,
@@ -20,7 +20,7 @@ pub(super) struct Line {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Channels {
-    /// The number of the worker's start.
+    /// The number of times that the worker has started.
     epoch: u32,
     lines: Vec<Line>,
 }
@@ -41,7 +41,7 @@ impl Channels {
         &mut self.lines[usize::from(channel)]
     }
 
-    /// Starts a channel's timer, in place of any other.
+    /// Cancels a channel's timer, and starts a new one if `alarm` is given.
     pub(super) fn set(&mut self, channel: Channel, alarm: Option<(Alarm, Span)>, cx: &mut Context) {
         let line = self.line(channel);
         if let Some(old) = line.alarm.take() {
@@ -57,7 +57,7 @@ impl Channels {
         self.line(channel).alarm
     }
 
-    /// Takes a reply from Redis, if it is awaited.
+    /// Accepts a reply from Redis. Returns `None` if no request is waiting for it.
     pub(super) fn take_redis(&mut self, tag: Tag, continues: bool, cx: &mut Context) -> Option<()> {
         let line = self.lines.get_mut(usize::from(tag.channel))?;
         line.redis.accept(tag.ticket).then(|| line.continues = continues)?;
@@ -65,7 +65,7 @@ impl Channels {
         Some(())
     }
 
-    /// Takes an answer of the bank, if it is awaited, and returns the form of its request.
+    /// Accepts an answer from the bank, and returns its request's API. Returns `None` if no request is waiting for it.
     pub(super) fn take_bank(&mut self, tag: Tag, cx: &mut Context) -> Option<Api> {
         let line = self.lines.get_mut(usize::from(tag.channel))?;
         let api = line.bank.accept(tag.ticket).then(|| line.api.take())??;
@@ -73,7 +73,7 @@ impl Channels {
         Some(api)
     }
 
-    /// Drops a channel's request and connection, and returns the event of the timer that has ended it.
+    /// Drops a channel's request and connection after its timer has fired, and returns the event for the program.
     pub(super) fn end(&mut self, Timer(alarm, channel): Timer) -> Event<'static> {
         let api = self.line(channel).close();
         match (alarm, api) {

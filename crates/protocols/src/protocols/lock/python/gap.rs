@@ -34,7 +34,7 @@ pub(super) fn claim(node: NodeId) -> Claim {
     Claim { lane: node, kind: GAP, whose: node }
 }
 
-/// Tells those who watch of a gap.
+/// Reports a gap, with an event and a message to the gateway.
 pub(super) fn tell(line: u32, what: String, cx: &mut Cx<impl Actor>) {
     cx.happens(event::MEETS_GAP.of([line.into()]));
     cx.send(NodeId(0), Gap { line, what });

@@ -1,7 +1,7 @@
-//! A gateway that outlasts any lease, since nobody knows how long that of a program is.
+//! A gateway that keeps retrying for longer than any lease, since the length of a program's lease is unknown.
 //!
-//! It begins like every other. After that it goes on, with ever longer waits, for as long as a worker has a reason to wait:
-//! its program turns the order down of its own accord, asks for a key that will expire, or backs off for long.
+//! It first retries like the standard gateway. It then continues with exponential back-off while a worker has a reason
+//! to wait: its program rejects the order without a failed request, uses a key that will expire, or backs off for long.
 
 use super::wire::{Failed, Reminder, Waiting};
 use crate::kernel::{NodeId, Rule, Span};
@@ -12,10 +12,11 @@ use crate::protocols::card::Card;
 use crate::protocols::gateway::{AskAgain, Gateway, MOST_ASKS, Submit};
 use crate::rule;
 
-/// With waits that double from 10 s on, it gives up after two weeks.
+/// The maximum number of requests. With waits that double from 10 s, the gateway gives up after two weeks.
 const LAST_ASK: u8 = MOST_ASKS + 16;
 
-/// The same for a worker that polls and reads the time of day, which may or may not end its wait: after 12 minutes.
+/// The maximum number of requests if a worker polls and reads the time of day, so that its wait may never end. The
+/// gateway then gives up after 12 minutes.
 const LAST_ASK_BY_CLOCK: u8 = MOST_ASKS + 5;
 
 pub(super) struct Patient(pub Gateway);
@@ -23,7 +24,7 @@ pub(super) struct Patient(pub Gateway);
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Asking {
     times: u8,
-    /// The number of requests after which it gives up, if that is more than [`MOST_ASKS`].
+    /// The number of requests after which the gateway gives up, if that is more than [`MOST_ASKS`].
     until: u8,
 }
 
@@ -91,7 +92,7 @@ impl Actor for Patient {
 }
 
 impl Patient {
-    /// Writes down what the customer wants, and asks for it.
+    /// Records the order as open, and asks a worker to pay it.
     fn on_submit(&self, asking: &mut Asking, cx: &mut Context) {
         cx.save(Settlement::Open);
         cx.happens(self.0.errand.submits.of([self.0.payment.into()]));
@@ -108,7 +109,7 @@ impl Patient {
         self.ask(asking, cx);
     }
 
-    /// Tells the customer.
+    /// Stops retrying, and tells the customer that the order is paid.
     fn on_answer(&self, asking: &mut Asking, cx: &mut Context) {
         *asking = Asking::default();
         cx.cancel_timer(AskAgain(self.0.payment));
@@ -116,7 +117,7 @@ impl Patient {
         cx.happens(self.0.errand.acknowledges.of([self.0.payment.into()]));
     }
 
-    /// Allows another request to every worker.
+    /// Raises the retry limit by one request for each worker, up to `last`.
     fn go_on_asking(&self, asking: &mut Asking, last: u8) {
         let until = (asking.times + self.0.asks.len() as u8).min(last);
         if until > MOST_ASKS {
@@ -124,7 +125,7 @@ impl Patient {
         }
     }
 
-    /// Nobody has answered: asks the next one, or gives up.
+    /// Asks the next worker after a time-out, or gives up at the retry limit.
     fn on_ask_again(&self, asking: &mut Asking, cx: &mut Context) {
         if asking.times < asking.until.max(MOST_ASKS) {
             return self.ask(asking, cx);
@@ -134,7 +135,8 @@ impl Patient {
         cx.happens(self.0.errand.gives_up.of([self.0.payment.into()]));
     }
 
-    /// Asks the next worker. From the last usual round on, one that is busy says whether it is worth waiting.
+    /// Asks the next worker. From the last regular round on, sends a `Reminder`, so that a busy worker can ask for more
+    /// time.
     fn ask(&self, asking: &mut Asking, cx: &mut Context) {
         let Gateway { asks, errand, payment, .. } = &self.0;
         let next = asks[usize::from(asking.times) % asks.len()];

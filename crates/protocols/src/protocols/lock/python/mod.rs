@@ -1,12 +1,12 @@
-//! Somebody's own worker, in Python, against a simulated Redis and the bank.
+//! The user's own Python worker, which runs against a simulated Redis and the bank.
 //!
 //! The program defines `pay(order)`. The gateway has a worker call it for each order, and asks again until it returns.
 //! Returning means paid, `return False` not paid, and an exception is an error 500.
 //!
 //! # What is not modelled
 //! Two orders at once in one worker, a second Redis or bank, and commands that overtake each other on their way to Redis.
-//! A program that never asks for the time runs without a clock, so that a search can merge what happens sooner and later.
-//! Whatever else a program needs and does not get is a `gap`.
+//! A program that never asks for the time runs without a clock, so that a search can merge states that differ
+//! only in timing. Whatever else a program needs and does not get is a `gap`.
 //!
 //! A late reply is never taken for a newer one. But if you duplicate an answer of the bank, and hold the copy back for
 //! sixteen answered requests, the worker takes it: see `protocols::connection`.
@@ -49,13 +49,14 @@ use wire::Alarm;
 pub use words::NOTES;
 use worker::Worker;
 
-/// The program itself says how long it works, and when it tries again.
+/// The numeric settings. Work time and retry delay are not among them, because the program decides those.
 static QUANTITIES: [Quantity; 9] =
     [SHORTEST_SLEEP, WORKERS, ORDERS, SECOND_ORDER, ASK_AGAIN, BANK_TIMEOUT, LUCK, DRAWS, REFUSAL];
 static SWITCHES: [Switch; 8] =
     [PERSISTENCE, NO_ANSWER, CHANCE, CLOCKS, CARD, KEY_LIFE, UNPAID, TIME_OF_DAY];
 
-/// Nobody knows for how long a program believes that it has a lock.
+/// The laws for programs. The law about lock holders is omitted: it is unknown how long a program believes it holds a
+/// lock.
 static OWN_LAWS: [Law; 6] =
     [LAWS[0], LAWS[2], LAWS[3], LAWS[4], LAWS[5], Law::EVERY_LINE_IS_SIMULATED];
 
@@ -71,7 +72,7 @@ pub static ENTRIES: &[Entry] = &[Entry {
 pub(super) static DESCRIPTORS: &[Descriptor] =
     &[Descriptor::of("python").running(Language::Python).assuming(&[words::RESETS_TAKE_A_SECOND])];
 
-/// For whoever has not brought one.
+/// The default program, used if the user supplies none.
 static EXAMPLE: LazyLock<Arc<Program>> = LazyLock::new(|| Program::of(recipes::ALL[0].text));
 
 fn open(settings: &Settings) -> Simulation {
@@ -132,7 +133,7 @@ fn open(settings: &Settings) -> Simulation {
     Simulation::new(system.repeating())
 }
 
-/// Returns what comes before the program's own time-out, if anything does.
+/// Returns the error that ends an unanswered request before the program's own time-out, if one is configured.
 fn no_answer(settings: &Settings) -> Option<Alarm> {
     let reset = (settings.choice_of(&NO_ANSWER) == "reset").then_some(Alarm::Reset);
     failure_status(settings).map(Alarm::ServerError).or(reset)

@@ -1,4 +1,5 @@
-//! Redis, as programs use it: any key can be a lock. Who created it with `NX` or a script counts as its holder.
+//! The Redis server for programs. Any key can be a lock: the worker that created it with `NX` or a script is its
+//! holder.
 
 use litemap::LiteMap;
 
@@ -42,7 +43,7 @@ impl Actor for Redis {
         Stored::default()
     }
 
-    /// Loads the append-only file. Times to live have gone on meanwhile.
+    /// Loads the append-only file. The keys' TTLs kept running while Redis was down.
     fn boot(&self, cx: &mut Context) -> Memory {
         let disk = cx.disk().clone();
         for (key, left) in disk.deadlines() {
@@ -58,7 +59,8 @@ impl Actor for Redis {
         message: &Message,
         cx: &mut Context,
     ) -> Rule {
-        // After a gap the run says nothing, and each retry would cost the whole budget of a script again.
+        // Ignore commands after a gap: the run is meaningless, and each retry would use up a Lua script's whole budget
+        // again.
         match message.get::<Command>().filter(|_| !memory.has_gap) {
             Some(command) => rule!(self.execute(memory, from, command, cx)),
             None => Rule("ignore"),
@@ -114,7 +116,7 @@ impl Actor for Redis {
 
 impl Redis {
     fn execute(&self, memory: &mut Memory, from: NodeId, command: &Command, cx: &mut Context) {
-        // Locks that end at this very moment have ended.
+        // First expire the locks whose TTL ends at this moment.
         let left = |key: &Key| cx.remaining(Timer::Expiry(key.clone()));
         let locks = memory.holders.iter().map(|(key, ..)| key);
         let ended = locks.filter(|key| left(key).is_some_and(|left| left.as_ms() == 0));
@@ -188,7 +190,7 @@ fn has(keyspace: &Keyspace, key: &Key) -> bool {
     keyspace.iter().any(|(known, _)| known == key)
 }
 
-/// The key that a request may take as a lock: `SET … NX`, `SETNX`, or the first key of a script.
+/// Returns the key that a request may take as a lock: that of `SET … NX` or `SETNX`, or the first key of a script.
 fn lock_wanted(request: &Request) -> Option<Key> {
     let words = request.arguments();
     let is = |word: &[u8], name: &[u8]| word.eq_ignore_ascii_case(name);

@@ -1,4 +1,4 @@
-//! What a worker with a program, Redis, the bank and the gateway say to each other.
+//! The messages between a Python worker, Redis, the bank and the gateway.
 
 use crate::kernel::{Dated, NodeId};
 use crate::ledger::PaymentId;
@@ -14,10 +14,10 @@ use crate::protocols::wording::{
 use crate::services::redis;
 use crate::text::Text;
 
-/// Letters of a command for Redis that a label can show. A script in Lua is longer.
+/// The maximum number of characters of a Redis command in a label. A Lua script is longer.
 const LONGEST: usize = 100;
 
-/// Random identifiers by their ends: `a0…02`.
+/// Shortens the random identifiers in `text` to their first and last two characters: `a0…02`.
 fn abridged(text: &str) -> String {
     let is_random = |word: &str| {
         word.len() >= 32 && word.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-')
@@ -29,7 +29,7 @@ fn abridged(text: &str) -> String {
     text.split(' ').map(word).collect::<Vec<_>>().join(" ")
 }
 
-/// Prints a program's data in at most `most` letters.
+/// Formats a program's data in at most `most` characters.
 pub(super) fn clipped(data: &dyn std::fmt::Display, most: usize) -> String {
     let text = abridged(&data.to_string());
     if text.chars().count() <= most {
@@ -45,30 +45,30 @@ pub(super) struct Tag {
     pub ticket: Ticket,
 }
 
-/// Worker to Redis.
+/// A batch of commands from a worker to Redis.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Command {
     pub tag: Tag,
     pub db: u8,
     pub requests: Vec<redis::Request>,
-    /// Whether it needs the connection of the last command, which watches keys or is inside `MULTI`.
+    /// Whether this command needs the previous command's connection, which watches keys or is inside `MULTI`.
     pub continues: bool,
-    /// The order and the line that it is for. Redis only tells them to those who watch.
+    /// The order that the command is for. Redis uses `order` and `line` only for reporting.
     pub order: PaymentId,
     pub line: u32,
 }
 
-/// Redis to worker.
+/// A batch of replies from Redis to a worker.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Replied {
     pub tag: Tag,
-    /// None at all: Redis has restarted since the connection was made, and resets it.
+    /// The replies. An empty list is a connection reset: Redis has restarted since the connection was made.
     pub replies: Vec<redis::Reply>,
     /// Whether the next command [`Command::continues`].
     pub continues: bool,
     /// Whether a key that the command names will expire. Programs do not see it.
     pub expires: bool,
-    /// What became of the lock, for those who watch. Programs do not see it.
+    /// The command's effect on the lock, for reporting. Programs do not see it.
     pub lock: Option<Change>,
 }
 
@@ -76,11 +76,11 @@ pub(super) struct Replied {
 pub(super) enum Change {
     /// The worker has created the key.
     Taken,
-    /// The worker has deleted the key of this one.
+    /// The worker has deleted the key that the given node held.
     Deleted(NodeId),
 }
 
-/// Worker to bank.
+/// A request from a worker to the bank.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Asked {
     pub tag: Tag,
@@ -93,18 +93,19 @@ pub(super) enum Ask {
         order: PaymentId,
         fence: Option<Fence>,
     },
-    /// `terms` must be the same whenever the key is used again.
+    /// A charge. `terms` is a hash of its parameters, and must be the same whenever the key is reused.
     Charge {
         order: PaymentId,
         key: Key,
         terms: Option<u64>,
         fence: Option<Fence>,
-        /// `None` for a host that is surely the bank.
+        /// The route of the charge, or `None` if its host is certainly the bank.
         route: Option<Route>,
     },
 }
 
-/// A way to charge. A program that uses the module has no reason to charge at another host too.
+/// A route by which a program charges. A program that uses the module `bank` has no reason to charge at another host
+/// too.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Route {
     Module,
@@ -115,15 +116,15 @@ pub(super) enum Route {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Key {
     Given(String),
-    /// The program gave none. This one keeps the network's copies of one request from counting twice, as TCP does.
+    /// A generated key for a request that has none. Like TCP, it keeps network duplicates from counting twice.
     OfRequest(String),
 }
 
-/// Bank to worker.
+/// An answer from the bank to a worker.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Answered {
     pub tag: Tag,
-    /// `None`: the key was used for another payment.
+    /// The bank's answer, or `None` if the idempotency key was used for another payment.
     pub answer: Option<Answer>,
 }
 
@@ -135,22 +136,22 @@ pub(super) struct Unclear;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Failed {
     pub ending: Ending,
-    /// Whether one of its requests went unanswered. If none did, the program itself wants to wait.
+    /// Whether one of the program's requests went unanswered. If none did, the program itself chose to wait.
     pub had_trouble: bool,
 }
 
-/// Gateway to worker: see that this order is paid, or say why it takes so long.
+/// A request from the gateway to a worker to pay this order, or to report why it is still waiting.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Reminder(pub PaymentId);
 
-/// Worker to gateway: it still waits.
+/// A worker's notice to the gateway that the worker is still waiting.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Waiting {
     /// Whether the worker waits for a key to expire or a long back-off to end. Otherwise it may wait for a time of day.
     pub end_is_known: bool,
 }
 
-/// To the gateway, for those who watch: the run has met something that is not simulated.
+/// A notice that the run has reached something that is not simulated. It is sent to the gateway only for reporting.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Gap {
     pub line: u32,
@@ -323,7 +324,7 @@ impl Worded for Gap {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Timer(pub Alarm, pub Channel);
 
-/// The meaning of a timer's end.
+/// The event that occurs when a channel's timer fires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Alarm {
     Sleep,

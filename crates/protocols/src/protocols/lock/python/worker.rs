@@ -1,4 +1,4 @@
-//! A worker whose program somebody brought. Every call is a message or a timer, every reply a step.
+//! A worker that runs the user's program. Each blocking call becomes a message or a timer, and each reply is a step.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -28,7 +28,8 @@ use crate::python::{Data, Reply};
 use crate::services::redis;
 use crate::text::Text;
 
-/// A program that asks so often in one step what time it is waits for time to pass, and it never will.
+/// The maximum number of calls in one step. A program that reads the clock this often is busy-waiting, and time does
+/// not pass within a step.
 const MOST_AT_ONCE: u32 = 200;
 
 /// The time until a reset or an error 5xx takes the place of an answer.
@@ -37,7 +38,7 @@ const PROXY_PATIENCE: Span = Span::s(1);
 /// A sleep of this length after a failure may outlast the usual requests of the gateway.
 const LONG_BACK_OFF: Span = Span::s(60);
 
-/// Longer than any answer takes without a fault.
+/// A duration longer than any round trip without a fault.
 const ROUND_TRIP: Span = Span::ms(50);
 
 const WAITS_WITHOUT_SLEEP: &str = "this loop waits for time to pass, but does not sleep";
@@ -51,13 +52,13 @@ pub(super) struct Worker {
     pub bank: NodeId,
     pub bank_timeout: Span,
     pub shortest_sleep: Span,
-    /// The alarm that comes before the program's own time-out.
+    /// The error that ends an unanswered request before the program's own time-out, if any.
     pub no_answer: Option<Alarm>,
     /// Whether the bank answers 200 for a payment that has not been made.
     pub finds_unpaid: bool,
     pub chance: Chance,
     pub knows_time_of_day: bool,
-    /// The seconds by which its clocks are ahead.
+    /// The seconds by which this worker's clocks are ahead.
     pub ahead: f64,
 }
 
@@ -69,13 +70,14 @@ pub(super) struct Memory {
     order: (PaymentId, NodeId),
     /// Hashes of the addresses of Redis and the bank. There is only one of each.
     addresses: [Option<u64>; 2],
-    /// Whether Redis has told it that it has a lock.
+    /// Whether Redis has told the worker that it holds a lock.
     has_lock: bool,
     /// Whether a request for this order went unanswered.
     had_trouble: bool,
-    /// Whether it has named a key that will expire, or has backed off for long, in this or the last turn of its loop.
+    /// Whether the program used a key that will expire, or backed off for long: in this loop iteration, and in the
+    /// previous one.
     has_wait_ahead: [bool; 2],
-    /// Whether this try began with one of the gateway's last requests, and the gateway has not heard that it waits.
+    /// Whether this attempt began with a `Reminder`, and the worker has not yet sent `Waiting` to the gateway.
     is_last_try: bool,
     has_gap: bool,
 }
@@ -213,7 +215,7 @@ impl Memory {
         }
     }
 
-    /// Tells a gateway that it is worth waiting, if it is.
+    /// Sends `Waiting` to the gateway if the worker's wait may end by itself.
     fn ask_for_patience(&mut self, gateway: NodeId, cx: &mut Context) {
         let end_is_known = self.has_wait_ahead.contains(&true);
         if end_is_known || cx.disk().knows_time_of_day && !self.had_trouble {
@@ -336,7 +338,7 @@ impl Worker {
         Ok(())
     }
 
-    /// Sets a channel's timer to the program's time-out, or to what comes before it.
+    /// Sets a channel's timer to the program's time-out, or to the reset or HTTP error that comes earlier.
     fn time(&self, memory: &mut Memory, channel: Channel, timeout: Option<Span>, cx: &mut Context) {
         if matches!(memory.channels.alarm(channel), Some(Alarm::Answer(_))) {
             return;
@@ -409,7 +411,7 @@ impl Worker {
     }
 }
 
-/// Whether a program that has a lock lets go of it with this request: `DEL`, or a script with that command.
+/// Tells whether a request releases the program's lock: `DEL`, `UNLINK`, `GETDEL`, or a script that calls `DEL`.
 fn gives_up(request: &redis::Request) -> bool {
     let words = request.arguments();
     let is = |word: &[u8], name: &[u8]| word.eq_ignore_ascii_case(name);
@@ -423,9 +425,9 @@ fn gives_up(request: &redis::Request) -> bool {
     }
 }
 
-/// The line that went on, in place of a function's name.
+/// Returns a rule named after the line at which the program resumed, instead of after a function.
 fn rule_of(line: u32) -> Rule {
-    /// Rules have static names. No program has many lines.
+    /// The leaked names, since a rule's name must be static. The leak is small, because programs have few lines.
     static NAMES: Mutex<BTreeMap<u32, &'static str>> = Mutex::new(BTreeMap::new());
     if line == 0 {
         return Rule("pay");

@@ -8,7 +8,7 @@ use xxhash_rust::xxh3::xxh3_64;
 use super::{HEAD, Recording, hash};
 use crate::python::{Data, Paused, Reply};
 
-/// Letters of Base64 in a line.
+/// The number of Base64 characters in a line.
 const LINE: usize = 116;
 
 impl Recording {
@@ -38,7 +38,7 @@ impl Recording {
     }
 }
 
-/// Empties the headers of a request that may hold a secret. The bank does not read them, and scripts are passed on.
+/// Empties the request headers that may hold a secret. The bank does not read them, and users share scripts.
 fn drop_credentials(item: &mut Data) {
     let Data::List(item) = item else { return };
     let [Data::Str(kind), _, _, _, _, headers @ ..] = &mut item[..] else { return };
