@@ -13,7 +13,7 @@
 //!   back. The coordinator then commits the other.
 //!
 //! # What is not modelled
-//! One message carries `BEGIN`, the `UPDATE` and `PREPARE TRANSACTION`. The job visits all banks at once, and leaves out
+//! One message carries `BEGIN`, the `UPDATE` and `PREPARE TRANSACTION`. The job visits all banks at once, and omits
 //! its second list where that can change nothing. Citus runs it every 60 s. Nobody ends a branch by hand.
 //!
 //! A branch waits for its lock until the coordinator gives up, and a decision is on disk at once. The listing needs a

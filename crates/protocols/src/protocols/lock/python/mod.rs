@@ -4,7 +4,8 @@
 //! Returning means paid, `return False` not paid, and an exception is an error 500.
 //!
 //! # What is not modelled
-//! Two orders at once in one worker, a second Redis or bank, and commands that overtake each other on their way to Redis.
+//! Two orders at once in one worker, a second Redis or bank, and commands that overtake each other on the way
+//! to Redis.
 //! A program that never asks for the time runs without a clock, so that a search can merge states that differ
 //! only in timing. Whatever else a program needs and does not get is a `gap`.
 //!
