@@ -5,7 +5,7 @@
 //! A database does not know its coordinator, so unlike a bank of [`two_phase`](super::two_phase) it asks nobody. A
 //! prepared transaction keeps its locks through any crash, until some session ends it by name. The coordinator stores a
 //! record for each branch in one local transaction, which is the decision. It tells each bank once. Whatever is left
-//! over belongs to its recovery job.
+//! over is ended by its recovery job.
 //!
 //! # The mistakes
 //! - `recovery: none`. After a crash or a lost message, an account stays locked although every server is up.
@@ -13,7 +13,7 @@
 //!   back. The coordinator then commits the other.
 //!
 //! # What is not modelled
-//! One message carries `BEGIN`, the `UPDATE` and `PREPARE TRANSACTION`. The job visits all banks at once, and leaves out
+//! One message carries `BEGIN`, the `UPDATE` and `PREPARE TRANSACTION`. The job visits all banks at once, and omits
 //! its second list where that can change nothing. Citus runs it every 60 s. Nobody ends a branch by hand.
 //!
 //! A branch waits for its lock until the coordinator gives up, and a decision is on disk at once. The listing needs a
