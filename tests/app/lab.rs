@@ -78,6 +78,18 @@ fn the_grid_names_what_a_safe_cell_would_hide() {
     }
 }
 
+#[test]
+fn the_grid_names_the_column_whose_values_are_not_known() {
+    for (sql, column) in [
+        (include_str!("../data/sql/unknown/order-of-text.sql"), "accounts.id"),
+        (include_str!("../data/sql/unknown/domain-as-the-guard.sql"), "accounts.balance"),
+        (include_str!("../data/sql/unknown/collation-without-case.sql"), "bonuses.email"),
+    ] {
+        let text = grid_of(sql).text();
+        assert!(text.contains(column) && !text.contains("Safe:"), "{text}");
+    }
+}
+
 /// Two workers hold the lock before the second one charges. What matters to the customer is found all the same.
 #[test]
 fn of_several_laws_the_most_serious_is_shown() {

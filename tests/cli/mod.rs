@@ -26,6 +26,7 @@ mod sql_seemingly_safe;
 mod sql_serial;
 mod sql_snapshot;
 mod sql_transcript;
+mod sql_unknown;
 #[cfg(target_os = "linux")]
 mod terminal;
 mod weak_spots;

@@ -29,7 +29,7 @@ fn the_run_of_a_dump_lists_what_was_passed_over_and_plays_again() {
     let found = explore("schemas/pg_dump", &["--set", "isolation=read-committed"]);
     assert!(
         stdout(&found)
-            .contains("tables (audit.events, users); unused columns (accounts.risk, payouts.ip)")
+            .contains("tables (audit.events, users); unread columns (accounts.risk, payouts.ip)")
     );
     assert_eq!(run_script(&[], &found.stdout).status.code(), Some(1));
 }

@@ -135,6 +135,7 @@ fn main() -> ExitCode {
             transactions::routines::routines_run_as_in_postgresql,
             transactions::slips::no_slip_that_postgresql_rejects_is_read,
             transactions::clock::times_and_modes_are_as_in_postgresql,
+            transactions::verdicts::verdicts_agree_with_the_results_of_postgresql,
         },
         // Only `make fidelity` names a MySQL. Elsewhere these are not listed, so CI ignores nothing.
         #[cfg(target_os = "linux")]

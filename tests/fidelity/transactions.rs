@@ -18,6 +18,7 @@ pub(crate) mod recipes;
 pub(crate) mod routines;
 pub(crate) mod schemas;
 pub(crate) mod slips;
+pub(crate) mod verdicts;
 
 use faultline::services::sql::Engine;
 

@@ -30,14 +30,15 @@
 //! - joins that lock or write, and correlated subqueries in writes and locking reads;
 //! - in MySQL's writes and locking reads, a comparison of a column without an index with a subquery;
 //! - InnoDB's locking scans whose locks depend on the plan, such as ranges of a secondary index;
-//! - results that depend on the clock, on the order of random UUIDs, or on how a quotient is rounded.
+//! - results that depend on the clock, on the order of random UUIDs, or on how a quotient is rounded;
+//! - results that depend on a comparison that is not known, such as the order of `ann` and `Bob`: see `tree::likeness`.
 //!
 //! The limits are [`MAX_SQL_BYTES`], [`MAX_ROWS`], [`MAX_CALLS`] and [`MAX_NESTING`].
 //!
 //! # Where real servers can differ
 //! - They choose an index by cost, and the model by rule: see [`Server::assumed_indexes`]. In
 //!   PostgreSQL's serializable level, another plan can fail other transactions with 40001.
-//! - Rows without `ORDER BY` come in the order of a key, and text is ordered by code point.
+//! - Rows without `ORDER BY` come in the order of a key. Indexes, and so gap locks, order text by code point.
 //! - InnoDB purges old index entries later, and ends a cycle through both `GET_LOCK` and row locks only
 //!   by a timeout. It can grant a lock out of the order of arrival.
 //! - MySQL pads the result of `COALESCE` and `CASE` with zeros, and skips more `AUTO_INCREMENT` numbers

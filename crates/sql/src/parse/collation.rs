@@ -7,6 +7,21 @@ use super::tree::{Collation, Datum, Engine, Expr, Recipe, Refusal, Step};
 use super::{Read, spellings};
 use crate::text::Lang;
 
+/// MySQL's character sets. The name of each of its collations begins with one.
+const CHARACTER_SETS: &str = "armscii8 ascii big5 cp1250 cp1251 cp1256 cp1257 cp850 cp852 cp866 cp932 dec8 eucjpms euckr \
+    gb18030 gb2312 gbk geostd8 greek hebrew hp8 keybcs2 koi8r koi8u latin1 latin2 latin5 latin7 macce macroman sjis swe7 \
+    tis620 ucs2 ujis utf16 utf16le utf32 utf8 utf8mb3 utf8mb4";
+
+pub(super) fn is_of_mysql(name: &str) -> bool {
+    let name = unquoted(name);
+    CHARACTER_SETS.split(' ').any(|set| name.split('_').next() == Some(set))
+}
+
+/// Tells whether some SQL defines a collation, as only PostgreSQL can.
+pub(super) fn is_created_in(sql: &[Lexeme]) -> bool {
+    sql.windows(2).any(|pair| lexer::is_phrase(pair, "CREATE COLLATION"))
+}
+
 fn unquoted(name: &str) -> String {
     name.trim_matches(['\'', '"', '`']).to_lowercase()
 }
@@ -14,6 +29,7 @@ fn unquoted(name: &str) -> String {
 /// Finds the rules for a collation's name; `None` if it is not modelled.
 pub(super) fn named(name: &str) -> Option<Collation> {
     match unquoted(name).split('_').collect::<Vec<_>>()[..] {
+        _ if !is_of_mysql(name) => None,
         [.., "bin" | "cs"] => Some(Collation::Exact),
         [.., "as", "ci"] => None,
         ["ascii" | "utf8" | "utf8mb3" | "utf8mb4", "general", "ci"] => Some(Collation::General),
@@ -84,7 +100,7 @@ pub(super) fn settle(recipe: &mut Recipe, setup: &[Lexeme], calls: &[Lexeme]) ->
             "{1}假设：语句按 {2} 比较 Latin-1 字母和 emoji，其他字符只与自身相等。你的服务器对 `{3}`（第 {4} 行）的比较方式可能不同，结论也可能随之改变。要测试它视为相等的两个值，请把它们写成一样的。",
             &[&en, &zh, name, &letter.to_string(), &line.to_string()],
         ));
-    } else if collation == Collation::Unlisted {
+    } else if matches!(collation, Collation::Unlisted | Collation::Exact) {
         recipe.assumption = Some(Refusal::new(
             "{0}Assumed: your collation, which is not modelled, compares and sorts these texts as {2} does.",
             "{1}假设：你的排序规则（模型未实现）对这些文本的比较和排序与 {2} 一致。",

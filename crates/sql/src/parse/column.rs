@@ -55,11 +55,9 @@ pub(super) fn value_type(data_type: &ast::DataType, engine: Engine) -> Read<Type
         ("CHAR" | "CHARACTER" | "VARCHAR" | "CHARACTER VARYING" | "NVARCHAR", &[max]) => {
             Type::Text { max_chars: Some(max) }
         }
-        (
-            "VARCHAR" | "CHARACTER VARYING" | "TEXT" | "TINYTEXT" | "MEDIUMTEXT" | "LONGTEXT"
-            | "UUID",
-            [],
-        ) => Type::Text { max_chars: None },
+        ("VARCHAR" | "CHARACTER VARYING" | "TEXT" | "TINYTEXT" | "MEDIUMTEXT" | "LONGTEXT", []) => {
+            Type::Text { max_chars: None }
+        }
         (
             "TIMESTAMP"
             | "TIMESTAMPTZ"
@@ -68,6 +66,7 @@ pub(super) fn value_type(data_type: &ast::DataType, engine: Engine) -> Read<Type
             | "TIMESTAMP WITHOUT TIME ZONE",
             _,
         ) => Type::Timestamp,
+        ("UUID", []) => Type::Uuid,
         ("DATE", []) => Type::Date,
         ("JSON" | "JSONB", []) => Type::Opaque,
         ("FLOAT" | "FLOAT4" | "FLOAT8" | "REAL" | "DOUBLE" | "DOUBLE PRECISION" | "MONEY", _) => {

@@ -1,6 +1,5 @@
 //! Statements that begin, shape and end transactions. They are fixed phrases, read word by word.
 
-use super::kind::decimal;
 use super::lexer::{Class, Lexeme, after, is_phrase, spelled};
 use super::tree::{Action, Decimal, Engine, Level};
 use super::{Read, only_in, refuse, unmodelled};
@@ -62,7 +61,7 @@ fn millis(value: &Lexeme, engine: Engine) -> Option<u32> {
         return Some(0);
     }
     let count = value.text.trim_end_matches(char::is_alphabetic);
-    let (unit, count) = (&value.text[count.len()..], decimal(count.trim())?);
+    let (unit, count) = (&value.text[count.len()..], Decimal::parse(count.trim())?);
     let length = match (engine, unit) {
         // MySQL raises 0 to one second.
         (Engine::MySql, "") if value.class == Class::Number && count.scale == 0 => {

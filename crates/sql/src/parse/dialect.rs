@@ -1,11 +1,12 @@
 //! Syntax that only one server accepts. It chooses the engine that an answer is about.
 
+use super::collation;
 use super::lexer::{self, Class, Lexeme, after, is_any, spelled};
 use super::tree::{Engine, Refusal};
 
 const POSTGRES: &str = "CREATE TYPE|CREATE SEQUENCE|CREATE EXTENSION|CREATE DOMAIN|CREATE POLICY|CREATE UNLOGGED|\
     AS IDENTITY|BIGSERIAL|SMALLSERIAL|JSONB|TIMESTAMPTZ|WITH TIME ZONE|WITHOUT TIME ZONE|DEFERRABLE|::|\
-    ROW LEVEL SECURITY|LANGUAGE plpgsql|gen_random_uuid";
+    ROW LEVEL SECURITY|LANGUAGE plpgsql|gen_random_uuid|CREATE COLLATION";
 const MYSQL: &str = "AUTO_INCREMENT|ENGINE =|UNSIGNED|CHARSET|CHARACTER SET|TINYINT|MEDIUMINT|LONGTEXT|MEDIUMTEXT|\
     DATETIME|ON UPDATE CURRENT_TIMESTAMP";
 
@@ -27,7 +28,11 @@ fn in_definition(before: &[Lexeme], rest: &[Lexeme]) -> Option<(Engine, usize)> 
             let is_wrapped = matches!(before, [.., a, b] if is_any(a, "( ,") && b.is("("));
             (!is_wrapped).then_some((Engine::Postgres, 4))
         }
-        [key, name, ..] if key.is("COLLATE") && name.text.ends_with("_ci") => {
+        [key, name, ..]
+            if key.is("COLLATE")
+                && name.text.ends_with("_ci")
+                && collation::is_of_mysql(&name.text) =>
+        {
             Some((Engine::MySql, 2))
         }
         // A column may have any name.
@@ -55,7 +60,10 @@ fn signs(statement: &[Lexeme]) -> Vec<(Engine, &[Lexeme])> {
 /// Says why a file is not meant for `engine`, if all its signs are the other's.
 pub(super) fn foreign(lexemes: &[Lexeme], engine: Engine) -> Option<Refusal> {
     let parts = lexemes.split(|lexeme| matches!(lexeme.class, Class::Directive(_)));
-    let signs: Vec<_> = parts.flat_map(lexer::statements).flat_map(signs).collect();
+    let mut signs: Vec<_> = parts.flat_map(lexer::statements).flat_map(signs).collect();
+    if collation::is_created_in(lexemes) {
+        signs.retain(|(_, sign)| !sign[0].is("COLLATE"));
+    }
     let &(owner, sign) = signs.first().filter(|_| signs.iter().all(|it| it.0 != engine))?;
     let (en, zh) = match sign[0].class {
         Class::Quoted('`') => ("back quotes".to_owned(), "反引号".to_owned()),

@@ -2,9 +2,10 @@
 
 use sqlparser::ast::{self, BinaryOperator as Binary, UnaryOperator as Unary};
 
-use super::kind::{Kind, Typed, assigned, coerced, comparable, decimal, unified};
+use super::formula::OperandShape;
+use super::kind::{Kind, Typed, assigned, coerced, comparable, unified};
 use super::lower::{Lower, line_of, lowercase};
-use super::tree::{Datum, Engine, Expr, Op, ROW_COUNT, Refusal, Shape, Type};
+use super::tree::{Datum, Decimal, Engine, Expr, Op, ROW_COUNT, Refusal, Shape, Type};
 use super::{Read, column, refuse, typo, unmodelled};
 use crate::text::Short;
 
@@ -34,6 +35,10 @@ impl Lower<'_> {
         self.spend(1)?;
         if let Some(value) = self.stand_in(expr)? {
             return Ok((value, Kind::Any));
+        } else if let Some(operand) = self.operands.iter().find(|operand| operand.name == *expr)
+            && let OperandShape::Scalar(kind) = operand.shape
+        {
+            return Ok((Expr::Variable(operand.first), kind));
         }
         match expr {
             ast::Expr::Nested(inner) => self.expr(inner),
@@ -166,7 +171,7 @@ impl Lower<'_> {
             ast::Value::Null => self.value(Datum::Null),
             ast::Value::Boolean(truth) => self.value(Datum::Bool(*truth)),
             ast::Value::SingleQuotedString(text) => self.value(Datum::Text(text.clone())),
-            ast::Value::Number(digits, false) => decimal(digits)
+            ast::Value::Number(digits, false) => Decimal::parse(digits)
                 .map_or_else(|| unmodelled(digits), |number| self.value(Datum::Number(number))),
             ast::Value::Placeholder(name) => self.variable(name),
             _ => unmodelled(value),

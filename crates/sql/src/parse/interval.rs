@@ -2,7 +2,7 @@
 
 use sqlparser::ast::{self, BinaryOperator as Binary};
 
-use super::kind::{Kind, decimal};
+use super::kind::Kind;
 use super::lower::{Lower, lowercase};
 use super::tree::{DAY, Datum, Decimal, Expr, Op};
 use super::{Read, unmodelled};
@@ -57,8 +57,9 @@ impl Interval {
                 _ => &[unit],
             };
             for (count, unit) in count.splitn(units.len(), ':').zip(units) {
-                sum =
-                    sum.plus(Interval::of(Expr::Value(Datum::Number(decimal(count)?)), unit).ok()?);
+                sum = sum.plus(
+                    Interval::of(Expr::Value(Datum::Number(Decimal::parse(count)?)), unit).ok()?,
+                );
             }
             rest = later.trim_start();
             if rest.is_empty() {

@@ -1,6 +1,6 @@
 //! The types of expressions, and the conversions between them that both engines agree on.
 
-use super::tree::{Cause, Datum, Decimal, Engine, Expr, Type};
+use super::tree::{Cause, Datum, Decimal, Engine, Expr, Op, Type, canonical_uuid};
 use super::{Read, refuse, unmodelled};
 
 /// The type of an expression. Of two numbers, the later kind is the wider.
@@ -13,6 +13,8 @@ pub(super) enum Kind {
     Decimal,
     Bool,
     Text,
+    /// Text that has one spelling for each UUID.
+    Uuid,
     /// Text whose order is that of its labels.
     Enum,
     Time,
@@ -32,6 +34,7 @@ impl Kind {
             Type::Decimal { .. } => Kind::Decimal,
             Type::Bool => Kind::Bool,
             Type::Text { .. } => Kind::Text,
+            Type::Uuid => Kind::Uuid,
             Type::Enum(_) => Kind::Enum,
             Type::Timestamp | Type::Date => Kind::Time,
             Type::Opaque => Kind::Json,
@@ -52,7 +55,7 @@ impl Kind {
             Kind::Int | Kind::BigInt | Kind::Unsigned => "INTEGER",
             Kind::Decimal => "DECIMAL",
             Kind::Bool => "BOOLEAN",
-            Kind::Text | Kind::Enum => "TEXT",
+            Kind::Text | Kind::Uuid | Kind::Enum => "TEXT",
             Kind::Time => "TIMESTAMP",
             Kind::Json => "JSON",
             Kind::Any => "NULL",
@@ -72,14 +75,6 @@ impl Kind {
             ).map_err(|refusal| refusal.because(Cause::MixedTypes)),
         }
     }
-}
-
-/// Reads digits with an optional sign and point.
-pub(super) fn decimal(text: &str) -> Option<Decimal> {
-    let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
-    let is_plain = fraction.len() <= 30 && fraction.bytes().all(|digit| digit.is_ascii_digit());
-    let units = format!("{whole}{fraction}").parse().ok().filter(|_| is_plain)?;
-    Some(Decimal { units, scale: fraction.len() as u8 })
 }
 
 /// Completes a date, or a date with a time of day, to the form of [`Datum::Time`].
@@ -103,7 +98,8 @@ pub(super) fn literal(value: Datum, engine: Engine) -> Typed {
         Datum::Bool(_) => Kind::Bool,
         Datum::Number(number) if number.scale > 0 => Kind::Decimal,
         Datum::Number(_) => Kind::Int,
-        Datum::Text(_) | Datum::Uuid(..) => Kind::Text,
+        Datum::Text(_) => Kind::Text,
+        Datum::Uuid(..) => Kind::Uuid,
         Datum::Time(_) | Datum::Now => Kind::Time,
     };
     (Expr::Value(value), kind)
@@ -113,13 +109,14 @@ pub(super) fn literal(value: Datum, engine: Engine) -> Typed {
 pub(super) fn coerced(typed: Typed, kind: Kind) -> Read<Typed> {
     let (Expr::Value(Datum::Text(text)), Kind::Text) = &typed else { return Ok(typed) };
     let value = match kind {
-        _ if kind.is_number() => decimal(text).map(Datum::Number),
+        _ if kind.is_number() => Decimal::parse(text).map(Datum::Number),
         Kind::Time => time(text).map(Datum::Time),
         Kind::Bool => match text.to_ascii_lowercase().as_str() {
             "t" | "true" | "1" => Some(Datum::Bool(true)),
             "f" | "false" | "0" => Some(Datum::Bool(false)),
             _ => None,
         },
+        Kind::Uuid => return Ok((Expr::Value(Datum::Text(canonical_uuid(text))), kind)),
         Kind::Json => return Ok((typed.0, kind)),
         _ => return Ok(typed),
     };
@@ -134,11 +131,14 @@ pub(super) fn unified(operands: Vec<Typed>) -> Read<(Vec<Expr>, Kind)> {
     let is_firm =
         |(expr, kind): &&Typed| *kind != Kind::Any && !matches!(expr, Expr::Value(Datum::Text(_)));
     let target = operands.iter().find(is_firm).map_or(Kind::Text, |(_, kind)| *kind);
+    let has_uuid = operands.iter().any(|(_, kind)| *kind == Kind::Uuid);
     let (mut exprs, mut common) = (Vec::new(), Kind::Any);
     for operand in operands {
         let (expr, kind) = coerced(operand, target)?;
         common = common.with(kind)?;
-        exprs.push(expr);
+        // A client sends a variable's text without a type, so the server reads it as a UUID.
+        let is_uuid = has_uuid && kind == Kind::Text && matches!(expr, Expr::Variable(_));
+        exprs.push(if is_uuid { Expr::Apply(Op::Cast(Type::Uuid), vec![expr]) } else { expr });
     }
     Ok((exprs, common))
 }
@@ -146,7 +146,7 @@ pub(super) fn unified(operands: Vec<Typed>) -> Read<(Vec<Expr>, Kind)> {
 /// Checks a value for a column of `kind`. Numbers may go into text.
 pub(super) fn assigned(typed: Typed, kind: Kind) -> Read<Expr> {
     let (expr, given) = coerced(typed, kind)?;
-    if !(given.is_number() && kind == Kind::Text) {
+    if !(given.is_number() && matches!(kind, Kind::Text | Kind::Uuid)) {
         kind.with(given)?;
     }
     Ok(expr)

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use sqlparser::ast;
 
+use super::formula::Operand;
 use super::kind::{Kind, Typed, literal};
 use super::lexer::{Class, Lexeme, after, spelled};
 use super::stores::{ColumnLine, StandIn};
@@ -34,6 +35,8 @@ pub(super) struct Names {
     pub variables: Vec<(String, Kind)>,
     /// The variables that a transaction writes with their colon somewhere.
     pub marked: Vec<String>,
+    /// The records that get different fields from different queries.
+    pub reshaped: Vec<String>,
     /// The timing of all that was lowered with these names.
     pub timing: Cell<Timing>,
 }
@@ -80,6 +83,10 @@ pub(super) struct Lower<'a> {
     pub may_sleep: bool,
     /// The values for unread columns that are not modelled.
     pub stand_ins: Vec<StandIn>,
+    /// The inputs of such a value, while its terms are lowered.
+    pub operands: Vec<Operand>,
+    /// The places of the lexemes that name a whole record, each with the variables of its fields.
+    pub records: Vec<(u64, Vec<usize>)>,
 }
 
 pub(super) fn defined_twice(name: &str) -> Refusal {
@@ -190,7 +197,8 @@ pub(super) fn command(
     });
     let (action, kinds) = lowered.map_err(|it| it.at(line))?;
     let mut text = vec![(String::new(), None)];
-    for (nth, lexeme) in lexemes.iter().enumerate() {
+    let mut numbered = lexemes.iter().enumerate();
+    while let Some((nth, lexeme)) = numbered.next() {
         let is_variable =
             lexeme.class == Class::Variable || lower.bare_variables.contains(&(nth as u64 + 1));
         let is_named =
@@ -198,6 +206,14 @@ pub(super) fn command(
         let Some((piece, slot)) = text.last_mut() else { break };
         if lexeme.follows_space && nth > 0 {
             piece.push(' ');
+        }
+        if let Some((_, fields)) = lower.records.iter().find(|(place, _)| *place == nth as u64 + 1)
+        {
+            text.extend(row_of(fields));
+            if after(&lexemes[nth + 1..], ". *").is_some() {
+                numbered.nth(1);
+            }
+            continue;
         }
         *slot = names.variables.iter().position(|(name, _)| is_named(name));
         let cast = lower
@@ -212,6 +228,13 @@ pub(super) fn command(
         }
     }
     Ok((Command::new(line, text, action), kinds))
+}
+
+/// Writes a record as `ROW(…)`, so that the statement carries the values of its fields.
+fn row_of(fields: &[usize]) -> impl Iterator<Item = (String, Option<usize>)> {
+    let before = std::iter::once("ROW(").chain(std::iter::repeat(", "));
+    let pieces = before.zip(fields).map(|(piece, slot)| (piece.to_owned(), Some(*slot)));
+    pieces.chain([(")".to_owned(), None)])
 }
 
 impl<'a> Lower<'a> {
@@ -231,6 +254,8 @@ impl<'a> Lower<'a> {
             casts: Vec::new(),
             may_sleep: false,
             stand_ins: Vec::new(),
+            operands: Vec::new(),
+            records: Vec::new(),
         }
     }
 

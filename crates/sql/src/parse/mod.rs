@@ -16,9 +16,11 @@ mod control;
 mod ddl;
 mod default_calls;
 mod dialect;
+mod domains;
 mod dump;
 mod expr;
 mod findings;
+mod formula;
 mod function;
 mod interval;
 mod kind;
@@ -136,7 +138,10 @@ fn recipe(
     later.take(collation::settle(&mut recipe, setup, &lexemes[setup.len()..]), 0);
     findings.add_unless_following(later, &used);
     findings.verdict()?;
-    ddl::slips(setup, &lexer::statements(&routines.other_setup()), &used, engine)?;
+    let definitions = routines.other_setup();
+    let definitions = lexer::statements(&definitions);
+    ddl::slips(setup, &definitions, &used, engine)?;
+    ddl::guards(&definitions, &used, &mut recipe)?;
     Ok(recipe)
 }
 

@@ -1,11 +1,12 @@
 //! A transaction's body: its statements, and what the client does between them.
 
 use super::findings::Findings;
-use super::kind::{Kind, decimal};
+use super::kind::Kind;
 use super::lexer::{self, Class, Lexeme, ROW_COUNT_NAME, after, is_any, spelled};
 use super::lower::{self, Lower, Names};
 use super::tree::{
-    Action, Datum, Engine, Expr, MAX_NESTING, Program, ROW_COUNT, Refusal, Schema, Shared, Step,
+    Action, Datum, Decimal, Engine, Expr, MAX_NESTING, Program, ROW_COUNT, Refusal, Schema, Shared,
+    Step,
 };
 use super::{Read, only_in, refuse, routine, tokens, unmodelled};
 
@@ -63,7 +64,7 @@ pub(super) fn invocation(head: &Lexeme, engine: Engine) -> Read<(String, Vec<Dat
         }
         [word] if word.is("NULL") => Some(Datum::Null),
         [word] if word.is("TRUE") || word.is("FALSE") => Some(Datum::Bool(word.is("TRUE"))),
-        _ => decimal(&spelled(item)).map(Datum::Number),
+        _ => Decimal::parse(&spelled(item)).map(Datum::Number),
     };
     let found = call(head, engine)
         .and_then(|(name, items)| Some((name, items.iter().map(literal).collect::<Option<_>>()?)));

@@ -5,10 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use sqlparser::ast;
 
 use super::ddl::{group, is_harmless, items, outside, written};
-use super::kind::{Kind, assigned};
+use super::formula::{Operand, OperandShape, TermFinder, object_keys};
+use super::kind::{Kind, Typed, assigned};
 use super::lexer::{Class, Lexeme, after, blank, is_any, spelled, statements, word};
 use super::lower::{Lower, find_table, lowercase};
-use super::tree::{Datum, Expr, Op, Recipe, Refusal, Schema};
+use super::tree::{Datum, Expr, Formula, Op, Recipe, Refusal, Schema, Shared};
 use super::uncomputed::{self, SetupNames, TypeFamily};
 use super::{Read, tokens};
 
@@ -18,9 +19,11 @@ const STAND_IN: &str = "\0";
 /// A value for an unread column that is checked, but not computed.
 #[derive(Clone)]
 pub(super) struct StandIn {
-    line: u32,
-    /// Its text, if the line alone does not tell it from another value of its column.
-    expression: Option<String>,
+    /// The [label](Formula::label) of its formula.
+    label: String,
+    value: Vec<Lexeme>,
+    /// The kind of its column.
+    kind: Kind,
     /// The place of its first lexeme in the statement.
     start: usize,
     operands: Vec<ast::Expr>,
@@ -123,12 +126,17 @@ impl Lower<'_> {
                 let (line, engine) = (store.value[0].line, self.schema.engine);
                 let is_shared =
                     self.names.shared_lines.contains(&(line, store.table, store.column));
-                let expression = is_shared.then(|| spelled(store.value));
+                let label = if is_shared {
+                    format!("{line}, {}", spelled(store.value))
+                } else {
+                    line.to_string()
+                };
+                let (value, kind) = (store.value.to_vec(), self.kind_of(store.table, column));
                 let operands = uncomputed::operands(store.value, engine, &SetupNames::default())?;
                 blank(&mut replaced[start..][..store.value.len()]);
                 replaced[start].class = Class::Variable;
                 replaced[start].text = format!("{STAND_IN}{}", self.stand_ins.len());
-                self.stand_ins.push(StandIn { line, expression, start, operands });
+                self.stand_ins.push(StandIn { label, value, kind, start, operands });
             }
         }
         Ok(replaced)
@@ -147,7 +155,7 @@ impl Lower<'_> {
             // `slips` checks a constant against the type as it was declared.
             _ if matches!(store.value, [Lexeme { class: Class::Text | Class::Number, .. }]) => true,
             // A column whose type is not modelled has the kind of JSON.
-            (_, Kind::Text | Kind::Json) => true,
+            (_, Kind::Text | Kind::Uuid | Kind::Json) => true,
             (Expr::Value(Datum::Text(text)), Kind::Time) => {
                 TypeFamily::Date.takes_text(text, engine)
             }
@@ -159,7 +167,7 @@ impl Lower<'_> {
         may_fit && assigned(value, kind).is_err()
     }
 
-    /// Lowers `expr` if it stands in for a value: to its line, and the variables and columns in it.
+    /// Lowers `expr` if it stands in for a value: to its formula, and the variables and columns in it.
     pub(super) fn stand_in(&mut self, expr: &ast::Expr) -> Read<Option<Expr>> {
         let ast::Expr::Value(ast::ValueWithSpan { value: ast::Value::Placeholder(name), .. }) =
             expr
@@ -170,36 +178,86 @@ impl Lower<'_> {
         let Some(value) = nth.and_then(|nth| self.stand_ins.get(nth)).cloned() else {
             return Ok(None);
         };
-        let mut inputs = vec![Expr::Value(Datum::whole(value.line.into()))];
-        inputs.extend(value.expression.map(|text| Expr::Value(Datum::Text(text))));
+        let (mut inputs, mut operands) = (Vec::new(), Vec::new());
         let earlier = self.bare_variables.len();
-        for operand in &value.operands {
-            match self.expr(operand) {
-                Ok((input, _)) => inputs.push(input),
-                Err(_) if self.is_row_or_error(operand) => {}
-                Err(refusal) => return Err(refusal),
-            }
+        for name in &value.operands {
+            let first = inputs.len();
+            let shape = match self.expr(name) {
+                Ok(input) => OperandShape::Scalar(inputs.push_mut(input).1),
+                Err(refusal) => OperandShape::Record(
+                    self.add_fields(name, value.start, &mut inputs).ok_or(refusal)?,
+                ),
+            };
+            operands.push(Operand { name: name.clone(), first, shape });
         }
         // The value was parsed alone, so its places count from its own start.
         self.bare_variables[earlier..].iter_mut().for_each(|place| *place += value.start as u64);
-        Ok(Some(Expr::Apply(Op::StandIn, inputs)))
+        let (inputs, kinds): (Vec<Expr>, Vec<Kind>) = inputs.into_iter().unzip();
+        let formula = value.formula(self.schema, &operands, &kinds)?;
+        Ok(Some(Expr::Apply(Op::StandIn(Shared::new(formula)), inputs)))
     }
 
-    /// Tells whether an operand is a whole row or record, or the error that a handler of PL/pgSQL has caught.
-    fn is_row_or_error(&self, operand: &ast::Expr) -> bool {
-        let [name] = uncomputed::name_parts(operand) else { return false };
-        let name = lowercase(name);
-        let records = self.names.variables.iter().filter_map(|(field, _)| field.split_once('.'));
-        let tables = self.scope.relations.iter().map(|relation| relation.name.as_str());
-        let mut known =
-            records.map(|(record, _)| record).chain(tables).chain(["sqlerrm", "sqlstate"]);
-        !self.is_mysql() && known.any(|known| known == name)
+    /// Adds the fields of a whole row or record to `inputs`, and returns their names. A caught error has none.
+    fn add_fields(
+        &mut self,
+        operand: &ast::Expr,
+        start: usize,
+        inputs: &mut Vec<Typed>,
+    ) -> Option<Vec<Option<String>>> {
+        let [written] = uncomputed::name_parts(operand) else { return None };
+        let (name, mut fields, mut slots) = (lowercase(written), Vec::new(), Vec::new());
+        if self.is_mysql() {
+            return None;
+        }
+        for (slot, (variable, kind)) in self.names.variables.iter().enumerate() {
+            if let Some((record, field)) = variable.split_once('.')
+                && record == name
+            {
+                fields.push((!self.names.reshaped.contains(&name)).then(|| field.to_owned()));
+                inputs.push((Expr::Variable(slot), *kind));
+                slots.push(slot);
+            }
+        }
+        if !slots.is_empty() {
+            self.records.push((written.span.start.column + start as u64, slots));
+        } else if !["sqlerrm", "sqlstate"].contains(&name.as_str()) {
+            let row = self.scope.relations.iter().find(|relation| relation.name == name)?;
+            let table = &self.schema.tables[row.table];
+            for (nth, column) in table.columns[..table.shown()].iter().enumerate() {
+                fields.push(Some(column.name.clone()));
+                inputs.push((Expr::Column(row.offset + nth), self.kind_of(row.table, nth)));
+            }
+        }
+        Some(fields)
+    }
+}
+
+impl StandIn {
+    fn formula(self, schema: &Schema, operands: &[Operand], inputs: &[Kind]) -> Read<Formula> {
+        let whole = uncomputed::parsed(&self.value, schema.engine)?;
+        let sql = spelled(&self.value);
+        let is_respelled =
+            sql != spelled(&uncomputed::with_plain_operators(&self.value, schema.engine));
+        let mut finder = TermFinder { schema, operands, is_respelled, terms: Vec::new() };
+        finder.add(&whole, matches!(self.kind, Kind::Text | Kind::Json).then_some(""), true);
+        let mut keys = object_keys(&whole, schema.engine);
+        keys.iter_mut().for_each(|keys| keys.sort());
+        Ok(Formula {
+            label: self.label,
+            sql,
+            numeric: inputs.iter().map(|kind| kind.is_number() || *kind == Kind::Bool).collect(),
+            terms: finder.terms,
+            keys,
+        })
     }
 }
 
 /// Names the columns that get a stand-in, for the answer.
 pub(super) fn note_stand_ins(recipe: &mut Recipe) {
-    let names = recipe.uncomputed_columns();
+    let mut names: Vec<String> =
+        recipe.formulas().iter().map(|(place, _)| recipe.schema.name_of(*place)).collect();
+    names.sort();
+    names.dedup();
     recipe.passed_over.extend((!names.is_empty()).then(|| {
         Refusal::new(
             "Passed over, as nothing reads them: the values for {}. They are taken to fit their columns, and appear as their line and inputs.",

@@ -3,15 +3,20 @@
 //! A result is the committed rows, and the set of calls that committed a write. An order may leave out calls, because a
 //! call that loses a race and writes nothing does no harm. Each call counts whole, however many transactions it has.
 //!
-//! `pattern` compares rows up to their generated ids. The server's `writers` and `skips` note what a run did.
+//! `replay` runs the orders. `pattern` and `pairing` compare rows up to their generated ids, and `renumber` the values
+//! that are computed from those. The server's `writers` and `skips` note what a run did.
 
+mod pairing;
 mod pattern;
+mod renumber;
+mod replay;
 
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
-use super::tree::{Datum, Recipe, Refusal};
-use super::{Answer, Next, Server, Session};
-use pattern::Pattern;
+use super::Server;
+use super::tree::{Comparer, Datum, Formula, Place, Recipe, Refusal, Shared};
+use renumber::RunResult;
+use replay::SerialResult;
 
 /// A row, after the number of its table.
 type Row = (usize, Vec<Datum>);
@@ -23,16 +28,22 @@ pub struct SerialOrders {
     start: Server,
     /// `None` if some order meets SQL that is not simulated.
     results: OnceLock<Option<Vec<SerialResult>>>,
-    /// The answer where values that are not computed would decide. `None` if the recipe has none.
-    doubt: Option<Refusal>,
+    formulas: Vec<(Place, Shared<Formula>)>,
+    /// The answer for each agreement that decides nothing.
+    doubts: OnceLock<Vec<(Agreement, Refusal)>>,
+    /// The last comparison, since each end of a run is asked about several times.
+    latest: Mutex<Option<(Server, Agreement)>>,
 }
 
-#[derive(Debug)]
-struct SerialResult {
-    order: Vec<usize>,
-    /// A bit for each call that committed a write.
-    writers: u8,
-    rows: Pattern,
+/// The result of comparing a run with a serial order, from the worst to the best.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Agreement {
+    Different,
+    /// The ids in this column can be matched in too many ways.
+    TooManyIds(Place),
+    /// The values in this column are not known to be the same, or to be different.
+    Unknown(Place),
+    Same,
 }
 
 /// The differences between a run and the closest serial order of the calls that wrote.
@@ -51,86 +62,90 @@ pub struct Anomaly {
 impl SerialOrders {
     /// Takes the server after the setup, which must be [noting writers](Server::noting_writers).
     pub fn new(recipe: Arc<Recipe>, start: Server) -> SerialOrders {
-        let columns = recipe.uncomputed_columns();
-        let doubt = (!columns.is_empty()).then(|| {
-            Refusal::new(
-                "The changes of {} can come in an order that no serial run has. Their values are not computed, so the model cannot tell whether that matters. For numbers, use an exact type, such as DECIMAL(12, 2). Or add a “never” query about other columns.",
-                "对 {} 的修改可能以任何串行执行都没有的顺序发生。模型不计算这些值，无法判断这是否有影响。如果是数字，请改用精确类型，例如 DECIMAL(12, 2)；也可以针对其他列加一条 never 查询。",
-                &[&columns.join(", ")],
-            )
-        });
-        SerialOrders { recipe, start, results: OnceLock::new(), doubt }
-    }
-
-    /// Compares a server on which no call is under way with every serial order.
-    pub fn anomaly(&self, end: &Server) -> Option<Anomaly> {
-        self.difference(
-            end,
-            if self.doubt.is_some() { Pattern::may_match } else { Pattern::matches },
-        )
-    }
-
-    /// Says why the comparison cannot be decided, if only the order of changes that are not computed differs.
-    /// `has_ended` tells whether no call is under way. It is only asked if the recipe has such changes.
-    #[doc(hidden)]
-    pub fn doubt(&self, end: &Server, has_ended: &dyn Fn() -> bool) -> Option<&Refusal> {
-        self.doubt.as_ref().filter(|_| {
-            has_ended()
-                && self.difference(end, Pattern::matches).is_some()
-                && self.anomaly(end).is_none()
-        })
-    }
-
-    fn difference(&self, end: &Server, matches: fn(&Pattern, &[Row]) -> bool) -> Option<Anomaly> {
-        let writers = Some(end.writers()).filter(|writers| *writers != 0)?;
-        let results = self.results.get_or_init(|| self.results_from(&self.start)).as_ref()?;
-        let rows = end.committed_rows();
-        let is_same =
-            |serial: &SerialResult| serial.writers == writers && matches(&serial.rows, &rows);
-        if results.iter().any(is_same) {
-            return None;
+        SerialOrders {
+            formulas: recipe.formulas(),
+            recipe,
+            start,
+            results: OnceLock::new(),
+            doubts: OnceLock::new(),
+            latest: Mutex::default(),
         }
-        if let Some(start) = self.start.skipping_like(end)
-            && self.results_from(&start)?.iter().any(is_same)
-        {
+    }
+
+    /// Describes a server on which no call is under way, if it is known to differ from every serial order.
+    pub fn anomaly(&self, end: &Server) -> Option<Anomaly> {
+        if self.agreement(end)? != Agreement::Different {
             return None;
         }
         let is_of_writers = |serial: &&SerialResult| {
-            serial.order.iter().fold(0, |calls, call| calls | 1 << call) == writers
+            serial.order.iter().fold(0, |calls, call| calls | 1 << call) == end.writers()
         };
-        let candidates = results.iter().filter(is_of_writers);
+        let (candidates, rows) =
+            (self.results()?.iter().filter(is_of_writers), end.committed_rows());
         candidates.map(|serial| self.compare(serial, &rows)).min_by_key(|found| {
             (found.extra_writers.len(), found.extra_rows.len() + found.missing_rows.len())
         })
     }
 
-    /// Runs every order of every subset of the calls.
-    fn results_from(&self, start: &Server) -> Option<Vec<SerialResult>> {
-        let (mut results, mut extended) = (vec![self.result_of(start, Vec::new())?], 0);
-        while let Some(before) = results.get(extended).map(|result| result.order.clone()) {
-            for call in (0..self.recipe.calls()).filter(|call| !before.contains(call)) {
-                let mut order = before.clone();
-                order.push(call);
-                results.push(self.result_of(start, order)?);
-            }
-            extended += 1;
+    /// Says why the comparison cannot be decided, and names the column. `has_ended` tells whether no call is under way.
+    #[doc(hidden)]
+    pub fn doubt(&self, end: &Server, has_ended: &dyn Fn() -> bool) -> Option<&Refusal> {
+        if end.writers() == 0 || !has_ended() {
+            return None;
         }
-        Some(results)
+        let agreement = self.agreement(end)?;
+        if matches!(agreement, Agreement::Same | Agreement::Different) {
+            return None;
+        }
+        let all = || self.recipe.schema.places().flat_map(|place| self.doubts_of(place)).collect();
+        let (_, doubt) = self.doubts.get_or_init(all).iter().find(|(of, _)| *of == agreement)?;
+        Some(doubt)
     }
 
-    /// Runs an order, and again with other ids for each table that drew some. The values that change come from those ids.
-    fn result_of(&self, start: &Server, order: Vec<usize>) -> Option<SerialResult> {
-        let end = replay(&self.recipe, start.clone(), &order)?;
-        let mut rows = Pattern::of(end.committed_rows());
-        for table in 0..self.recipe.schema.tables.len() {
-            if end.last_id(table) != start.last_id(table)
-                && let Some(other) = replay(&self.recipe, start.skipping_an_id(table), &order)
-                && other.writers() == end.writers()
-            {
-                rows.mark_ids(table, &other.committed_rows());
-            }
+    fn doubts_of(&self, place: Place) -> [(Agreement, Refusal); 2] {
+        let column = self.recipe.schema.name_of(place);
+        let unknown = Refusal::new(
+            "A race can change what `{}` is made from. The model does not compute that value, so it cannot tell whether a serial order gives the same. Store the inputs in columns of an exact type, such as DECIMAL(12, 2) or TEXT. Or add a “never” query about other columns.",
+            "竞态会改变 `{}` 的计算输入。模型不计算这个值，无法判断它是否与某个串行顺序的结果一致。请把这些输入存进 DECIMAL(12, 2)、TEXT 等精确类型的列；也可以针对其他列加一条 never 查询。",
+            &[&column],
+        );
+        let too_many = Refusal::new(
+            "Too many rows differ only in generated ids, such as `{}`, so the model cannot tell whether a serial order gives them. Give the calls different values, use fewer calls, or add a “never” query.",
+            "只有自动生成的 ID（如 `{}`）不同的行太多，模型无法判断结果是否与某个串行顺序一致。请给各调用传入不同的值、减少调用次数，或者加一条 never 查询。",
+            &[&column],
+        );
+        [(Agreement::Unknown(place), unknown), (Agreement::TooManyIds(place), too_many)]
+    }
+
+    fn results(&self) -> Option<&[SerialResult]> {
+        self.results.get_or_init(|| SerialResult::all(&self.recipe, &self.start)).as_deref()
+    }
+
+    fn comparer(&self) -> Comparer<'_> {
+        Comparer { schema: &self.recipe.schema, formulas: &self.formulas }
+    }
+
+    /// Compares a run with every order. `None` if nobody wrote, or if an order meets a refusal, as a search then does too.
+    fn agreement(&self, end: &Server) -> Option<Agreement> {
+        let latest = || self.latest.lock().unwrap_or_else(PoisonError::into_inner);
+        if end.writers() == 0 {
+            return None;
+        } else if let Some((server, agreement)) = &*latest()
+            && server == end
+        {
+            return Some(*agreement);
         }
-        Some(SerialResult { order, writers: end.writers(), rows })
+        let (recipe, rows) = (&*self.recipe, &end.committed_rows());
+        let run = RunResult { recipe, comparer: self.comparer(), start: &self.start, end, rows };
+        let mut best = run.agreement(self.results()?);
+        if best != Agreement::Same
+            && let Some(start) = &self.start.skipping_like(end)
+        {
+            best =
+                best.max(RunResult { start, ..run }.agreement(&SerialResult::all(recipe, start)?));
+        }
+        *latest() = Some((end.clone(), best));
+        Some(best)
     }
 
     fn compare(&self, serial: &SerialResult, rows: &[Row]) -> Anomaly {
@@ -141,8 +156,8 @@ impl SerialOrders {
                 extra_writers.push(self.name_call(call));
             }
         }
-        let [extra_rows, missing_rows] = (serial.rows.differences(rows))
-            .map(|rows| rows.into_iter().map(|row| self.name_row(row)).collect());
+        let [extra_rows, missing_rows] = (serial.rows.differences(rows, self.comparer()))
+            .map(|rows| rows.iter().map(|row| self.name_row(row)).collect());
         Anomaly { order, extra_writers, extra_rows, missing_rows }
     }
 
@@ -162,29 +177,4 @@ impl SerialOrders {
         }
         format!("{} ({})", table.name, cells.join(", "))
     }
-}
-
-/// Makes calls one after another. `None` if a statement is refused.
-fn replay(recipe: &Recipe, mut server: Server, order: &[usize]) -> Option<Server> {
-    for &nth in order {
-        let (mut call, session) = (recipe.call(nth), Session(nth as u32));
-        loop {
-            match call.next(recipe) {
-                Next::Send(statements) => {
-                    let mut answer = None;
-                    for sql in &statements {
-                        answer = server.execute(session, sql);
-                        if !matches!(answer, Some(Answer::Done(..) | Answer::Rows(_))) {
-                            break;
-                        }
-                    }
-                    call.hear(recipe, &answer?);
-                }
-                Next::Lock(_) | Next::Unlock(_) => call.locked(recipe),
-                Next::End(_) => break server.disconnect(session),
-                Next::Refused(_) => return None,
-            }
-        }
-    }
-    Some(server)
 }

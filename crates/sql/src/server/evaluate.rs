@@ -6,7 +6,10 @@ use super::answer::Fault;
 use super::clock;
 use super::rows::Row;
 use super::run::{Attempt, Stop, fail};
-use crate::tree::{Collation, Datum, Decimal, Engine, Expr, Op, Order, Refusal, Schema, Type};
+use super::unknown::Unknown;
+use crate::tree::{
+    Collation, Datum, Decimal, Engine, Expr, Op, Order, Refusal, Schema, Type, canonical_uuid,
+};
 
 const MAX_TEXT_BYTES: usize = 4096;
 const MAX_SCALE: u8 = 30;
@@ -56,14 +59,6 @@ pub(super) fn check_case(case: &Op, text: &str) -> Attempt<()> {
     )))
 }
 
-/// Writes a value that is not modelled, without its times and UUIDs: those may differ anyway.
-fn stand_in(inputs: &[Datum]) -> Datum {
-    let known =
-        inputs.iter().filter(|it| it.relative().is_none() && !matches!(it, Datum::Uuid(..)));
-    let inputs: Vec<String> = known.map(|input| plain_text(input).unwrap_or_default()).collect();
-    Datum::stand_in(&inputs)
-}
-
 impl Schema {
     /// Evaluates an expression of the client, which has variables but no row.
     pub(crate) fn compute(
@@ -86,6 +81,7 @@ impl Schema {
         });
         self.value(&filled, &[], &[]).map_err(|stop| match stop {
             Stop::Refuse(refusal) => refusal,
+            Stop::Unknown(unknown) => unknown.refusal(None),
             _ => Refusal::new(
                 "A value does not fit the type of its CAST. Use a wider type.",
                 "值超出了 CAST 目标类型的范围。请改用范围更大的类型。",
@@ -153,8 +149,13 @@ impl Schema {
     fn apply(&self, op: &Op, values: &[Datum]) -> Attempt<Datum> {
         let has_null = values.contains(&Datum::Null);
         Ok(match (op, values) {
+            (Op::StandIn(formula), _) => formula.stand_in(values),
+            _ if !matches!(op, Op::Concat | Op::Cast(_))
+                && let Some(value) = values.iter().find(|value| value.has_stand_in()) =>
+            {
+                return Err(Stop::Unknown(Unknown::Value(value.clone())));
+            }
             (Op::IsNull, _) => Datum::Bool(has_null),
-            (Op::StandIn, _) => stand_in(values),
             (Op::Count, _) => Datum::whole(values.len() as i128),
             (Op::CountDistinct, _) => {
                 let mut count = 0;
@@ -256,13 +257,16 @@ impl Schema {
     }
 
     /// Orders two values. NULL is last in PostgreSQL, and first in MySQL.
-    fn compare(&self, a: &Datum, b: &Datum) -> Attempt<Ordering> {
+    pub(super) fn compare(&self, a: &Datum, b: &Datum) -> Attempt<Ordering> {
         match (a, b) {
             (Datum::Null, _) | (_, Datum::Null) if self.engine == Engine::Postgres => Ok(b.cmp(a)),
             (Datum::Null, _) | (_, Datum::Null) => Ok(a.cmp(b)),
             (value @ Datum::Uuid(..), _) | (_, value @ Datum::Uuid(..)) => {
                 Err(unpredictable(value))
             }
+            (Datum::Text(left), Datum::Text(right)) => self
+                .text_order(left, right)
+                .ok_or_else(|| Stop::Unknown(Unknown::Order(Box::new([a.clone(), b.clone()])))),
             _ => self.by_clock(a, b).unwrap_or_else(|| Ok(self.collated(a).cmp(&self.collated(b)))),
         }
     }
@@ -320,7 +324,7 @@ impl Schema {
         match (target, value) {
             (Type::Date, _) if let Some(time) = value.relative() => Ok(time.midnight().datum()),
             (_, Datum::Null | Datum::Now | Datum::Uuid(..)) => Ok(value.clone()),
-            _ if value.is_stand_in() => Ok(value.clone()),
+            _ if value.has_stand_in() => Ok(value.clone()),
             (Type::Integer { min, max }, _) => within(number()?.rescaled(0), *min, *max),
             (Type::Decimal { digits, is_unsigned }, _) => {
                 let (precision, scale) = digits.unwrap_or((u8::MAX, number()?.scale));
@@ -334,6 +338,7 @@ impl Schema {
                 }
                 text => Ok(Datum::Text(text)),
             },
+            (Type::Uuid, _) => Ok(Datum::Text(canonical_uuid(&plain_text(value)?))),
             (Type::Enum(labels), _) => {
                 let mut labels = labels.iter().map(|label| Datum::Text(label.clone()));
                 let label = labels.find(|label| self.collated(label) == self.collated(value));

@@ -18,6 +18,7 @@ mod run;
 mod select;
 mod skips;
 mod transaction;
+mod unknown;
 mod view;
 mod writers;
 
@@ -25,6 +26,7 @@ use std::hash::{Hash, Hasher};
 
 pub(crate) use answer::Fault;
 pub use answer::{Answer, Failure};
+pub(crate) use ids::Draw;
 pub use ids::UnobservedIds;
 use litemap::LiteMap;
 use rows::{Rows, add};
@@ -88,6 +90,8 @@ pub struct Server {
     skips: skips::Skips,
     /// The rows that `SKIP LOCKED` passes over though they are free.
     forced_skips: Unhashed<skips::Skips>,
+    /// `None` except in a serial order.
+    id_plan: Unhashed<Option<Box<ids::IdPlan>>>,
     rows: Rows,
     counters: LiteMap<Counter, i128>,
     /// Sorted by session. A statement outside a transaction has one while it runs.
@@ -155,6 +159,7 @@ impl Server {
             writers: writers::Writers::default(),
             skips: skips::Skips::default(),
             forced_skips: Unhashed::default(),
+            id_plan: Unhashed(None),
             rows,
             counters: LiteMap::new(),
             open: Vec::new(),

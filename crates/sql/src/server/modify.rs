@@ -163,13 +163,16 @@ impl Run<'_> {
         proposed: &[Datum],
     ) -> Attempt<Option<Row>> {
         let mut new = self.changed(table, old, set, proposed)?;
+        // An upsert counts a changed row twice, so it tells the two apart for every client.
+        let count_tells =
+            !self.is_postgres() && (!self.server.counts_matched.0 || !proposed.is_empty());
+        if self.sql.command.is_counted && count_tells {
+            self.check_change(table, old, &new)?;
+        }
         if new == old[..] {
             let reads_clock = |(column, expr): &(usize, Expr)| {
                 new[*column].is_reading() && *expr != Expr::Column(*column)
             };
-            // An upsert counts a changed row twice, so it tells the two apart for every client.
-            let count_tells =
-                !self.is_postgres() && (!self.server.counts_matched.0 || !proposed.is_empty());
             if !set.iter().any(reads_clock) {
                 self.unchanged += 1;
                 self.note_same_values(table, set);

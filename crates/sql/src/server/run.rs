@@ -8,6 +8,7 @@ use super::answer::{Answer, Failure, Fault};
 use super::innodb::Taken;
 use super::rows::{Row, Rows, Spot, row_at};
 use super::transaction::{Running, Transaction};
+use super::unknown::Unknown;
 use super::{Abort, Server};
 use crate::Session;
 use crate::tree::{Action, Datum, Engine, Refusal, Schema, Sql};
@@ -37,6 +38,7 @@ pub(super) enum Stop {
     Wait(Wait),
     Fail(Fault, String),
     Refuse(Refusal),
+    Unknown(Unknown),
 }
 
 impl From<Refusal> for Stop {
@@ -204,10 +206,13 @@ impl<'a> Run<'a> {
                 self.recover(fault);
                 Ok(Answer::Failed(Failure { engine: self.schema.engine, fault, subject }))
             }
-            Err(Stop::Refuse(refusal)) => {
-                self.roll_back();
-                Ok(Answer::Refused(refusal.at(self.sql.line())))
-            }
+            Err(Stop::Refuse(refusal)) => Ok(self.refuse(refusal)),
+            Err(Stop::Unknown(unknown)) => Ok(self.refuse(self.refusal_for(&unknown))),
         }
+    }
+
+    fn refuse(&mut self, refusal: Refusal) -> Answer {
+        self.roll_back();
+        Answer::Refused(refusal.at(self.sql.line()))
     }
 }

@@ -48,6 +48,7 @@ impl<'a> Run<'a> {
     pub(super) fn scan(&mut self, scan: &Scan, visit: Visit<'_, 'a>) -> Attempt<()> {
         self.spend(1)?;
         self.check_range(scan.table, scan.filter)?;
+        self.check_text_order(scan)?;
         match scan.limit {
             Some(0) => Ok(()),
             _ if self.is_postgres() => self.scan_postgres(scan, visit),

@@ -2,8 +2,8 @@
 
 use std::hash::{Hash, Hasher};
 
+use super::Server;
 use super::run::Run;
-use super::{Counter, Server};
 use crate::tree::{Datum, Expr};
 
 /// A bit for each session that has written. `None` is not hashed, so runs without the check keep their fingerprints.
@@ -53,15 +53,6 @@ impl Server {
     pub(crate) fn last_id(&self, table: usize) -> Option<(usize, i128)> {
         let serial = self.schema.tables[table].serial.as_ref()?;
         Some((serial.column, self.last_drawn(table, serial.column)))
-    }
-
-    /// Returns a copy that has wasted one number of a table, as a rollback does.
-    pub(crate) fn skipping_an_id(&self, table: usize) -> Server {
-        let mut copy = self.clone();
-        if let Some((column, last)) = self.last_id(table) {
-            copy.counters.insert(Counter::Serial(table, column), last.saturating_add(1));
-        }
-        copy
     }
 }
 

@@ -17,6 +17,14 @@ impl Decimal {
         Decimal { units, scale: 0 }
     }
 
+    /// Reads digits with an optional sign and point.
+    pub(crate) fn parse(text: &str) -> Option<Decimal> {
+        let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
+        let is_plain = fraction.len() <= 30 && fraction.bytes().all(|digit| digit.is_ascii_digit());
+        let units = format!("{whole}{fraction}").parse().ok()?;
+        is_plain.then_some(Decimal { units, scale: fraction.len() as u8 })
+    }
+
     /// Changes the number of decimal places. Halves round away from zero, as in both servers.
     pub fn rescaled(self, scale: u8) -> Option<Decimal> {
         let factor = 10_i128.checked_pow(scale.abs_diff(self.scale).into())?;

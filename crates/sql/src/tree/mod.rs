@@ -2,6 +2,7 @@
 
 mod collation;
 mod datum;
+mod likeness;
 mod next_steps;
 mod recipe;
 mod refusal;
@@ -19,11 +20,13 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 pub(crate) use collation::Collation;
 pub use datum::{Datum, Decimal};
+pub(crate) use likeness::{Comparer, Likeness, canonical_uuid};
 pub use recipe::{Never, Recipe};
 pub(crate) use recipe::{Program, ROW_COUNT, Step};
 pub(crate) use refusal::Cause;
 pub use refusal::Refusal;
 pub(crate) use schema::{Column, ForeignKey, Index, Schema, Serial, Table, Type};
+pub(crate) use stand_in::{Formula, Term};
 pub use statement::Sql;
 pub(crate) use statement::{
     Action, Advisory, Assignments, Busy, Change, Command, Conflict, Expr, Insert, Join, Op, Order,
@@ -31,6 +34,7 @@ pub(crate) use statement::{
 };
 pub(crate) use table_lock::{TableLock, TableMode};
 pub(crate) use time::{DAY, Time, Timing, YEARS};
+pub(crate) use walk::Place;
 
 /// The longest file, in bytes.
 pub const MAX_SQL_BYTES: usize = 192 * 1024;

@@ -3,7 +3,7 @@
 use crate::text::Text;
 
 /// The beginnings of some SQL, or after a space an operator within it, and the step for it.
-const STEPS: [(&str, Text); 12] = [
+const STEPS: [(&str, Text); 14] = [
     (
         "WITH",
         Text::new(
@@ -74,6 +74,20 @@ const STEPS: [(&str, Text); 12] = [
             "请改成普通列，并由每条写这一行的语句给它赋值。",
         ),
     ),
+    (
+        "ENGINE = MYISAM|ENGINE = MRG_MYISAM|ENGINE = MERGE|ENGINE = MEMORY|ENGINE = HEAP|ENGINE = CSV|ENGINE = ARIA",
+        Text::new(
+            "This storage engine has no transactions and no row locks, so ROLLBACK and FOR UPDATE protect nothing. Convert the table to InnoDB, here and on your server.",
+            "这种存储引擎没有事务，也没有行锁，ROLLBACK 和 FOR UPDATE 都起不到保护作用。请把这里和实际数据库中的表都改成 InnoDB。",
+        ),
+    ),
+    (
+        "ENGINE",
+        Text::new(
+            "The storage engine decides how transactions and locks work. A verdict holds only for a table that is created with InnoDB.",
+            "事务和锁的行为由存储引擎决定。结论只适用于以 InnoDB 创建的表。",
+        ),
+    ),
     ("CREATE VIEW", Text::new("Name its tables in its place.", "请直接使用视图背后的表。")),
     ("READ UNCOMMITTED", Text::new("Use READ COMMITTED.", "请改用 READ COMMITTED。")),
 ];
@@ -83,7 +97,7 @@ const OTHERWISE: Text = Text::new(
 );
 
 pub(super) fn next_step(sql: &str) -> Text {
-    let sql = sql.to_uppercase();
+    let sql = sql.to_uppercase().replace("ENGINE=", "ENGINE = ");
     let begins = |start: &str| {
         let is_whole = |rest: &str| !rest.starts_with(char::is_alphabetic) || start.contains(' ');
         sql.strip_prefix(start).is_some_and(is_whole)

@@ -4,7 +4,7 @@ use std::hash::{Hash, Hasher};
 
 use serde::{Deserialize, Serialize};
 
-use super::{Collation, Engine, Expr, Op, Timing};
+use super::{Collation, Engine, Expr, Op, Place, Timing};
 
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Schema {
@@ -18,6 +18,19 @@ pub struct Schema {
     pub dates: Vec<(u32, String)>,
     /// Whether a statement may be `LOCK TABLE`. Without that, no table lock waits, so none is kept.
     pub has_table_locks: bool,
+}
+
+impl Schema {
+    /// Lists the columns of all tables, in ascending order.
+    pub(crate) fn places(&self) -> impl Iterator<Item = Place> {
+        let tables = self.tables.iter().enumerate();
+        tables.flat_map(|(nth, table)| (0..table.shown()).map(move |column| (nth, column)))
+    }
+
+    /// Names a column with its table, such as `accounts.balance`.
+    pub(crate) fn name_of(&self, (table, column): Place) -> String {
+        format!("{}.{}", self.tables[table].name, self.tables[table].columns[column].name)
+    }
 }
 
 /// A search hashes every state, and all its states have the same tables.
@@ -85,6 +98,8 @@ pub enum Type {
     Date,
     /// Any value, stored as it is: JSON, or a column of a typed table.
     Opaque,
+    /// Text in which all spellings of a UUID are one.
+    Uuid,
 }
 
 #[derive(Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

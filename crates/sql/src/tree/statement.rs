@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::{Datum, Level, Shared, TableLock, Type};
+use super::{Datum, Formula, Level, Shared, TableLock, Type};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Expr {
@@ -48,8 +48,8 @@ pub enum Op {
     Length,
     Lower,
     Upper,
-    /// A value that is not modelled, and that nothing reads: its line, and its inputs.
-    StandIn,
+    /// A value that is not modelled, and that nothing reads. The operands are its inputs.
+    StandIn(Shared<Formula>),
     Round(u8),
     Concat,
     Coalesce,

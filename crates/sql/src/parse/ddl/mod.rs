@@ -10,7 +10,7 @@ use sqlparser::ast;
 
 pub(super) use index::index_filter;
 pub(super) use sift::ignored::IgnoredReference;
-pub(super) use sift::{group, is_harmless, items, name, outside, slips, written};
+pub(super) use sift::{group, guards, is_harmless, items, name, outside, slips, written};
 
 use super::findings::Findings;
 use super::kind::Kind;
@@ -38,6 +38,8 @@ struct Definitions {
     references: Vec<Reference>,
     enums: Vec<(String, Vec<String>)>,
     database_collation: Collation,
+    /// Whether the setup has `CREATE COLLATION`, so that no name is one of MySQL's.
+    has_own_collations: bool,
     /// For each table that was defined whole, the collation that a new column inherits.
     table_collations: Vec<Collation>,
     /// For each text column, its collation in MySQL and its line.
@@ -181,6 +183,9 @@ impl Definitions {
             references: Vec::new(),
             enums: Vec::new(),
             database_collation: collation::of_database(statements),
+            has_own_collations: statements
+                .iter()
+                .any(|statement| collation::is_created_in(statement)),
             table_collations: Vec::new(),
             collations: Vec::new(),
         }

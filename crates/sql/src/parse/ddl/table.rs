@@ -10,7 +10,7 @@ use super::super::lower::{
     Lower, Names, column_named, defined_twice, line_of, lowercase, simple, table_named,
 };
 use super::super::tree::{
-    Cause, Collation, Column, Datum, Engine, Expr, Index, Refusal, Serial, Table, Type,
+    Cause, Collation, Column, Datum, Engine, Expr, Index, Place, Refusal, Serial, Table, Type,
 };
 use super::super::{Read, collation, forbid, unmodelled};
 use super::{Definitions, Reference};
@@ -154,7 +154,9 @@ impl Definitions {
             let mut collation = inherited;
             for ast::ColumnOptionDef { name, option } in options {
                 at_line(match option {
-                    ColumnOption::Collation(name) => collate(name).map(|own| collation = own),
+                    ColumnOption::Collation(name) => {
+                        self.column_collation((table, place), name).map(|own| collation = own)
+                    }
                     ColumnOption::CharacterSet(name) => {
                         character_set(name).map(|own| collation = own)
                     }
@@ -163,12 +165,23 @@ impl Definitions {
             }
             if matches!(
                 self.schema.tables[table].columns[place].of_type,
-                Type::Text { .. } | Type::Enum(_)
+                Type::Text { .. } | Type::Uuid | Type::Enum(_)
             ) {
                 self.collations.push((collation, line_of(name)));
             }
         }
         Ok(())
+    }
+
+    fn column_collation(&self, column: Place, name: &ast::ObjectName) -> Read<Collation> {
+        match collate(name) {
+            Ok(collation) if !self.has_own_collations => Ok(collation),
+            _ => Err(Refusal::new(
+                "`COLLATE {}` is not modelled, so the model cannot tell how the values of `{}` compare. Remove it, and give the values that it takes for equal the same spelling.",
+                "模型不支持 `COLLATE {}`，无法判断 `{}` 的值如何比较。请删掉它，并把它视为相等的值写成一样的。",
+                &[&name.to_string(), &self.schema.name_of(column)],
+            )),
+        }
     }
 
     fn apply(

@@ -162,6 +162,7 @@ fn invented(of_type: &Type, nth: usize) -> String {
         }
         Type::Timestamp => "'2025-01-01 12:00:00'".into(),
         Type::Date => "'2025-01-01'".into(),
+        Type::Uuid => format!("'00000000-0000-4000-8000-{:012}'", nth + 1),
         Type::Opaque => "'{}'".into(),
     }
 }

@@ -1,7 +1,6 @@
 //! The values that a log shows for a statement's placeholders.
 
-use super::super::kind::decimal;
-use super::super::tree::Datum;
+use super::super::tree::{Datum, Decimal};
 use super::{Engine, begins_like, is_among, scanner};
 
 /// Each placeholder's number or name, and its value unless the log's spelling is unknown.
@@ -88,7 +87,7 @@ fn value(text: &str) -> Option<Datum> {
 /// Reads a number, also as Ruby prints a `BigDecimal`: `0.2e2`.
 fn number(text: &str) -> Option<Datum> {
     let (digits, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
-    let mut number = decimal(digits)?;
+    let mut number = Decimal::parse(digits)?;
     let scale = i32::from(number.scale) - i32::from(exponent.parse::<i8>().ok()?);
     number.units = (scale..0).try_fold(number.units, |units, _| units.checked_mul(10))?;
     number.scale = scale.max(0) as u8;

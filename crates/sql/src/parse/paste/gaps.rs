@@ -4,9 +4,8 @@
 
 use std::ops::RangeInclusive;
 
-use super::super::kind::decimal;
 use super::super::lexer::{self, Class, Lexeme, after};
-use super::super::tree::{Expr, Program, Recipe, Refusal, Step};
+use super::super::tree::{Decimal, Expr, Program, Recipe, Refusal, Step};
 use super::{Origins, Read};
 
 fn has(lexemes: &[Lexeme], phrases: &[&str]) -> bool {
@@ -78,7 +77,7 @@ fn sets_number(update: &[Lexeme]) -> bool {
     let set = update.iter().take_while(|lexeme| !lexeme.is("WHERE"));
     let set: Vec<_> = set.filter(|lexeme| !lexeme.is("(") && !lexeme.is("-")).collect();
     set.iter().all(|lexeme| lexeme.class != Class::Variable)
-        && set.windows(2).any(|pair| pair[0].is("=") && decimal(&pair[1].text).is_some())
+        && set.windows(2).any(|pair| pair[0].is("=") && Decimal::parse(&pair[1].text).is_some())
 }
 
 impl Origins {

@@ -137,8 +137,9 @@ impl<'b> Builder<'b> {
             return query.into.iter().map(|name| self.target(name)).collect();
         };
         let (name, sources) = (&query.into[0], self.sources(action));
+        let earlier = self.fields(name);
         if is_row {
-            return Ok(self.fields(name));
+            return Ok(earlier);
         }
         let items = cut(&query.sql, "RETURNING").map_or(&query.sql[1..], |(_, items)| items);
         let items = list(cut(items, "FROM").map_or(items, |(items, _)| items), ",");
@@ -159,6 +160,9 @@ impl<'b> Builder<'b> {
             } else {
                 slot
             });
+        }
+        if !earlier.is_empty() && earlier != slots {
+            self.names.reshaped.push(name.clone());
         }
         Ok(slots)
     }

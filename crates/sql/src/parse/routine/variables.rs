@@ -6,7 +6,7 @@ use super::super::kind::{Kind, Typed, assigned};
 use super::super::lexer::{self, Class, Lexeme, ROW_COUNT_NAME, after, is_phrase, spelled};
 use super::super::lower::{defined_twice, find_table};
 use super::super::tree::{Expr, Op, Step, Table, Type};
-use super::super::{column, tokens};
+use super::super::{column, domains, tokens};
 use super::builder::Builder;
 use super::phrase::{Phrase, begins, cut, eat, is_any, name_of, path, variable, written};
 use super::{Read, refuse, unmodelled};
@@ -103,6 +103,10 @@ impl<'b> Builder<'b> {
             self.records.push(Record { name: name.to_owned(), is_row: false });
         } else if self.needed.has(name) {
             self.add(name, Some(scalar?));
+        } else if scalar.is_err()
+            && domains::has_constraint(&lexer::statements(self.setup), of_type)
+        {
+            return Err(domains::may_reject(name, of_type));
         } else {
             self.check_type(of_type)?;
             self.add(name, None);
@@ -195,10 +199,14 @@ impl<'b> Builder<'b> {
             }
             return Ok(value.0);
         };
-        let is_whole = value.1 == *kind
+        let is_whole = (value.1 == *kind || (value.1, *kind) == (Kind::Uuid, Kind::Text))
             && matches!(
                 of_type,
-                Type::Bool | Type::Timestamp | Type::Opaque | Type::Text { max_chars: None }
+                Type::Bool
+                    | Type::Timestamp
+                    | Type::Opaque
+                    | Type::Uuid
+                    | Type::Text { max_chars: None }
             );
         let is_kept = is_whole || matches!(of_type, Type::Decimal { digits: None, .. });
         let value = assigned(value, *kind)?;

@@ -23,13 +23,15 @@ use crate::text::Short;
 const NILADIC: [&str; 5] =
     ["current_role", "current_schema", "utc_date", "utc_time", "utc_timestamp"];
 
+pub(super) fn parsed(value: &[Lexeme], engine: Engine) -> Read<ast::Expr> {
+    tokens::any_expression(&with_plain_operators(value, engine), engine)
+}
+
 /// Parses a value, and lists the columns and variables in it from left to right.
 pub(super) fn operands(value: &[Lexeme], engine: Engine, own: &SetupNames) -> Read<Vec<ast::Expr>> {
     let line = value.iter().find(|lexeme| !lexeme.is("")).map_or(0, |first| first.line);
     let mut walk = OperandWalk { engine, own, operands: Vec::new() };
-    tokens::any_expression(&with_plain_operators(value, engine), engine)
-        .and_then(|expr| walk.expr(&expr))
-        .map_err(|refusal| refusal.at(line))?;
+    parsed(value, engine).and_then(|expr| walk.expr(&expr)).map_err(|refusal| refusal.at(line))?;
     Ok(walk.operands)
 }
 
@@ -77,34 +79,43 @@ impl OperandWalk<'_> {
         let is_plain = call.over.is_none()
             && call.filter.is_none()
             && call.parameters == ast::FunctionArguments::None;
-        let arguments = match &call.args {
+        let count = match &call.args {
             // A keyword, such as `CURRENT_USER`.
             ast::FunctionArguments::None => return Ok(()),
-            ast::FunctionArguments::List(list) if is_plain && list.clauses.is_empty() => &list.args,
+            ast::FunctionArguments::List(list) if is_plain && list.clauses.is_empty() => {
+                list.args.len()
+            }
             _ => return unmodelled(call),
         };
         let Some(name) = call.name.0.last().and_then(|part| part.as_ident()) else {
             return unmodelled(call);
         };
         if !self.own.has(&lowercase(name)) {
-            functions::check_call(&lowercase(name), arguments.len(), self.engine)
+            functions::check_call(&lowercase(name), count, self.engine)
                 .map_err(|refusal| refusal.at(line_of(name)))?;
         }
-        for argument in arguments {
-            let (ast::FunctionArg::Unnamed(value)
-            | ast::FunctionArg::Named { arg: value, .. }
-            | ast::FunctionArg::ExprNamed { arg: value, .. }) = argument;
-            match value {
-                ast::FunctionArgExpr::Expr(value) => self.expr(value)?,
-                ast::FunctionArgExpr::QualifiedWildcard(row) => {
-                    let name = row.0.last().and_then(|part| part.as_ident());
-                    self.operands.extend(name.cloned().map(ast::Expr::Identifier));
-                }
-                _ => return unmodelled(call),
-            }
-        }
-        Ok(())
+        arguments(call)?.iter().try_for_each(|argument| self.expr(argument))
     }
+}
+
+/// Lists the arguments of a call. `row.*` becomes `row`.
+pub(super) fn arguments(call: &ast::Function) -> Read<Vec<ast::Expr>> {
+    let ast::FunctionArguments::List(list) = &call.args else { return Ok(Vec::new()) };
+    let mut all = Vec::new();
+    for argument in &list.args {
+        let (ast::FunctionArg::Unnamed(value)
+        | ast::FunctionArg::Named { arg: value, .. }
+        | ast::FunctionArg::ExprNamed { arg: value, .. }) = argument;
+        match value {
+            ast::FunctionArgExpr::Expr(value) => all.push(value.clone()),
+            ast::FunctionArgExpr::QualifiedWildcard(row) => {
+                let name = row.0.last().and_then(|part| part.as_ident());
+                all.extend(name.cloned().map(ast::Expr::Identifier));
+            }
+            _ => return unmodelled(call),
+        }
+    }
+    Ok(all)
 }
 
 /// Refuses a constant that is not of the type that it names.
@@ -149,7 +160,7 @@ fn is_number(digits: &str) -> bool {
 }
 
 /// Lists the expressions directly inside another. `sqlparser` reads many dialects, so any other form is refused.
-fn parts(whole: &ast::Expr, engine: Engine) -> Read<Vec<&ast::Expr>> {
+pub(super) fn parts(whole: &ast::Expr, engine: Engine) -> Read<Vec<&ast::Expr>> {
     use ast::Expr as Sql;
     Ok(match whole {
         Sql::TypedString(_) => Vec::new(),

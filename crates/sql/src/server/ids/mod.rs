@@ -8,10 +8,13 @@
 
 mod classes;
 mod flow;
+mod planned;
 
 use super::{Counter, Server, Session};
 use crate::tree::{MAX_CALLS, Recipe};
 use classes::Place;
+pub(crate) use planned::Draw;
+pub(super) use planned::IdPlan;
 
 /// More ids than the statements of one file can draw.
 const ROOM: i128 = 1 << 30;
@@ -85,8 +88,14 @@ impl Server {
             self.counters.insert(own, id + MAX_CALLS as i128);
             return id;
         }
-        let id = self.last_drawn(table, column).saturating_add(1);
-        self.counters.insert(Counter::Serial(table, column), id);
+        let last = self.last_drawn(table, column);
+        let mut id = last.saturating_add(1);
+        if let Some(plan) = &mut self.id_plan.0
+            && column < self.schema.tables[table].shown()
+        {
+            id = plan.draw(Draw { table, session, id });
+        }
+        self.counters.insert(Counter::Serial(table, column), id.max(last));
         id
     }
 

@@ -2,12 +2,13 @@
 //!
 //! `catalog` sorts the statements into a `draft` of each table, its `rows`, and code. `usage` finds what the
 //! transactions need. `define` hands that to the model, and `passed` lists what is left. `slips` checks that a
-//! server would accept it.
+//! server would accept it, and `guards` that no type in it can reject a write.
 
 mod catalog;
 mod define;
 mod draft;
 mod evaluated;
+mod guards;
 pub(super) mod ignored;
 mod passed;
 mod phrase;
@@ -22,6 +23,7 @@ mod usage;
 
 use catalog::{Catalog, Code, Runs};
 pub(in crate::parse) use evaluated::is_harmless;
+pub(in crate::parse) use guards::guards;
 use lexer::Lexeme;
 use passed::Passed;
 use phrase::{begins, has, words};

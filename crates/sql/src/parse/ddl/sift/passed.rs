@@ -35,7 +35,7 @@ impl Passed {
     pub(super) fn sentences(&self) -> Vec<Refusal> {
         let kinds = [
             ("tables", "表", &self.tables),
-            ("unused columns", "未用到的列", &self.columns),
+            ("unread columns", "未被读取的列", &self.columns),
             ("constraints and indexes", "约束和索引", &self.constraints),
             ("code", "代码", &self.code),
             ("housekeeping", "辅助语句", &self.housekeeping),
