@@ -117,7 +117,7 @@ pub fn kind(lang: Lang, row: &Row, kind: Kind) -> String {
     fill(text.say(lang), &[narrate::span(lang, AT_ONCE)])
 }
 
-/// Names the settings of the first row, or the change of the second.
+/// Returns the title and details of a row: the changed settings for row 0, and the fix for row 1.
 pub fn heading(lang: Lang, plan: &RushHour, nth: usize) -> (&'static str, String) {
     if nth > 0 {
         return (SAME_CUSTOMERS.say(lang), changes(lang, plan, &plan.fix));

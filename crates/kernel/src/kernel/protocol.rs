@@ -112,7 +112,7 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + Send + Sync + 'static {
         false
     }
 
-    /// Returns the maximum number of further commands in a run.
+    /// Returns how many commands a user may give in one run beyond the workload, including repeats.
     #[doc(hidden)]
     fn most_further_commands(&self) -> usize {
         0
@@ -132,7 +132,7 @@ pub(super) struct Effects<P: Protocol> {
     pub(super) sends: Vec<(NodeId, P::Message)>,
     pub(super) timers: LiteMap<P::Timer, TimerChange>,
     pub(super) events: Vec<P::Event>,
-    /// See [`Outcome::read`](super::Outcome::read). With a `RefCell`, [`Context`] would not be `Sync`.
+    /// The timers whose remaining time the handler has read. A `Mutex`, unlike a `RefCell`, keeps [`Context`] `Sync`.
     pub(super) read: Mutex<Vec<P::Timer>>,
 }
 

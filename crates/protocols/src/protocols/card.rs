@@ -390,7 +390,7 @@ pub struct Table {
 #[doc(hidden)]
 pub struct TableRow {
     pub cells: Vec<String>,
-    /// For a version other than the committed row: the node that wrote or sees it, and a text that says which applies.
+    /// The node that wrote or sees this version of the row, with a label. `None` for the committed version.
     pub note: Option<(NodeId, Text)>,
     /// The nodes that hold a lock on the row.
     pub holders: Vec<NodeId>,

@@ -236,7 +236,7 @@ fn waits_of_day(moment: &Moment, id: NodeId) -> impl Iterator<Item = Span> {
 fn dates(moment: &Moment, id: NodeId) -> Vec<Span> {
     let mut dates = Vec::new();
     let Some(disk) = moment.world.node(id).map(|node| node.disk.read()) else { return dates };
-    // A jump changes the disk only if the disk holds dates, or the clock offset for the node's timestamps.
+    // Try a clock jump on a copy of the disk. The copy changes only if it stores dates or a clock offset.
     let mut jumped = disk.clone();
     jumped.set_clock(Jump::Forward(HELD));
     if jumped != *disk {

@@ -32,7 +32,7 @@ pub(super) struct Case {
     pub(super) from: Rc<Timeline>,
     /// The bounds of the whole attack.
     pub(super) bounds: Bounds,
-    /// The goal, and then the other laws that are not left to another lesson.
+    /// The laws that the fix must keep, with the lesson's goal first. Omits those that another lesson deals with.
     pub(super) laws: Vec<Law>,
 }
 

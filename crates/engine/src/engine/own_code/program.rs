@@ -142,7 +142,7 @@ pub fn line_of(run: &Timeline, step: usize) -> Option<u32> {
     run.record(step)?.rule?.strip_prefix("line ")?.parse().ok()
 }
 
-/// Returns an error if the program reports “not paid” in `step`. The caller checks that the order was charged earlier.
+/// Returns an error if the program reports “not paid” in `step`. Call it only for steps after the charge.
 fn denial(run: &Timeline, step: usize) -> Option<Raised> {
     let record = run.record(step)?;
     record.sent.iter().find(|sent| sent.text == NOT_PAID)?;

@@ -106,7 +106,7 @@ impl<'a, 'w, A: Actor> Cx<'a, 'w, A> {
         self.context.draw(low, high)
     }
 
-    /// Draws a random span that breaks a tie between nodes. `of` is their number, and `nth` is this node's index.
+    /// Draws a random duration to break a tie. `of` is how many nodes compete, and `nth` is this node's index.
     pub fn draw_apart(&mut self, low: Span, high: Span, nth: u8, of: u8) -> Span {
         self.context.draw_apart(low, high, nth, of)
     }

@@ -23,7 +23,7 @@ pub enum SpotOutcome {
     NotJudged,
     /// Somebody waits for ever, or has given up.
     Stuck,
-    /// A law is broken that costs more than time, as with a double charge.
+    /// A law is broken, and the damage is worse than a delay: a double charge, for example.
     Harm,
 }
 

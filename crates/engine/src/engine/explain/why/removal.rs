@@ -1,4 +1,4 @@
-//! Confirms causes as a person would: removes them from the run's list of faults, and plays all others to the end.
+//! Confirms suspected causes: replays the run without those faults, and checks whether the law still breaks.
 //!
 //! The replays of `counterfactual` find one set of faults that is enough to break the law. But another fault, even a
 //! later one, may have the same effect as a member of that set. The breach then does not depend on that member.

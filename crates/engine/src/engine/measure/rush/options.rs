@@ -193,7 +193,7 @@ impl RushHour {
         Ok(())
     }
 
-    /// Parses a change for the second row. Returns `Ok(None)` if the words do not describe one.
+    /// Parses a fix to compare with the original setup. Returns `Ok(None)` if the words do not describe one.
     fn read_fix(&self, words: &[&str]) -> Result<Option<Change>, OptionError> {
         let arena = self.setup.entry.arena.id;
         Ok(match *words {

@@ -93,7 +93,7 @@ impl Actor for Server {
     ) -> Rule {
         let persistence = self.persistence;
         if let Some(redis_server::Message::Request { call, request }) = message.get() {
-            // A replica refuses `WAIT` when it executes it.
+            // On a replica, `WAIT` falls through to `execute`, which replies with an error.
             return match Asked::of(request, member.redis.is_replica) {
                 Asked::Administration(Administration::Wait { replicas, timeout_ms }) => {
                     rule!(member.wait(from, *call, replicas, timeout_ms, cx))
