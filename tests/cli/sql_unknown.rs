@@ -41,6 +41,14 @@ fn a_number_from_the_highest_id_is_issued_twice_unless_the_table_is_locked() {
 }
 
 #[test]
+fn the_highest_id_need_not_be_the_calls_own() {
+    let own_row =
+        ("BEGIN;", "BEGIN; INSERT INTO invoices (number) VALUES ('') RETURNING id INTO :id;");
+    let update = ("INSERT INTO invoices (number) VALUES (C", "UPDATE invoices SET number = (C");
+    check("invoice-number", &[own_row, update, (":last + 1))", ":last)) WHERE id = :id")], BROKEN);
+}
+
+#[test]
 fn an_id_hides_no_stale_value() {
     let event = "jsonb_build_object('order', :new_id, 'left', :balance - 30)";
     check("event-with-an-id", &[], BROKEN);
@@ -71,8 +79,8 @@ fn a_whole_record_is_an_input() {
     check("audit-of-a-record", &[], (1, "to_jsonb(ROW(1, 100))"));
     check(
         "audit-of-a-record",
-        &[("(seen)", "(seen.*)"), ("RECORD", "accounts%ROWTYPE")],
-        (1, "to_jsonb(ROW(1, 100))"),
+        &[("to_jsonb", "row_to_json"), ("RECORD", "accounts%ROWTYPE")],
+        (1, "row_to_json(ROW(1, 100))"),
     );
     check("audit-of-a-record", &[("(seen)", "(md5(seen::text))")], (2, "`audit.old_row`"));
     check("audit-of-a-record", &[("1;\n  UPDATE", "1 FOR UPDATE;\n  UPDATE")], SAFE);

@@ -21,6 +21,8 @@ INSERT INTO accounts VALUES (1, 100, NULL, '2020-01-01');
 INSERT INTO orders (amount) VALUES (0);";
 const READ: &str = "SELECT balance, note, due, (SELECT MAX(id) FROM orders) FROM accounts WHERE id = 1 \
     INTO :balance, :note, :due, :last";
+/// The meaning of `MAX(id)` in a serial order whose ids are swapped: the latest row's id.
+const LATEST: &str = "id FROM orders ORDER BY xmin::text::bigint DESC LIMIT 1";
 const DRAW: &str = "INSERT INTO orders (amount) VALUES (:amount) RETURNING id INTO :id";
 const DEBIT: &str =
     "UPDATE accounts SET balance = balance - :amount, note = '', due = '2021-01-01' WHERE id = 1";
@@ -158,15 +160,18 @@ CREATE TABLE events (subject INT, payload {of_type});"
         let next_id = |id: u32| format!("SELECT setval('orders_id_seq', {id}, FALSE)");
         real.ask(&next_id(1));
         real.ask(ROWS);
-        let mut calls =
-            self.amounts.map(|amount| (self.parts.iter(), vec![(":amount", amount.to_string())]));
+        let mut calls = self
+            .amounts
+            .map(|amount| (self.parts.iter(), vec![(":amount".to_owned(), amount.to_string())]));
         for call in (0..6).map(|turn| usize::from(turns >> turn & 1)) {
             let (parts, variables) = &mut calls[call];
             if let Some(ids) = ids {
                 real.ask(&next_id(ids[call]));
             }
             for statement in parts.next().unwrap() {
-                send(real, Session(call as u32), statement, variables);
+                let highest = "MAX(id) FROM orders";
+                let sql = statement.replace(highest, if ids.is_some() { LATEST } else { highest });
+                send(real, Session(call as u32), &sql, variables);
             }
         }
         real.ask(
@@ -177,12 +182,7 @@ CREATE TABLE events (subject INT, payload {of_type});"
 }
 
 /// Sends a statement with the values of `variables`, and adds those of its `INTO`.
-fn send<'s>(
-    real: &mut Real,
-    session: Session,
-    statement: &'s str,
-    variables: &mut Vec<(&'s str, String)>,
-) {
+fn send(real: &mut Real, session: Session, statement: &str, variables: &mut Vec<(String, String)>) {
     let (sql, into) = statement.split_at(statement.find("INTO :").unwrap_or(statement.len()));
     let sql = variables.iter().fold(sql.to_owned(), |sql, (name, value)| sql.replace(name, value));
     let literal = |value: &String| {
@@ -195,7 +195,10 @@ fn send<'s>(
     match real.send(session, &sql).remove(&session) {
         Some(Response::Rows(rows)) => {
             variables.extend(
-                into.trim_start_matches("INTO ").split(", ").zip(rows[0].iter().map(literal)),
+                into.trim_start_matches("INTO ")
+                    .split(", ")
+                    .map(str::to_owned)
+                    .zip(rows[0].iter().map(literal)),
             );
         }
         Some(Response::Count(_)) => {}

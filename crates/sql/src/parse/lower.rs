@@ -197,8 +197,7 @@ pub(super) fn command(
     });
     let (action, kinds) = lowered.map_err(|it| it.at(line))?;
     let mut text = vec![(String::new(), None)];
-    let mut numbered = lexemes.iter().enumerate();
-    while let Some((nth, lexeme)) = numbered.next() {
+    for (nth, lexeme) in lexemes.iter().enumerate() {
         let is_variable =
             lexeme.class == Class::Variable || lower.bare_variables.contains(&(nth as u64 + 1));
         let is_named =
@@ -210,9 +209,6 @@ pub(super) fn command(
         if let Some((_, fields)) = lower.records.iter().find(|(place, _)| *place == nth as u64 + 1)
         {
             text.extend(row_of(fields));
-            if after(&lexemes[nth + 1..], ". *").is_some() {
-                numbered.nth(1);
-            }
             continue;
         }
         *slot = names.variables.iter().position(|(name, _)| is_named(name));

@@ -4,8 +4,9 @@
 //! call that loses a race and writes nothing does no harm. Each call counts whole, however many transactions it has.
 //!
 //! `replay` runs the orders. `pattern` and `pairing` compare rows up to their generated ids, and `renumber` the values
-//! that are computed from those. The server's `writers` and `skips` note what a run did.
+//! that are computed from those, with `influence`. The server's `writers` and `skips` note what a run did.
 
+mod influence;
 mod pairing;
 mod pattern;
 mod renumber;

@@ -74,6 +74,21 @@ impl RunResult<'_> {
         Some(OpenDraw { draw, has_row: own.is_some(), candidates })
     }
 
+    /// Compares the run with an order that has the `planned` ids in place of its `rising` ones. `None` if that cannot run.
+    fn agreement_with_ids(
+        &self,
+        serial: &SerialResult,
+        planned: &[Draw],
+        rising: &[Draw],
+    ) -> Option<Agreement> {
+        let result = serial.with_ids(self.recipe, self.start, planned)?;
+        let agreement = result.rows.agreement(self.rows, self.comparer);
+        if agreement == Agreement::Different || result.writers != serial.writers {
+            return Some(Agreement::Different);
+        }
+        Some(agreement.min(self.same_influence(&serial.order, planned, rising)?))
+    }
+
     /// Tries each way to give ids to the draws that come after the `planned` ones.
     fn renumber(
         &self,
@@ -83,11 +98,10 @@ impl RunResult<'_> {
         tries_left: &mut usize,
     ) -> Agreement {
         let Some(next) = open.get(planned.len()) else {
-            return match serial.with_ids(self.recipe, self.start, planned) {
-                Some(result) if result.writers != serial.writers => Agreement::Different,
-                Some(result) => result.rows.agreement(self.rows, self.comparer),
-                None => serial.rows.agreement(self.rows, self.comparer),
-            };
+            let rising: Vec<Draw> = open.iter().map(|open| open.draw).collect();
+            return self
+                .agreement_with_ids(serial, planned, &rising)
+                .unwrap_or_else(|| serial.rows.agreement(self.rows, self.comparer));
         };
         let mut best = Agreement::Different;
         for &id in &next.candidates {

@@ -90,7 +90,7 @@ impl SerialResult {
 }
 
 /// Makes calls one after another. `None` if a statement is refused.
-fn replay(recipe: &Recipe, mut server: Server, order: &[usize]) -> Option<Server> {
+pub(super) fn replay(recipe: &Recipe, mut server: Server, order: &[usize]) -> Option<Server> {
     for &nth in order {
         let (mut call, session) = (recipe.call(nth), Session(nth as u32));
         loop {

@@ -35,11 +35,18 @@ pub struct Term {
 impl Formula {
     pub(crate) fn stand_in(&self, inputs: &[Datum]) -> Datum {
         let mut text = format!("{OPENING}{}", self.label);
+        let special = if self.only_text().is_some() { "\\‹›" } else { "\\‹›," };
         for input in inputs {
             text += ", ";
-            text += &write_input(input);
+            text += &write_input(input, special);
         }
         Datum::Text(text + "›")
+    }
+
+    /// Finds the input that is no number, if there is just one. Its commas need no escape, and released fingerprints have none.
+    fn only_text(&self) -> Option<usize> {
+        let first = self.numeric.iter().position(|is_number| !is_number)?;
+        (!self.numeric[first + 1..].contains(&false)).then_some(first)
     }
 
     /// Reads the inputs back from a stand-in; times become texts. `None` if this formula cannot have made it.
@@ -47,6 +54,13 @@ impl Formula {
         let Datum::Text(text) = value else { return None };
         let pieces = split(inside(text)?.strip_prefix(&self.label)?)?;
         let ["", pieces @ ..] = &pieces[..] else { return None };
+        let mut pieces: Vec<String> = pieces.iter().map(|piece| (*piece).to_owned()).collect();
+        if let Some(text) = self.only_text() {
+            while pieces.len() > self.numeric.len() {
+                let rest = pieces.remove(text + 1);
+                pieces[text].extend([",", &rest]);
+            }
+        }
         if pieces.len() != self.numeric.len() {
             return None;
         }
@@ -76,7 +90,8 @@ fn split(list: &str) -> Option<Vec<&str>> {
     (depth == Some(0)).then_some(pieces)
 }
 
-fn write_input(input: &Datum) -> String {
+/// Writes an input, with a backslash before each `special` character of a text.
+fn write_input(input: &Datum, special: &str) -> String {
     match input {
         Datum::Null => String::new(),
         Datum::Bool(truth) => u8::from(*truth).to_string(),
@@ -86,7 +101,7 @@ fn write_input(input: &Datum) -> String {
             let is_ambiguous = text == EMPTY_TEXT || text.starts_with(UUID);
             let mut escaped = String::from(if is_ambiguous { "\\" } else { "" });
             for letter in text.chars() {
-                escaped.extend("\\,‹›".contains(letter).then_some('\\'));
+                escaped.extend(special.contains(letter).then_some('\\'));
                 escaped.push(letter);
             }
             escaped

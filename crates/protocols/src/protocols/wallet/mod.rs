@@ -250,10 +250,16 @@ fn disks<T: 'static>(world: &World) -> impl Iterator<Item = &T> {
 /// Finds the reason why the SQL of a world is not simulated, or not from here on.
 #[doc(hidden)]
 pub fn refusal(world: &World) -> Option<&Refusal> {
+    statement_refusal(world).or_else(|| serial_doubt(world))
+}
+
+/// Finds the refusal of the file or of a statement, without running the serial check.
+#[doc(hidden)]
+pub fn statement_refusal(world: &World) -> Option<&Refusal> {
     let mut all = (disks::<unread::Unread>(world).map(|it| &it.0))
         .chain(disks::<app::Request>(world).map(|it| &it.refusal))
         .chain(disks::<database::Stored>(world).map(|it| &it.refusal));
-    all.find_map(Option::as_ref).or_else(|| serial_doubt(world))
+    all.find_map(Option::as_ref)
 }
 
 /// Lists the names of the `never` queries that find a committed row.

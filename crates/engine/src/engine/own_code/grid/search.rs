@@ -94,11 +94,7 @@ impl Search {
         for name in wallet::found(&world) {
             self.note(Verdict::Broken(vec![name.clone()]), last);
         }
-        // Beside a “never” query, the serial check does not decide, and neither does its doubt.
-        if let Some(refusal) = wallet::refusal(&world)
-            && (self.laws.contains(&Law::A_SERIAL_ORDER_GIVES_THE_RESULT)
-                || wallet::serial_doubt(&world) != Some(refusal))
-        {
+        if let Some(refusal) = wallet::statement_refusal(&world) {
             self.note(Verdict::CannotTell(Gap::Refused(refusal.clone())), last);
             self.is_cut_short = true;
         } else {
@@ -161,11 +157,19 @@ impl Search {
     }
 
     fn compare_with_serial_orders(&mut self, end: &World, last: RunId) {
-        if self.anomaly.is_none() && wallet::anomaly(end).is_some() {
+        if self.anomaly.is_some() {
+            return;
+        }
+        // Beside a “never” query, the serial check does not decide, and neither does its doubt.
+        let decides = self.laws.contains(&Law::A_SERIAL_ORDER_GIVES_THE_RESULT);
+        if wallet::anomaly(end).is_some() {
             self.anomaly = Some(last);
-            if self.laws.contains(&Law::A_SERIAL_ORDER_GIVES_THE_RESULT) {
+            if decides {
                 self.note(Verdict::Broken(Vec::new()), last);
             }
+        } else if decides && let Some(doubt) = wallet::serial_doubt(end) {
+            self.note(Verdict::CannotTell(Gap::Refused(doubt.clone())), last);
+            self.is_cut_short = true;
         }
     }
 
