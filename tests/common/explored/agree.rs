@@ -197,7 +197,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (19_838, 23_011),
+        counts: (20_116, 23_324),
     },
     Case {
         title: "a leader that starts from a snapshot without sessions credits a deposit again",
@@ -206,7 +206,7 @@ pub const CASES: &[Case] = &[
         bounds: the_first_leader_restarts,
         laws: CREDITED_ONCE,
         finds: Finds::ARunWith(2),
-        counts: (33_746, 40_119),
+        counts: (34_763, 41_252),
     },
     Case {
         title: "and one with sessions does not",
@@ -215,7 +215,7 @@ pub const CASES: &[Case] = &[
         bounds: the_first_leader_restarts,
         laws: CREDITED_ONCE,
         finds: Finds::Nothing,
-        counts: (58_182, 69_580),
+        counts: (61_522, 73_504),
     },
     Case {
         title: "a vote that a crash forgets makes two leaders in a term",

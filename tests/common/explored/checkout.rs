@@ -78,7 +78,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (27_989, 31_993),
+        counts: (28_394, 32_419),
     },
     Case {
         title: "so does a conditional update",
@@ -87,7 +87,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (59_079, 64_994),
+        counts: (59_842, 65_782),
     },
     Case {
         title: "a 200 for an order that is not committed yet loses the payment",

@@ -148,7 +148,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(2, Fault::Crash),
         laws: ATOMIC,
         finds: Finds::Nothing,
-        counts: (41_049, 64_537),
+        counts: (41_283, 64_904),
     },
     Case {
         title: "but not when two links are cut",

@@ -48,7 +48,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (3_516, 3_969),
+        counts: (4_719, 5_231),
     },
     Case {
         title: "a row that is deleted and inserted again restarts at version 1, so its token is no newer",
@@ -57,7 +57,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (3_524, 3_979),
+        counts: (4_738, 5_252),
     },
     Case {
         title: "a row with conditional updates is safe from any one fault",
@@ -66,7 +66,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (11_049, 12_527),
+        counts: (12_259, 13_796),
     },
     Case {
         title: "and from any order of events in which three timers end, as a row",
@@ -129,7 +129,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (12_791, 14_365),
+        counts: (14_001, 15_634),
     },
     Case {
         title: "a watchdog that raises a version stops when its worker crashes",
@@ -165,7 +165,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (15_141, 17_196),
+        counts: (15_853, 17_940),
     },
     Case {
         title: "and from any order of events in which three timers end, as a row lock",
@@ -183,7 +183,7 @@ pub const CASES: &[Case] = &[
         bounds: the_database_crashes,
         laws: ONE_HOLDER,
         finds: Finds::ARunWith(2),
-        counts: (40_968, 44_290),
+        counts: (51_756, 55_770),
     },
     Case {
         title: "it does not forget the sequence, so the money is safe",
@@ -192,7 +192,7 @@ pub const CASES: &[Case] = &[
         bounds: the_database_crashes,
         laws: MONEY,
         finds: Finds::Nothing,
-        counts: (48_895, 53_144),
+        counts: (61_157, 66_170),
     },
     Case {
         title: "a session that stays open keeps its row locks when its client is gone",
@@ -255,7 +255,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: MONEY,
         finds: Finds::Nothing,
-        counts: (5_058, 5_849),
+        counts: (5_448, 6_260),
     },
     Case {
         title: "and from any order of events in which three timers end, as a version",

@@ -63,7 +63,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (16_413, 18_392),
+        counts: (19_182, 21_427),
     },
     Case {
         title: "and from any order of events in which four timers end, as wait-die",
@@ -108,7 +108,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (16_269, 18_607),
+        counts: (19_338, 22_041),
     },
     Case {
         title: "and from any order of events in which three timers end, as wound-wait",
@@ -144,7 +144,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (17_809, 19_609),
+        counts: (21_157, 23_220),
     },
     Case {
         title: "detection: the youngest in the cycle gives up, and the order is settled whichever message is late",
@@ -171,7 +171,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (26_542, 29_703),
+        counts: (30_250, 33_745),
     },
     Case {
         title: "and from any order of events in which four timers end, as detection",

@@ -161,7 +161,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (76_330, 84_462),
+        counts: (76_890, 85_046),
     },
     Case {
         title: "a worker that has lost its lock credits all the same",
@@ -179,7 +179,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (9_696, 10_639),
+        counts: (10_189, 11_148),
     },
     Case {
         title: "a job that stalls twice is given up",

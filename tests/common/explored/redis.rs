@@ -86,7 +86,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_crashes_without_time,
         laws: &lock::LAWS,
         finds: Finds::Nothing,
-        counts: (3_850, 10_114),
+        counts: (3_870, 10_154),
     },
     Case {
         title: "a Redis that crashes forgets its tokens, and no lock in one Redis survives that",
