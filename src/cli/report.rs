@@ -28,6 +28,12 @@ pub(super) struct RunReport<'r> {
     /// Nodes ask again and again from here on, and nothing changes.
     pub(super) goes_round: bool,
     pub(super) laws: Vec<LawLine>,
+    /// The step that meets code which is not simulated. Later steps say nothing about the real program.
+    #[serde(skip)]
+    pub(super) gap: Option<u32>,
+    /// The conditions on which the protocol's good results rest.
+    #[serde(skip)]
+    pub(super) assumptions: Vec<&'static str>,
     pub(super) expectations: Vec<ExpectationReport>,
     /// What the script asks, with the answers.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -288,6 +294,12 @@ impl<'r> RunReport<'r> {
             goes_round: timeline.world().world().goes_round()
                 && (timeline.slow_wires().is_empty() || timeline.is_quiet()),
             laws: laws(timeline),
+            gap: gap(timeline),
+            assumptions: setup
+                .assumptions()
+                .iter()
+                .map(|assumption| assumption.say(Lang::En))
+                .collect(),
             expectations: expectations(script, performance, judged && error.is_none()),
             questions: questions(script),
             misfires: misfires(timeline),
@@ -306,6 +318,12 @@ fn questions(script: &Script) -> Vec<QuestionReport> {
     answers.map(|(step, question, answer)| QuestionReport { step, question, answer }).collect()
 }
 
+fn gap(timeline: &Timeline) -> Option<u32> {
+    let laws = [Law::EVERY_LINE_IS_SIMULATED, Law::EVERY_STATEMENT_IS_SIMULATED];
+    laws.into_iter().find_map(|law| timeline.index().broken_at(law))
+}
+
+/// Judges each law. In a run with code that is not simulated, only the breaches up to that step are certain.
 fn laws(timeline: &Timeline) -> Vec<LawLine> {
     let line = |report: LawReport| LawLine {
         law: report.law.name,
@@ -324,7 +342,13 @@ fn laws(timeline: &Timeline) -> Vec<LawLine> {
             .then(|| anomaly::in_world(Lang::En, timeline.world().world()))
             .flatten(),
     };
-    judge(timeline).into_iter().map(line).collect()
+    let certain = |report: LawReport| match gap(timeline) {
+        Some(gap) if report.broken_at.is_none_or(|step| step > gap) => {
+            LawReport { verdict: Verdict::Undecided, broken_at: None, ..report }
+        }
+        _ => report,
+    };
+    judge(timeline).into_iter().map(certain).map(line).collect()
 }
 
 fn expectations(

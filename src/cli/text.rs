@@ -15,10 +15,14 @@ pub(super) fn write(out: &mut impl Write, report: &RunReport<'_>) -> io::Result<
     if super::is_for_a_person() {
         writeln!(out, "{LEGEND}\n")?;
     }
-    for step in report.steps.in_own_names() {
+    for step in
+        report.steps.in_own_names().take(report.gap.map_or(usize::MAX, |step| step as usize))
+    {
         write_step(out, &step)?;
     }
-    if report.goes_round {
+    if report.gap.is_some() {
+        writeln!(out, "     what follows from this step is not simulated")?;
+    } else if report.goes_round {
         writeln!(out, "     and so on for ever: nodes ask again and again, and nothing changes")?;
     }
     let is_undone = |line| report.undone.iter().any(|one| one.line == line);
@@ -108,6 +112,9 @@ fn write_laws(out: &mut impl Write, report: &RunReport<'_>) -> io::Result<()> {
         }
         law.found.iter().try_for_each(|text| writeln!(out, "    {text}"))?;
         law.anomaly.iter().try_for_each(|text| writeln!(out, "    {text}"))?;
+    }
+    if report.laws.iter().all(|law| law.verdict != "broken") {
+        report.assumptions.iter().try_for_each(|assumption| writeln!(out, "\n{assumption}"))?;
     }
     Ok(())
 }

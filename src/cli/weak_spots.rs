@@ -125,6 +125,9 @@ impl WeakSpots {
                 writeln!(out, "  {}", NOT_COUNTED.say(lang))?;
             }
         }
+        for assumption in plan.baseline.run.setup().assumptions() {
+            writeln!(out, "\n{}", assumption.say(lang))?;
+        }
         let search = say(
             lang,
             " search all runs with `faultline explore`.",

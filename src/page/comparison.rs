@@ -146,7 +146,7 @@ fn another_branch_ends_a_comparison_and_its_verdict() {
 
 #[test]
 fn a_released_session_still_compares_with_the_run_before_its_fix() {
-    let session = include_str!("../../tests/data/released/2819c9a/compare.session");
+    let session = &std::fs::read_to_string("tests/data/released/2819c9a/compare.session").unwrap();
     let mut page = super::saved::restore(session, State::new(Lang::En, true)).unwrap();
     page.compare(CompareWith::JustLeft);
     let comparison = page.comparison.unwrap();

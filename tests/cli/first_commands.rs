@@ -5,7 +5,9 @@ use std::path::Path;
 
 use faultline_tiers::sweep;
 
-use crate::common::command::{faultline, json, run, run_script, said, stderr, stdout};
+use crate::common::command::{
+    faultline, json, run, run_script, run_with_input, said, stderr, stdout,
+};
 
 #[test]
 fn a_protocols_name_plays_its_opening_run_to_the_end() {
@@ -70,5 +72,30 @@ fn weak_spots_says_when_stuck_runs_do_not_count() {
         let output = run(&[["weak-spots", "commit/two-phase"], options].concat());
         assert_eq!(output.status.code(), Some(code));
         assert_eq!(stdout(&output).contains("`--fault crash-for-good`"), code == 0);
+    }
+}
+
+#[test]
+fn a_run_gives_no_verdict_beyond_a_line_that_is_not_simulated() {
+    let script = b"run lock/python\nsubmit order 42\nplay until quiet\nprogram\nimport redis\ndef pay(order):\n    redis.Redis().time()\n";
+    let told = said(&run_script(&[], script));
+    assert!(told.contains("undecided") && told.contains("'time' is not modelled"), "{told}");
+    assert!(!told.contains("Timeout") && !told.contains("holds"), "{told}");
+}
+
+#[test]
+fn a_good_run_and_a_map_state_their_assumption() {
+    for arguments in [&["run", "commit/xa"][..], &["weak-spots", "commit/xa", "--fault", "crash"]] {
+        assert!(stdout(&run(arguments)).contains("Assumes a short lock_timeout"), "{arguments:?}");
+    }
+}
+
+#[test]
+fn a_search_from_a_finished_run_says_that_nothing_is_left() {
+    for (end, warns) in [("play until quiet", true), ("play 2 steps", false)] {
+        let script = format!("run lock/none\nsubmit order 42\n{end}");
+        let output =
+            run_with_input(&["explore", "--from", "-", "--faults", "0"], script.as_bytes());
+        assert_eq!(stderr(&output).contains("end the script earlier"), warns, "{end}");
     }
 }

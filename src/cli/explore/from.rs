@@ -42,6 +42,13 @@ pub(super) fn other_draws(script: &Script, start: &Timeline) -> Option<String> {
     })
 }
 
+/// Warns of a script that leaves the search nothing to disturb.
+pub(super) fn nothing_left(start: &Timeline) -> Option<&'static str> {
+    (start.world().commands().iter().all(|command| command.given) && start.is_quiet() && !start.is_unsettled() && start.broken().is_empty()).then_some(
+        "the search begins at the script's end, where every payment is settled. To try faults during a payment, end the script earlier",
+    )
+}
+
 fn events(run: &Timeline) -> Vec<&Event> {
     run.index().events().iter().map(|(_, event)| event).collect()
 }
