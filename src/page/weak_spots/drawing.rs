@@ -17,7 +17,7 @@ use crate::words::{Lang, Text};
 
 const WINDOW: Text = Text::new("window of {}", "窗口 {}");
 const STEP: Text = Text::new("step", "步骤");
-const BETWEEN_SENDS: Text = Text::new("just before a send", "即将发送时");
+const BETWEEN_SENDS: Text = Text::new("within a step", "步骤执行到一半");
 
 /// The least width of a window that hurts, and of the room in which it can be pressed.
 const LEAST_WIDTH: f64 = 7.0;
