@@ -17,7 +17,7 @@ pub(super) struct CrashPoint<D> {
 
 /// A tracker of one step's sends and syncs, which finds the point where a planned crash strikes.
 pub(super) struct MidStep<D> {
-    /// See [`Process::crashes_after`](super::Process::crashes_after).
+    /// See [`Process::crashes_after`](super::node::Process::crashes_after).
     planned: Option<u16>,
     sends: usize,
     /// The number of events emitted before the latest send. It is `None` if nothing was sent yet, or if a sync has
