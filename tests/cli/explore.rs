@@ -136,7 +136,9 @@ fn a_search_from_a_script_says_when_its_own_seed_leads_elsewhere() {
     assert_eq!(
         note("the-phantom-deadlock"),
         "faultline: the search runs the script with `seed least`, and it goes differently than with \
-         its own seed 4\n"
+         its own seed 4\n\
+         faultline: the search begins at the script's end, where every payment is settled. To try \
+         faults during a payment, end the script earlier\n"
     );
 }
 
