@@ -257,9 +257,7 @@ pub fn main() -> ExitCode {
         Command::RushHour(rush) => {
             rush.play().map(|played| (played.outcome(), rush.write(&played, &mut out)))
         }
-        Command::WeakSpots(spots) => {
-            spots.paint().map(|maps| (spots.outcome(&maps), spots.write(&maps, &mut out)))
-        }
+        Command::WeakSpots(spots) => spots.answer(&mut out),
         Command::Trials(trials) => {
             trials.report().map(|rows| (Outcome::Good, trials.write(&rows, &mut out)))
         }

@@ -1,17 +1,18 @@
 //! `faultline weak-spots`: one fault at every step of a run.
 
+mod report;
+
 use std::io::{self, Write};
 
 use clap::Args;
-use serde::Serialize;
 
+use self::report::SpotsReport;
 use super::real_python::PythonOption;
 use super::source::{self, Changes, Source};
-use super::{Outcome, language, write_json};
+use super::{Outcome, interrupt, language, write_json};
+use crate::engine::Timeline;
 use crate::engine::script::FixableScript;
-use crate::engine::weak_spots::{Reduction, SpotFault, SpotOutcome, SpotPlan, SpotTarget};
-use crate::engine::{Script, Timeline};
-use crate::kernel::Action;
+use crate::engine::weak_spots::{SpotFault, SpotOutcome, SpotPlan, SpotTarget};
 use crate::lab::weak_spots::{MapRow, SpotMap, SpotPainter, SpotWindow, words};
 use crate::page::{picture, playground};
 use crate::words::text::labelled;
@@ -20,7 +21,7 @@ use crate::words::{Lang, Text, say};
 pub(super) const EXIT_CODES: &str = "\
 Exit codes:
   0  no harm was found, which proves nothing
-  1  a fault that ends breaks a law or leaves the run stuck; a crash for good counts only with --fault
+  1  the run breaks a law or is stuck, with a fault or without any; a crash for good counts only with --fault
   2  the request is invalid
   3  no harm was found, but a run was not judged, or none could be tried";
 
@@ -29,6 +30,8 @@ const NOT_COUNTED: Text = Text::new(
     "崩溃后不再重启的情况不影响退出码。如需计入，请加上 `--fault crash-for-good`。",
 );
 
+const STOPPED: Text = Text::new("stopped: the last map is incomplete", "已中止：最后一张图不完整");
+
 #[derive(Args)]
 pub(super) struct WeakSpots {
     /// Protocol, such as `lock/redis`, or a script
@@ -36,13 +39,17 @@ pub(super) struct WeakSpots {
     subject: String,
     #[command(flatten)]
     changes: Changes,
-    /// Try only this fault: `pause`, `crash` or `slow-wire`, each also with a length as in `pause-5s`; `crash-for-good`,
-    /// `lost-message` or `second-request` [default: all, the classic one first]
+    /// Try only this fault: `pause`, `crash`, `cut-off`, `delayed-message` or `slow-wire`, each also with a length as in
+    /// `pause-5s`; `crash-for-good`, `lost-message` or `second-request` [default: all, the script's own or the classic
+    /// one first]
     #[arg(long)]
     fault: Vec<String>,
-    /// Map the 60 steps around this one, if the run has more
-    #[arg(long, value_name = "STEP", default_value_t = 1)]
-    around: usize,
+    /// Map the 60 steps around this one, if the run has more [default: the script's own fault, or 1]
+    #[arg(long, value_name = "STEP")]
+    around: Option<usize>,
+    /// Leave out the fixes, and the searches that judge them
+    #[arg(long)]
+    no_fixes: bool,
     /// Print JSON
     #[arg(long)]
     json: bool,
@@ -57,7 +64,42 @@ pub(super) struct WeakSpots {
 type Painted = (SpotPlan, SpotMap);
 
 impl WeakSpots {
-    pub(super) fn paint(&self) -> Result<Vec<Painted>, String> {
+    /// Paints the maps and writes them. Text is written as soon as it is known. After a Ctrl+C, writes what is known.
+    pub(super) fn answer(&self, out: &mut impl Write) -> Result<(Outcome, io::Result<()>), String> {
+        let plans = self.plans()?;
+        interrupt::catch();
+        // The exit code needs all maps, even if the reader has gone.
+        let mut written = Ok(());
+        let mut write = |part: &dyn Fn(&mut dyn Write) -> io::Result<()>| {
+            if written.is_ok() && !self.json && !self.svg {
+                written = part(out).and_then(|()| out.flush());
+            }
+        };
+        write(&|out| write_head(&plans[0], self.lang, out));
+        let mut maps: Vec<Painted> = Vec::new();
+        for plan in plans {
+            let mut painter = SpotPainter::new(plan.clone(), self.lang);
+            // A cure is credited only when the row without it is there.
+            let rows = 1 + usize::from(plan.is_cured);
+            let map = painter.paint_while(|map| {
+                map.rows.len() <= rows && !map.is_painted && !interrupt::is_pressed()
+            });
+            write(&|out| write_map(&plan, map, self.lang, out));
+            let map = painter.paint_while(|_| !interrupt::is_pressed());
+            write(&|out| write_fixes(&plan, map, self.lang, out));
+            if !self.counts(&plan) && notable(&map.rows[0]).next().is_some() {
+                write(&|out| writeln!(out, "  {}", NOT_COUNTED.say(self.lang)));
+            }
+            maps.push((plan, map.clone()));
+            if interrupt::is_pressed() {
+                super::complain(STOPPED.say(self.lang));
+                break;
+            }
+        }
+        Ok((self.outcome(&maps), written.and_then(|()| self.write_end(&maps, out))))
+    }
+
+    fn plans(&self) -> Result<Vec<SpotPlan>, String> {
         let (run, lesson) = self.run()?;
         let classic = SpotPlan::of(&run, None, lesson.as_ref());
         let mut faults =
@@ -66,15 +108,16 @@ impl WeakSpots {
             faults.push(classic.fault);
             faults.extend(classic.faults().into_iter().filter(|fault| *fault != classic.fault));
         }
-        let paint = |fault| {
+        let plan = |fault| {
             let mut plan = SpotPlan::of(&run, Some(fault), lesson.as_ref());
-            plan.steps = plan.baseline.steps_around(self.around);
-            if self.fault.is_empty() && fault != classic.fault {
+            let own = plan.baseline.mine.as_ref().map(|mine| mine.spot.after);
+            plan.steps = plan.baseline.steps_around(self.around.or(own).unwrap_or(1));
+            if self.no_fixes || self.fault.is_empty() && fault != classic.fault {
                 plan.fixes.clear();
             }
-            (plan.clone(), SpotPainter::new(plan, self.lang).finish())
+            plan
         };
-        Ok(faults.into_iter().map(paint).collect())
+        Ok(faults.into_iter().map(plan).collect())
     }
 
     /// Plays the script, or the run with which the Playground opens the protocol.
@@ -94,36 +137,24 @@ impl WeakSpots {
         plan.fault != SpotFault::CrashForGood || !self.fault.is_empty()
     }
 
-    pub(super) fn outcome(&self, maps: &[Painted]) -> Outcome {
+    fn outcome(&self, maps: &[Painted]) -> Outcome {
         let counted = maps.iter().filter(|(plan, _)| self.counts(plan));
         match counted.flat_map(|(_, map)| &map.rows[0].marks).map(|mark| mark.outcome).max() {
+            _ if maps[0].0.faultless.is_some() => Outcome::Bad,
             Some(SpotOutcome::Harm | SpotOutcome::Stuck) => Outcome::Bad,
             Some(SpotOutcome::NotJudged) | None => Outcome::Unfinished,
             Some(SpotOutcome::Late | SpotOutcome::NoHarm) => Outcome::Good,
         }
     }
 
-    pub(super) fn write(&self, maps: &[Painted], out: &mut impl Write) -> io::Result<()> {
+    /// Writes the picture, the JSON, or the last lines of the text.
+    fn write_end(&self, maps: &[Painted], out: &mut impl Write) -> io::Result<()> {
         let (lang, (plan, map)) = (self.lang, &maps[0]);
         if self.svg {
             return writeln!(out, "{}", picture::of_weak_spots(plan, map, lang));
         }
         if self.json {
-            let maps = maps.iter().map(|painted| MapReport::of(painted, lang)).collect();
-            return write_json(
-                out,
-                &SpotsReport { protocol: playground::id(plan.baseline.run.setup().entry), maps },
-            );
-        }
-        writeln!(out, "{}", words::subject(lang, plan.baseline.run.setup()))?;
-        let legend =
-            words::LEGEND.map(|(outcome, text)| format!("{} {}", sign(outcome), text.say(lang)));
-        writeln!(out, "{}", legend.join("   "))?;
-        for painted @ (plan, map) in maps {
-            write_map(painted, lang, out)?;
-            if !self.counts(plan) && notable(&map.rows[0]).next().is_some() {
-                writeln!(out, "  {}", NOT_COUNTED.say(lang))?;
-            }
+            return write_json(out, &SpotsReport::of(maps, lang));
         }
         for assumption in plan.baseline.run.setup().assumptions() {
             writeln!(out, "\n{}", assumption.say(lang))?;
@@ -162,7 +193,17 @@ fn sign(outcome: SpotOutcome) -> char {
     }
 }
 
-fn write_map((plan, map): &Painted, lang: Lang, out: &mut impl Write) -> io::Result<()> {
+fn write_head(plan: &SpotPlan, lang: Lang, out: &mut dyn Write) -> io::Result<()> {
+    writeln!(out, "{}", words::subject(lang, plan.baseline.run.setup()))?;
+    if let Some(harm) = words::faultless(lang, plan) {
+        writeln!(out, "{harm}")?;
+    }
+    let legend =
+        words::LEGEND.map(|(outcome, text)| format!("{} {}", sign(outcome), text.say(lang)));
+    writeln!(out, "{}", legend.join("   "))
+}
+
+fn write_map(plan: &SpotPlan, map: &SpotMap, lang: Lang, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\n{}", words::question(lang, plan.fault))?;
     writeln!(
         out,
@@ -181,6 +222,10 @@ fn write_map((plan, map): &Painted, lang: Lang, out: &mut impl Write) -> io::Res
         if !lane.trim().is_empty() {
             writeln!(out, "    {name:width$}  {}", lane.trim_end())?;
         }
+        if let Some(mine) = plan.my_spot().filter(|mine| mine.node == node) {
+            let indent = width + mine.after.saturating_sub(*plan.steps.start());
+            writeln!(out, "      {:indent$}^ {}", "", words::YOURS.say(lang))?;
+        }
     }
     for window in notable(row) {
         let has_width = window.first().spot.target == SpotTarget::Lane;
@@ -197,130 +242,27 @@ fn write_map((plan, map): &Painted, lang: Lang, out: &mut impl Write) -> io::Res
         )?;
     }
     if map.worst_window(plan).is_none() {
-        writeln!(out, "  {}", words::finding(lang, plan, map))?;
-    }
-    for (nth, fix) in FixReport::all(plan, map, lang).iter().enumerate() {
-        if nth == 0 {
-            writeln!(
-                out,
-                "  {} {}",
-                words::FIXES.say(lang),
-                words::victims(lang, plan, map).unwrap_or_default()
-            )?;
-        }
-        let remark =
-            if fix.remark.is_empty() { String::new() } else { format!(" ({})", fix.remark) };
-        writeln!(out, "    {}", labelled(lang, &format!("{}{remark}", fix.title), &fix.verdict))?;
+        writeln!(out, "  {}", words::marks(lang, plan, map))?;
     }
     Ok(())
 }
 
+fn write_fixes(plan: &SpotPlan, map: &SpotMap, lang: Lang, out: &mut dyn Write) -> io::Result<()> {
+    let (Some(victims), Some(attack)) =
+        (words::victims(lang, plan, map), words::attack(lang, plan, map))
+    else {
+        return Ok(());
+    };
+    writeln!(out, "  {} {victims}", words::fixes_question(plan).say(lang))?;
+    for nth in 0..plan.fixes.len() {
+        let Some(verdict) = words::verdict(lang, map, nth) else { break };
+        let (title, remark) = words::fix(lang, plan, nth);
+        let remark = if remark.is_empty() { remark } else { format!(" ({remark})") };
+        writeln!(out, "    {}", labelled(lang, &format!("{title}{remark}"), &verdict.text))?;
+    }
+    writeln!(out, "  {attack}")
+}
+
 fn notable(row: &MapRow) -> impl Iterator<Item = SpotWindow<'_>> {
     row.windows().into_iter().filter(|window| window.first().outcome > SpotOutcome::Late)
-}
-
-/// The output of `--json`.
-#[derive(Serialize)]
-struct SpotsReport {
-    protocol: String,
-    maps: Vec<MapReport>,
-}
-
-#[derive(Serialize)]
-struct MapReport {
-    fault: String,
-    /// The part of the run that the mapped one lacks.
-    without: Reduction,
-    first_step: usize,
-    last_step: usize,
-    steps: usize,
-    runs: usize,
-    windows: Vec<WindowReport>,
-    fixes: Vec<FixReport>,
-}
-
-#[derive(Serialize)]
-struct WindowReport {
-    node: String,
-    /// The first and the last step after which the fault comes.
-    after: [usize; 2],
-    /// The messages that leave before a crash within the next step.
-    sending: Option<u16>,
-    /// Whether the crash comes within the next step, after sending and before saving.
-    saving: bool,
-    /// The receiver of a message.
-    to: Option<String>,
-    width_us: u64,
-    outcome: SpotOutcome,
-    law: Option<String>,
-    sentence: String,
-    /// One of its runs, unless it is harmless or only late.
-    script: Option<String>,
-}
-
-#[derive(Serialize)]
-struct FixReport {
-    title: String,
-    remark: String,
-    protocol: String,
-    outcome: SpotOutcome,
-    /// `null` if nothing hurts.
-    width_us: Option<u64>,
-    verdict: String,
-}
-
-impl MapReport {
-    fn of((plan, map): &Painted, lang: Lang) -> MapReport {
-        let (run, names) = (&plan.baseline.run, plan.baseline.run.world().names());
-        let window = |window: &SpotWindow| {
-            let mark = window.likeliest();
-            let struck = (mark.outcome > SpotOutcome::Late)
-                .then(|| plan.baseline.struck(plan.fault, mark.spot));
-            let (sending, to) = match mark.spot.target {
-                SpotTarget::Lane | SpotTarget::Sending(Action::SAVING) => (None, None),
-                SpotTarget::Sending(sends) => (Some(sends), None),
-                SpotTarget::Message(number) => {
-                    (None, Some(run.index().messages()[number as usize].to))
-                }
-            };
-            WindowReport {
-                node: names[usize::from(mark.spot.node)].clone(),
-                after: [window.first().spot.after, window.last().spot.after],
-                sending,
-                saving: mark.spot.target == SpotTarget::Sending(Action::SAVING),
-                to: to.map(|node| names[node.index()].clone()),
-                width_us: window.width().as_us(),
-                outcome: mark.outcome,
-                law: mark.law.clone(),
-                sentence: words::window(lang, window),
-                script: struck.flatten().map(|run| Script::of(&run, "").to_string()),
-            }
-        };
-        MapReport {
-            fault: plan.fault.to_string(),
-            without: plan.baseline.lacks,
-            first_step: *plan.steps.start(),
-            last_step: *plan.steps.end(),
-            steps: run.len(),
-            runs: map.rows[0].planned,
-            windows: map.rows[0].windows().iter().map(window).collect(),
-            fixes: FixReport::all(plan, map, lang),
-        }
-    }
-}
-
-impl FixReport {
-    fn all(plan: &SpotPlan, map: &SpotMap, lang: Lang) -> Vec<FixReport> {
-        let report = |nth: usize| {
-            let ((title, remark), (verdict, outcome)) =
-                (words::fix(lang, plan, nth), words::verdict(lang, plan, map, nth)?);
-            let hurting = map.exposure(plan, nth + 1).filter(|exposure| exposure.worst.hurts());
-            let (protocol, width_us) = (
-                playground::id(plan.fixes[nth].setup.entry),
-                hurting.map(|exposure| exposure.width.as_us()),
-            );
-            Some(FixReport { title, remark, protocol, outcome, width_us, verdict })
-        };
-        (0..plan.fixes.len()).filter_map(report).collect()
-    }
 }

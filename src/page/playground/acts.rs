@@ -97,7 +97,7 @@ impl State {
         }
     }
 
-    fn begin_with(&mut self, opening: Timeline, guide: Guide) {
+    pub(in crate::page) fn begin_with(&mut self, opening: Timeline, guide: Guide) {
         self.playback.streams = false;
         if self.is_free() {
             self.revise((opening, Vec::new()));

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::engine::weak_spots::{Spot, SpotFault, SpotOutcome, SpotPlan, SpotTarget};
 use crate::kernel::NodeId;
-use crate::lab::weak_spots::{SpotMap, SpotMark, SpotWindow, words};
+use crate::lab::weak_spots::{FixGrade, FixVerdict, SpotMap, SpotMark, SpotWindow, words};
 use crate::page::diagram::shapes::{curve, path, plate, px, rectangle, way};
 use crate::page::diagram::under_and_over;
 use crate::scene::labels::{Face, Label, Rect, width};
@@ -17,7 +17,7 @@ use crate::words::{Lang, Text};
 
 const WINDOW: Text = Text::new("window of {}", "窗口 {}");
 const STEP: Text = Text::new("step", "步骤");
-const BETWEEN_SENDS: Text = Text::new("within a step", "步骤执行到一半");
+const WITHIN_A_STEP: Text = Text::new("within a step", "步骤执行到一半");
 
 /// The least width of a window that hurts, and of the room in which it can be pressed.
 const LEAST_WIDTH: f64 = 7.0;
@@ -32,15 +32,19 @@ pub(super) const SWATCH: f64 = 26.0;
 /// Lays out the steps of a map, with nothing on the lanes but the run's own faults.
 pub(super) fn scene(plan: &SpotPlan, viewport: Viewport) -> Rc<Scene> {
     let (run, (first, last)) = (&plan.baseline.run, plan.steps.clone().into_inner());
-    let told = run.len().min(last + 1);
+    let last_drawn = run.len().min(last + 1);
     let scene = Scene::in_sight(
         run,
         &Sight {
-            focus: Focus { part: None, named: (first..=told).collect() },
-            zoom: if first > 1 { Zoom::Steps(first as f64, told as f64) } else { Zoom::Whole },
+            focus: Focus { part: None, named: (first..=last_drawn).collect() },
+            zoom: if first > 1 {
+                Zoom::Steps(first as f64, last_drawn as f64)
+            } else {
+                Zoom::Whole
+            },
             is_bare: true,
             lanes: plan.baseline.lanes(plan.fault),
-            ..Sight::up_to(told, viewport)
+            ..Sight::up_to(last_drawn, viewport)
         },
     );
     Rc::new(scene)
@@ -74,7 +78,7 @@ fn pin(outcome: SpotOutcome, (x, y): (f64, f64)) -> Html {
 /// Lists the signs of a map, each with its meaning.
 pub(super) fn legend(fault: SpotFault) -> impl Iterator<Item = (Html, Text)> {
     let within = matches!(fault, SpotFault::Crash(_) | SpotFault::CrashForGood)
-        .then(|| (pin(SpotOutcome::NoHarm, (SWATCH - 7.0, 8.0)), BETWEEN_SENDS));
+        .then(|| (pin(SpotOutcome::NoHarm, (SWATCH - 7.0, 8.0)), WITHIN_A_STEP));
     words::LEGEND.into_iter().map(|(outcome, meaning)| (swatch(outcome), meaning)).chain(within)
 }
 
@@ -134,9 +138,9 @@ pub(super) fn lanes(scene: &Rc<Scene>, plan: &SpotPlan, map: &SpotMap, lang: Lan
     let [lines, texts] = under_and_over(scene, lang)
         .map(|layer| html! { <g class="spot-backdrop" aria-hidden="true">{ layer }</g> });
     Html::from_iter(if plan.fault.hits_messages() {
-        [marks, lines, texts, pins, painter.ruler()]
+        [marks, lines, texts, pins, painter.ruler(), painter.mine()]
     } else {
-        [lines, marks, texts, pins, painter.ruler()]
+        [lines, marks, texts, pins, painter.ruler(), painter.mine()]
     })
 }
 
@@ -153,6 +157,60 @@ impl LanePainter<'_> {
         self.scene.x(step.min(last)) + if step > last { TAIL } else { 0.0 }
     }
 
+    /// Returns the position of a time, in microseconds, between step `after` and the next.
+    fn x_at(&self, after: usize, time: u64) -> f64 {
+        let run = &self.plan.baseline.run;
+        let [now, next] =
+            [after, run.len().min(after + 1)].map(|step| run.index().time(step).as_us());
+        let part = if next > now {
+            (time - now) as f64 / (next - now) as f64
+        } else {
+            f64::from(time > now) / 2.0
+        };
+        self.x(after) + (self.x(after + 1) - self.x(after)) * part.min(1.0)
+    }
+
+    /// Returns the stretch of a lane from the start of one mark to the end of another.
+    fn between(&self, first: &SpotMark, last: &SpotMark) -> (f64, f64) {
+        let is_later = |other: &SpotMark| {
+            other.spot.wait_us > last.spot.wait_us
+                && Spot { wait_us: last.spot.wait_us, ..other.spot } == last.spot
+        };
+        let end = match self.map.rows[0].marks.iter().any(is_later) {
+            true => self.x_at(last.spot.after, last.time.1),
+            false => self.x(last.spot.after + 1),
+        };
+        (self.x_at(first.spot.after, first.time.0), end)
+    }
+
+    /// Points from below at the place of the user's own fault.
+    fn mine(&self) -> Html {
+        let Some(Spot { after, node, target, wait_us }) = self.plan.my_spot() else {
+            return Html::default();
+        };
+        let x = match target {
+            // The pointer is a little inside its mark, so that it cannot be taken for the one before.
+            SpotTarget::Lane => self
+                .x_at(after, self.plan.baseline.run.index().time(after).as_us() + wait_us)
+                .max(self.x(after) + LEAST_WIDTH / 2.0),
+            SpotTarget::Sending(_) => self.x(after + 1),
+            SpotTarget::Message(_) => self.x(after),
+        };
+        let (y, text) = (self.scene.frame.line(NodeId(node)), words::YOURS.say(self.lang));
+        let label = Label::at(
+            text.to_owned(),
+            Face::Strong,
+            x - width(text, Face::Strong) / 2.0 - 2.0,
+            y + 22.0,
+        );
+        html! {
+            <g class="spot-backdrop spot-label spot-mine">
+                { path("spot-pointer", format!("M{} {}l6 11h-12z", px(x), px(y + 5.0))) }
+                { plate("spot-text", &Some(label)) }
+            </g>
+        }
+    }
+
     /// Numbers the steps that have room.
     fn ruler(&self) -> Html {
         let (frame, mut free) = (&self.scene.frame, 0.0);
@@ -165,7 +223,8 @@ impl LanePainter<'_> {
     }
 
     fn window(&self, window: &SpotWindow) -> Html {
-        let (Spot { after, node, target }, outcome) = (window.first().spot, window.first().outcome);
+        let (Spot { after, node, target, .. }, outcome) =
+            (window.first().spot, window.first().outcome);
         let y = self.scene.frame.line(NodeId(node));
         match target {
             SpotTarget::Lane => self.stretch(window, y),
@@ -204,7 +263,7 @@ impl LanePainter<'_> {
     fn label(&self, window: &SpotWindow) -> Option<Label> {
         let first = Some(window.first())
             .filter(|mark| mark.outcome.hurts() && mark.spot.target == SpotTarget::Lane)?;
-        let (from, to) = (self.x(first.spot.after), self.x(window.last().spot.after + 1));
+        let (from, to) = self.between(first, window.last());
         let lasts = words::width_in(self.lang, self.plan, window);
         let named = if window.last().spot.after < *self.plan.steps.end() {
             fill(WINDOW.say(self.lang), &[&lasts])
@@ -219,14 +278,14 @@ impl LanePainter<'_> {
 
     fn stretch(&self, window: &SpotWindow, y: f64) -> Html {
         let (first, hurts) = (window.first(), window.first().outcome.hurts());
-        let ends = (self.x(first.spot.after), self.x(window.last().spot.after + 1));
+        let ends = self.between(first, window.last());
         let (from, to) = if hurts { at_least(LEAST_WIDTH, (ends.0, ends.1 - 1.0)) } else { ends };
         let h = self.scene.frame.lane.min(36.0);
         let room = |class, (x, end): (f64, f64)| {
             rectangle(class, &Rect { x, y: y - h / 2.0, w: end - x, h }, 3.0)
         };
         let hits = window.0.iter().map(|mark| {
-            html! { <g data-spot={code(self.map, 0, mark)}>{ room("spot-hit", (self.x(mark.spot.after), self.x(mark.spot.after + 1))) }</g> }
+            html! { <g data-spot={code(self.map, 0, mark)}>{ room("spot-hit", self.between(mark, mark)) }</g> }
         });
         html! {
             <>
@@ -276,4 +335,14 @@ pub(super) fn tone(outcome: SpotOutcome) -> &'static str {
         SpotOutcome::NotJudged => "of-0",
         SpotOutcome::Late | SpotOutcome::NoHarm => "of-2",
     }
+}
+
+/// Returns the class of a verdict on a fix. Only a fix that has survived the search is green.
+pub(super) fn fix_tone(verdict: &FixVerdict) -> &'static str {
+    tone(match verdict.grade {
+        FixGrade::Open | FixGrade::Moved => verdict.outcome.max(SpotOutcome::Stuck),
+        FixGrade::Partial => SpotOutcome::Stuck,
+        FixGrade::Undecided => SpotOutcome::NotJudged,
+        FixGrade::Closed => SpotOutcome::NoHarm,
+    })
 }

@@ -1,9 +1,10 @@
-//! Weak spots: a map of where one more fault would hurt the shown run. It takes the player's place.
+//! Weak spots: a map of where the shown run's fault, or another, would hurt. It takes the player's place.
 //!
 //! The page plans the map and the worker paints it. Nothing of it is stored: its address asks for it again.
 
 mod drawing;
 pub(super) mod in_lesson;
+mod length_field;
 pub(super) mod poster;
 #[cfg(test)]
 mod tests;
@@ -12,15 +13,15 @@ pub(super) mod view;
 use std::rc::Rc;
 
 use super::notice::Notice;
+use super::playground::Guide;
 use super::playground::acts::seek_result;
 use super::route::{Route, WEAK_SPOTS};
 use super::run::Run;
 use super::saved::SavedTimeline;
 use super::state::{PlayAct, State};
 use crate::engine::script::FixableScript;
-use crate::engine::weak_spots::{Reduction, Spot, SpotFault, SpotPlan};
-use crate::engine::{interference, replay};
-use crate::kernel::Action;
+use crate::engine::weak_spots::{Spot, SpotFault, SpotPlan};
+use crate::engine::{RunFault, Script, Timeline, interference, replay};
 use crate::lab::weak_spots::{SpotMap, SpotsAsk, SpotsReport};
 use crate::words::Lang;
 
@@ -33,7 +34,7 @@ pub(crate) enum SpotsMessage {
     Around(usize),
     /// Watch the run of a mark in a row: 0 for the run itself, then the fixes.
     Watch(usize, Spot),
-    /// Go to the setup of a fix.
+    /// Watch the run that refutes a fix, or else go to the map of its setup.
     Fix(usize),
 }
 
@@ -94,14 +95,17 @@ impl State {
         }
     }
 
-    /// Maps the shown run, around its playhead unless a step is given. A lesson's run first becomes free play.
+    /// Maps the shown run, around its fault or its playhead unless a step is given. A lesson's run first becomes free
+    /// play, with its faults.
     fn open_weak_spots(&mut self, fault: Option<SpotFault>, around: Option<usize>) {
         if !self.is_free() {
-            self.play(PlayAct::BeginAgain);
+            let taught = self.run().look().clone();
+            self.begin_with(taught, Guide { task: None, ..self.guide() });
         }
         self.make_way();
         self.stop_playing();
-        (self.selected, self.comparison) = (None, None);
+        self.selected = None;
+        self.comparison = None;
         let (run, lang) = (self.run().clone(), self.lang);
         let script = run.script();
         let lesson = run.guide.lesson().or(script.as_deref()).map_or("", |lesson| &lesson.source);
@@ -162,13 +166,19 @@ impl State {
         match (&mut self.weak_spots.shown, report.news) {
             _ if report.number != self.weak_spots.number => {}
             (Some(shown), Some(news)) => Rc::make_mut(&mut shown.map).extend(news),
-            (shown @ Some(_), None) => (*shown, self.notice) = (None, Some(Notice::NoLab)),
+            (shown @ Some(_), None) => {
+                *shown = None;
+                self.notice = Some(Notice::NoLab);
+            }
             (None, _) => {}
         }
     }
 
     pub(super) fn weak_spots_route(&self) -> Option<Route> {
-        let shown = self.weak_spots.shown.as_ref().filter(|_| !self.screen.is_home)?;
+        if self.screen.is_home {
+            return None;
+        }
+        let shown = self.weak_spots.shown.as_ref()?;
         Some(Route::WeakSpots(
             self.screen.place,
             shown.run.look().setup().entry,
@@ -196,7 +206,7 @@ impl State {
         match map.worst_window(&plan) {
             _ if !onward => self.close_weak_spots(),
             Some(worst) => self.in_weak_spots(SpotsMessage::Watch(0, worst.likeliest().spot)),
-            None if plan.is_cured && map.is_done => self.in_weak_spots(SpotsMessage::Fix(0)),
+            None if plan.is_cured && map.is_painted => self.in_weak_spots(SpotsMessage::Fix(0)),
             None => {}
         }
         true
@@ -210,30 +220,45 @@ impl State {
                 .and_then(|fix| baseline.under(fix.setup.clone()).struck(fix.fault, spot)),
             None => baseline.struck(*fault, spot),
         };
-        let Some(mut struck) = struck else { return };
+        if let Some(struck) = struck {
+            self.watch_from_map(shown, struck, spot.after + 1);
+        }
+    }
+
+    /// Plays a run from `step` on. Undo returns to the map.
+    fn watch_from_map(&mut self, shown: &ShownMap, mut struck: Timeline, step: usize) {
         if self.still {
             seek_result(&mut struck)
         } else {
-            struck.seek(spot.after + 1)
+            struck.seek(step)
         }
         self.close_weak_spots();
         self.revise((struck, Vec::new()));
         self.runs[self.at].guide.task = None;
-        self.weak_spots.way_back =
-            self.run().earlier.last().map(|entry| (Rc::clone(entry), *fault, shown.middle()));
-        (self.fit, self.to_beat, self.playback.is_paused, self.playback.streams) =
-            (true, false, false, false);
+        self.weak_spots.way_back = self
+            .run()
+            .earlier
+            .last()
+            .map(|entry| (Rc::clone(entry), shown.plan.fault, shown.middle()));
+        self.fit = true;
+        self.to_beat = false;
+        self.playback.is_paused = false;
+        self.playback.streams = false;
         self.playing = !self.still;
     }
 
     fn go_to_fix(&mut self, shown: &ShownMap, nth: usize) {
         let Some(fix) = shown.plan.fixes.get(nth) else { return };
+        let refutation =
+            shown.map.rows.get(nth + 1).and_then(|row| row.verdict.as_ref()?.script.as_ref());
+        if let Some(Ok(script)) = refutation.map(|script| Script::parse(script)) {
+            let run = script.play().timeline;
+            let first_fault = RunFault::all(&run).first().map_or(1, |fault| fault.step);
+            return self.watch_from_map(shown, run, first_fault);
+        }
         let old = shown.run.look();
         if fix.setup != *old.setup() {
-            let mut list = interference::list(&old, old.len());
-            if shown.plan.baseline.lacks != Reduction::Nothing {
-                list.retain(|made| matches!(made.action(), Some(Action::Command(_))));
-            }
+            let list = interference::list(&old, old.len());
             let revised = replay::revised(&old, &list, fix.setup.clone());
             drop(old);
             self.revise(revised);

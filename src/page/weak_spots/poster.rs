@@ -13,7 +13,7 @@ use crate::words::{Lang, Text};
 const WIDTH: f64 = 1_000.0;
 const MARGIN: f64 = 16.0;
 /// The start and the length of a fix's line.
-const LINE: (f64, f64) = (340.0, 400.0);
+const LINE: (f64, f64) = (340.0, 640.0);
 const ONLY_THESE: Text = Text::new(" other runs may still do harm.", "别的运行仍可能出事。");
 
 /// The parts of a picture so far, and their height.
@@ -48,21 +48,27 @@ pub(crate) fn poster(plan: &SpotPlan, map: &SpotMap, lang: Lang) -> Html {
     rows.add(scene.frame.height, drawing::lanes(&scene, plan, map, lang));
     rows.add(20.0, text("spot-strong", (MARGIN, 12.0), &words::finding(lang, plan, map)));
     rows.add(20.0, text("diagram-time", (MARGIN, 12.0), &words::premise(lang, plan)));
-    if let Some(victims) = words::victims(lang, plan, map).filter(|_| !plan.fixes.is_empty()) {
-        rows.add(0.0, text("spot-title", (MARGIN, 20.0), words::FIXES.say(lang)));
+    if let Some(victims) = words::victims(lang, plan, map)
+        && !plan.fixes.is_empty()
+    {
+        rows.add(0.0, text("spot-title", (MARGIN, 20.0), words::fixes_question(plan).say(lang)));
         rows.add(32.0, text("diagram-time", (LINE.0, 20.0), &victims));
     }
     for nth in 0..plan.fixes.len() {
-        let Some((verdict, outcome)) = words::verdict(lang, plan, map, nth) else { break };
+        let Some(verdict) = words::verdict(lang, map, nth) else { break };
         let (title, remark) = words::fix(lang, plan, nth);
-        rows.add(LINE_HEIGHT + 12.0, html! {
+        rows.add(LINE_HEIGHT + 22.0, html! {
             <>
                 { text("", (MARGIN, 17.0), &title) }
                 { text("diagram-time", (MARGIN, 32.0), &remark) }
                 <g transform={shift(LINE.0, 0.0)}>{ drawing::fix_line(map, nth, LINE.1) }</g>
-                <g class={drawing::tone(outcome)}>{ text("diagram-title", (LINE.0 + LINE.1 + MARGIN, 17.0), &verdict) }</g>
+                <g class={drawing::fix_tone(&verdict)}>{ text("diagram-title", (LINE.0, 36.0), &verdict.text) }</g>
             </>
         });
+    }
+    let attack = words::attack(lang, plan, map).unwrap_or_default();
+    for sentence in attack.split_inclusive(". ").flat_map(|part| part.split_inclusive('。')) {
+        rows.add(18.0, text("diagram-time", (MARGIN, 20.0), sentence));
     }
     let method = format!(
         "{} {}{}",

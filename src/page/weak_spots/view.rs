@@ -6,6 +6,7 @@ use web_sys::{Element, HtmlSelectElement};
 use yew::prelude::*;
 
 use super::drawing::{self, LINE_HEIGHT, SWATCH};
+use super::length_field::LengthField;
 use super::poster::poster;
 use super::{ShownMap, SpotsMessage};
 use crate::engine::weak_spots::{MOST_MAPPED, Spot, SpotFault, SpotOutcome, SpotPlan};
@@ -35,6 +36,7 @@ const PRESS: Text = Text::new("Press any mark to watch its run.", "点击任意�
 const SEARCH: Text = Text::new("search all runs", "搜索所有运行");
 const PAGES: [Text; 2] =
     [Text::new("Earlier steps", "更早的步骤"), Text::new("Later steps", "更晚的步骤")];
+const OTHER_LENGTH: Text = Text::new("another length…", "其他时长……");
 const LINK: Text = Text::new("Link to this map", "这张图的链接");
 const PICTURES: [(Format, Text); 2] = [
     (Format::Png, Text::new("Map as PNG", "导出为 PNG")),
@@ -78,7 +80,7 @@ pub(crate) struct MapProps {
 pub(crate) fn WeakSpotsScreen(MapProps { shown, guise }: &MapProps) -> Html {
     let (send, ShownMap { plan, map, lang, .. }) = (use_send(), shown);
     let (lang, subject) = (*lang, words::subject(*lang, plan.baseline.run.setup()));
-    let worst = map.worst_window(plan).map(|window| drawing::tone(window.first().outcome));
+    let worst = map.harm(plan).map(drawing::tone);
     let pages = [
         (*plan.steps.start() > 1).then(|| shown.middle().saturating_sub(MOST_MAPPED)),
         (*plan.steps.end() < plan.baseline.run.len()).then(|| shown.middle() + MOST_MAPPED),
@@ -87,7 +89,7 @@ pub(crate) fn WeakSpotsScreen(MapProps { shown, guise }: &MapProps) -> Html {
         Some(html! { <>{ " " }<button type="button" class="link" onclick={sends(&send, SpotsMessage::Around(step?))}>{ text.say(lang) }</button>{ " ·" }</> })
     });
     html! {
-        <main class={classes!("weak-spots", guise.name())} aria-label={words::TITLE.say(lang)} aria-busy={(!map.is_done).to_string()}>
+        <main class={classes!("weak-spots", guise.name())} aria-label={words::TITLE.say(lang)} aria-busy={(!map.is_painted).to_string()}>
             <div class="spots-head">
                 <button type="button" class="quiet" name="to-run" title={BACK.say(lang)} aria-label={labelled(lang, BACK.say(lang), &subject)}
                     onclick={sends(&send, SpotsMessage::Close)}>{ subject.clone() }</button>
@@ -103,7 +105,7 @@ pub(crate) fn WeakSpotsScreen(MapProps { shown, guise }: &MapProps) -> Html {
                 <div class="spots-below">
                     if !plan.fixes.is_empty() { <FixRows shown={shown.clone()} /> }
                     <p class="spots-method">
-                        { words::method(lang, plan.fault) }{ " " }{ words::NO_PROOF.say(lang) }{ " " }
+                        { words::method(lang, plan.fault) }{ " " }{ words::attack(lang, plan, map) }{ " " }{ words::NO_PROOF.say(lang) }{ " " }
                         <button type="button" class="link" onclick={send.reform(|_| Message::Act(ask(Command::BreakAny)))}>{ SEARCH.say(lang) }</button>
                     </p>
                 </div>
@@ -118,12 +120,22 @@ fn FaultChoice(MapProps { shown: ShownMap { plan, lang, .. }, .. }: &MapProps) -
     let (send, lang, chosen) = (use_send(), *lang, plan.fault);
     let variants = use_memo((plan.baseline.run.setup().clone(), chosen), |_| variants(plan));
     let (before, after) = words::QUESTION.say(lang).split_once("{}").unwrap_or_default();
-    let onchange = send.reform(move |event: Event| {
-        let fault = SpotFault::parse(
+    // The fault for which another length is being typed.
+    let typing = use_state_eq(|| None);
+    let choose = {
+        let (send, typing) = (send.clone(), typing.setter());
+        Callback::from(move |fault: Option<SpotFault>| {
+            typing.set(fault.is_none().then_some(chosen));
+            if let Some(fault) = fault {
+                send.emit(Message::WeakSpots(SpotsMessage::Try(fault)));
+            }
+        })
+    };
+    let onchange = choose.reform(|event: Event| {
+        SpotFault::parse(
             &event.target_unchecked_into::<HtmlSelectElement>().value(),
             SpotFault::USUAL_LENGTH,
-        );
-        Message::WeakSpots(SpotsMessage::Try(fault.unwrap_or(chosen)))
+        )
     });
     let kind = |fault: SpotFault| {
         let is_chosen = fault.kind() == chosen.kind();
@@ -131,11 +143,14 @@ fn FaultChoice(MapProps { shown: ShownMap { plan, lang, .. }, .. }: &MapProps) -
             <span>
                 <button type="button" name={fault.kind()} aria-pressed={is_chosen.to_string()} data-next={is_chosen.then_some("")}
                     onclick={sends(&send, SpotsMessage::Try(if is_chosen { chosen } else { fault }))}>{ words::kind(fault).say(lang) }</button>
-                if is_chosen && variants.len() > 1 {
+                if is_chosen && *typing == Some(chosen) {
+                    <LengthField fault={chosen} choose={choose.reform(Some)} />
+                } else if is_chosen && variants.len() > 1 {
                     <select aria-label={HOW_LONG.say(lang)} onchange={&onchange}>
                         for &variant in variants.iter() {
                             <option key={format!("{variant}{}", variant == chosen)} value={variant.to_string()} selected={variant == chosen}>{ words::length(lang, variant) }</option>
                         }
+                        <option value="" selected=false>{ OTHER_LENGTH.say(lang) }</option>
                     </select>
                 }
             </span>
@@ -152,10 +167,10 @@ fn variants(plan: &SpotPlan) -> Vec<SpotFault> {
     lengths.extend(plan.faults().into_iter().filter_map(SpotFault::length));
     let mut all: Vec<_> = lengths
         .into_iter()
-        .flat_map(SpotFault::all)
-        .filter(|fault| fault.kind() == plan.fault.kind())
+        .map(Some)
+        .chain([None])
+        .filter_map(|length| plan.fault.lasting(length))
         .collect();
-    all.retain(|fault| *fault != SpotFault::SlowWire(Span::ZERO));
     sorted::sort_by_key(&mut all, |fault| fault.length().unwrap_or(Span::LONGEST));
     all.dedup();
     all
@@ -266,7 +281,7 @@ fn FixRows(MapProps { shown: ShownMap { plan, map, lang, .. }, .. }: &MapProps) 
     let length = f64::from(width) * LINE_HEIGHT / f64::from(height.max(1));
     let row = |nth: usize| {
         let ((title, remark), verdict) =
-            (words::fix(lang, plan, nth), words::verdict(lang, plan, map, nth));
+            (words::fix(lang, plan, nth), words::verdict(lang, map, nth));
         let (known, send) = (Rc::clone(map), send.clone());
         let onclick = move |event: MouseEvent| {
             if drawing::mark_of(&known, &event).is_none() {
@@ -279,13 +294,13 @@ fn FixRows(MapProps { shown: ShownMap { plan, map, lang, .. }, .. }: &MapProps) 
                 <span class="spots-line" ref={if nth == 0 { room.clone() } else { NodeRef::default() }}>
                     <svg viewBox={format!("0 0 {} {}", px(length), px(LINE_HEIGHT))} aria-hidden="true">{ drawing::fix_line(map, nth, length) }</svg>
                 </span>
-                if let Some((text, outcome)) = verdict { <b class={drawing::tone(outcome)}>{ text }</b> }
+                if let Some(verdict) = verdict { <b class={drawing::fix_tone(&verdict)}>{ &verdict.text }</b> }
             </button>
         }
     };
     html! {
         <>
-            <h2>{ words::FIXES.say(lang) }{ " " }<small>{ words::victims(lang, plan, map) }</small></h2>
+            <h2>{ words::fixes_question(plan).say(lang) }{ " " }<small>{ words::victims(lang, plan, map) }</small></h2>
             { for (0..plan.fixes.len()).map(row) }
         </>
     }
@@ -315,7 +330,7 @@ pub(crate) fn ShareMap(MapProps { shown, .. }: &MapProps) -> Html {
             if links_are_local() { <p class="local">{ LOCAL.say(lang) }</p> }
             <Copied id="share-link" title={LINK.say(lang)} button={ui.copy} text={link.clone()} />
             if made == Link::TooLong { <small class="wrong">{ ui.link_too_long }</small> } else { { qr(lang, &link) } }
-            if shown.map.is_done { { exports } }
+            if shown.map.is_painted { { exports } }
         </div>
     }
 }

@@ -29,7 +29,7 @@ pub use measure::rush;
 #[doc(hidden)]
 pub use own_code::grid;
 #[doc(hidden)]
-pub use replay::interference;
+pub use replay::{fault::RunFault, interference};
 #[doc(hidden)]
 pub use run::{is_precursor, news, partition, slow, turns};
 

@@ -2,10 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::words;
-use crate::engine::weak_spots::{Baseline, Spot, SpotFault, SpotOutcome, SpotPlan, SpotTarget};
+use super::{FixVerdict, SpotMark};
+use crate::engine::weak_spots::{SpotFault, SpotOutcome, SpotPlan, SpotTarget};
 use crate::kernel::Span;
-use crate::words::Lang;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct SpotMap {
@@ -13,6 +12,8 @@ pub struct SpotMap {
     pub rows: Vec<MapRow>,
     /// A node of the role on which the fixes are compared.
     pub victim: Option<u8>,
+    /// Whether all marks are there. The fixes may still be under attack.
+    pub is_painted: bool,
     pub is_done: bool,
 }
 
@@ -20,46 +21,10 @@ pub struct SpotMap {
 pub struct MapRow {
     pub planned: usize,
     pub marks: Vec<SpotMark>,
-    /// Whether a fix's run is harmed without one more fault, so that none was tried.
-    pub is_harmed_anyway: bool,
     /// Whether a fix makes the run too long for one map.
     pub is_cut_short: bool,
-}
-
-/// The outcome of one run.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct SpotMark {
-    pub spot: Spot,
-    /// The microseconds for which it stands: up to the next step on a lane, and else an instant.
-    pub time: (u64, u64),
-    pub outcome: SpotOutcome,
-    /// The name of the law that it breaks.
-    pub law: Option<String>,
-    /// The fault in words, the run's end, and the harm in a word or two.
-    pub fault: String,
-    pub ending: String,
-    pub harm: String,
-}
-
-impl SpotMark {
-    pub(super) fn of(baseline: &Baseline, fault: SpotFault, spot: Spot, lang: Lang) -> SpotMark {
-        let struck = baseline.struck(fault, spot);
-        let (outcome, law) = struck
-            .as_ref()
-            .map_or((SpotOutcome::NotJudged, None), |run| baseline.judge(fault, run));
-        let (ending, harm) =
-            words::ending(lang, baseline, struck.as_ref().unwrap_or(&baseline.run), (outcome, law));
-        let [now, next] = [spot.after, baseline.run.len().min(spot.after + 1)]
-            .map(|step| baseline.run.index().time(step).as_us());
-        let time = match spot.target {
-            SpotTarget::Lane => (now, next),
-            SpotTarget::Sending(_) => (next, next),
-            SpotTarget::Message(_) => (now, now),
-        };
-        let (law, fault) =
-            (law.map(|law| law.name.into()), words::fault_at(lang, baseline, fault, spot));
-        SpotMark { spot, time, outcome, law, fault, ending, harm }
-    }
+    /// The verdict on a fix, once it is final.
+    pub verdict: Option<FixVerdict>,
 }
 
 /// Neighbouring marks of a lane with the same harm, or any other mark alone. Never empty.
@@ -79,7 +44,7 @@ impl<'m> SpotWindow<'m> {
         self.0.iter().copied().max_by_key(|mark| mark.time.1 - mark.time.0).unwrap_or(self.first())
     }
 
-    /// Measures the time from the step that opens it to the one that closes it.
+    /// Measures the time from its opening to its closing.
     pub fn width(&self) -> Span {
         Span::us(self.last().time.1 - self.first().time.0)
     }
@@ -94,13 +59,17 @@ impl MapRow {
     pub fn windows(&self) -> Vec<SpotWindow<'_>> {
         let mut windows: Vec<SpotWindow> = Vec::new();
         for mark in &self.marks {
+            let is_on_its_lane = |window: &&mut SpotWindow| {
+                (window.last().spot.node, window.last().spot.target)
+                    == (mark.spot.node, SpotTarget::Lane)
+            };
             let goes_on = |window: &&mut SpotWindow| {
                 let last = window.last();
                 mark.spot.target == SpotTarget::Lane
-                    && mark.spot == Spot { after: last.spot.after + 1, ..last.spot }
+                    && mark.spot.after == last.spot.after + 1
                     && (mark.outcome, &mark.harm) == (last.outcome, &last.harm)
             };
-            match windows.iter_mut().rfind(goes_on) {
+            match windows.iter_mut().rfind(is_on_its_lane).filter(goes_on) {
                 Some(window) => window.0.push(mark),
                 None => windows.push(SpotWindow(vec![mark])),
             }
@@ -111,8 +80,9 @@ impl MapRow {
 
 /// The worst outcome of some marks, and how much room it has.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Exposure {
-    pub worst: SpotOutcome,
+pub struct Exposure<'m> {
+    /// The mark with the worst outcome. Of several, the one that breaks the most serious law.
+    pub worst: &'m SpotMark,
     pub marks: usize,
     /// The sum of the windows on the lane that has most.
     pub width: Span,
@@ -130,11 +100,31 @@ impl SpotMap {
     /// Tells whether a mark of the run itself is on the role on which the fixes are compared.
     fn is_on_victim(&self, plan: &SpotPlan, mark: &SpotMark) -> bool {
         let role = self.victim.map(|node| plan.baseline.run.world().machines()[usize::from(node)]);
-        role.or(plan.role).is_some_and(|role| plan.baseline.concerns(mark.spot, role))
+        plan.fault == SpotFault::Mine
+            || role.or(plan.role).is_some_and(|role| plan.baseline.concerns(mark.spot, role))
     }
 
-    /// Finds the window of the run itself that hurts most: of equal ones, the one with most steps on the victim.
+    /// Finds the mark at the place of the user's own fault.
+    pub fn my_mark(&self, plan: &SpotPlan) -> Option<&SpotMark> {
+        let mine = plan.my_spot()?;
+        let time = plan.baseline.run.index().time(mine.after).as_us() + mine.wait_us;
+        self.rows.first()?.marks.iter().rfind(|SpotMark { spot, time: (start, _), .. }| {
+            (spot.after, spot.node, spot.target) == (mine.after, mine.node, mine.target)
+                && (spot.wait_us == 0 || *start < time)
+        })
+    }
+
+    /// Returns the outcome that the map's finding is about, if it hurts.
+    pub fn harm(&self, plan: &SpotPlan) -> Option<SpotOutcome> {
+        let faultless =
+            plan.unmapped_harm().and_then(SpotOutcome::harm_of).map(|(outcome, _)| outcome);
+        faultless.or_else(|| Some(self.worst_window(plan)?.first().outcome))
+    }
+
+    /// Finds the window of the user's own fault if that hurts, and else the one that hurts most. Of equal ones, prefers
+    /// the one with most steps on the victim.
     pub fn worst_window(&self, plan: &SpotPlan) -> Option<SpotWindow<'_>> {
+        let mine = self.my_mark(plan);
         let hurting = self
             .rows
             .first()?
@@ -143,12 +133,17 @@ impl SpotMap {
             .rev()
             .filter(|window| window.first().outcome.hurts());
         hurting.max_by_key(|window| {
-            (window.first().outcome, self.is_on_victim(plan, window.first()), window.0.len())
+            (
+                mine.is_some_and(|mine| window.0.contains(&mine)),
+                window.first().outcome,
+                self.is_on_victim(plan, window.first()),
+                window.0.len(),
+            )
         })
     }
 
     /// Sums up a row's marks on the victim. `None` if it has none.
-    pub fn exposure(&self, plan: &SpotPlan, row: usize) -> Option<Exposure> {
+    pub fn exposure(&self, plan: &SpotPlan, row: usize) -> Option<Exposure<'_>> {
         let mut marks: Vec<_> = self
             .rows
             .get(row)?
@@ -156,8 +151,12 @@ impl SpotMap {
             .iter()
             .filter(|mark| row > 0 || self.is_on_victim(plan, mark))
             .collect();
-        let worst = marks.iter().map(|mark| mark.outcome).max()?;
-        marks.retain(|mark| mark.outcome == worst);
+        let laws = plan.baseline.run.setup().entry.arena.laws;
+        let seriousness = |mark: &SpotMark| {
+            laws.iter().rev().position(|law| Some(law.name) == mark.law.as_deref())
+        };
+        let worst = *marks.iter().rev().max_by_key(|mark| (mark.outcome, seriousness(mark)))?;
+        marks.retain(|mark| (mark.outcome, &mark.law) == (worst.outcome, &worst.law));
         let on_lane = |node| {
             marks
                 .iter()

@@ -19,29 +19,78 @@ pub enum SpotFault {
     /// A slow link. The value is both the delay added to each message and the duration of the fault.
     SlowWire(Span),
     SecondRequest,
+    /// One message that arrives this much later.
+    DelayedMessage(Span),
+    DuplicatedMessage,
+    /// A machine whose wires are all cut for this time. A replica keeps those to its customers.
+    CutOff(Span),
+    CutOffForGood,
+    PauseForGood,
+    /// The run's own fault on its own victim, if it is of no other kind: a clock's jump, or a cut of some wires.
+    Mine,
 }
 
 impl SpotFault {
     /// The duration of a fault, unless a protocol specifies another. It is longer than the usual lease.
     pub const USUAL_LENGTH: Span = Span::s(40);
 
-    /// Lists one fault of each kind.
-    pub fn all(length: Span) -> [SpotFault; 6] {
+    /// Lists the faults that are offered for every run.
+    pub fn all(length: Span) -> [SpotFault; 8] {
         use SpotFault::*;
-        [Pause(length), Crash(length), CrashForGood, LostMessage, SlowWire(length), SecondRequest]
+        [
+            Pause(length),
+            Crash(length),
+            CrashForGood,
+            LostMessage,
+            SlowWire(length),
+            SecondRequest,
+            DelayedMessage(length),
+            CutOff(length),
+        ]
     }
 
     pub fn length(self) -> Option<Span> {
         match self {
-            Self::Pause(length) | Self::Crash(length) | Self::SlowWire(length) => Some(length),
-            Self::CrashForGood | Self::LostMessage | Self::SecondRequest => None,
+            Self::Pause(length)
+            | Self::Crash(length)
+            | Self::SlowWire(length)
+            | Self::DelayedMessage(length)
+            | Self::CutOff(length) => Some(length),
+            _ => None,
         }
     }
 
-    /// Returns the name of the fault's kind. `Crash` and `CrashForGood` have the same name.
+    /// Returns the same kind of fault with another length, or for good. Returns `None` if the kind cannot have it.
+    pub fn lasting(self, length: Option<Span>) -> Option<SpotFault> {
+        let positive = length.filter(|length| !length.is_zero());
+        match self {
+            Self::Pause(_) | Self::PauseForGood => {
+                Some(length.map_or(Self::PauseForGood, Self::Pause))
+            }
+            Self::Crash(_) | Self::CrashForGood => {
+                Some(length.map_or(Self::CrashForGood, Self::Crash))
+            }
+            Self::CutOff(_) | Self::CutOffForGood => {
+                Some(length.map_or(Self::CutOffForGood, Self::CutOff))
+            }
+            Self::SlowWire(_) => positive.map(Self::SlowWire),
+            Self::DelayedMessage(_) => length.map(Self::DelayedMessage),
+            Self::LostMessage | Self::DuplicatedMessage | Self::SecondRequest | Self::Mine => None,
+        }
+    }
+
+    pub fn is_for_good(self) -> bool {
+        self.lasting(None) == Some(self)
+    }
+
+    /// Returns the name of the fault's kind, which does not depend on its length.
     pub fn kind(self) -> &'static str {
         match self {
-            Self::Pause(_) => "pause",
+            Self::Pause(_) | Self::PauseForGood => "pause",
+            Self::CutOff(_) | Self::CutOffForGood => "cut-off",
+            Self::DelayedMessage(_) => "delayed-message",
+            Self::DuplicatedMessage => "duplicated-message",
+            Self::Mine => "mine",
             Self::Crash(_) | Self::CrashForGood => "crash",
             Self::LostMessage => "lost-message",
             Self::SlowWire(_) => "slow-wire",
@@ -51,7 +100,13 @@ impl SpotFault {
 
     /// Tells whether the fault is tried on each message, rather than after each step.
     pub fn hits_messages(self) -> bool {
-        matches!(self, Self::LostMessage | Self::SlowWire(_))
+        matches!(
+            self,
+            Self::LostMessage
+                | Self::SlowWire(_)
+                | Self::DelayedMessage(_)
+                | Self::DuplicatedMessage
+        )
     }
 
     /// Parses a fault such as `pause-40s`. Also accepts spaces, capitals, and the names that scripts use. If the text
@@ -72,6 +127,12 @@ impl SpotFault {
             ("pause", _) => Some(Self::Pause(lasts)),
             ("crash", _) => Some(Self::Crash(lasts)),
             ("slowwire" | "slow", _) if !lasts.is_zero() => Some(Self::SlowWire(lasts)),
+            ("delayedmessage" | "delay", _) => Some(Self::DelayedMessage(lasts)),
+            ("cutoff" | "cut", _) => Some(Self::CutOff(lasts)),
+            ("cutoffforgood" | "cutforgood", "") => Some(Self::CutOffForGood),
+            ("pauseforgood", "") => Some(Self::PauseForGood),
+            ("duplicatedmessage" | "duplicate", "") => Some(Self::DuplicatedMessage),
+            ("mine", "") => Some(Self::Mine),
             ("crashforgood", "") => Some(Self::CrashForGood),
             ("lostmessage" | "drop", "") => Some(Self::LostMessage),
             ("secondrequest", "") => Some(Self::SecondRequest),
@@ -85,7 +146,7 @@ impl fmt::Display for SpotFault {
         f.write_str(self.kind())?;
         match self.length() {
             Some(length) => write!(f, "-{length}"),
-            None if *self == Self::CrashForGood => f.write_str("-for-good"),
+            None if self.is_for_good() => f.write_str("-for-good"),
             None => Ok(()),
         }
     }

@@ -88,7 +88,7 @@ pub(super) fn whim(rng: &mut Pcg32, page: &State) -> Option<Message> {
 fn on_map(rng: &mut Pcg32) -> Option<SpotsMessage> {
     use SpotsMessage::{Around, Close, Fix, Try, Watch};
     let (nth, fault) = (rng.random_range(0..4), one(rng, &SpotFault::all(Span::s(1)))?);
-    let spot = Spot { after: 0, node: 1, target: SpotTarget::Lane };
+    let spot = Spot::new(0, 1, SpotTarget::Lane);
     one(rng, &[Close, Try(fault), Around(50 * nth), Fix(nth), Watch(nth, spot)])
 }
 

@@ -6,7 +6,6 @@ pub mod cures;
 pub mod lost;
 pub mod map;
 pub mod minimise;
-mod outage;
 mod reduce;
 pub mod weak_spots;
 pub mod what_if;

@@ -5,14 +5,14 @@
 
 use litemap::LiteMap;
 
-use super::outage::Outage;
 use crate::catalog::Arena;
+use crate::engine::RunFault;
 use crate::engine::instruction::Instruction;
 use crate::engine::interference::{self, Interference};
 use crate::engine::replay::played_out;
 use crate::engine::script::{Vocabulary, judge};
 use crate::engine::timeline::Timeline;
-use crate::kernel::Span;
+use crate::kernel::{Action, Span};
 use crate::ledger::{Books, Claim, Claimed, Law, PaymentId, Settlement, Verdict};
 use crate::protocols::agree::DEPOSIT_AT;
 use crate::protocols::settings::{Quantity, Range, Value};
@@ -58,8 +58,14 @@ fn lengths(all: &[Interference]) -> impl Iterator<Item = (usize, Span)> {
 }
 
 /// Lists the crashes and pauses that do not end by themselves.
-fn untimed(run: &Timeline) -> impl Iterator<Item = Outage> {
-    Outage::all(run).into_iter().filter(|outage| !outage.is_timed)
+fn untimed(run: &Timeline) -> impl Iterator<Item = RunFault> {
+    RunFault::all(run).into_iter().filter(|fault| {
+        fault.made.lasts.is_none()
+            && matches!(
+                fault.action,
+                Action::Crash { .. } | Action::CrashSending { .. } | Action::Pause(_)
+            )
+    })
 }
 
 /// The outcome of a run for one value of the parameter.
@@ -181,9 +187,9 @@ impl Sweep {
     pub fn with_returns(run: &Timeline) -> Vec<Sweep> {
         let (mut all, timed) = (Sweep::all(run), faults(run).len());
         let returns = (timed..).zip(untimed(run)).filter_map(|(place, outage)| {
-            let rest = run.index().time(run.len()).minus(run.index().time(outage.step));
+            let rest = run.index().time(run.len()).minus(run.index().time(outage.strikes));
             let most = Span::s(2 * outage.lasts.unwrap_or(rest).as_ms().div_ceil(1_000).max(1));
-            let dial = Dial::Fault(place, outage.fault.inverse()?);
+            let dial = Dial::Fault(place, outage.made.instructions[0].inverse()?);
             let now = outage.lasts.map_or(FOR_GOOD, Span::as_us);
             Some(Sweep { now, ..Sweep::of(run, dial, most.as_us(), (0, most.as_us())) })
         });

@@ -230,7 +230,7 @@ impl Exploration {
     }
 
     /// Makes a timed search give up after `most` units of work. One unit is the cost of a cached step.
-    fn limit_work(&mut self, most: u64) {
+    pub(in crate::engine) fn limit_work(&mut self, most: u64) {
         if let Kind::Timed(rounds) = &mut self.0 {
             rounds.limit_work(most);
         }

@@ -4,12 +4,14 @@
 //! `docs/search.md` lists the ways in which a wrong fix could pass, and what prevents each.
 
 mod faults;
+mod free_play;
 mod laws;
 mod plan;
 mod ruling;
 mod trial;
 
 pub(crate) use faults::fault_of;
+pub use free_play::patience;
 pub(crate) use plan::allowed;
 pub(crate) use ruling::{Breach, Conclusion, Doubt};
 pub use ruling::{Grade, Ruling};

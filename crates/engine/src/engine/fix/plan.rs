@@ -5,8 +5,8 @@ use std::rc::Rc;
 use super::{faults, laws, same_run};
 use crate::catalog::Setup;
 use crate::engine::explore::{
-    Bounds, Fault, Faults, Question, Team, Timeouts, Way, after_script, at_the_start, for_good,
-    tries_any_time, with_second_click,
+    Bounds, Fault, Faults, Question, SearchOptions, Team, Timeouts, Way, after_script,
+    at_the_start, for_good, tries_any_time, with_second_click,
 };
 use crate::engine::script::fix_it::{AllowedFaults, FixIt, Remains};
 use crate::engine::{Script, Timeline};
@@ -26,6 +26,8 @@ pub(super) struct Case {
     pub(super) fix_it: FixIt,
     pub(super) setup: Setup,
     pub(super) harder: bool,
+    /// Whether the fix is judged outside a lesson. `lesson` is then the run whose harm it has to prevent.
+    pub(super) is_free: bool,
     /// The lesson's run without the fix.
     pub(super) told: Timeline,
     /// The run that the searches start from.
@@ -39,6 +41,7 @@ pub(super) struct Case {
 pub(super) struct Search {
     pub(super) from: Rc<Timeline>,
     pub(super) question: Question,
+    pub(super) options: SearchOptions,
     /// The id of another lesson, if this search looks for that lesson's problem.
     pub(super) remains: Option<String>,
     /// Whether the search is narrowed to the lesson's own goal and faults. A later search covers all of its runs.
@@ -75,7 +78,7 @@ impl Case {
             *law == goal || !fix_it.remains.iter().any(|remains| is_left(remains, *law))
         });
         let (lesson, fix_it, setup) = (lesson.clone(), fix_it.clone(), setup.clone());
-        Case { lesson, fix_it, setup, harder, told, from, bounds, laws }
+        Case { lesson, fix_it, setup, harder, is_free: false, told, from, bounds, laws }
     }
 
     pub(super) fn searches(&self) -> Vec<Search> {
@@ -83,19 +86,24 @@ impl Case {
         let never: Vec<Law> = self.laws.iter().filter_map(never).collect();
         let in_the_end: Vec<Law> =
             self.laws.iter().copied().filter(|law| law.is_of_the_end).collect();
-        let starts = [Rc::clone(&self.from)].into_iter().chain(self.with_a_patient_gateway());
+        let workloads: Vec<_> =
+            [Rc::clone(&self.from)].into_iter().chain(self.with_a_payment()).collect();
+        let starts = workloads.iter().cloned().chain(self.with_a_patient_gateway());
         let safety = starts.map(|from| Search::new(&from, self.bounds.clone(), &never));
-        let endings = self
-            .end_bounds()
-            .into_iter()
-            .map(|bounds| Search::new(&self.from, bounds, &in_the_end));
+        let endings = workloads.iter().flat_map(|from| {
+            self.end_bounds().into_iter().map(|bounds| Search::new(from, bounds, &in_the_end))
+        });
         let whole: Vec<Search> = safety.chain(endings).collect();
 
         let on_the_subject = whole.iter().filter_map(|search| self.on_the_subject(search));
         let mut searches: Vec<Search> = on_the_subject.collect();
         searches.extend(whole);
         searches.extend(self.fix_it.remains.iter().map(|remains| self.search_for(remains)));
-        searches
+        if self.is_free {
+            searches.into_iter().map(Search::with_ending_faults).collect()
+        } else {
+            searches
+        }
     }
 
     /// Narrows a search to the goal, and to the lesson's own faults and victims.
@@ -117,6 +125,9 @@ impl Case {
     pub(super) fn end_bounds(&self) -> Vec<Bounds> {
         if !self.laws.iter().any(|law| law.is_of_the_end) {
             return Vec::new();
+        }
+        if self.is_free {
+            return vec![self.bounds.clone()];
         }
         let attack = &self.fix_it.attack;
         let crash = AllowedFaults { most: 1, kinds: vec![Fault::Crash], ..attack.faults.clone() };
@@ -162,7 +173,13 @@ impl Search {
         bounds.way = bounds.way.min(Way::Timed { faults: bounds.faults.total() });
         let mut question = Question::new(bounds, laws);
         question.limits.bytes = MOST_BYTES;
-        Search { from: Rc::clone(from), question, remains: None, is_preview: false }
+        Search {
+            from: Rc::clone(from),
+            question,
+            options: SearchOptions::default(),
+            remains: None,
+            is_preview: false,
+        }
     }
 }
 
@@ -184,7 +201,7 @@ fn under_attack(lesson: &Script, fix_it: &FixIt, fix: &Setup) -> Setup {
     setup
 }
 
-fn start(lesson: &Script, fix_it: &FixIt, setup: &Setup) -> Rc<Timeline> {
+pub(super) fn start(lesson: &Script, fix_it: &FixIt, setup: &Setup) -> Rc<Timeline> {
     let way = Way::Timed { faults: 0 };
     let opened = fix_it.attack.after.and_then(|steps| {
         let mut run = same_run(lesson, &Setup { seed: Seed::Least, ..setup.clone() });

@@ -3,13 +3,14 @@
 use std::collections::VecDeque;
 
 use super::plan::{Case, Search};
-use super::{Breach, Conclusion, Doubt, Ruling, faults, laws, same_run};
+use super::{Breach, Conclusion, Doubt, Ruling, faults, free_play, laws, same_run};
 use crate::catalog::Setup;
 use crate::checker::Why;
-use crate::engine::explore::{Exploration, Found, Outcome, explore};
+use crate::engine::explore::{Exploration, Found, Outcome, explore_with};
 use crate::engine::program::{cannot_begin, with_clock_for};
 use crate::engine::script::{Fix, FixIt};
-use crate::engine::{Script, Timeline};
+use crate::engine::{RunFault, Script, Timeline};
+use crate::kernel::Span;
 use crate::ledger::Law;
 use crate::protocols::program::Language;
 
@@ -30,11 +31,20 @@ impl Trial {
     /// Plays the lesson's run under `setup`, and plans the attack. `harder` allows one more fault, and all kinds of
     /// faults on all nodes.
     pub fn new(lesson: &Script, fix_it: &FixIt, setup: &Setup, harder: bool) -> Trial {
-        let mut trial = Trial::unjudged(lesson, fix_it, setup, harder);
-        if let Some(conclusion) = trial.judge_run() {
-            trial.conclude(conclusion);
+        Trial::unjudged(lesson, fix_it, setup, harder).with_run_judged()
+    }
+
+    /// Begins the trial of a fix outside a lesson. `harmed` is a finished run that breaks `goal` without the fix.
+    pub fn in_free_play(harmed: &Timeline, goal: Law, setup: &Setup) -> Trial {
+        let case = Case::new(&Script::of(harmed, ""), &free_play::exercise(goal), setup, false);
+        Trial::of(Case { is_free: true, ..case }).with_run_judged()
+    }
+
+    fn with_run_judged(mut self) -> Trial {
+        if let Some(conclusion) = self.judge_run() {
+            self.conclude(conclusion);
         }
-        trial
+        self
     }
 
     /// Begins the trial of a fix that a lesson offers.
@@ -45,12 +55,16 @@ impl Trial {
 
     /// Plans the attack without first checking that the fix survives the lesson's run.
     pub fn unjudged(lesson: &Script, fix_it: &FixIt, setup: &Setup, harder: bool) -> Trial {
-        let case = Case::new(lesson, fix_it, setup, harder);
+        Trial::of(Case::new(lesson, fix_it, setup, harder))
+    }
+
+    fn of(case: Case) -> Trial {
+        let Case { lesson, fix_it, setup, .. } = &case;
         let run = same_run(lesson, setup);
         let ruling = Ruling {
             conclusion: Conclusion::Holds,
             goal: fix_it.goal.law,
-            misses_a_fault: faults::count(&run).total() < faults::count(&case.told).total(),
+            misses_a_fault: !RunFault::missing(&case.told, &run).is_empty(),
             names: case.from.world().names(),
             bounds: case.bounds.clone(),
             end_bounds: case.end_bounds(),
@@ -75,7 +89,12 @@ impl Trial {
         if let Some(doubt) = unread.or_else(|| laws::not_simulated(run)) {
             return Some(Conclusion::Undecided(doubt));
         }
-        if let Some(breach) = case.laws.iter().find_map(|law| Breach::in_run(run, *law)) {
+        let outlasts_patience = |fault: &RunFault| {
+            fault.lasts.is_some_and(|lasts| lasts >= free_play::patience(&case.setup))
+        };
+        let may_wait = case.is_free && RunFault::all(run).iter().any(outlasts_patience);
+        let mut judged = case.laws.iter().filter(|law| !(may_wait && law.costs_only_time()));
+        if let Some(breach) = judged.find_map(|law| Breach::in_run(run, *law)) {
             return Some(Conclusion::Fails(breach));
         }
         if !run.is_quiet() {
@@ -83,7 +102,10 @@ impl Trial {
         }
         // The lesson's payment may be one that ought to be declined.
         let pays = |run: &Timeline| laws::paid(run).contains(&true);
-        if !pays(run) && !pays(&laws::one_by_one(case.from.setup())) {
+        if !pays(run)
+            && !pays(&laws::one_by_one(case.from.setup()))
+            && case.with_a_payment().is_none()
+        {
             return Some(Conclusion::PaysNobody);
         }
         if laws::changes_the_test(&case.lesson.setup, &case.setup) {
@@ -101,7 +123,10 @@ impl Trial {
     pub fn go_on(&mut self) -> bool {
         let Some(search) = self.searches.pop_front() else { return false };
         let begin = || {
-            let exploration = explore(&search.from, &search.question);
+            let mut exploration = explore_with(&search.from, &search.question, search.options);
+            if self.case.is_free {
+                exploration.limit_work(free_play::MOST_WORK);
+            }
             if search.is_preview { exploration } else { exploration.raising_limits() }
         };
         let mut exploration = self.exploration.take().unwrap_or_else(begin);
@@ -117,9 +142,11 @@ impl Trial {
     fn judge_search(&mut self, search: Search, exploration: &Exploration) -> Option<Conclusion> {
         let (answer, cut_off) = (exploration.answer(), exploration.cut_off());
         self.ruling.states += answer.progress.statistics.distinct;
-        let Search { from, question, remains, is_preview } = search;
+        let Search { from, question, options, remains, is_preview } = search;
         let found = match answer.outcome {
-            Outcome::Broken(found) => Breach::found(&found, &from),
+            Outcome::Broken(found) => {
+                Breach::found(&found, &from, options.deadline(&from, &question.bounds))
+            }
             Outcome::Unfinished(why) => Err(Doubt::Unfinished(why)),
             Outcome::Holds if is_preview || cut_off.runs() == 0 => return None,
             // A run that was cut off as endless may never settle its payment.
@@ -153,11 +180,12 @@ impl Trial {
     /// Ends the trial. If a Python program could not be judged only because it needs a clock, restarts the trial with
     /// one.
     fn conclude(&mut self, conclusion: Conclusion) {
-        let Case { lesson, fix_it, setup, harder, .. } = &self.case;
+        let Case { lesson, fix_it, setup, harder, is_free, .. } = &self.case;
         if let Conclusion::Undecided(Doubt::Python(gap)) = &conclusion
             && let Some(timed) = with_clock_for(gap, setup)
         {
-            *self = Trial::new(lesson, fix_it, &timed, *harder);
+            let case = Case { is_free: *is_free, ..Case::new(lesson, fix_it, &timed, *harder) };
+            *self = Trial::of(case).with_run_judged();
         } else {
             self.ruling.conclusion = conclusion;
             self.searches.clear();
@@ -199,10 +227,11 @@ impl Breach {
     }
 
     /// Minimises the counterexample that a search found, and turns it into a breach.
-    fn found(found: &Found, from: &Timeline) -> Result<Breach, Doubt> {
+    fn found(found: &Found, from: &Timeline, deadline: Option<Span>) -> Result<Breach, Doubt> {
         let law = found.laws[0];
-        let script =
-            found.small_script(from, law, "").map_err(|_| Doubt::Unfinished(Why::OutsideBounds))?;
+        let script = found
+            .small_script_within(from, law, "", deadline)
+            .map_err(|_| Doubt::Unfinished(Why::OutsideBounds))?;
         let run = script.play().timeline;
         if let Some(doubt) = laws::not_simulated(&run) {
             return Err(doubt);

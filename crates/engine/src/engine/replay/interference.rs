@@ -7,10 +7,12 @@ use super::cue;
 use super::renumber::Renumbering;
 use crate::catalog::Setup;
 use crate::engine::branch::By;
+use crate::engine::fix::fault_of;
 use crate::engine::instruction::{Instruction, Rule, Trigger};
-use crate::engine::partition::{LinkChange, gesture};
+use crate::engine::partition::{LinkChange, Partition, gesture};
 use crate::engine::timeline::Timeline;
 use crate::kernel::{Action, NodeId, Refusal, Span};
+use crate::protocols::card::Machine;
 
 /// The maximum number of faults and requests that are timed by cues. A longer list is timed by the clock, as finding
 /// cues is slow.
@@ -48,6 +50,28 @@ impl Interference {
             (&self.source, self.action()),
             (Source::Rule(..), Some(Action::Command(_))) | (_, Some(Action::Elapse))
         )
+    }
+
+    /// Returns whether this is a fault, rather than a request, a repair or a choice of the next step.
+    pub fn is_fault(&self) -> bool {
+        self.action().and_then(fault_of).is_some() && !self.is_repair()
+    }
+
+    /// Returns the machine that this fault hits, or the sender on the wire that it hits. For a partition, that is a
+    /// machine on its smaller side.
+    pub(in crate::engine) fn victim(&self, machines: &[Machine]) -> Option<NodeId> {
+        match self.action()? {
+            Action::Cut(from, _) => match Partition::made_by(&self.instructions, machines) {
+                Some(Partition([near, far])) if near.len() < far.len() => Some(near[0]),
+                _ => Some(from),
+            },
+            Action::Drop(at) | Action::Duplicate(at) | Action::Delay(at, _) => Some(at.from),
+            action => fault_of(action)?.1,
+        }
+    }
+
+    pub fn is_request(&self) -> bool {
+        matches!(self.action(), Some(Action::Command(_)))
     }
 
     /// Returns whether this undoes a fault.
@@ -91,7 +115,8 @@ impl Interference {
         for instruction in &mut self.instructions {
             match instruction {
                 Instruction::Do(Action::Delay(_, by)) => *by = length.unwrap_or(*by),
-                fault => self.lasts = length.filter(|_| fault.inverse().is_some()),
+                fault if fault.inverse().is_some() => self.lasts = length,
+                _ => self.lasts = None,
             }
         }
     }
@@ -147,9 +172,11 @@ pub(crate) fn play(
         let verbs = setup.entry.arena.verbs;
         let starts =
             !matches!(trigger, Trigger::When(it) if verbs.iter().all(|verb| verb.name != it.verb));
-        for instruction in one.instructions.iter().cloned() {
-            match numbers.rule(&Rule { trigger, instruction, lasts: one.lasts, line }) {
-                Some(rule) if starts => rules.push(rule),
+        for instruction in numbers.instructions(&one.instructions) {
+            match instruction.zip(numbers.trigger(trigger)) {
+                Some((instruction, trigger)) if starts => {
+                    rules.push(Rule { trigger, instruction, lasts: one.lasts, line })
+                }
                 _ if one.is_routine() => {}
                 _ => lapses.push(missing(0)),
             }
@@ -200,14 +227,15 @@ fn give_by_hand(
         });
         since = steps.end - 1;
         let mut given = Vec::new();
-        for instruction in &one.instructions {
-            let instruction = numbers.instruction(instruction).ok_or(missing(steps.start).why);
+        for instruction in numbers.instructions(&one.instructions) {
+            let instruction = instruction.ok_or(missing(steps.start).why);
             given.push(instruction.and_then(|it| new.give(wait, &it.about(message), one.lasts)));
             wait = if given.contains(&Ok(())) { Span::ZERO } else { wait };
         }
         // Report a fault only if all its instructions failed: a partition still works if some nodes are missing. A
         // repair with nothing to repair is not worth reporting.
-        if let Some(Err(why)) = given.first().filter(|_| !given.contains(&Ok(())))
+        if let Some(Err(why)) = given.first()
+            && !given.contains(&Ok(()))
             && !one.is_repair()
             && !one.is_routine()
         {

@@ -1,6 +1,7 @@
 //! Plays the same faults under another setup.
 
 mod cue;
+pub(super) mod fault;
 #[doc(hidden)]
 pub mod interference;
 pub(super) mod renumber;

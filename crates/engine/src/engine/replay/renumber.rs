@@ -1,8 +1,10 @@
 //! Translates instructions to another setup, whose nodes and commands have different numbers. They are matched by name.
 
+use crate::engine::partition::Partition;
 use crate::engine::{Anchor, Instruction, Rule, Trigger};
 use crate::kernel::{Action, InFlight, NodeId};
 use crate::protocols::Role;
+use crate::protocols::card::Machine;
 use crate::protocols::simulation::Simulation;
 
 #[derive(Clone, Debug)]
@@ -10,6 +12,8 @@ pub(in crate::engine) struct Renumbering {
     nodes: Vec<Option<NodeId>>,
     /// The old and the new number of each command that both setups have.
     commands: Vec<(u16, u16)>,
+    /// The kinds of the old setup's machines, and of the new one's.
+    machines: [Vec<Machine>; 2],
 }
 
 impl Renumbering {
@@ -19,6 +23,7 @@ impl Renumbering {
         let node = |name| names.iter().position(|it| *it == name).map(|at| NodeId(at as u8));
         let command = |text| commands.iter().find(|it| it.text == text).map(|it| it.nth);
         Renumbering {
+            machines: [old.machines().to_vec(), new.machines().to_vec()],
             nodes: old.names().into_iter().map(node).collect(),
             commands: all(old)
                 .into_iter()
@@ -56,14 +61,45 @@ impl Renumbering {
         })
     }
 
-    pub(in crate::engine) fn rule(&self, rule: &Rule) -> Option<Rule> {
-        let trigger = match rule.trigger {
+    /// Translates the instructions of one fault or repair. A partition grows by the machines that the new setup adds:
+    /// they join its larger side, so that a machine that was cut off stays cut off.
+    pub(in crate::engine) fn instructions(
+        &self,
+        instructions: &[Instruction],
+    ) -> Vec<Option<Instruction>> {
+        let mut all: Vec<_> = instructions.iter().map(|one| self.instruction(one)).collect();
+        let change = match instructions {
+            [Instruction::Do(Action::Cut(..)), _, ..] => Action::Cut,
+            [Instruction::Do(Action::Heal(..)), _, ..] => Action::Heal,
+            _ => return all,
+        };
+        let Some(Partition([near, _])) = Partition::made_by(instructions, &self.machines[0]) else {
+            return all;
+        };
+        let is_added = |node: NodeId| !self.nodes.contains(&Some(node));
+        for node in near.into_iter().filter_map(|node| self.node(node)) {
+            let wall = Partition::around(node, &self.machines[1]);
+            let added = wall.cuts().filter(|(from, to)| is_added(*from) || is_added(*to));
+            all.extend(added.map(|(from, to)| Some(Instruction::Do(change(from, to)))));
+        }
+        all
+    }
+
+    pub(in crate::engine) fn trigger(&self, trigger: Trigger) -> Option<Trigger> {
+        Some(match trigger {
             Trigger::When(anchor) => {
                 Trigger::When(Anchor { node: self.node(anchor.node)?, ..anchor })
             }
             at => at,
-        };
-        Some(Rule { trigger, instruction: self.instruction(&rule.instruction)?, ..rule.clone() })
+        })
+    }
+
+    pub(in crate::engine) fn rule(&self, rule: &Rule) -> Option<Rule> {
+        Some(Rule {
+            trigger: self.trigger(rule.trigger)?,
+            instruction: self.instruction(&rule.instruction)?,
+            ..rule.clone()
+        })
     }
 
     fn action(&self, action: Action) -> Option<Action> {

@@ -4,12 +4,12 @@ use std::ops::RangeInclusive;
 
 use serde::Serialize;
 
-use super::SpotFault;
 use super::harm::{MOST_PLAYED, is_harmed};
+use super::{MyFault, SpotFault};
 use crate::catalog::Setup;
-use crate::engine::interference::{self, Interference, Timing};
+use crate::engine::interference::{self, Interference, Source, Timing};
 use crate::engine::replay::renumber::Renumbering;
-use crate::engine::{Instruction, Timeline};
+use crate::engine::{Instruction, Timeline, Trigger};
 use crate::kernel::{Action, Protocol, Span};
 use crate::protocols::playground::Playground;
 
@@ -21,63 +21,63 @@ pub const MOST_MAPPED: usize = 60;
 #[serde(rename_all = "snake_case")]
 pub enum Reduction {
     Nothing,
+    /// The user's own fault.
     Faults,
-    /// Everything except the run's first request.
+    /// The request that a race needs, and all after it.
     LaterRequests,
 }
 
-/// The finished run into which a weak-spot map injects its fault. If possible, it has no damage of its own.
+/// The finished run into which a weak-spot map injects its fault: the user's run without the user's own fault.
 #[derive(Clone)]
 pub struct Baseline {
     pub run: Timeline,
     pub lacks: Reduction,
-    /// The request that [`SpotFault::SecondRequest`] makes.
-    pub(super) second_request: Option<Instruction>,
+    /// The place of the fault or request that was taken out.
+    pub mine: Option<MyFault>,
+    /// The request of [`SpotFault::SecondRequest`], or the fault of [`SpotFault::Mine`].
+    pub taken_out: Option<Interference>,
 }
 
 impl Baseline {
-    /// Makes the baseline of `run`. Uses the run itself if it ends unharmed, otherwise the run without its faults. If
-    /// that is harmed too, uses only the first request.
-    pub fn of(run: &Timeline) -> Baseline {
-        let mut whole = run.until(run.len());
-        whole.play_out_within(MOST_PLAYED);
-        if !is_harmed(&whole) {
-            return Baseline { run: whole, lacks: Reduction::Nothing, second_request: None };
-        }
-        let requests = requests(run);
-        let calm = played(run, &requests, run.setup().clone());
-        if is_harmed(&calm) && requests.len() > 1 {
-            return Baseline::of_first_request(run);
-        }
-        let lacks = if has_faults(run) { Reduction::Faults } else { Reduction::Nothing };
-        Baseline { run: calm, lacks, second_request: None }
+    /// Makes a baseline of exactly this finished run.
+    pub fn new(run: Timeline, lacks: Reduction) -> Baseline {
+        Baseline { run, lacks, mine: None, taken_out: None }
     }
 
-    /// Makes the baseline for a kind of fault. To try a second request, the baseline must have only one.
-    pub fn for_fault(run: &Timeline, fault: SpotFault) -> Baseline {
+    /// Makes the baseline for `fault`, or for the run's own fault if that is `None`. `whole` is the finished run.
+    /// `faultless` is the same without its faults, if that is harmed too.
+    pub(super) fn of(
+        whole: &Timeline,
+        faultless: Option<&Timeline>,
+        fault: Option<SpotFault>,
+    ) -> Baseline {
+        let race =
+            faultless.and_then(Baseline::without_my_request).filter(|race| !race.is_harmed());
+        if let Some(race) = race {
+            return race;
+        }
+        // A harmless fault of another kind stays, so that the map shows the effect of one more.
+        let is_replaced = |baseline: &Baseline| {
+            let own = baseline.mine.as_ref().map(|mine| mine.fault.kind());
+            is_harmed(whole) || fault.is_none_or(|fault| Some(fault.kind()) == own)
+        };
+        let baseline = Baseline::without_my_fault(whole)
+            .filter(is_replaced)
+            .unwrap_or_else(|| Baseline::new(whole.clone(), Reduction::Nothing));
         match fault {
-            SpotFault::SecondRequest if requests(run).len() > 1 => Baseline::of_first_request(run),
-            SpotFault::SecondRequest => Baseline::of(run).with_second_request(),
-            _ => Baseline::of(run),
-        }
-    }
-
-    fn of_first_request(run: &Timeline) -> Baseline {
-        let requests = requests(run);
-        Baseline {
-            run: played(run, &requests[..1], run.setup().clone()),
-            lacks: Reduction::LaterRequests,
-            second_request: Some(requests[1].instructions[0].clone()),
+            Some(SpotFault::SecondRequest) => Baseline::without_my_request(&baseline.run)
+                .unwrap_or_else(|| baseline.with_second_request()),
+            _ => baseline,
         }
     }
 
     /// Chooses the second request: the first one again if the protocol allows that, otherwise the workload's next one.
     fn with_second_request(mut self) -> Baseline {
-        let first = requests(&self.run).first().and_then(Interference::action);
-        if let Some(Action::Command(nth)) = first
+        let first = requests(&self.run).into_iter().next();
+        if let Some(Action::Command(nth)) = first.as_ref().and_then(Interference::action)
             && self.run.world().world().protocol().may_repeat(nth)
         {
-            return Baseline { second_request: first.map(Instruction::Do), ..self };
+            return Baseline { taken_out: first, ..self };
         }
         let mut setup = self.run.setup().clone();
         if let Some(own) = Playground::of(setup.entry.arena).and_then(|free| free.requests.first())
@@ -87,12 +87,13 @@ impl Baseline {
         if setup != *self.run.setup() {
             self = self.under(setup);
         }
-        let world = self.run.world();
-        let next = world.commands().into_iter().find(|command| !command.given);
-        Baseline {
-            second_request: next.map(|command| Instruction::Do(Action::Command(command.nth))),
-            ..self
-        }
+        let next = self.run.world().commands().into_iter().find(|command| !command.given);
+        let taken_out = next.map(|command| Interference {
+            source: Source::Rule(Trigger::At(Span::ZERO), 0),
+            instructions: vec![Instruction::Do(Action::Command(command.nth))],
+            lasts: None,
+        });
+        Baseline { taken_out, ..self }
     }
 
     /// Plays the same requests and faults under another setup, where they may do harm.
@@ -105,10 +106,19 @@ impl Baseline {
             && run.len() < 2 * self.run.len()
             && run.step().is_ok()
         {}
-        let numbers = Renumbering::between(self.run.world(), run.world());
-        let second_request =
-            self.second_request.as_ref().and_then(|request| numbers.instruction(request));
-        Baseline { run, lacks: self.lacks, second_request }
+        let mut numbers = Renumbering::between(self.run.world(), run.world());
+        numbers.match_servers(self.run.world(), run.world());
+        let taken_out = self.taken_out.as_ref().and_then(|made| {
+            let instructions: Vec<_> =
+                numbers.instructions(&made.instructions).into_iter().flatten().collect();
+            (!instructions.is_empty()).then(|| Interference { instructions, ..made.clone() })
+        });
+        Baseline { taken_out, ..Baseline::new(run, self.lacks) }
+    }
+
+    /// Returns the user's own fault, if it is exactly `fault`.
+    pub fn my(&self, fault: SpotFault) -> Option<&MyFault> {
+        self.mine.as_ref().filter(|mine| mine.fault == fault)
     }
 
     pub fn has_faults(&self) -> bool {
@@ -131,19 +141,25 @@ impl Baseline {
     }
 }
 
-fn is_request(made: &Interference) -> bool {
-    matches!(made.action(), Some(Action::Command(_)))
-}
-
 fn requests(run: &Timeline) -> Vec<Interference> {
-    interference::list(run, run.len()).into_iter().filter(is_request).collect()
+    interference::list(run, run.len()).into_iter().filter(Interference::is_request).collect()
 }
 
 fn has_faults(run: &Timeline) -> bool {
-    interference::list(run, run.len()).iter().any(|made| !made.is_routine() && !is_request(made))
+    interference::list(run, run.len()).iter().any(Interference::is_fault)
 }
 
-fn played(old: &Timeline, list: &[Interference], setup: Setup) -> Timeline {
+/// Plays the finished run `whole` without its faults. Returns that run if it is harmed.
+pub(super) fn harmed_without_faults(whole: &Timeline) -> Option<Timeline> {
+    let calm = if has_faults(whole) {
+        played(whole, &requests(whole), whole.setup().clone())
+    } else {
+        whole.clone()
+    };
+    is_harmed(&calm).then_some(calm)
+}
+
+pub(super) fn played(old: &Timeline, list: &[Interference], setup: Setup) -> Timeline {
     let (mut new, _) = interference::play(old, list, setup, Timing::ByCue);
     new.play_out_within(MOST_PLAYED);
     new

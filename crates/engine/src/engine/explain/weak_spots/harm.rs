@@ -28,6 +28,19 @@ pub enum SpotOutcome {
 }
 
 impl SpotOutcome {
+    /// Returns the outcome of a run that breaks `law`.
+    pub fn of_breach(law: Law) -> SpotOutcome {
+        if law.costs_only_time() { SpotOutcome::Stuck } else { SpotOutcome::Harm }
+    }
+
+    /// Returns the worst harm of a finished run with its law, or `None` if the run is unharmed.
+    pub fn harm_of(run: &Timeline) -> Option<(SpotOutcome, Option<Law>)> {
+        let law =
+            run.broken().into_iter().map(|(law, _)| law).min_by_key(|law| law.costs_only_time());
+        let is_harmed = (law.is_some() || run.is_stuck()) && !is_beyond_the_model(run);
+        is_harmed.then(|| (law.map_or(SpotOutcome::Stuck, SpotOutcome::of_breach), law))
+    }
+
     pub fn hurts(self) -> bool {
         self >= SpotOutcome::Stuck
     }
@@ -43,8 +56,7 @@ impl Baseline {
         let law = added.min_by_key(|law| law.costs_only_time());
         let outcome = match law {
             _ if is_beyond_the_model(struck) => return (SpotOutcome::NotJudged, None),
-            Some(law) if law.costs_only_time() => SpotOutcome::Stuck,
-            Some(_) => SpotOutcome::Harm,
+            Some(law) => SpotOutcome::of_breach(law),
             None if !struck.is_quiet() => SpotOutcome::NotJudged,
             None if struck.is_unsettled() && !self.run.is_unsettled() => SpotOutcome::Stuck,
             None if fault != SpotFault::SecondRequest && self.lateness(struck).is_some() => {
@@ -68,7 +80,7 @@ impl Baseline {
 
 /// Returns whether a finished run has broken a law, or has left a customer waiting for ever.
 pub(super) fn is_harmed(run: &Timeline) -> bool {
-    !run.broken().is_empty() || run.is_stuck()
+    SpotOutcome::harm_of(run).is_some()
 }
 
 fn is_beyond_the_model(run: &Timeline) -> bool {

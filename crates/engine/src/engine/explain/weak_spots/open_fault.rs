@@ -3,8 +3,9 @@
 use std::mem::discriminant;
 
 use super::{Baseline, MOST_PLAYED, Reduction, SpotFault, SpotPlan};
+use crate::engine::interference::{self, Interference};
 use crate::engine::partition::Partition;
-use crate::engine::{Instruction, Timeline, interference};
+use crate::engine::{Instruction, RunFault, Timeline};
 use crate::kernel::{Action, InFlight, NodeId, Span};
 use crate::protocols::Role;
 use crate::protocols::card::Machine;
@@ -19,6 +20,8 @@ pub struct OpenFault {
     pub lasts: Option<Span>,
     /// The run without this fault but with all other rules, played to its end.
     pub without: Timeline,
+    made: Interference,
+    kind: Option<SpotFault>,
 }
 
 impl OpenFault {
@@ -32,7 +35,18 @@ impl OpenFault {
         let after = log.position(|(step, entry)| {
             without.branch().log().get(step).is_none_or(|calm| calm.step != entry.step)
         })?;
-        Some(OpenFault { action: fault.action()?, after, lasts: fault.lasts, without })
+        let kind = match RunFault::all(run).into_iter().find(|known| known.made == fault) {
+            Some(known) => Some(known.kind(run)),
+            None => fault.is_request().then_some(SpotFault::SecondRequest),
+        };
+        Some(OpenFault {
+            action: fault.action()?,
+            after,
+            lasts: fault.lasts,
+            without,
+            made: fault,
+            kind,
+        })
     }
 
     pub fn hits_messages(&self) -> bool {
@@ -82,29 +96,22 @@ impl OpenFault {
         self.without.until(step.min(self.without.len()))
     }
 
-    /// Plans the weak-spot map for this fault. Returns `None` for cuts, duplicated messages, clock faults and pauses
-    /// without a duration.
+    /// Plans the weak-spot map for this fault. Returns `None` for cuts, duplicated messages and clock faults.
     pub fn plan(&self) -> Option<SpotPlan> {
-        let fault = match self.action {
-            Action::Pause(_) => SpotFault::Pause(self.lasts?),
-            Action::Crash { .. } | Action::CrashSending { .. } => {
-                self.lasts.map_or(SpotFault::CrashForGood, SpotFault::Crash)
-            }
-            Action::Drop(_) => SpotFault::LostMessage,
-            Action::Delay(_, by) => SpotFault::SlowWire(by),
-            Action::Command(_) => SpotFault::SecondRequest,
-            _ => return None,
+        use SpotFault::{CutOff, CutOffForGood, DuplicatedMessage, Mine};
+        let fault = self
+            .kind
+            .filter(|kind| !matches!(kind, Mine | CutOff(_) | CutOffForGood | DuplicatedMessage))?;
+        let baseline = Baseline {
+            taken_out: Some(self.made.clone()),
+            ..Baseline::new(self.without.clone(), Reduction::Nothing)
         };
-        let second_request =
-            (fault == SpotFault::SecondRequest).then_some(Instruction::Do(self.action));
-        let baseline =
-            Baseline { run: self.without.clone(), lacks: Reduction::Nothing, second_request };
-        let role = self.role_hit_by(self.action);
         Some(SpotPlan {
             steps: baseline.steps_around(self.after),
             baseline,
             fault,
-            role,
+            role: self.role_hit_by(self.action),
+            faultless: None,
             is_cured: false,
             fixes: Vec::new(),
         })

@@ -5,8 +5,10 @@ use std::ops::RangeInclusive;
 use serde::{Deserialize, Serialize};
 
 use super::{Baseline, MOST_PLAYED, SpotFault};
+use crate::engine::interference::{self, Interference};
+use crate::engine::partition::Partition;
 use crate::engine::slow::Slow;
-use crate::engine::{Instruction, Timeline, interference};
+use crate::engine::{Instruction, Timeline};
 use crate::kernel::{Action, NodeId, Span};
 use crate::protocols::Role;
 use crate::protocols::card::Machine;
@@ -19,6 +21,15 @@ pub struct Spot {
     /// The index of the node that suffers the fault, makes the second request, or has sent the affected message.
     pub node: u8,
     pub target: SpotTarget,
+    /// The microseconds between that step and the fault.
+    pub wait_us: u64,
+}
+
+impl Spot {
+    /// Creates the spot right after a step.
+    pub fn new(after: usize, node: u8, target: SpotTarget) -> Spot {
+        Spot { after, node, target, wait_us: 0 }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -41,33 +52,38 @@ impl Baseline {
         for after in steps {
             let first = spots.len();
             if fault.hits_messages() {
-                spots.extend(index.sent_between(after, after).map(|number| Spot {
-                    after,
-                    node: index.messages()[number].from.0,
-                    target: SpotTarget::Message(number as u32),
+                spots.extend(index.sent_between(after, after).map(|number| {
+                    Spot::new(
+                        after,
+                        index.messages()[number].from.0,
+                        SpotTarget::Message(number as u32),
+                    )
                 }));
             } else {
-                spots.extend(lanes.iter().map(|node| Spot {
-                    after,
-                    node: node.0,
-                    target: SpotTarget::Lane,
-                }));
+                spots.extend(lanes.iter().map(|node| Spot::new(after, node.0, SpotTarget::Lane)));
             }
             if matches!(fault, SpotFault::Crash(_) | SpotFault::CrashForGood)
                 && let Some(node) = index.node(after + 1).filter(|node| lanes.contains(node))
             {
                 let within = self.run.crash_points(after + 1);
-                spots.extend(within.into_iter().map(|sends| Spot {
-                    after,
-                    node: node.0,
-                    target: SpotTarget::Sending(sends),
-                }));
+                spots.extend(
+                    within
+                        .into_iter()
+                        .map(|sends| Spot::new(after, node.0, SpotTarget::Sending(sends))),
+                );
             }
             let world = self.run.branch().world(after);
             let is_possible = |spot| {
-                self.action(fault, spot).is_some_and(|action| world.world().may(&action).is_ok())
+                self.actions(fault, spot).iter().any(|action| world.world().may(action).is_ok())
             };
             spots.extract_if(first.., |spot| !is_possible(*spot)).for_each(drop);
+            // The user may have struck before the first step, or at a point within a step that is not listed.
+            if let Some(mine) = self.my(fault).map(|mine| Spot { wait_us: 0, ..mine.spot })
+                && mine.after.max(1) == after
+                && !spots[first..].contains(&mine)
+            {
+                spots.insert(first, mine);
+            }
         }
         spots
     }
@@ -75,15 +91,20 @@ impl Baseline {
     /// Lists the nodes on which `fault` is tried.
     pub fn lanes(&self, fault: SpotFault) -> Vec<NodeId> {
         let world = self.run.world();
+        let taken_out = self.taken_out.as_ref().and_then(Interference::action);
+        if fault == SpotFault::Mine {
+            return Vec::from_iter(
+                self.taken_out.as_ref().and_then(|made| made.victim(&world.machines())),
+            );
+        }
         if fault == SpotFault::SecondRequest {
             let all = world.commands().into_iter().chain(world.further_commands());
-            let second = all.filter(|command| {
-                self.second_request == Some(Instruction::Do(Action::Command(command.nth)))
-            });
+            let second = all.filter(|command| taken_out == Some(Action::Command(command.nth)));
             return second.map(|command| command.node).collect();
         }
         let is_victim = |node: &NodeId| {
             world.role(*node) != Some(Role::Gateway) && self.run.index().takes_part(*node)
+                || self.my(fault).is_some_and(|mine| mine.spot.node == node.0)
         };
         world.world().node_ids().filter(is_victim).collect()
     }
@@ -99,33 +120,65 @@ impl Baseline {
             || matches!(spot.target, SpotTarget::Message(number) if has_role(self.run.index().messages()[number as usize].to))
     }
 
-    /// Returns the action that injects `fault` at `spot`.
-    pub fn action(&self, fault: SpotFault, spot: Spot) -> Option<Action> {
+    /// Lists the actions that inject `fault` at `spot`. The list is empty if the fault does not fit there.
+    pub fn actions(&self, fault: SpotFault, spot: Spot) -> Vec<Action> {
         let node = NodeId(spot.node);
-        Some(match (fault, spot.target) {
-            (SpotFault::SecondRequest, _) => {
-                self.second_request.as_ref()?.resolve(self.run.world()).ok()?
-            }
-            (SpotFault::SlowWire(by), SpotTarget::Message(number)) => {
-                Slow { from: node, to: self.run.index().messages().get(number as usize)?.to, by }
-                    .action()
+        match (fault, spot.target) {
+            (SpotFault::SecondRequest | SpotFault::Mine, _) => {
+                let instructions = self.taken_out.iter().flat_map(|made| &made.instructions);
+                instructions
+                    .filter_map(|instruction| instruction.resolve(self.run.world()).ok())
+                    .collect()
             }
             (_, SpotTarget::Message(number)) => {
-                let (world, under_way) =
-                    (self.run.branch().world(spot.after), self.run.under_way(spot.after));
-                let mut places = world.world().network().flights().map(|(at, _)| at);
-                Action::Drop(places.find(|at| under_way.number(*at) == Some(number))?)
+                Vec::from_iter(self.on_message(fault, spot.after, number))
             }
-            (SpotFault::Pause(_), _) => Action::Pause(node),
-            (_, SpotTarget::Sending(sends)) => Action::CrashSending { node, sends },
-            (_, SpotTarget::Lane) => Action::Crash { node, keep: 0 },
+            (SpotFault::CutOff(_) | SpotFault::CutOffForGood, _) => {
+                Partition::around(node, &self.run.world().machines())
+                    .cuts()
+                    .map(|(from, to)| Action::Cut(from, to))
+                    .collect()
+            }
+            (SpotFault::Pause(_) | SpotFault::PauseForGood, _) => vec![Action::Pause(node)],
+            (_, SpotTarget::Sending(sends)) => vec![Action::CrashSending { node, sends }],
+            (_, SpotTarget::Lane) => vec![Action::Crash { node, keep: 0 }],
+        }
+    }
+
+    fn on_message(&self, fault: SpotFault, after: usize, number: u32) -> Option<Action> {
+        let (world, under_way) = (self.run.branch().world(after), self.run.under_way(after));
+        let mut places = world.world().network().flights().map(|(at, _)| at);
+        let at = places.find(|at| under_way.number(*at) == Some(number))?;
+        Some(match fault {
+            SpotFault::SlowWire(by) => Slow { from: at.from, to: at.to, by }.action(),
+            SpotFault::DelayedMessage(by) => Action::Delay(at, by),
+            SpotFault::DuplicatedMessage => Action::Duplicate(at),
+            _ => Action::Drop(at),
         })
     }
 
     /// Injects `fault` at `spot`, and plays the run to its end. Returns `None` if the fault is not possible there.
     pub fn struck(&self, fault: SpotFault, spot: Spot) -> Option<Timeline> {
+        // A replay could draw other latencies than the user's run, or run its statements in another order.
+        if let Some(mine) = self.my(fault).filter(|mine| mine.spot == spot) {
+            return Some(Timeline::clone(&mine.run));
+        }
+        let lasts = match fault {
+            SpotFault::Mine => self.taken_out.as_ref()?.lasts,
+            SpotFault::DelayedMessage(_) => None,
+            _ => fault.length(),
+        };
         let mut run = self.run.until(spot.after);
-        run.give(Span::ZERO, &Instruction::Do(self.action(fault, spot)?), fault.length()).ok()?;
+        let mut wait = Span::us(spot.wait_us);
+        for action in self.actions(fault, spot) {
+            // Some wires of a partition may be cut already.
+            if run.give(wait, &Instruction::Do(action), lasts).is_ok() {
+                wait = Span::ZERO;
+            }
+        }
+        if run.len() == spot.after {
+            return None;
+        }
         interference::resume(&self.run, spot.after, &mut run);
         run.play_out_within(MOST_PLAYED);
         Some(run)

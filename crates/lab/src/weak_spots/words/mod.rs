@@ -1,28 +1,31 @@
 //! A map of weak spots in words.
 
-use super::{Exposure, SpotMap, SpotMark, SpotWindow};
+pub(super) mod verdicts;
+
+pub use verdicts::{attack, fix, fixes_question, verdict};
+
+use super::{SpotMap, SpotMark, SpotWindow};
 use crate::catalog::Setup;
 use crate::engine::Timeline;
 use crate::engine::weak_spots::{
-    Baseline, MOST_MAPPED, MOST_PLAYED, Reduction, Spot, SpotFault, SpotOutcome, SpotPlan,
-    SpotTarget,
+    Baseline, MOST_PLAYED, Reduction, Spot, SpotFault, SpotOutcome, SpotPlan, SpotTarget,
 };
 use crate::kernel::{Action, NodeId, Span};
 use crate::ledger::Law;
 use crate::words::explore::with_commas;
 use crate::words::narrate::{self, span};
-use crate::words::text::{fill, labelled};
+use crate::words::text::fill;
 use crate::words::{Lang, Text, say};
 
 pub const TITLE: Text = Text::new("Weak spots", "薄弱点");
 pub const QUESTION: Text = Text::new("Where would {} hurt?", "{}发生在哪里会出事？");
-pub const FIXES: Text = Text::new("Does a fix close it?", "修复能关上这个窗口吗？");
+pub const YOURS: Text = Text::new("yours", "你的");
 pub const NO_PROOF: Text = Text::new("That is no proof:", "这不是证明：");
-const NOTHING_TO_TRY: Text = Text::new("nothing to try", "无处可试");
+const STUCK: Text = Text::new("stuck", "卡住");
 
 pub const LEGEND: [(SpotOutcome, Text); 5] = [
     (SpotOutcome::Harm, Text::new("money harmed or law broken", "资损或违反不变量")),
-    (SpotOutcome::Stuck, Text::new("stuck", "卡住")),
+    (SpotOutcome::Stuck, STUCK),
     (SpotOutcome::Late, Text::new("only late", "只是变慢")),
     (SpotOutcome::NoHarm, Text::new("no harm seen", "未见损害")),
     (SpotOutcome::NotJudged, Text::new("not judged", "未判定")),
@@ -31,7 +34,11 @@ pub const LEGEND: [(SpotOutcome, Text); 5] = [
 /// Names a fault's kind: `a pause`.
 pub fn kind(fault: SpotFault) -> Text {
     match fault {
-        SpotFault::Pause(_) => Text::new("a pause", "暂停"),
+        SpotFault::Pause(_) | SpotFault::PauseForGood => Text::new("a pause", "暂停"),
+        SpotFault::CutOff(_) | SpotFault::CutOffForGood => Text::new("a cut-off", "机器断网"),
+        SpotFault::DelayedMessage(_) => Text::new("a delayed message", "消息延迟"),
+        SpotFault::DuplicatedMessage => Text::new("a duplicate", "消息重复"),
+        SpotFault::Mine => Text::new("your fault", "你的故障"),
         SpotFault::Crash(_) | SpotFault::CrashForGood => Text::new("a crash", "崩溃"),
         SpotFault::LostMessage => Text::new("a lost message", "消息丢失"),
         SpotFault::SlowWire(_) => Text::new("a slow wire", "链路变慢"),
@@ -43,18 +50,24 @@ pub fn kind(fault: SpotFault) -> Text {
 pub fn length(lang: Lang, fault: SpotFault) -> Option<String> {
     let text = match fault {
         SpotFault::CrashForGood => return Some(say(lang, "for good", "不再重启", &[])),
+        _ if fault.is_for_good() => return Some(say(lang, "for good", "不再恢复", &[])),
+        SpotFault::DelayedMessage(_) => Text::new("({} late)", "{}"),
         SpotFault::Crash(_) => Text::new("with a restart after {}", "{}后重启"),
         _ => Text::new("of {}", "{}"),
     };
     Some(fill(text.say(lang), &[span(lang, fault.length()?)]))
 }
 
+/// Names a fault's kind and length: `a pause of 40 s`.
+fn named(lang: Lang, fault: SpotFault) -> String {
+    let kind = kind(fault).say(lang);
+    length(lang, fault)
+        .map_or(kind.into(), |length| say(lang, "{} {}", "{}（{}）", &[kind, &length]))
+}
+
 /// Asks a map's question: `Where would a pause of 40 s hurt?`
 pub fn question(lang: Lang, fault: SpotFault) -> String {
-    let kind = kind(fault).say(lang);
-    let named = length(lang, fault)
-        .map_or(kind.into(), |length| say(lang, "{} {}", "{}（{}）", &[kind, &length]));
-    fill(QUESTION.say(lang), &[named])
+    fill(QUESTION.say(lang), &[named(lang, fault)])
 }
 
 /// Says what is done at a spot: `Pause worker-a`.
@@ -74,6 +87,12 @@ pub(super) fn fault_at(lang: Lang, baseline: &Baseline, fault: SpotFault, spot: 
                 SpotFault::LostMessage => {
                     Text::new("Lose “{}” from {} to {}", "丢弃 {1} 发往 {2} 的“{0}”")
                 }
+                SpotFault::DelayedMessage(_) => {
+                    Text::new("Delay “{}” from {} to {}", "延迟 {1} 发往 {2} 的“{0}”")
+                }
+                SpotFault::DuplicatedMessage => {
+                    Text::new("Duplicate “{}” from {} to {}", "重复投递 {1} 发往 {2} 的“{0}”")
+                }
                 _ => Text::new("Slow {1} → {2}, from “{0}” on", "从“{}”起，让 {} → {} 变慢"),
             };
             fill(
@@ -88,8 +107,18 @@ pub(super) fn fault_at(lang: Lang, baseline: &Baseline, fault: SpotFault, spot: 
         (_, SpotTarget::Sending(sends)) => {
             narrate::crash_within(lang, run, spot.after + 1, sends).unwrap_or_default()
         }
-        (SpotFault::Pause(_), _) => say(lang, "Pause {}", "让 {} 暂停", &[node]),
-        _ if let Some(Action::Command(nth)) = baseline.action(fault, spot) => say(
+        (SpotFault::Mine, _) if let Some(made) = &baseline.taken_out => {
+            let mut said = narrate::suggestion(lang, run, made);
+if let Some(initial) = said.get_mut(..1) { initial.make_ascii_uppercase(); }
+said
+        }
+        (SpotFault::CutOff(_) | SpotFault::CutOffForGood, _) => {
+            say(lang, "Cut {} off", "让 {} 断网", &[node])
+        }
+        (SpotFault::Pause(_) | SpotFault::PauseForGood, _) => {
+            say(lang, "Pause {}", "让 {} 暂停", &[node])
+        }
+        _ if let [Action::Command(nth)] = baseline.actions(fault, spot)[..] => say(
             lang,
             "Request “{}”",
             "请求“{}”",
@@ -194,8 +223,20 @@ pub fn width_in(lang: Lang, plan: &SpotPlan, window: &SpotWindow) -> String {
     }
 }
 
-/// Says what the map of the run itself has found.
+/// Says what harm the run does without any fault. Returns `None` if it does none.
+pub fn faultless(lang: Lang, plan: &SpotPlan) -> Option<String> {
+    let run = plan.faultless.as_deref()?;
+    let (ending, _) = ending(lang, &plan.baseline, run, SpotOutcome::harm_of(run)?);
+    Some(say(lang, "Without any fault: {}.", "没有任何故障也会出事：{}。", &[&ending]))
+}
+
+/// Says what a map shows first: harm that needs no fault, or else what its marks have found.
 pub fn finding(lang: Lang, plan: &SpotPlan, map: &SpotMap) -> String {
+    plan.unmapped_harm().and(faultless(lang, plan)).unwrap_or_else(|| marks(lang, plan, map))
+}
+
+/// Says what the marks of the run itself have found.
+pub fn marks(lang: Lang, plan: &SpotPlan, map: &SpotMap) -> String {
     let Some(row) = map.rows.first().filter(|row| row.is_done()) else {
         return say(lang, "Trying each step…", "正在逐步尝试……", &[]);
     };
@@ -209,7 +250,7 @@ pub fn finding(lang: Lang, plan: &SpotPlan, map: &SpotMap) -> String {
                 && plan.fault != SpotFault::SecondRequest
                 && map
                     .exposure(plan, 0)
-                    .is_some_and(|victim| victim.worst <= SpotOutcome::Late) =>
+                    .is_some_and(|victim| victim.worst.outcome <= SpotOutcome::Late) =>
         {
             say(
                 lang,
@@ -225,13 +266,21 @@ pub fn finding(lang: Lang, plan: &SpotPlan, map: &SpotMap) -> String {
             "这次运行里没有可以放这种故障的位置。",
             &[],
         ),
+        None if open == 0 && (plan.faultless.is_some() || plan.baseline.is_harmed()) => say(
+            lang,
+            "No further harm found in {} runs.",
+            "{} 次运行中未发现其他损害。",
+            &[&runs.to_string()],
+        ),
         None if open > 0 => say(
             lang,
             "No harm found, but {} of {} runs were not judged.",
             "未发现损害，但 {1} 次运行中有 {0} 次未能判定。",
             &[&open.to_string(), &runs.to_string()],
         ),
-        None if plan.is_cured && map.exposure(plan, 1).is_some_and(|bare| bare.worst.hurts()) => {
+        None if plan.is_cured
+            && map.exposure(plan, 1).is_some_and(|bare| bare.worst.outcome.hurts()) =>
+        {
             let cure = narrate::list(
                 lang,
                 &differences(lang, plan.baseline.run.setup(), &plan.fixes[0].setup),
@@ -251,32 +300,40 @@ pub fn finding(lang: Lang, plan: &SpotPlan, map: &SpotMap) -> String {
 
 /// Says how the mapped run differs from a plain one, and from the one that was asked about.
 pub fn premise(lang: Lang, plan: &SpotPlan) -> String {
-    let (baseline, mut told) = (&plan.baseline, Vec::new());
-    told.extend(
-        match baseline.lacks {
-            Reduction::Nothing if baseline.has_faults() => Some(Text::new(
-                "The run’s own faults do no harm, so this is for one more.",
-                "这次运行已有的故障没有造成损害，所以这里试的是再加一个。",
-            )),
-            Reduction::Nothing => None,
-            Reduction::Faults => Some(Text::new(
-                "Your run’s own faults did harm, so they are left out here.",
-                "这次运行已经出事，所以这里去掉了它的故障。",
-            )),
-            Reduction::LaterRequests => {
-                Some(Text::new("This is the first request alone.", "这里只有第一个请求。"))
-            }
+    let baseline = &plan.baseline;
+    let is_moved =
+        baseline.mine.as_ref().is_some_and(|mine| mine.fault.kind() == plan.fault.kind());
+    let reduction = match baseline.lacks {
+        Reduction::Nothing if baseline.has_faults() && !baseline.is_harmed() => Some(Text::new(
+            "The run’s own faults do no harm, so this is for one more.",
+            "这次运行已有的故障没有造成损害，所以这里试的是再加一个。",
+        )),
+        Reduction::Nothing => None,
+        Reduction::Faults if is_moved => {
+            Some(Text::new("This moves your own fault.", "这里移动的是你的故障。"))
         }
-        .map(|text| text.say(lang).to_owned()),
-    );
-    if baseline.is_harmed() {
-        told.push(say(
-            lang,
-            "It goes wrong without any fault; only further harm is marked.",
-            "它没有故障也会出事，这里只标出新增的损害。",
-            &[],
-        ));
-    }
+        Reduction::Faults => {
+            Some(Text::new("This takes the place of your own fault.", "这里用它取代了你的故障。"))
+        }
+        Reduction::LaterRequests if plan.faultless.is_some() && plan.unmapped_harm().is_none() => {
+            Some(Text::new("This race needs no fault.", "这个竞态不需要任何故障。"))
+        }
+        Reduction::LaterRequests => Some(Text::new(
+            "The later request is taken out of the run.",
+            "这里从运行中拿掉了后面的请求。",
+        )),
+    };
+    let others = (baseline.lacks != Reduction::Nothing && baseline.has_faults())
+        .then_some(Text::new("Your other faults stay.", "你的其他故障保持不变。"));
+    let further = baseline.is_harmed().then_some(Text::new(
+        "The run goes wrong anyway, so only further harm is marked.",
+        "这次运行本来就会出事，所以只标出新增的损害。",
+    ));
+    let mut told: Vec<String> = [reduction, others, further]
+        .into_iter()
+        .flatten()
+        .map(|text| text.say(lang).into())
+        .collect();
     if !plan.is_whole() {
         let steps = [*plan.steps.start(), *plan.steps.end(), baseline.run.len()]
             .map(|step| step.to_string());
@@ -291,7 +348,17 @@ pub fn premise(lang: Lang, plan: &SpotPlan) -> String {
 /// Says what was tried.
 pub fn method(lang: Lang, fault: SpotFault) -> String {
     let tried = match fault {
-        SpotFault::Pause(_) => {
+        SpotFault::CutOff(_) | SpotFault::CutOffForGood => {
+            Text::new("One server cut off after each step", "每一步之后让一台服务器断网")
+        }
+        SpotFault::DelayedMessage(_) => {
+            Text::new("Each message delayed once", "每条消息各延迟一次")
+        }
+        SpotFault::DuplicatedMessage => {
+            Text::new("Each message duplicated once", "每条消息各重复一次")
+        }
+        SpotFault::Mine => Text::new("Your own fault after each step", "把你的故障放到每一步之后"),
+        SpotFault::Pause(_) | SpotFault::PauseForGood => {
             Text::new("One pause of a server after each step", "每一步之后让一台服务器暂停")
         }
         SpotFault::Crash(_) | SpotFault::CrashForGood => Text::new(
@@ -335,6 +402,10 @@ fn victim_names(lang: Lang, plan: &SpotPlan, map: &SpotMap) -> Option<String> {
 /// Says what the fixes are put to.
 pub fn victims(lang: Lang, plan: &SpotPlan, map: &SpotMap) -> Option<String> {
     let text = match plan.fault {
+        _ if plan.unmapped_harm().is_some() => {
+            return Some(say(lang, "The same run without faults", "同样的运行，不加故障", &[]));
+        }
+        SpotFault::Mine => Text::new("The same fault", "同样的故障"),
         SpotFault::SecondRequest => Text::new("The same request", "同样的请求"),
         fault if fault.hits_messages() => Text::new("The messages of {}", "{} 收发的消息"),
         _ => Text::new("The same fault on {}", "同样的故障发生在 {}"),
@@ -357,82 +428,4 @@ fn differences(lang: Lang, setup: &Setup, other: &Setup) -> Vec<String> {
         .iter()
         .filter(|setting| other.settings.get(setting.name) != Some(setting.value));
     changed.map(|setting| narrate::setting(lang, &setting)).collect()
-}
-
-/// Names one of a plan's fixes, and adds a remark, which may be empty.
-pub fn fix(lang: Lang, plan: &SpotPlan, nth: usize) -> (String, String) {
-    let (fix, own) = (&plan.fixes[nth], plan.baseline.run.setup());
-    let from_own = differences(lang, &fix.setup, own);
-    if plan.is_cured && nth == 0 {
-        return (say(lang, "Without its fix", "去掉现有的修复", &[]), from_own.join(" · "));
-    }
-    let from_bare = plan
-        .is_cured
-        .then(|| differences(lang, &fix.setup, &plan.fixes[0].setup))
-        .filter(|changes| changes.len() <= from_own.len());
-    let instead = from_bare.is_some().then_some(Text::new("instead", "取代现有修复"));
-    let title = if fix.title.is_empty() {
-        from_bare.unwrap_or(from_own).join(" · ")
-    } else {
-        fix.title.say(lang).into()
-    };
-    (title, fix.caveat.or(instead).map_or("", |remark| remark.say(lang)).into())
-}
-
-/// Says what is left of the window under one of a plan's fixes, and its worst outcome. `None` until that is known.
-pub fn verdict(
-    lang: Lang,
-    plan: &SpotPlan,
-    map: &SpotMap,
-    nth: usize,
-) -> Option<(String, SpotOutcome)> {
-    let row = map.rows.get(nth + 1).filter(|row| row.is_done())?;
-    if row.is_harmed_anyway {
-        return Some((
-            say(lang, "harmed even without this fault", "不加这个故障也会出事", &[]),
-            SpotOutcome::Harm,
-        ));
-    }
-    let Some(own) = map.exposure(plan, nth + 1) else {
-        return Some((NOTHING_TO_TRY.say(lang).into(), SpotOutcome::NotJudged));
-    };
-    let size = |exposure: Exposure| {
-        if plan.fault.hits_messages() { exposure.marks as u64 } else { exposure.width.as_us() }
-    };
-    let amount = match own.marks {
-        _ if !plan.fault.hits_messages() => width(lang, own.width),
-        1 => say(lang, "1 message", "1 条消息", &[]),
-        count => say(lang, "{} messages", "{} 条消息", &[&count.to_string()]),
-    };
-    let unfixed = usize::from(plan.is_cured);
-    let before = map
-        .exposure(plan, unfixed)
-        .filter(|before| unfixed <= nth && before.worst == own.worst)
-        .map(size);
-    let had_no_window = unfixed <= nth
-        && map.exposure(plan, unfixed).is_some_and(|before| before.worst <= SpotOutcome::Late);
-    let text = match (own.worst, before) {
-        (SpotOutcome::NotJudged, _) => {
-            say(lang, "{} runs not judged", "{} 次运行未判定", &[&own.marks.to_string()])
-        }
-        (SpotOutcome::NoHarm | SpotOutcome::Late, _) if row.is_cut_short => {
-            say(lang, "none found in {} steps", "前 {} 步内未发现", &[&MOST_MAPPED.to_string()])
-        }
-        (SpotOutcome::NoHarm | SpotOutcome::Late, _) if had_no_window => {
-            say(lang, "none found, with or without it", "有没有它都未发现", &[])
-        }
-        (SpotOutcome::NoHarm | SpotOutcome::Late, _) => say(lang, "none found", "未发现", &[]),
-        (_, Some(before)) if 5 * size(own) < 4 * before => {
-            say(lang, "{}: smaller, but open", "{}：变小了，但还在", &[&amount])
-        }
-        (_, Some(before)) if 4 * size(own) > 5 * before => {
-            say(lang, "{}: even more", "{}：反而更大", &[&amount])
-        }
-        (_, Some(_)) => say(lang, "still {}", "仍有 {}", &[&amount]),
-        (SpotOutcome::Stuck, None) => labelled(lang, &amount, LEGEND[1].1.say(lang)),
-        (SpotOutcome::Harm, None) => {
-            labelled(lang, &amount, &row.marks.iter().find(|mark| mark.outcome == own.worst)?.harm)
-        }
-    };
-    Some((text, own.worst))
 }

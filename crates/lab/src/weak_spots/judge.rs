@@ -1,0 +1,232 @@
+//! Judges a fix below a map: by its marks, then by a fault that outlasts its time-outs, and then by Fix it's trial.
+
+use serde::{Deserialize, Serialize};
+
+use super::SpotMap;
+use super::words::verdicts as words;
+use crate::catalog::Setup;
+use crate::engine::fix::{Grade, Ruling, Trial, patience};
+use crate::engine::weak_spots::{Baseline, Spot, SpotFault, SpotFix, SpotOutcome, SpotPlan};
+use crate::engine::{RunFault, Script, Timeline};
+use crate::kernel::Span;
+use crate::ledger::Law;
+use crate::protocols::settings::Value;
+use crate::words::Lang;
+
+/// The worth of a fix.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum FixGrade {
+    /// The map's own fault still does harm.
+    Open,
+    /// The same kind of fault does the same harm at another moment or length.
+    Moved,
+    /// The window is closed, but another fault or another harm remains.
+    Partial,
+    /// Nothing has refuted the fix, but no complete search supports it.
+    Undecided,
+    /// The search has not broken the fix either.
+    Closed,
+}
+
+/// The verdict on a fix.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct FixVerdict {
+    pub grade: FixGrade,
+    /// The worst outcome that was seen under the fix.
+    pub outcome: SpotOutcome,
+    pub text: String,
+    /// The script of the run that refutes the fix, if no mark of its row does.
+    pub script: Option<String>,
+}
+
+impl FixVerdict {
+    pub(super) fn new(grade: FixGrade, outcome: SpotOutcome, text: String) -> FixVerdict {
+        FixVerdict { grade, outcome, text, script: None }
+    }
+
+    fn shown_by(self, run: &Timeline) -> FixVerdict {
+        FixVerdict { script: Some(Script::of(run, "").to_string()), ..self }
+    }
+}
+
+/// The attack on a fix whose marks show no harm.
+pub(super) struct FixJudge {
+    fix: SpotFix,
+    baseline: Baseline,
+    /// A run with the harm that the fix has to prevent, and its law.
+    harmed: Timeline,
+    goal: Law,
+    /// Whether that harm is a window on the map. Otherwise it needs no fault.
+    has_window: bool,
+    /// The worst outcome of the fix's marks.
+    outcome: SpotOutcome,
+    /// The reason why the fix cannot turn green, if there is one.
+    doubt: Option<String>,
+    /// The longer faults that are still to be tried, the last first.
+    longer: Vec<(SpotFault, Spot)>,
+    trial: Option<Trial>,
+}
+
+impl FixJudge {
+    /// Prepares the attack on the fix of the map's last row, whose run is `baseline`. Returns the verdict instead if the
+    /// row decides it.
+    pub(super) fn after_marks(
+        plan: &SpotPlan,
+        map: &SpotMap,
+        baseline: &Baseline,
+        lang: Lang,
+    ) -> Result<FixJudge, FixVerdict> {
+        let row = map.rows.len() - 1;
+        let (fix, unfixed) = (&plan.fixes[row - 1], usize::from(plan.is_cured));
+        let has_window = plan.unmapped_harm().is_none();
+        // Harm that the run's other faults do without the fix, too, is left to the trial.
+        let known = if has_window { SpotOutcome::harm_of(&plan.baseline.run) } else { None };
+        if let Some(harm) = SpotOutcome::harm_of(&baseline.run).filter(|harm| Some(*harm) != known)
+        {
+            let text = words::harmed_anyway(lang, baseline, harm.1);
+            return Err(FixVerdict::new(FixGrade::Open, harm.0, text).shown_by(&baseline.run));
+        }
+        let own = map.exposure(plan, row);
+        let before = if row == unfixed { None } else { map.exposure(plan, unfixed) };
+        let outcome = own.map_or(SpotOutcome::NoHarm, |own| own.worst.outcome);
+        let harmed = if row == unfixed { None } else { harmed_run(plan, map) };
+        let goal = harmed.as_ref().and_then(goal_of);
+        if let Some(own) = own.filter(|own| own.worst.outcome.hurts()) {
+            let is_excused = outcome == SpotOutcome::Stuck
+                && goal.is_some()
+                && fix.fault.length().is_some_and(|length| length >= patience(&fix.setup));
+            if !is_excused {
+                let is_other = goal.is_some_and(|goal| {
+                    map.rows[row].marks.iter().all(|mark| mark.law.as_deref() != Some(goal.name))
+                });
+                let grade = if is_other { FixGrade::Partial } else { FixGrade::Open };
+                return Err(FixVerdict::new(
+                    grade,
+                    outcome,
+                    words::window_left(lang, plan.fault, own, before),
+                ));
+            }
+        }
+        let is_whole = RunFault::missing(&plan.baseline.run, &baseline.run).is_empty();
+        let doubt = match own {
+            _ if !has_window => None,
+            Some(own) if outcome == SpotOutcome::NotJudged => {
+                Some(words::not_judged(lang, own.marks))
+            }
+            Some(_) if is_whole => None,
+            _ => Some(words::NO_COUNTERPART.say(lang).into()),
+        };
+        let Some((harmed, goal)) = harmed.zip(goal) else {
+            let text =
+                doubt.unwrap_or_else(|| words::no_window(lang, &map.rows[row], row == unfixed));
+            return Err(FixVerdict::new(FixGrade::Undecided, outcome, text));
+        };
+        let longer = outlasting(fix, plan.unfixed());
+        let longer = map.rows[row]
+            .marks
+            .iter()
+            .rev()
+            .filter_map(|mark| Some((longer?, mark.spot)))
+            .collect();
+        Ok(FixJudge {
+            fix: fix.clone(),
+            baseline: baseline.clone(),
+            harmed,
+            goal,
+            has_window,
+            outcome,
+            doubt,
+            longer,
+            trial: None,
+        })
+    }
+
+    /// Does a short slice of the attack. Returns the verdict once there is one.
+    pub(super) fn go_on(&mut self, lang: Lang) -> Option<FixVerdict> {
+        if let Some((fault, spot)) = self.longer.pop() {
+            let run = self.baseline.struck(fault, spot)?;
+            let law = self.baseline.judge(fault, &run).1?;
+            let is_excused = law.costs_only_time() && fault.length()? >= patience(&self.fix.setup);
+            return (law == self.goal && !is_excused).then(|| self.refuted_by(&run, law, lang));
+        }
+        let trial = self.trial.get_or_insert_with(|| match self.fix.terms.as_deref() {
+            Some((lesson, fix_it)) => Trial::new(lesson, fix_it, &self.fix.setup, false),
+            None => Trial::in_free_play(&self.harmed, self.goal, &self.fix.setup),
+        });
+        if trial.go_on() {
+            return None;
+        }
+        let ruling = self.trial.take()?.ruling();
+        Some(self.by_ruling(&ruling, lang))
+    }
+
+    fn by_ruling(&self, ruling: &Ruling, lang: Lang) -> FixVerdict {
+        if let Some(breach) = ruling.breach() {
+            return self.refuted_by(&breach.script.play().timeline, breach.law, lang);
+        }
+        let (grade, text) = match (ruling.grade(), &self.doubt) {
+            (Grade::Fails, _) => (FixGrade::Open, crate::words::fix::headline(lang, ruling)),
+            (_, Some(doubt)) => (FixGrade::Undecided, doubt.clone()),
+            (Grade::Holds, None) => (FixGrade::Closed, words::holds(lang, self.has_window)),
+            _ => (FixGrade::Undecided, words::GAVE_UP.say(lang).into()),
+        };
+        FixVerdict::new(grade, self.outcome, text)
+    }
+
+    fn refuted_by(&self, run: &Timeline, law: Law, lang: Lang) -> FixVerdict {
+        let kinds = |run: &Timeline| {
+            Vec::from_iter(RunFault::all(run).iter().map(|fault| fault.kind(run).kind()))
+        };
+        let known = kinds(&self.harmed);
+        let is_moved = law == self.goal && kinds(run).iter().all(|kind| known.contains(kind));
+        let cause = words::cause(lang, run, &self.fix.setup);
+        let (grade, text) = match is_moved {
+            true => (FixGrade::Moved, words::moved(lang, &cause)),
+            false => (
+                FixGrade::Partial,
+                words::partial(lang, self.has_window, run.as_it_stands(law), &cause),
+            ),
+        };
+        FixVerdict::new(grade, SpotOutcome::of_breach(law), text).shown_by(run)
+    }
+}
+
+/// Finds a finished run with the harm that the fixes have to prevent: the user's own if possible.
+fn harmed_run(plan: &SpotPlan, map: &SpotMap) -> Option<Timeline> {
+    if let Some(harmed) = plan.unmapped_harm() {
+        return Some(harmed.clone());
+    }
+    if let Some(mine) = plan.baseline.my(plan.fault)
+        && map.my_mark(plan).is_some_and(|mark| mark.outcome.hurts())
+    {
+        return Some(Timeline::clone(&mine.run));
+    }
+    let unfixed =
+        if plan.is_cured { &plan.baseline.under(plan.unfixed().clone()) } else { &plan.baseline };
+    match map.exposure(plan, plan.is_cured.into()) {
+        Some(exposure) if exposure.worst.outcome.hurts() => {
+            unfixed.struck(plan.fault, exposure.worst.spot)
+        }
+        _ => unfixed.is_harmed().then(|| unfixed.run.clone()),
+    }
+}
+
+/// Returns the law that a harmed run breaks. For a run that is only stuck, returns a law that demands an end.
+fn goal_of(harmed: &Timeline) -> Option<Law> {
+    SpotOutcome::harm_of(harmed)?
+        .1
+        .or_else(|| harmed.world().laws().iter().copied().find(|law| law.is_of_the_end))
+}
+
+/// Lengthens the fix's fault by the longest time that the fix raises or adds. Returns `None` if it has no such time.
+fn outlasting(fix: &SpotFix, unfixed: &Setup) -> Option<SpotFault> {
+    let raised = fix.setup.settings.iter().filter_map(|setting| {
+        match (setting.value, unfixed.settings.get(setting.name)) {
+            (Value::Time(new), Some(Value::Time(old))) if new <= old => None,
+            (Value::Time(new), _) => Some(new),
+            _ => None,
+        }
+    });
+    fix.fault.lasting(Some((raised.max()? + fix.fault.length()?).min(Span::LONGEST)))
+}

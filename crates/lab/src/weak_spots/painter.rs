@@ -1,0 +1,157 @@
+//! The work on a map, in short slices: the marks of the run itself, those of each fix, and then the fixes' verdicts.
+
+use std::collections::VecDeque;
+
+use super::judge::FixJudge;
+use super::{MapRow, SpotMap, SpotMark, SpotsReport};
+use crate::engine::weak_spots::{Baseline, Reduction, Spot, SpotFault, SpotPlan};
+use crate::json;
+use crate::message::Topic;
+use crate::words::Lang;
+
+/// A map that is being painted.
+pub struct SpotPainter {
+    /// The number of the request, which its reports carry.
+    pub(super) number: u32,
+    plan: SpotPlan,
+    lang: Lang,
+    map: SpotMap,
+    /// The number of marks of each row that have been reported.
+    reported: Vec<usize>,
+    /// The run and the fault of the last row, and the spots that are left of it.
+    baseline: Baseline,
+    fault: SpotFault,
+    left: std::vec::IntoIter<Spot>,
+    /// The rows that wait for a verdict, each with its judge. They take turns, so that a long search holds up no other.
+    judges: VecDeque<(usize, FixJudge)>,
+}
+
+impl SpotPainter {
+    pub fn new(plan: SpotPlan, lang: Lang) -> SpotPainter {
+        let (baseline, fault) = (plan.baseline.clone(), plan.fault);
+        let left = baseline.spots(fault, plan.steps.clone()).into_iter();
+        let map = SpotMap {
+            rows: vec![MapRow { planned: left.len(), ..MapRow::default() }],
+            ..SpotMap::default()
+        };
+        SpotPainter {
+            number: 0,
+            plan,
+            lang,
+            map,
+            reported: Vec::new(),
+            baseline,
+            fault,
+            left,
+            judges: VecDeque::new(),
+        }
+    }
+
+    pub fn finish(mut self) -> SpotMap {
+        self.paint_while(|_| true);
+        self.map
+    }
+
+    /// Works on the map until it is done, or `goes_on` returns false.
+    pub fn paint_while(&mut self, goes_on: impl Fn(&SpotMap) -> bool) -> &SpotMap {
+        while !self.is_done() && goes_on(&self.map) {
+            self.go_on();
+        }
+        &self.map
+    }
+
+    pub(crate) fn is_done(&self) -> bool {
+        self.map.is_done
+    }
+
+    /// Works while there is time. Returns the report. The last marks are reported before the first search begins.
+    pub(crate) fn work(&mut self, has_time: &dyn Fn() -> bool) -> String {
+        let was_painted = self.map.is_painted;
+        self.go_on();
+        let mut news = self.paint_while(|map| map.is_painted == was_painted && has_time()).clone();
+        for (row, reported) in news.rows.iter_mut().zip(&self.reported) {
+            row.marks.drain(..*reported);
+        }
+        self.reported = self.map.rows.iter().map(|row| row.marks.len()).collect();
+        json::write(&SpotsReport { topic: Topic::Spots, number: self.number, news: Some(news) })
+    }
+
+    fn go_on(&mut self) {
+        let last = self.map.rows.len() - 1;
+        if let Some(spot) = self.left.next() {
+            let marks = SpotMark::up_to_next_step(&self.baseline, self.fault, spot, self.lang);
+            self.map.rows[last].planned += marks.len() - 1;
+            self.map.rows[last].marks.extend(marks);
+        } else if !self.map.is_painted {
+            self.end_row(last);
+            self.begin_fix(last);
+        } else if let Some((row, mut judge)) = self.judges.pop_front() {
+            match judge.go_on(self.lang) {
+                Some(verdict) => self.map.rows[row].verdict = Some(verdict),
+                None => self.judges.push_back((row, judge)),
+            }
+        }
+        self.map.is_done = self.map.is_painted && self.judges.is_empty();
+    }
+
+    fn end_row(&mut self, row: usize) {
+        if row == 0 {
+            self.map.victim = self.victim();
+            return;
+        }
+        match FixJudge::after_marks(&self.plan, &self.map, &self.baseline, self.lang) {
+            Ok(judge) => self.judges.push_back((row, judge)),
+            Err(verdict) => self.map.rows[row].verdict = Some(verdict),
+        }
+    }
+
+    /// Chooses the machine on whose role the fixes are compared: that of the plan, unless only others have a window.
+    fn victim(&self) -> Option<u8> {
+        let (plan, machines) = (&self.plan, self.baseline.run.world().machines());
+        let marks = self.map.rows[0].marks.iter().rev();
+        let inside = marks.filter(|mark| {
+            !plan.fault.hits_messages() || !machines[usize::from(mark.spot.node)].is_outside()
+        });
+        let worst = inside.max_by_key(|mark| mark.outcome);
+        let is_elsewhere = !plan.is_cured
+            && worst.is_some_and(|mark| mark.outcome.hurts())
+            && self.map.exposure(plan, 0).is_none_or(|known| !known.worst.outcome.hurts());
+        match machines.iter().position(|machine| Some(*machine) == plan.role) {
+            Some(known)
+                if !is_elsewhere
+                    && !matches!(plan.fault, SpotFault::SecondRequest | SpotFault::Mine) =>
+            {
+                Some(known as u8)
+            }
+            _ => worst.map(|mark| mark.spot.node),
+        }
+    }
+
+    fn begin_fix(&mut self, nth: usize) {
+        let (plan, own) = (&self.plan, &self.plan.baseline);
+        let Some(fix) = plan.fixes.get(nth) else {
+            self.map.is_painted = true;
+            return;
+        };
+        if let Some(harmed) = plan.unmapped_harm() {
+            self.baseline =
+                Baseline::new(harmed.clone(), Reduction::Nothing).under(fix.setup.clone());
+            self.map.rows.push(MapRow::default());
+            return;
+        }
+        self.baseline = own.under(fix.setup.clone());
+        self.fault = fix.fault;
+        let middle = own.run.index().time(plan.steps.start().midpoint(*plan.steps.end()));
+        let around = if *plan.steps.start() == 1 { 0 } else { self.baseline.step_at(middle) };
+        let steps = self.baseline.steps_around(around);
+        let is_cut_short = plan.is_whole() && *steps.end() < self.baseline.run.len();
+        let role = self.map.victim.map(|victim| own.run.world().machines()[usize::from(victim)]);
+        let mut spots = self.baseline.spots(self.fault, steps);
+        spots.retain(|spot| {
+            self.fault == SpotFault::Mine
+                || role.is_some_and(|role| self.baseline.concerns(*spot, role))
+        });
+        self.map.rows.push(MapRow { planned: spots.len(), is_cut_short, ..MapRow::default() });
+        self.left = spots.into_iter();
+    }
+}
