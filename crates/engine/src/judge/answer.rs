@@ -108,9 +108,10 @@ impl Judge {
 
     /// Summarises what was and was not tried on a program that passes. Returns an empty list for any other answer.
     pub fn scope(&self, lang: Lang) -> Vec<String> {
-        let Some(program) = self.program().filter(|_| self.passes_program()) else {
+        let Some(program) = self.program() else { return Vec::new() };
+        if !self.passes_program() {
             return Vec::new();
-        };
+        }
         let faults = self.survey.question.bounds.faults.kinds().map(|fault| kind(lang, fault));
         let worlds = worlds::themes(&self.survey).into_iter().map(|theme| theme.say(lang));
         let mut lines =

@@ -154,7 +154,7 @@ impl Past<'_> {
             let name = self.run.record(step)?.fired.as_ref()?.name.clone();
             let is_failure =
                 ["timeout", "reset", "server-error"].iter().any(|it| name.contains(it));
-            Some((line_of(self.run, step).filter(|_| is_failure)?, name))
+            if is_failure { Some((line_of(self.run, step)?, name)) } else { None }
         })
     }
 

@@ -104,7 +104,7 @@ impl Judge {
     /// Returns the gap that prevents a verdict. Returns `None` if a run without a gap breaks a law, as that is a
     /// verdict.
     pub fn gap(&self) -> Option<(&Finding, &Raised)> {
-        self.first_gap().filter(|_| !self.has_breach())
+        if self.has_breach() { None } else { self.first_gap() }
     }
 
     fn first_gap(&self) -> Option<(&Finding, &Raised)> {
@@ -139,9 +139,11 @@ impl Judge {
         finding.is_artefact =
             case.as_ref().is_some_and(|case| case.gap.is_some() || case.doubt.is_some());
         let is_first_breach = case.is_some() && !finding.is_artefact && !self.has_breach();
-        let further = finding.found().filter(|_| is_first_breach).map(|found| {
-            (without_faults(&finding.part, found), each_fault_alone(&finding.part, found))
-        });
+        let further = if is_first_breach && let Some(found) = finding.found() {
+            Some((without_faults(&finding.part, found), each_fault_alone(&finding.part, found)))
+        } else {
+            None
+        };
         self.survey.add(finding);
         self.cases.extend(case);
         self.survey.passes_gaps = self.first_gap().is_some();
@@ -180,7 +182,9 @@ impl Judge {
     fn start_again_with_a_clock(&mut self) {
         let SearchPlan { from, question, chosen, .. } = &self.survey;
         let setup = self.gap().and_then(|(_, gap)| with_clock_for(gap, from.setup()));
-        if let Some(setup) = setup.filter(|_| !chosen.start) {
+        if let Some(setup) = setup
+            && !chosen.start
+        {
             let from = at_the_start(&setup, question.bounds.way);
             *self = Judge::of(SearchPlan::new(from, question.clone(), chosen));
         }

@@ -109,7 +109,10 @@ impl Worlds<'_> {
         let mut setup = self.from.setup().clone();
         for (name, value) in settings {
             let is_chosen = self.chosen.has(self.from.setup(), name);
-            setup.settings.set(name, value).ok().filter(|()| !is_chosen)?;
+            if is_chosen {
+                return None;
+            }
+            setup.settings.set(name, value).ok()?;
         }
         Some(setup)
     }
@@ -188,7 +191,7 @@ impl Worlds<'_> {
         let first = &self.asked[0].bounds;
         for percent in (5..100).step_by(10) {
             self.ask_with(&[(LUCK.name, &percent.to_string())], None, &|bounds| {
-                only(bounds, &[Fault::Drop]).filter(|_| bounds == first)
+                if bounds == first { only(bounds, &[Fault::Drop]) } else { None }
             });
         }
     }
@@ -212,7 +215,7 @@ impl Worlds<'_> {
         let (world, first) = (self.from.world(), &self.asked[0].bounds);
         let server = world.nodes_as(role)[0];
         let may_crash = first.faults.of(Fault::Crash) > 0 && first.may_suffer(server);
-        if let Some(setup) = self.with(settings).filter(|_| may_crash) {
+        if may_crash && let Some(setup) = self.with(settings) {
             let script = script.replace("{}", &world.names()[server.index()]);
             // The search does not run the script's rules, so a server that crashed late must restart before the search
             // begins.
@@ -259,7 +262,7 @@ impl Worlds<'_> {
         }
         for status in statuses.iter().filter(|it| self.met.uses_http && !TRIED.contains(it)) {
             // A 5xx error is no reason to give up an order, so all laws are checked for it.
-            let law = PAID_IF_SAID.filter(|_| *status < 500);
+            let law = if *status < 500 { PAID_IF_SAID } else { None };
             self.outage(Role::Bank, FIRST_MINUTE, &[(REFUSAL.name, &status.to_string())], law);
         }
         // The gateway waits long enough to hear the answer after the program has used up its retries.

@@ -218,7 +218,10 @@ impl<M, D: Clone + Dated, T: Ord> Node<M, D, T> {
 
     /// Returns the true time until the last timer is due, or `None` if the node is not running or has no timer.
     pub(super) fn last_timer(&self) -> Option<Span> {
-        let process = self.life.process().filter(|_| self.life.is_up())?;
+        if !self.life.is_up() {
+            return None;
+        }
+        let process = self.life.process()?;
         process.timers.values().map(|left| left.due_in(self.rate)).max()
     }
 

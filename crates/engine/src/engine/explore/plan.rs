@@ -161,7 +161,8 @@ impl SearchPlan {
         };
         let part = |question| Part { purpose: Purpose::Asked, question, from: Rc::clone(&from) };
         let mut planned: VecDeque<Part> = asked.into_iter().map(part).collect();
-        let outages = planned.back().filter(|_| !chosen.laws).map(|it| outages(it, &question));
+        let outages =
+            if chosen.laws { None } else { planned.back().map(|last| outages(last, &question)) };
         for mistake in Mistake::all_in(from.setup()) {
             let search =
                 mistake.workload.and_then(|it| search_for(it, from.setup(), &question, chosen));

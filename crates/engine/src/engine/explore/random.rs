@@ -175,7 +175,8 @@ impl Temper {
             }
             turns.retain(|turn| match turn.cost {
                 Cost::Fault(fault) => {
-                    strikes && self.likes(fault, turn.step.action, target.filter(|_| aims), memo)
+                    let target = if aims { target } else { None };
+                    strikes && self.likes(fault, turn.step.action, target, memo)
                 }
                 Cost::Nothing | Cost::Timer => ends && Some(*turn) != ordinary,
             });

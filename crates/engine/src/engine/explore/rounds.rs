@@ -259,7 +259,7 @@ impl Rounds {
     }
 
     fn is_breadth_first(&self) -> Option<&Nearest> {
-        self.round.nearest.as_ref().filter(|_| self.question.limits.depth < u32::MAX)
+        if self.question.limits.depth < u32::MAX { self.round.nearest.as_ref() } else { None }
     }
 
     fn statistics(&self) -> Statistics {

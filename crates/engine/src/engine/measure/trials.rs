@@ -50,8 +50,10 @@ pub fn candidates(arena: &'static Arena) -> Vec<Candidate> {
 /// list is empty if `candidate` has changed settings, or if its arena measures no costs.
 pub fn comparable(candidate: &Candidate) -> Vec<Candidate> {
     let Candidate { entry, set } = candidate;
-    let costs = entry.arena.trials.costs.as_ref().filter(|_| set.is_empty());
-    let Some(costs) = costs else { return Vec::new() };
+    if !set.is_empty() {
+        return Vec::new();
+    }
+    let Some(costs) = &entry.arena.trials.costs else { return Vec::new() };
     let varies = entry.knobs.switches.iter().filter(|it| costs.varies.contains(&it.name));
     let others =
         varies.flat_map(|switch| switch.values[1..].iter().map(|value| vec![switch.at(value)]));

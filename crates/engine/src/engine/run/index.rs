@@ -312,7 +312,7 @@ impl Index {
         let news = if broke { Some(News::Broken) } else { News::of(record, &self.score, &score) };
         // Slowing a wire is notable, but the individual delays that follow are not.
         let is_routine = by == By::Director && record.moved.is_some();
-        let news = news.filter(|_| broke || !is_routine);
+        let news = if is_routine && !broke { None } else { news };
         self.fresh.push(step, record, by != By::Director, news.is_some());
         self.news.extend(news.map(|news| (step, news)));
         push_changed(&mut self.claims, step, &score.claims);

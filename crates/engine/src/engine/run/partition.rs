@@ -120,8 +120,10 @@ impl LinkChange {
 pub fn gesture(log: &[Entry], step: usize) -> Range<usize> {
     let kind = |entry: &Entry| {
         let is_scripted = matches!(entry.by, By::Rule(1..));
-        let change =
-            LinkChange::of(&Instruction::Do(entry.step.action)).filter(|_| !is_scripted)?;
+        if is_scripted {
+            return None;
+        }
+        let change = LinkChange::of(&Instruction::Do(entry.step.action))?;
         Some((change, entry.by))
     };
     let goes_on = |step: &usize| match log.get(step.wrapping_sub(2)).zip(log.get(step - 1)) {

@@ -9,7 +9,8 @@ impl Script {
     #[doc(hidden)]
     pub fn without_aftermath_of(mut self, written: &Script) -> Script {
         let mut played = self.play();
-        if let Some(halt) = played.error.as_ref().filter(|_| !written.task.parts.is_empty())
+        if let Some(halt) = &played.error
+            && !written.task.parts.is_empty()
             && self.moves[halt.number..].iter().all(|step| matches!(step.what, Move::Play(_)))
             && matches!(self.moves[halt.number].what, Move::Play(Until::Happens(_)))
         {

@@ -71,8 +71,10 @@ fn fingerprint(phrase: &mut Phrase<'_, '_>) -> Read {
     phrase.words.take();
     let text = phrase.words.peek_text();
     let is_hex = text.len() == 16 && text.bytes().all(|byte| byte.is_ascii_hexdigit());
-    let number = u64::from_str_radix(text, 16).ok().filter(|_| is_hex);
-    let number = number.ok_or_else(|| phrase.words.expected(Want::Fingerprint))?;
+    let number = match u64::from_str_radix(text, 16) {
+        Ok(number) if is_hex => number,
+        _ => return Err(phrase.words.expected(Want::Fingerprint)),
+    };
     phrase.words.take();
     Ok(Expectation::Fingerprint(number))
 }

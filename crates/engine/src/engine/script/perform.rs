@@ -116,7 +116,8 @@ pub fn judge(timeline: &Timeline) -> Vec<LawReport> {
         let broken_at = breaks.find(|(broken, _)| *broken == law).map(|(_, step)| *step);
         let verdict =
             if broken_at.is_some() && !law.is_of_the_end { Verdict::Broken } else { verdict };
-        LawReport { law, verdict, broken_at: broken_at.filter(|_| verdict == Verdict::Broken) }
+        let broken_at = if verdict == Verdict::Broken { broken_at } else { None };
+        LawReport { law, verdict, broken_at }
     };
     timeline.world().verdicts(timeline.is_over()).into_iter().map(report).collect()
 }

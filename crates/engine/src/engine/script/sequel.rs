@@ -31,7 +31,9 @@ pub(super) fn split(mut text: &str) -> Vec<RunText<'_>> {
         let (run, rest) = text.split_at(first_run_length(text));
         let (script, program) = program::split(run, first_line);
         let mut read = statements(script, first_line);
-        if let Some(then) = read.first_mut().filter(|_| !runs.is_empty()) {
+        if !runs.is_empty()
+            && let Some(then) = read.first_mut()
+        {
             then.drop_first_word();
         }
         runs.push(RunText { lines: read, program });

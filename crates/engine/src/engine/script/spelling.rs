@@ -169,9 +169,9 @@ fn is_number(text: &str) -> bool {
 fn time(word: &str) -> String {
     let at = word.find(|c: char| !matches!(c, '0'..='9' | '.' | '+' | '-')).unwrap_or(word.len());
     let (number, rest) = word.split_at(at);
-    match unit(rest).filter(|_| is_number(number)) {
-        Some(unit) => format!("{number}{unit}"),
-        None => word.into(),
+    match unit(rest) {
+        Some(unit) if is_number(number) => format!("{number}{unit}"),
+        _ => word.into(),
     }
 }
 

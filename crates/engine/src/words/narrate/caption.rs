@@ -59,11 +59,17 @@ pub fn caption(lang: Lang, run: &Timeline) -> Option<String> {
     let is_idle = is_own && deeds.is_empty() && !is_news;
     let (breach, obstacles) = matter::damage(lang, run, is_idle).unzip();
     let obstacles = joined(lang, &obstacles.unwrap_or_default());
-    if let Some(breach) = breach.as_ref().filter(|_| is_idle || is_own && !obstacles.is_empty()) {
+    if let Some(breach) = &breach
+        && (is_idle || is_own && !obstacles.is_empty())
+    {
         return Some(step.finished(&step.stuck(&obstacles, breach, &deeds)));
     }
-    let ignored = ignored_clause(lang, it(lang), record).filter(|_| record.rule != Some("ignore"));
-    let end = money.or(breach).or(ignored.filter(|_| deeds.is_empty()));
+    let ignored = if deeds.is_empty() && record.rule != Some("ignore") {
+        ignored_clause(lang, it(lang), record)
+    } else {
+        None
+    };
+    let end = money.or(breach).or(ignored);
     let with_end = |told: String| match &end {
         Some(end) if told.contains([':', '：']) => step.say("{}; {}", "{}；{}", &[&told, end]),
         Some(end) => labelled(lang, &told, end),

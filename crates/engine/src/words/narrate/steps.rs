@@ -162,9 +162,11 @@ fn effects_clause(lang: Lang, names: &[String], record: &StepRecord) -> Option<S
         let to = name(names, sent.at.to);
         send_clause(lang, &to, &sent.text, sent.means.as_ref(), answers)
     });
-    let crash = matches!(record.step.action, Action::Crash { .. });
-    let effects = sends.chain(timer_clauses(lang, record)).filter(|_| !crash);
-    let effects: Vec<String> = effects.chain(crash_clause(lang, names, record)).collect();
+    let mut effects = Vec::new();
+    if !matches!(record.step.action, Action::Crash { .. }) {
+        effects.extend(sends.chain(timer_clauses(lang, record)));
+    }
+    effects.extend(crash_clause(lang, names, record));
     (!effects.is_empty()).then(|| effects.join(Text::new(", and ", "，并").say(lang)))
 }
 

@@ -291,8 +291,8 @@ pub(crate) fn under(lang: Lang, survey: &SearchPlan, bounds: &Bounds) -> String 
             total
         }
     };
-    if let Some(victims) =
-        bounds.victims.as_ref().filter(|_| kinds.iter().any(|it| it.is_of_a_node()))
+    if let Some(victims) = &bounds.victims
+        && kinds.iter().any(|kind| kind.is_of_a_node())
     {
         let words = Text::new("only {} may fail", "出故障的节点仅限 {}");
         details.push(fill(words.say(lang), &[names(lang, survey, victims)]));

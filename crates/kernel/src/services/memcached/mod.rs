@@ -151,8 +151,10 @@ impl Open<'_> {
 
     fn lifetime_ms(&self, exptime: i32) -> u64 {
         let ms = u64::try_from(exptime).unwrap_or(0) * 1_000;
-        let now = self.deadlines.unix_ms().filter(|_| exptime > LONGEST_TIME_S);
-        ms.saturating_sub(now.unwrap_or(0))
+        match self.deadlines.unix_ms() {
+            Some(now) if exptime > LONGEST_TIME_S => ms.saturating_sub(now),
+            _ => ms,
+        }
     }
 
     fn get(&mut self, keys: &[Key], with_cas: bool) -> Reply {

@@ -331,7 +331,10 @@ fn take_bulk(rest: &mut &[u8], length: usize) -> Result<Option<Reply>, InvalidRe
 }
 
 fn take_array(rest: &mut &[u8], length: i64, depth: usize) -> Result<Option<Reply>, InvalidReply> {
-    let depth = depth.checked_sub(1).filter(|_| length >= 0).ok_or(InvalidReply)?;
+    if length < 0 {
+        return Err(InvalidReply);
+    }
+    let depth = depth.checked_sub(1).ok_or(InvalidReply)?;
     // No capacity reserved: an array may announce more items than will come.
     let mut items = Vec::new();
     for _ in 0..length {

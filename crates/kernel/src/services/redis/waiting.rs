@@ -84,15 +84,16 @@ impl<C: Clone + PartialEq> Waiting<C> {
             self.find_filled(keyspace, &mut filled);
             let Some(key) = filled.first() else { return served };
             let waits = |(_, request): &(C, Request)| keys(request).contains(key);
-            let nth = self.clients.iter().position(waits).filter(|_| keyspace.list(key).is_some());
-            let Some(nth) = nth else {
+            if let Some(nth) = self.clients.iter().position(waits)
+                && keyspace.list(key).is_some()
+            {
+                let (client, request) = self.clients.remove(nth);
+                let (reply, effects) = keyspace.perform(deadlines, &for_list(&request, key));
+                served.replies.push((client, reply));
+                served.effects.push(effects);
+            } else {
                 filled.remove(0);
-                continue;
-            };
-            let (client, request) = self.clients.remove(nth);
-            let (reply, effects) = keyspace.perform(deadlines, &for_list(&request, key));
-            served.replies.push((client, reply));
-            served.effects.push(effects);
+            }
         }
     }
 

@@ -165,7 +165,8 @@ impl State {
             Txn::Create { path, data, owner, with_stat } => {
                 self.create(path, data.clone(), *owner);
                 changes.push(Change::Created(path.clone()));
-                Done::Created(path.clone(), self.stat(path).filter(|_| *with_stat))
+                let stat = if *with_stat { self.stat(path) } else { None };
+                Done::Created(path.clone(), stat)
             }
             Txn::Delete(path) => {
                 self.delete(path);

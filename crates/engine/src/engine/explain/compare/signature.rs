@@ -100,10 +100,9 @@ impl Signature {
 
 impl Happened {
     fn of(event: &Event, names: &Vocabulary) -> Happened {
-        let said = |(key, number): &(&'static str, u64)| {
-            let node = u8::try_from(*number).ok().filter(|_| *key == "node");
-            let text = node.map(|node| names.name(crate::kernel::NodeId(node)));
-            (*key, text.unwrap_or_else(|| number.to_string()))
+        let said = |(key, number): &(&'static str, u64)| match u8::try_from(*number) {
+            Ok(node) if *key == "node" => (*key, names.name(crate::kernel::NodeId(node))),
+            _ => (*key, number.to_string()),
         };
         Happened { verb: event.verb.name, numbers: event.numbers.iter().map(said).collect() }
     }

@@ -100,7 +100,10 @@ impl Search {
     /// Starts to minimise `script`. Returns `None` if it cannot be played or does not break `law`.
     pub(super) fn of(script: &Script, law: Law, admits: RunFilter) -> Option<Search> {
         let played = script.play();
-        let found = breach(&played.timeline, law).filter(|_| played.error.is_none())?;
+        if played.error.is_some() {
+            return None;
+        }
+        let found = breach(&played.timeline, law)?;
         let most = patience(played.timeline.len());
         Some(Search {
             draft: draft(script),

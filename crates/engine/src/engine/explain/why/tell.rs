@@ -118,7 +118,10 @@ impl Teller<'_> {
             let node = self.node(step);
             let later = self.decisive.iter().copied().find(|other| *other > step);
             let later = later.filter(|other| node.is_some() && self.node(*other) == node);
-            let Some(later) = later.filter(|_| !self.decisive.contains(&step)) else { continue };
+            let Some(later) = later else { continue };
+            if self.decisive.contains(&step) {
+                continue;
+            }
             // If only their order at this node links the two steps, they could have happened in either order.
             let elsewhere = |of, tie| tie != Tie::Node || self.node(of) != node;
             let apart = !self.causes.past(&[later], elsewhere).contains(&step);

@@ -33,9 +33,10 @@ impl Packed {
         let (mut passed, mut longest) = (next.wait, Span::ZERO);
         for _ in 0..LONGEST_ROUND {
             world.perform(next.action, memo);
-            let Some(step) = world.ordinary_step().filter(|_| passes(&world, memo)) else {
+            let Some(step) = world.ordinary_step() else { return false };
+            if !passes(&world, memo) {
                 return false;
-            };
+            }
             next = step;
             world.elapse(next.wait, memo);
             passed = passed + next.wait;

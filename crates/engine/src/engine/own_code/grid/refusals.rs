@@ -21,7 +21,9 @@ pub fn is_foreign(setup: &Setup) -> bool {
 /// Returns a setup for each engine to search: the `fixed` one, the one that the file is written for, or else both.
 pub(super) fn engines(setup: Setup, fixed: &[String]) -> Vec<Setup> {
     let mut setups = super::varied(setup, &ENGINE, fixed);
-    if let Some(other) = setups.iter().position(is_foreign).filter(|_| setups.len() > 1) {
+    if setups.len() > 1
+        && let Some(other) = setups.iter().position(is_foreign)
+    {
         setups.remove(other);
     }
     setups

@@ -244,9 +244,10 @@ impl Task {
     }
 
     fn remember(&self, next: impl Fn() -> Next) {
-        let Some(key) = self.key().filter(|_| next().write().len() <= LONGEST_KNOWN) else {
+        let Some(key) = self.key() else { return };
+        if next().write().len() > LONGEST_KNOWN {
             return;
-        };
+        }
         KNOWN.with_borrow_mut(|known| {
             if known.len() >= MOST_KNOWN {
                 known.clear();
