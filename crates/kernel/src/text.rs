@@ -121,7 +121,8 @@ pub fn fill(sentence: &str, values: &[impl AsRef<str>]) -> String {
         let nth = place.parse().unwrap_or(next);
         filled.push_str(before);
         filled.push_str(values.get(nth).map_or("", AsRef::as_ref));
-        (rest, next) = (after, nth + 1);
+        rest = after;
+        next = nth + 1;
     }
     filled + rest
 }

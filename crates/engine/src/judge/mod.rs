@@ -85,7 +85,8 @@ impl Judge {
     pub fn answer(&self) -> Option<Answer> {
         let mut answer = self.survey.answer()?;
         if self.cannot_tell() {
-            (answer.outcome, answer.proved) = (Outcome::Unfinished(Why::OutsideBounds), None);
+            answer.outcome = Outcome::Unfinished(Why::OutsideBounds);
+            answer.proved = None;
         }
         Some(answer)
     }
@@ -239,8 +240,9 @@ fn each_fault_alone(broken: &Part, found: &Found) -> Vec<Part> {
     let alone = |fault| {
         let mut part = Part { purpose: Purpose::Alone(fault), ..broken.clone() };
         let Question { laws, bounds, .. } = &mut part.question;
-        (*laws, bounds.way, bounds.faults) =
-            (vec![found.laws[0]], Way::Timed { faults: 1 }, Faults::NONE.with(fault, 1));
+        *laws = vec![found.laws[0]];
+        bounds.way = Way::Timed { faults: 1 };
+        bounds.faults = Faults::NONE.with(fault, 1);
         part.limit_to_cheap();
         part
     };

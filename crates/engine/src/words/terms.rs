@@ -69,7 +69,8 @@ impl Vocabulary {
                 if let Some(length) = spelt(&text.as_bytes()[start..], form.as_bytes())
                     && start + length > end
                 {
-                    (end, longest) = (start + length, *term);
+                    end = start + length;
+                    longest = *term;
                 }
             }
             if let Some(term) = longest {

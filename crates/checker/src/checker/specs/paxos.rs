@@ -307,7 +307,8 @@ mod tests {
         let mut state = Paxos::new(2).initial_states().swap_remove(0);
         for (n, (complete, seen, read)) in histories.into_iter().enumerate() {
             let client = &mut state.clients[n];
-            (client.complete, client.read) = (complete, read);
+            client.complete = complete;
+            client.read = read;
             client.seen[1 - n] = seen;
         }
         state.is_linearizable([0, 0, 2, 2], 0)

@@ -50,22 +50,27 @@ impl AnyOrder {
         };
         if search.run_for(1) {
             if search.progress().distinct >= patience {
-                (self.turn, self.patience) = match self.turn {
-                    Turn::Near => (Turn::All, self.patience),
-                    Turn::All => (Turn::Near, self.patience * 4),
-                };
+                match self.turn {
+                    Turn::Near => self.turn = Turn::All,
+                    Turn::All => {
+                        self.turn = Turn::Near;
+                        self.patience *= 4;
+                    }
+                }
             }
             return true;
         }
         match (self.turn, outcome(search)) {
             // A law breaks, so let the breadth-first search find a shortest run.
             (Turn::All, Outcome::Broken(_)) if !self.near.is_over() => {
-                (self.turn, self.patience) = (Turn::Near, u64::MAX);
+                self.turn = Turn::Near;
+                self.patience = u64::MAX;
             }
             (Turn::Near, Outcome::Unfinished(Why::Memory | Why::States)) if !self.all.is_over() => {
                 // Reset the breadth-first search to free the memory of its worlds.
                 self.near = begin(self.near.model().clone(), &self.question, Turn::Near);
-                (self.turn, self.patience) = (Turn::All, u64::MAX);
+                self.turn = Turn::All;
+                self.patience = u64::MAX;
             }
             _ => return false,
         }

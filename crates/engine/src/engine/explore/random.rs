@@ -163,7 +163,8 @@ impl Temper {
                     .chain(effect.has_written.then_some(63))
                     .any(|it| self.targets >> it & 1 == 1)
                 {
-                    (target, aims_until) = (step.and_then(|it| node(it.action)), news_at + 3);
+                    target = step.and_then(|it| node(it.action));
+                    aims_until = news_at + 3;
                 }
             }
             let aims = route.length < aims_until && self.one_in(self.near_target);

@@ -123,7 +123,8 @@ impl Rounds {
 
     /// Limits the total work. Also restricts the search to one thread, so that it always stops at the same state.
     pub(super) fn limit_work(&mut self, most: u64) {
-        (self.most_work, self.question.threads) = (most, 1);
+        self.most_work = most;
+        self.question.threads = 1;
     }
 
     pub(super) fn go_on(&mut self) -> bool {
@@ -172,7 +173,8 @@ impl Rounds {
         let round = &mut self.round;
         let mut threads = 1;
         if round.effort > LARGE && self.question.threads > 1 {
-            (threads, effort) = (self.question.threads, effort * 8);
+            threads = self.question.threads;
+            effort *= 8;
             self.memos.resize_with(threads, || Memo::new(&round.task));
         }
         let spent = |memos: &[Memo]| memos.iter().map(|memo| memo.effort).sum::<u64>();

@@ -120,7 +120,8 @@ impl Sweep {
         }
         for walker in &mut self.walkers {
             self.shared.waiting().append(&mut walker.kept);
-            (walker.cut_off, walker.recent) = ([0; 2], Recent::new());
+            walker.cut_off = [0; 2];
+            walker.recent = Recent::new();
         }
         true
     }
@@ -169,7 +170,8 @@ impl Walker {
             let Some(route) = shared.waiting().pop() else { return false };
             let world = route.follow(task, memo);
             let fork = Fork { world, turns: vec![], ordinary: None, length: 0, without_choice: 0 };
-            (self.forks, self.route) = (vec![fork], route);
+            self.forks = vec![fork];
+            self.route = route;
             self.height = usize::from(self.visit(0, task, shared, memo));
         }
         true

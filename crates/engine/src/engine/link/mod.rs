@@ -110,8 +110,8 @@ pub fn stored(text: &str) -> Vec<u8> {
     let mut rest = text.as_bytes();
     let mut bytes = Vec::new();
     loop {
-        let block;
-        (block, rest) = rest.split_at(rest.len().min(usize::from(u16::MAX)));
+        let (block, after) = rest.split_at(rest.len().min(usize::from(u16::MAX)));
+        rest = after;
         let length = u16::try_from(block.len()).unwrap_or(u16::MAX);
         bytes.push(u8::from(rest.is_empty()));
         bytes.extend(length.to_le_bytes());

@@ -127,8 +127,10 @@ fn with_outages<'s>(lang: Lang, survey: &'s SearchPlan, mut row: Row<'s>) -> Row
             }
             _ => {
                 row.otherwise.insert(0, row.as_clause(lang));
-                (row.law, row.shown_by) = (finding.part.question.laws[0], Some(finding));
-                (row.standing, row.faults) = (standing, say("by {}", "{}"));
+                row.law = finding.part.question.laws[0];
+                row.shown_by = Some(finding);
+                row.standing = standing;
+                row.faults = say("by {}", "{}");
             }
         }
     }

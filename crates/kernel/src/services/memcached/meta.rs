@@ -72,7 +72,10 @@ impl Open<'_> {
         {
             self.put(key, content.value, content.client_flags);
             let item = self.cache.items.get_mut(key);
-            item.into_iter().for_each(|item| (item.stale, item.token_sent) = (true, token_sent));
+            if let Some(item) = item {
+                item.stale = true;
+                item.token_sent = token_sent;
+            }
             return Reply::HD;
         }
         match self.cas(key, &content, cas) {
@@ -89,7 +92,8 @@ impl Open<'_> {
             None => return Reply::Nf,
             Some(item) if if_cas.is_some_and(|cas| cas != item.cas) => return Reply::Ex,
             Some(item) if flags.contains(&Flag::Invalidate) => {
-                (item.stale, item.token_sent) = (true, false);
+                item.stale = true;
+                item.token_sent = false;
                 self.renumber(key);
                 let exptime = flags.iter().find_map(Flag::exptime);
                 exptime.into_iter().for_each(|exptime| self.expire_in(key, exptime));

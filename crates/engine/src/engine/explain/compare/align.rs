@@ -60,7 +60,8 @@ fn best(
         let score = likeness(at, to);
         if score > 0 && here == score + reach[(at + 1) * width + to + 1] {
             pairs.push((at, to));
-            (at, to) = (at + 1, to + 1);
+            at += 1;
+            to += 1;
         } else if here == reach[(at + 1) * width + to] {
             at += 1;
         } else {

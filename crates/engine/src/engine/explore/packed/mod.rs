@@ -162,7 +162,8 @@ impl Packed {
         self.posts.clone_from(&other.posts);
         self.cuts.clone_from(&other.cuts);
         self.open.clone_from(&other.open);
-        (self.flags, self.budget) = (other.flags, other.budget);
+        self.flags = other.flags;
+        self.budget = other.budget;
     }
 
     pub(super) fn bytes(&self) -> usize {

@@ -46,7 +46,8 @@ impl Packed {
             post.remaining = post.remaining.minus(by);
             if post.is_dated {
                 let older = memo.older_message(post.number, by);
-                (post.number, post.hash) = (older.number, older.hash);
+                post.number = older.number;
+                post.hash = older.hash;
             }
         }
         if self.flags & DATED != 0 {

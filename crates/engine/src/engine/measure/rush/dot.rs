@@ -160,7 +160,8 @@ impl<'a> Answers<'a> {
             };
             match self.payments.iter_mut().find(|known| known.id == id) {
                 Some(known) if known.settlement != settlement => {
-                    (known.settlement, known.since) = (settlement, now);
+                    known.settlement = settlement;
+                    known.since = now;
                 }
                 None if settlement != Settlement::NotSubmitted => {
                     let made = self

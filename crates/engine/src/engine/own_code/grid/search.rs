@@ -197,7 +197,8 @@ impl Search {
                 known.append(&mut new);
             }
             (known, verdict) if verdict.rank() > known.rank() => {
-                (*known, self.shown) = (verdict, after)
+                *known = verdict;
+                self.shown = after;
             }
             _ => {}
         }

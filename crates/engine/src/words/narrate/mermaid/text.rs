@@ -19,7 +19,8 @@ pub(super) fn wrapped(text: &str, columns: usize) -> String {
     for word in text.split_inclusive([' ', '，', '：', '；', '、']) {
         let width: usize = word.chars().map(|letter| 1 + usize::from(letter >= '\u{2e80}')).sum();
         if column > 0 && column + width > columns {
-            (label, column) = (format!("{}<br/>", label.trim_end()), 0);
+            label = format!("{}<br/>", label.trim_end());
+            column = 0;
         }
         column += width;
         for letter in word.chars() {
