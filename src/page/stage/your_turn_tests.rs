@@ -5,7 +5,7 @@ use faultline_tiers::sweep;
 use super::tests::{DESKTOP, PHONE, props};
 use super::*;
 use crate::engine::Instruction;
-use crate::engine::news::is_fault;
+use crate::engine::news::is_fault_or_repair;
 use crate::kernel::{Action, NodeId, Span};
 use crate::lessons::{self, LessonState, Side, TryReport, chapters};
 use crate::page::saved::{restore, save};
@@ -91,7 +91,7 @@ fn the_learner_makes_the_fault_in_every_lesson_whose_damage_needs_one() {
         let mut faultless = crate::page::playground::begun_again(run);
         lecture.lesson().script.task.cure.is_some()
             && tasks(id).is_empty()
-            && run.branch().log().iter().any(|entry| is_fault(entry.step.action))
+            && run.branch().log().iter().any(|entry| is_fault_or_repair(entry.step.action))
             && faultless.play_out_within(run.len()).is_none()
             && !faultless.is_unsettled()
     };

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::class::Both;
 use super::exercise::Work;
 use crate::engine::fix::same_run;
-use crate::engine::news::is_fault;
+use crate::engine::news::is_fault_or_repair;
 use crate::engine::script::Fix;
 use crate::engine::script::fix_it::Expected;
 use crate::engine::{Move, Script, Timeline, Until, interference};
@@ -93,7 +93,7 @@ fn read_moves(start: &Timeline, text: &str) -> Option<Vec<Move>> {
 fn name_faults(run: &Timeline) -> Both {
     let mut faults: Vec<Both> = interference::list(run, run.position())
         .iter()
-        .filter(|gesture| gesture.action().is_some_and(is_fault) && !gesture.is_repair())
+        .filter(|gesture| gesture.action().is_some_and(is_fault_or_repair) && !gesture.is_repair())
         .map(|fault| Both::of(|lang| narrate::interference(lang, run, fault)))
         .collect();
     faults.sort_by(|one, other| one.en.cmp(&other.en));

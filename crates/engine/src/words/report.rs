@@ -9,7 +9,8 @@ use super::narrate::{
 use super::text::{self, fill};
 use super::{Lang, Text, say};
 use crate::engine::Timeline;
-use crate::kernel::{Action, Fate, Span};
+use crate::engine::news::is_fault_or_repair;
+use crate::kernel::{Fate, Span};
 use crate::ledger::{Law, Verdict};
 
 /// The most steps that a report lists. For a longer run, it lists only the first and the last steps.
@@ -93,7 +94,7 @@ fn steps_that_matter(timeline: &Timeline) -> Vec<usize> {
     let events = index.events_between(1, here);
     let told = events.iter().map(|(step, _)| *step as usize);
     let log = timeline.branch().log().iter().take(here);
-    let faults = (1..).zip(log).filter(|(_, entry)| is_fault(&entry.step.action));
+    let faults = (1..).zip(log).filter(|(_, entry)| is_fault_or_repair(entry.step.action));
     let faults = faults.map(|(step, _)| step);
     let lost = index.messages().iter().filter_map(|message| message.ended);
     let lost = lost.filter(|(_, fate)| *fate != Fate::Handled).map(|(step, _)| step as usize);
@@ -102,13 +103,6 @@ fn steps_that_matter(timeline: &Timeline) -> Vec<usize> {
         matters[step] = true;
     }
     (0..=here).filter(|step| matters[*step]).collect()
-}
-
-fn is_fault(action: &Action) -> bool {
-    !matches!(
-        action,
-        Action::Elapse | Action::Deliver(_) | Action::Fire { .. } | Action::Command(_)
-    )
 }
 
 fn story(lang: Lang, timeline: &Timeline) -> Vec<String> {
@@ -206,6 +200,7 @@ mod tests {
     use super::*;
     use crate::catalog::{self, Setup};
     use crate::engine::{Instruction, Rule, Trigger, Until};
+    use crate::kernel::Action;
 
     fn run() -> Timeline {
         let mut setup = Setup::of(catalog::find("lock", "none").expect("it is in the catalog"));

@@ -107,25 +107,22 @@ pub fn remarks(lang: Lang, account: &Account) -> Vec<String> {
 fn connective(lang: Lang, timeline: &Timeline, before: Option<&Link>, link: &Link) -> String {
     let Some(before) = before else { return String::new() };
     let goes_on = link.after.contains(&before.step);
-    let fault = link.after.iter().rev().find(|step| is_fault(timeline, **step));
+    let fault = link.after.iter().rev().find(|step| is_disturbed(timeline, **step));
     match (goes_on, fault) {
         (true, Some(fault)) if *fault == before.step => say(lang, "Because of that", "因此", &[]),
         (true, _) => String::new(),
-        (false, Some(fault)) if !is_fault(timeline, link.step) => {
+        (false, Some(fault)) if !is_disturbed(timeline, link.step) => {
             say(lang, "Because of step {}", "由于第 {} 步", &[&fault.to_string()])
         }
         (false, _) => say(lang, "Meanwhile", "与此同时", &[]),
     }
 }
 
-fn is_fault(timeline: &Timeline, step: u32) -> bool {
+/// Tells whether `step` is a fault or a repair, loses a message, or is cut short by a crash.
+fn is_disturbed(timeline: &Timeline, step: u32) -> bool {
     timeline.record(step as usize).is_some_and(|record| {
         let lost = record.arrived.as_ref().is_some_and(|arrived| arrived.fate != Fate::Handled);
-        let natural = matches!(
-            record.step.action,
-            Action::Elapse | Action::Deliver(_) | Action::Fire { .. } | Action::Command(_)
-        );
-        lost || !natural || record.crashed_mid_step().is_some()
+        lost || news::is_fault_or_repair(record.step.action) || record.crashed_mid_step().is_some()
     })
 }
 
@@ -135,7 +132,7 @@ fn is_replaceable(timeline: &Timeline, account: &Account, step: u32) -> bool {
     let entry = &timeline.branch().log()[step as usize - 1];
     let action = entry.step.action;
     entry.by != By::Director
-        && news::is_fault(action)
+        && news::is_fault_or_repair(action)
         && !Instruction::Do(action).is_harmless()
         && !account.spare.contains(&step)
 }
@@ -200,7 +197,7 @@ fn note(lang: Lang, timeline: &Timeline, account: &Account, link: &Link) -> Stri
             sentences.join(Text::new(" ", "").say(lang))
         }
         Part::Needed if !account.thorough => String::new(),
-        Part::Needed if !is_fault(timeline, link.step) => String::new(),
+        Part::Needed if !is_disturbed(timeline, link.step) => String::new(),
         Part::Needed => say(
             lang,
             "Without this, the law is not broken.",

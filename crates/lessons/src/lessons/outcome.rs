@@ -3,7 +3,7 @@
 use super::LessonState;
 use super::rehearsal::Rehearsal;
 use crate::engine::Timeline;
-use crate::engine::news::is_fault;
+use crate::engine::news::is_fault_or_repair;
 use crate::engine::script::{Change, Script, Vocabulary, judge};
 use crate::ledger::{Account, Books, Cents, Law, Verdict};
 use crate::words::narrate::{self, account_name, news_of_run};
@@ -83,7 +83,7 @@ impl LessonState {
     #[doc(hidden)]
     pub fn ends_under_faults(&self) -> bool {
         self.rehearsals.last().is_some_and(|run| {
-            run.timeline().branch().log().iter().any(|entry| is_fault(entry.step.action))
+            run.timeline().branch().log().iter().any(|entry| is_fault_or_repair(entry.step.action))
         })
     }
 

@@ -2,7 +2,7 @@
 
 use std::mem::discriminant;
 
-use crate::engine::news::is_fault;
+use crate::engine::news::is_fault_or_repair;
 use crate::engine::script::{Halt, Performance};
 use crate::engine::{Entry, Instruction, Timeline, Until};
 use crate::kernel::{Action, NodeId};
@@ -72,8 +72,9 @@ impl Rehearsal {
         let log = &self.timeline.branch().log()[..judged.saturating_sub(1)];
         let actions = || log.iter().map(|entry| entry.step.action);
         let request = actions().position(|action| matches!(action, Action::Command(_)));
-        let fault = actions()
-            .rposition(|action| is_fault(action) && !Instruction::Do(action).is_harmless());
+        let fault = actions().rposition(|action| {
+            is_fault_or_repair(action) && !Instruction::Do(action).is_harmless()
+        });
         request.max(fault).map_or(0, |at| at + 1)
     }
 

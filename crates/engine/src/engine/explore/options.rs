@@ -8,7 +8,7 @@
 
 use super::moment::{has_fault_to_end, is_held};
 use super::{Bounds, Fault};
-use crate::engine::run::news::is_fault;
+use crate::engine::run::news::is_fault_or_repair;
 use crate::engine::timeline::Timeline;
 use crate::kernel::{Action, Rng, Span, Step};
 use crate::ledger::{Law, Settlement};
@@ -92,7 +92,10 @@ pub(super) fn keeps_deadline(run: &Timeline, law: Law, breach: usize, deadline: 
     }
     let is_in_time = |step, action| match action {
         Action::Delay(_, by) if !is_held(by) => time(step) + by < deadline,
-        _ => time(step) < deadline || !(is_fault(action) || run.index().crashed_in(step).is_some()),
+        _ => {
+            time(step) < deadline
+                || !(is_fault_or_repair(action) || run.index().crashed_in(step).is_some())
+        }
     };
     let last = (0..=run.len()).rfind(|step| time(*step) < deadline).unwrap_or(0);
     (1..).zip(run.branch().log()).all(|(step, entry)| is_in_time(step, entry.step.action))

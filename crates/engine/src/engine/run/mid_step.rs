@@ -1,7 +1,7 @@
 //! Crashes in the middle of a step. `crash NODE sending N` and `crash NODE saving` only arm a crash, which strikes in a
 //! later step or never.
 
-use super::news::is_fault;
+use super::news::is_fault_or_repair;
 use super::timeline::Timeline;
 use crate::kernel::{Action, NodeId};
 
@@ -11,7 +11,7 @@ impl Timeline {
     #[doc(hidden)]
     pub fn crash_points(&self, step: usize) -> Vec<u16> {
         match self.record(step) {
-            Some(record) if !is_fault(record.step.action) => {
+            Some(record) if !is_fault_or_repair(record.step.action) => {
                 let writes = record.forced || record.changes.iter().any(|change| change.on_disk);
                 let mut points = Vec::from_iter(u16::from(!writes)..record.sent.len() as u16);
                 if writes && !record.sent.is_empty() && self.saves_after_sending(step) {

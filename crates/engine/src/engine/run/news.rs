@@ -40,7 +40,7 @@ impl News {
             || !shown(before).eq(shown(after))
         {
             Some(News::Money)
-        } else if is_fault(record.step.action) || record.crashed_mid_step().is_some() {
+        } else if is_fault_or_repair(record.step.action) || record.crashed_mid_step().is_some() {
             Some(News::Fault)
         } else {
             (says(&REASONS) || !has_the_same(before, after)).then_some(News::State)
@@ -48,7 +48,8 @@ impl News {
     }
 }
 
-pub fn is_fault(action: Action) -> bool {
+/// Tells whether `action` begins or ends a fault: true of a crash or a cut, but also of a restart or a heal.
+pub fn is_fault_or_repair(action: Action) -> bool {
     use Action::{Command, Deliver, Elapse, Fire};
     !matches!(action, Elapse | Deliver(_) | Fire { .. } | Command(_))
 }

@@ -1,7 +1,7 @@
 //! A page's `try`: the step that the learner makes by hand.
 
 use super::LessonState;
-use crate::engine::news::is_fault;
+use crate::engine::news::is_fault_or_repair;
 use crate::engine::script::TryKind;
 use crate::engine::{By, Entry, Instruction};
 use crate::kernel::{Action, NodeId, Span};
@@ -9,7 +9,7 @@ use crate::words::Lang;
 
 /// Tells whether a step begins a fault.
 pub(super) fn does_harm(entry: &Entry) -> bool {
-    is_fault(entry.step.action) && !Instruction::Do(entry.step.action).is_harmless()
+    is_fault_or_repair(entry.step.action) && !Instruction::Do(entry.step.action).is_harmless()
 }
 
 fn length(action: Action, lasts: Option<Span>) -> Span {
