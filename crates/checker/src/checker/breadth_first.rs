@@ -237,7 +237,7 @@ impl Admitted {
     ) {
         for (n, part) in (0u32..).zip(parts) {
             let candidates = &part.by_shard[shard];
-            Table::fetch(candidates.iter().map(|&(fingerprint, _)| (&*seen, fingerprint)));
+            Table::prefetch(candidates.iter().map(|&(fingerprint, _)| (&*seen, fingerprint)));
             for &(fingerprint, place) in candidates {
                 if seen.put(fingerprint, ()).is_none() {
                     self.places.push((n, place));

@@ -172,7 +172,7 @@ impl<M: Model> SleepSets<M> {
                 if cx.judge.judge(cx.model, &state, path) && cx.stop_at_break {
                     return Some(End::Cut(Why::AnotherIsBroken));
                 }
-                self.wait(cx.model, Visit { number, state, asleep, woken: None });
+                self.enqueue(cx.model, Visit { number, state, asleep, woken: None });
             }
         }
         None
@@ -190,10 +190,10 @@ impl<M: Model> SleepSets<M> {
         *sleeping = still;
         self.asleep_bytes += bytes_of::<M>(sleeping);
         let asleep = sleeping.clone();
-        self.wait(model, Visit { number, state, asleep, woken: Some(woken) });
+        self.enqueue(model, Visit { number, state, asleep, woken: Some(woken) });
     }
 
-    fn wait(&mut self, model: &M, visit: Visit<M>) {
+    fn enqueue(&mut self, model: &M, visit: Visit<M>) {
         self.waiting.add(visit.bytes(model));
         self.next.push_back(visit);
     }

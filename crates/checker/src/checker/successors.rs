@@ -107,7 +107,7 @@ impl<M: Model> Part<M> {
     /// Looks up the fresh successors and keeps those that were not seen.
     pub(super) fn keep_unseen(&mut self, seen: &[Table<()>]) {
         if !seen.is_empty() {
-            Table::fetch(self.fingerprints.iter().map(|&one| (&seen[shard(one)], one)));
+            Table::prefetch(self.fingerprints.iter().map(|&one| (&seen[shard(one)], one)));
         }
         for (candidate, fingerprint) in self.fresh.drain(..).zip(self.fingerprints.drain(..)) {
             let shard = shard(fingerprint);

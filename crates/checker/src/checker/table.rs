@@ -27,7 +27,7 @@ pub(super) struct Table<V> {
 }
 
 /// A line, and a slot in it.
-type Place = (usize, usize);
+type Slot = (usize, usize);
 
 impl<V: Copy + Default> Table<V> {
     pub(super) fn new() -> Table<V> {
@@ -49,7 +49,7 @@ impl<V: Copy + Default> Table<V> {
 
     /// Prefetches the lines of some fingerprints, so that their cache misses overlap. The values read
     /// are useless, but must be used or the compiler drops the reads.
-    pub(super) fn fetch<'a>(wanted: impl Iterator<Item = (&'a Table<V>, u128)>)
+    pub(super) fn prefetch<'a>(wanted: impl Iterator<Item = (&'a Table<V>, u128)>)
     where
         V: 'a,
     {
@@ -86,7 +86,7 @@ impl<V: Copy + Default> Table<V> {
     }
 
     /// Returns `Ok` with the slot that holds `key`, or `Err` with the free slot where it belongs.
-    fn find(&self, key: u128) -> Result<Place, Place> {
+    fn find(&self, key: u128) -> Result<Slot, Slot> {
         let mut line = self.first(key);
         loop {
             for (place, &found) in self.lines[line].0.iter().enumerate() {
@@ -101,7 +101,7 @@ impl<V: Copy + Default> Table<V> {
         }
     }
 
-    fn fill(&mut self, (line, place): Place, key: u128, value: V) {
+    fn fill(&mut self, (line, place): Slot, key: u128, value: V) {
         self.lines[line].0[place] = key;
         self.values[line][place] = value;
         self.len += 1;

@@ -28,7 +28,7 @@ mod sources;
 pub use history::{History, Operation, OperationId, Outcome};
 pub use model::Model;
 pub use search::Task;
-use search::{Search, Stopped};
+use search::{OrderSearch, Stopped};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
@@ -130,7 +130,7 @@ impl<K: Clone + Ord, M: Model> Check<'_, K, M> {
         tasks.reverse();
         match self.model.order(&tasks) {
             Some(order) => Ok(order),
-            None => Search::of(self.model, &tasks).run(self.go_on),
+            None => OrderSearch::of(self.model, &tasks).run(self.go_on),
         }
     }
 

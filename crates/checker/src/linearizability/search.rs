@@ -85,7 +85,7 @@ impl Choice {
     }
 }
 
-pub(super) struct Search<'s, M: Model> {
+pub(super) struct OrderSearch<'s, M: Model> {
     model: &'s M,
     anything: M::State,
     /// The operations to place, sorted by `due`.
@@ -107,7 +107,7 @@ pub(super) struct Search<'s, M: Model> {
     open_from: usize,
 }
 
-impl<'s, M: Model> Search<'s, M> {
+impl<'s, M: Model> OrderSearch<'s, M> {
     pub(super) fn of(model: &'s M, tasks: &'s [Task<'s, M>]) -> Self {
         let anything = model.anything();
         let mut known = HashMap::new();
@@ -119,7 +119,7 @@ impl<'s, M: Model> Search<'s, M> {
             !one.only_reads(model) && one.before(model, &anything).as_ref() == Some(&anything)
         };
         let all_done = tasks.iter().all(|one| one.output.is_some());
-        Search {
+        OrderSearch {
             model,
             tasks,
             kinds: tasks.iter().map(kind).collect(),
@@ -269,8 +269,8 @@ impl<'s, M: Model> Search<'s, M> {
             }
         }
         ones.sort_unstable_by_key(|&one| (self.tasks[one].output.is_none(), one));
-        let mut met = HashSet::new();
-        ones.retain(|&one| met.insert((self.kinds[one], self.can_hide(one, horizon))));
+        let mut distinct = HashSet::new();
+        ones.retain(|&one| distinct.insert((self.kinds[one], self.can_hide(one, horizon))));
         let mut choices: Vec<Choice> = ones.into_iter().rev().map(Choice::Place).collect();
         let can_hide =
             |one: &Task<'_, M>| one.output.is_none() || !is_free && self.can_hide(urgent, horizon);

@@ -108,8 +108,7 @@ impl Worlds<'_> {
     fn with(&self, settings: &[(&str, &str)]) -> Option<Setup> {
         let mut setup = self.from.setup().clone();
         for (name, value) in settings {
-            let is_chosen = self.chosen.has(self.from.setup(), name);
-            if is_chosen {
+            if self.chosen.has(self.from.setup(), name) {
                 return None;
             }
             setup.settings.set(name, value).ok()?;

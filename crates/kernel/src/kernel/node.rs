@@ -206,7 +206,7 @@ impl<M, D: Clone + Dated, T: Ord> Node<M, D, T> {
     /// Tells whether this node has the same memory and disk as `other`. The disks are not compared if clock drift keeps
     /// changing this node's disk.
     #[doc(hidden)]
-    pub fn knows_the_same(&self, other: &Self) -> bool
+    pub fn has_same_memory_and_disk(&self, other: &Self) -> bool
     where
         M: PartialEq,
         D: PartialEq,

@@ -128,7 +128,7 @@ pub enum TimerChange {
 
 /// The effects of one step of a node. Messages and events are in the order in which they were emitted.
 #[derive(Debug)]
-pub(super) struct Effects<P: Protocol> {
+pub(super) struct StepEffects<P: Protocol> {
     pub(super) sends: Vec<(NodeId, P::Message)>,
     pub(super) timers: LiteMap<P::Timer, TimerChange>,
     pub(super) events: Vec<P::Event>,
@@ -136,10 +136,10 @@ pub(super) struct Effects<P: Protocol> {
     pub(super) read: Mutex<Vec<P::Timer>>,
 }
 
-impl<P: Protocol> Default for Effects<P> {
+impl<P: Protocol> Default for StepEffects<P> {
     fn default() -> Self {
         let read = Mutex::default();
-        Effects { sends: Vec::new(), timers: LiteMap::new(), events: Vec::new(), read }
+        StepEffects { sends: Vec::new(), timers: LiteMap::new(), events: Vec::new(), read }
     }
 }
 
@@ -149,7 +149,7 @@ pub struct Context<'a, P: Protocol> {
     pub(super) disk: &'a mut Disk<P::Disk>,
     pub(super) timers: &'a mut Timers<P::Timer>,
     pub(super) rng: &'a mut Rng,
-    pub(super) effects: Effects<P>,
+    pub(super) effects: StepEffects<P>,
     pub(super) mid_step: MidStep<P::Disk>,
 }
 

@@ -1,10 +1,10 @@
 //! The world: a value that changes in one place, [`World::apply`].
 
-mod may;
-mod rest;
+mod preconditions;
+mod quiescence;
 
 #[doc(hidden)]
-pub use rest::LONGEST_ROUND;
+pub use quiescence::LONGEST_ROUND;
 
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -15,7 +15,7 @@ use super::mid_step::MidStep;
 use super::network::{Flight, InFlight, Network};
 use super::node::{Clock, Disk, Life, Node, NodeId, Process, Timers};
 use super::outcome::{Fate, Outcome, Sent};
-use super::protocol::{Context, Effects, Input, Protocol, Rule};
+use super::protocol::{Context, Input, Protocol, Rule, StepEffects};
 use super::rng::Rng;
 use super::size::row;
 use super::time::{Rate, Span};
@@ -381,7 +381,7 @@ impl<P: Protocol> World<P> {
             disk: &mut node.disk,
             timers,
             rng,
-            effects: Effects::default(),
+            effects: StepEffects::default(),
             mid_step: MidStep::new(*crashes_after),
         };
         let rule = protocol.handle(memory, input, &mut cx);
@@ -396,7 +396,7 @@ impl<P: Protocol> World<P> {
             effects.timers.clear();
             outcome.unsent = effects.sends.split_off(crash.sends);
         }
-        self.put_into_effect(id, effects, &mut outcome, rng);
+        self.apply_effects(id, effects, &mut outcome, rng);
         outcome
     }
 
@@ -411,21 +411,21 @@ impl<P: Protocol> World<P> {
             disk: &mut node.disk,
             timers: &mut timers,
             rng,
-            effects: Effects::default(),
+            effects: StepEffects::default(),
             mid_step: MidStep::new(None),
         };
         let memory = protocol.boot(&mut cx);
         let effects = cx.effects;
         node.life = Life::Up(Process { memory, timers, crashes_after: None });
         outcome.rule = Some(Rule("boot"));
-        self.put_into_effect(id, effects, &mut outcome, rng);
+        self.apply_effects(id, effects, &mut outcome, rng);
         outcome
     }
 
-    fn put_into_effect(
+    fn apply_effects(
         &mut self,
         from: NodeId,
-        effects: Effects<P>,
+        effects: StepEffects<P>,
         outcome: &mut Outcome<P>,
         rng: &mut Rng,
     ) {

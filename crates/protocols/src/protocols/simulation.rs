@@ -524,8 +524,9 @@ fn record(world: &World, step: &Step, outcome: Outcome<System>) -> StepRecord {
             // Skip the comparison if only a replica's timers changed, as on a heartbeat. Its glance shows no timers,
             // and is expensive because it contains the whole log.
             let is_replica = world.protocol().members[id.index()].role == Role::Replica;
-            let after =
-                world.node(id).filter(|after| !(is_replica && after.knows_the_same(&before)));
+            let after = world
+                .node(id)
+                .filter(|after| !(is_replica && after.has_same_memory_and_disk(&before)));
             let mut changes =
                 after.map_or_else(Vec::new, |after| changes(glance(&before), glance(after)));
             if let Some(lost_write) = lost_write {

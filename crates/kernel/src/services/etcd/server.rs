@@ -43,7 +43,7 @@ pub struct Watching {
     pub from: Revision,
 }
 
-type Outbox = Vec<(ClientId, ToClient)>;
+type ClientMessages = Vec<(ClientId, ToClient)>;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
@@ -80,7 +80,7 @@ impl Server {
         number: u32,
         request: &Request,
         deadlines: &mut dyn Deadlines,
-    ) -> Outbox {
+    ) -> ClientMessages {
         let before = self.state.revision();
         let answer = match request {
             Request::Op(op) => self.state.apply(&Proposal::Op(op.clone())),
@@ -95,15 +95,15 @@ impl Server {
                 return Vec::new();
             }
         };
-        let mut out = self.tell(before);
+        let mut out = self.watch_notifications(before);
         out.push((client, ToClient::Reply(number, self.header(), answer)));
         out
     }
 
-    pub fn expire(&mut self, lease: LeaseId, deadlines: &mut dyn Deadlines) -> Outbox {
+    pub fn expire(&mut self, lease: LeaseId, deadlines: &mut dyn Deadlines) -> ClientMessages {
         let before = self.state.revision();
         match self.revoke(lease, deadlines) {
-            Ok(_) => self.tell(before),
+            Ok(_) => self.watch_notifications(before),
             Err(_) => Vec::new(),
         }
     }
@@ -145,7 +145,7 @@ impl Server {
         number: u32,
         keys: &Keys,
         from: Option<Revision>,
-    ) -> Outbox {
+    ) -> ClientMessages {
         let next = self.state.revision().next();
         let from = from.unwrap_or(next);
         let watching = Watching { keys: keys.clone(), from };
@@ -157,7 +157,7 @@ impl Server {
     }
 
     /// Returns the messages that notify every watcher of the events after revision `since`.
-    fn tell(&self, since: Revision) -> Outbox {
+    fn watch_notifications(&self, since: Revision) -> ClientMessages {
         let watches = self.watches.iter();
         watches
             .filter_map(|(watch, watching)| self.events(*watch, watching, since.next()))

@@ -135,7 +135,7 @@ impl State {
                     lease: *lease,
                 };
                 self.keys.insert(key.clone(), pair.clone());
-                self.happens(Event::Put(pair));
+                self.record(Event::Put(pair));
                 Done::Put
             }
             Op::Delete(keys) => {
@@ -150,13 +150,13 @@ impl State {
         let mut deleted = 0;
         for key in keys {
             self.keys.remove(&key);
-            self.happens(Event::Delete { key, mod_revision: at });
+            self.record(Event::Delete { key, mod_revision: at });
             deleted += 1;
         }
         deleted
     }
 
-    fn happens(&mut self, event: Event) {
+    fn record(&mut self, event: Event) {
         self.revision = event.revision();
         self.history.push(event);
     }

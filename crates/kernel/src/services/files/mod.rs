@@ -25,20 +25,20 @@
 
 mod cache;
 mod call;
+mod descriptors;
+mod directories;
 mod errno;
-mod names;
-mod opened;
 mod path;
 
 pub use cache::AttributeCache;
 pub use call::{Access, Answer, Call, Done, Flags, Stat};
+pub use descriptors::{Fd, Process};
 pub use errno::Errno;
-pub use opened::{Fd, Process};
 pub use path::Path;
 
 use litemap::LiteMap;
 
-use opened::Opened;
+use descriptors::Opened;
 
 /// The number of a file or directory. It may be reused once that is deleted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -58,12 +58,12 @@ pub trait Ages {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct FileSystem {
-    nodes: LiteMap<Inode, Node>,
+    nodes: LiteMap<Inode, InodeData>,
     opened: LiteMap<(Process, Fd), Opened>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-enum Node {
+enum InodeData {
     File {
         data: Vec<u8>,
         /// The number of hard links to the file.
@@ -81,7 +81,7 @@ const ROOT: Inode = Inode(1);
 impl Default for FileSystem {
     fn default() -> Self {
         let mut nodes = LiteMap::new();
-        nodes.insert(ROOT, Node::Directory { entries: LiteMap::new(), linked: true });
+        nodes.insert(ROOT, InodeData::Directory { entries: LiteMap::new(), linked: true });
         FileSystem { nodes, opened: LiteMap::new() }
     }
 }
@@ -104,7 +104,7 @@ impl FileSystem {
             Call::Rmdir(path) => self.rmdir(ages, path),
             Call::Touch(path) => {
                 let inode = self.find(path)?;
-                if matches!(self.nodes.get(&inode), Some(Node::File { .. })) {
+                if matches!(self.nodes.get(&inode), Some(InodeData::File { .. })) {
                     ages.restart(inode);
                 }
                 Ok(Done::Nothing)
@@ -125,19 +125,21 @@ impl FileSystem {
     /// Returns the name, inode, link count and content of each file in the root directory, for display.
     pub fn iter(&self) -> impl Iterator<Item = (&str, Inode, u32, &[u8])> {
         let entries = match self.nodes.get(&ROOT) {
-            Some(Node::Directory { entries, .. }) => Some(entries),
+            Some(InodeData::Directory { entries, .. }) => Some(entries),
             _ => None,
         };
         let named = entries.into_iter().flat_map(|entries| entries.iter());
         named.filter_map(|(name, inode)| match self.nodes.get(inode)? {
-            Node::File { data, links } => Some((name.as_str(), *inode, *links, data.as_slice())),
-            Node::Directory { .. } => None,
+            InodeData::File { data, links } => {
+                Some((name.as_str(), *inode, *links, data.as_slice()))
+            }
+            InodeData::Directory { .. } => None,
         })
     }
 
     fn stat(&self, ages: &dyn Ages, inode: Inode) -> Stat {
         match self.nodes.get(&inode) {
-            Some(Node::File { data, links }) => Stat::File {
+            Some(InodeData::File { data, links }) => Stat::File {
                 inode,
                 size: data.len() as u64,
                 links: *links,
@@ -160,8 +162,8 @@ impl FileSystem {
     /// Frees `inode` if it has no links and no process has it open.
     fn reap(&mut self, ages: &mut dyn Ages, inode: Inode) {
         let named = match self.nodes.get(&inode) {
-            Some(Node::File { links, .. }) => *links > 0,
-            Some(Node::Directory { linked, .. }) => *linked,
+            Some(InodeData::File { links, .. }) => *links > 0,
+            Some(InodeData::Directory { linked, .. }) => *linked,
             None => return,
         };
         if !named && self.opened.values().all(|opened| opened.inode != inode) {

@@ -1,6 +1,6 @@
 //! A client's connection: bytes in, bytes out.
 
-use super::parse::{Data, Stop, parse};
+use super::parse::{DataBlock, Stop, parse};
 use super::{Cache, Deadlines};
 
 /// The maximum length of an unfinished line, in bytes, beyond which the connection closes. `get` and `gets` have the
@@ -40,7 +40,7 @@ impl Connection {
             let line = line.split(|byte| *byte == 0).next().unwrap_or_default();
             let words: Vec<&[u8]> =
                 line.split(|byte| *byte == b' ').filter(|word| !word.is_empty()).collect();
-            let mut data = Data { arrived: &unread[end + 1..], length: 0 };
+            let mut data = DataBlock { arrived: &unread[end + 1..], length: 0 };
             let reply = match parse(&words, &mut data) {
                 Ok(request) => cache.execute(deadlines, &request).to_bytes(),
                 Err(Stop::Incomplete) => break,

@@ -1,9 +1,9 @@
 //! The meta commands: `mg`, `ms` and `md`.
 
 use super::request::{Content, Flag};
-use super::{Bytes, Item, Key, Mark, Open, Reply};
+use super::{Bytes, ExpiringCache, Item, Key, Mark, Reply};
 
-impl Open<'_> {
+impl ExpiringCache<'_> {
     /// Handles `mg key flags*`. The flags take effect in the order given.
     pub(super) fn meta_get(&mut self, key: &Key, flags: &[Flag]) -> Reply {
         let missed = self.item(key).is_none();

@@ -70,20 +70,20 @@ pub struct Item {
 
 impl Cache {
     pub fn execute(&mut self, deadlines: &mut dyn Deadlines, request: &Request) -> Reply {
-        let mut open = Open { cache: self, deadlines };
+        let mut cache = ExpiringCache { cache: self, deadlines };
         match request {
-            Request::Get(keys) => open.get(keys, false),
-            Request::Gets(keys) => open.get(keys, true),
-            Request::Set(key, content) => open.set(key, content),
-            Request::Add(key, content) => open.add(key, content),
-            Request::Cas(key, content, cas) => open.cas(key, content, *cas),
-            Request::Delete(key) => open.delete(key),
-            Request::Incr(key, by) => open.count(key, |number| number.wrapping_add(*by)),
-            Request::Decr(key, by) => open.count(key, |number| number.saturating_sub(*by)),
-            Request::Touch(key, exptime) => open.touch(key, *exptime),
-            Request::MetaGet(key, flags) => open.meta_get(key, flags),
-            Request::MetaSet(key, value, flags) => open.meta_set(key, value, flags),
-            Request::MetaDelete(key, flags) => open.meta_delete(key, flags),
+            Request::Get(keys) => cache.get(keys, false),
+            Request::Gets(keys) => cache.get(keys, true),
+            Request::Set(key, content) => cache.set(key, content),
+            Request::Add(key, content) => cache.add(key, content),
+            Request::Cas(key, content, cas) => cache.cas(key, content, *cas),
+            Request::Delete(key) => cache.delete(key),
+            Request::Incr(key, by) => cache.count(key, |number| number.wrapping_add(*by)),
+            Request::Decr(key, by) => cache.count(key, |number| number.saturating_sub(*by)),
+            Request::Touch(key, exptime) => cache.touch(key, *exptime),
+            Request::MetaGet(key, flags) => cache.meta_get(key, flags),
+            Request::MetaSet(key, value, flags) => cache.meta_set(key, value, flags),
+            Request::MetaDelete(key, flags) => cache.meta_delete(key, flags),
         }
     }
 
@@ -94,7 +94,7 @@ impl Cache {
 
     /// Removes an item whose new value is too large to store.
     fn forget(&mut self, deadlines: &mut dyn Deadlines, key: &Key) {
-        Open { cache: self, deadlines }.remove(key);
+        ExpiringCache { cache: self, deadlines }.remove(key);
     }
 
     /// Returns the item at `key`, even if it has expired. This is for display; clients use `get`.
@@ -109,12 +109,12 @@ impl Cache {
 }
 
 /// A cache with the deadlines of its items. All access goes through here, so that no command sees an expired item.
-struct Open<'a> {
+struct ExpiringCache<'a> {
     cache: &'a mut Cache,
     deadlines: &'a mut dyn Deadlines,
 }
 
-impl Open<'_> {
+impl ExpiringCache<'_> {
     fn item(&mut self, key: &Key) -> Option<&mut Item> {
         if self.deadlines.remaining_ms(key) == Some(0) {
             self.remove(key);

@@ -41,13 +41,13 @@ fn not_modelled<T>(what: &[u8]) -> Parsed<T> {
 }
 
 /// The input that follows a command line, where a storage command has its value.
-pub(super) struct Data<'a> {
+pub(super) struct DataBlock<'a> {
     pub(super) arrived: &'a [u8],
     /// The number of bytes that belong to the request, including those that have not arrived yet.
     pub(super) length: usize,
 }
 
-impl Data<'_> {
+impl DataBlock<'_> {
     fn value(&mut self, length: usize, key_to_forget: Option<&Key>) -> Parsed<Bytes> {
         self.length = length + 2;
         if length > LONGEST_VALUE {
@@ -61,7 +61,7 @@ impl Data<'_> {
     }
 }
 
-pub(super) fn parse(words: &[Word], data: &mut Data) -> Parsed<Request> {
+pub(super) fn parse(words: &[Word], data: &mut DataBlock) -> Parsed<Request> {
     let [name, operands @ ..] = words else { return refuse("ERROR") };
     match (*name, operands.len()) {
         (b"get", 1..) => Ok(Request::Get(keys(operands)?)),
@@ -113,7 +113,7 @@ fn length(word: Word) -> Parsed<usize> {
 }
 
 /// Parses `set` or `add` with `key flags exptime length`, or `cas`, which also takes the expected `cas` number.
-fn store(name: Word, operands: &[Word], data: &mut Data) -> Parsed<Request> {
+fn store(name: Word, operands: &[Word], data: &mut DataBlock) -> Parsed<Request> {
     let bad = || Stop::Answer(BAD_FORMAT.to_owned());
     let key = key(operands[0])?;
     let client_flags = number(operands[1]).and_then(unsigned_32).ok_or_else(bad)?;
@@ -153,7 +153,7 @@ fn meta_get(operands: &[Word]) -> Parsed<Request> {
 }
 
 /// Parses `ms`. If a flag is invalid, the value that follows is skipped.
-fn meta_set(operands: &[Word], data: &mut Data) -> Parsed<Request> {
+fn meta_set(operands: &[Word], data: &mut DataBlock) -> Parsed<Request> {
     let key = key(operands[0])?;
     let length_at = operands.get(1).map_or_else(|| refuse(BAD_FORMAT), Ok)?;
     if operands.len() >= MOST_WORDS {

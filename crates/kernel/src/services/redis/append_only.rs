@@ -49,9 +49,9 @@ impl Appender {
         }
         let select = (!self.selected).then(|| Request::words("SELECT 0"));
         self.selected = true;
-        let mut told = effects.requests(now_ms);
-        told.retain(|request| !request.arguments()[0].eq_ignore_ascii_case(b"PUBLISH"));
-        select.into_iter().chain(told).flat_map(|r| r.to_resp()).collect()
+        let mut requests = effects.requests(now_ms);
+        requests.retain(|request| !request.arguments()[0].eq_ignore_ascii_case(b"PUBLISH"));
+        select.into_iter().chain(requests).flat_map(|r| r.to_resp()).collect()
     }
 }
 
@@ -65,25 +65,25 @@ pub struct Damaged {
 /// Parses an append-only file. Returns its effects, and the offset at which its last complete command or transaction
 /// ends. Redis truncates the file there.
 pub fn read(file: &[u8]) -> Result<(Vec<Effects>, usize), Damaged> {
-    let (mut told, mut whole) = (Vec::new(), 0);
+    let (mut batches, mut whole) = (Vec::new(), 0);
     let mut transaction: Option<Effects> = None;
     let mut at = 0;
     while let Some((words, length)) = command(&file[at..]).map_err(|_| Damaged { at })? {
         let name = words.first().map(|name| name.to_ascii_uppercase());
         match (name.as_deref(), &mut transaction) {
             (Some(b"MULTI"), None) => transaction = Some(Effects::default()),
-            (Some(b"EXEC"), Some(_)) => told.extend(transaction.take()),
+            (Some(b"EXEC"), Some(_)) => batches.extend(transaction.take()),
             (None | Some(b"MULTI" | b"EXEC"), _) => return Err(Damaged { at }),
             (Some(b"SELECT"), _) => {}
             (Some(_), Some(effects)) => effects.0.push(Effect::verbatim(&words)),
-            (Some(_), None) => told.push(Effects(vec![Effect::verbatim(&words)])),
+            (Some(_), None) => batches.push(Effects(vec![Effect::verbatim(&words)])),
         }
         at += length;
         if transaction.is_none() {
             whole = at;
         }
     }
-    Ok((told, whole))
+    Ok((batches, whole))
 }
 
 /// Rebuilds a keyspace by replaying `file`. Keys that have expired in the meantime remain until they are looked up.

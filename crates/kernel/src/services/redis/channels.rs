@@ -5,7 +5,7 @@
 use std::hash::{Hash, Hasher};
 
 use super::bytes::Bytes;
-use super::commands::{Answer, Call};
+use super::commands::{CommandResult, Invocation};
 use super::database::Database;
 use super::effect::Effects;
 use super::reply::Reply;
@@ -64,7 +64,7 @@ impl<C: Clone + PartialEq> Channels<C> {
 }
 
 /// Handles `PUBLISH channel message`. Always reports 0 receivers, because the keyspace does not know the subscribers.
-pub(super) fn publish(database: &mut Database<'_>, _: &Call<'_>) -> Answer {
+pub(super) fn publish(database: &mut Database<'_>, _: &Invocation<'_>) -> CommandResult {
     database.propagate();
     Ok(Reply::Integer(0))
 }

@@ -3,16 +3,16 @@
 use super::bytes::{Bytes, Key};
 use super::database::{Database, Role};
 use super::hashes;
-use super::keys::Keys;
+use super::keys::KeyPositions;
 use super::lists;
 use super::reply::Reply;
 use super::script_cache;
 use super::{channels, eval, expiry, generic, sets, strings};
 
 /// The result of a command. `Err` holds an error reply, so that `?` can end a command early.
-pub(super) type Answer = Result<Reply, Reply>;
+pub(super) type CommandResult = Result<Reply, Reply>;
 
-pub(super) struct Call<'a> {
+pub(super) struct Invocation<'a> {
     /// The command's name in lower case, as Redis writes it in errors.
     pub(super) name: &'static str,
     /// The command's name and arguments. The arity has been checked, and keys outside database 0 have been given their
@@ -22,7 +22,7 @@ pub(super) struct Call<'a> {
     pub(super) as_sent: &'a [Bytes],
 }
 
-impl Call<'_> {
+impl Invocation<'_> {
     /// Returns the arguments from index `first` on, or an arity error if their number is odd.
     pub(super) fn pairs_from(&self, first: usize) -> Result<&[Bytes], Reply> {
         let pairs = &self.arguments[first..];
@@ -33,15 +33,15 @@ impl Call<'_> {
 struct Command {
     name: &'static str,
     arity: Arity,
-    keys: Keys,
-    kind: Kind,
+    keys: KeyPositions,
+    kind: CommandKind,
     run: Handler,
 }
 
 /// Whether a command writes, and so is rejected on a replica. Scripts count as reads, as each of their
 /// calls is checked.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Kind {
+enum CommandKind {
     Reads,
     Writes,
 }
@@ -52,18 +52,18 @@ enum Arity {
     AtLeast(usize),
 }
 
-type Handler = fn(&mut Database<'_>, &Call<'_>) -> Answer;
+type Handler = fn(&mut Database<'_>, &Invocation<'_>) -> CommandResult;
 
-const fn reads(name: &'static str, arity: Arity, keys: Keys, run: Handler) -> Command {
-    Command { name, arity, keys, kind: Kind::Reads, run }
+const fn reads(name: &'static str, arity: Arity, keys: KeyPositions, run: Handler) -> Command {
+    Command { name, arity, keys, kind: CommandKind::Reads, run }
 }
 
-const fn writes(name: &'static str, arity: Arity, keys: Keys, run: Handler) -> Command {
-    Command { name, arity, keys, kind: Kind::Writes, run }
+const fn writes(name: &'static str, arity: Arity, keys: KeyPositions, run: Handler) -> Command {
+    Command { name, arity, keys, kind: CommandKind::Writes, run }
 }
 
 use Arity::{AtLeast, Exactly};
-use Keys::{All, AllButLast, EveryOther, First, FirstTwo, NoKey};
+use KeyPositions::{All, AllButLast, EveryOther, First, FirstTwo, NoKey};
 
 const MODELLED: &[Command] = &[
     writes("set", AtLeast(3), First, strings::set),
@@ -212,9 +212,9 @@ fn find(arguments: &[Bytes]) -> Result<&'static Command, Reply> {
     if fits { Ok(command) } else { Err(Reply::wrong_arity(command.name)) }
 }
 
-pub(super) fn run(database: &mut Database<'_>, as_sent: &[Bytes]) -> Answer {
+pub(super) fn run(database: &mut Database<'_>, as_sent: &[Bytes]) -> CommandResult {
     let command = find(as_sent)?;
-    if command.kind == Kind::Writes && database.is_read_only() {
+    if command.kind == CommandKind::Writes && database.is_read_only() {
         return Err(Reply::read_only());
     }
     let renamed;
@@ -225,13 +225,13 @@ pub(super) fn run(database: &mut Database<'_>, as_sent: &[Bytes]) -> Answer {
         }
         _ => as_sent,
     };
-    let answer = (command.run)(database, &Call { name: command.name, arguments, as_sent });
+    let answer = (command.run)(database, &Invocation { name: command.name, arguments, as_sent });
     database.end_command(arguments);
     answer
 }
 
 /// Runs a command that a script calls. As in Redis, some commands are forbidden and some errors are less detailed.
-pub(super) fn run_in_script(database: &mut Database<'_>, arguments: &[Bytes]) -> Answer {
+pub(super) fn run_in_script(database: &mut Database<'_>, arguments: &[Bytes]) -> CommandResult {
     let is = |name: &str| arguments[0].eq_ignore_ascii_case(name.as_bytes());
     if NOT_IN_SCRIPTS.split(' ').any(is) {
         return Err(Reply::error("This Redis command is not allowed from script"));

@@ -26,12 +26,12 @@ pub trait Deadlines {
 pub(super) const SOME_DAY: u64 = 1_700_000_000_000;
 
 /// A wrapper around `Deadlines` that reports `now_ms` as the current Unix time.
-pub(super) struct Dated<'a> {
+pub(super) struct WithUnixTime<'a> {
     pub(super) deadlines: &'a mut dyn Deadlines,
     pub(super) now_ms: u64,
 }
 
-impl Deadlines for Dated<'_> {
+impl Deadlines for WithUnixTime<'_> {
     fn remaining_ms(&self, key: &Key) -> Option<u64> {
         self.deadlines.remaining_ms(key)
     }

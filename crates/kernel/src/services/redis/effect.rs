@@ -136,12 +136,12 @@ impl Effects {
 
     /// Returns the commands to propagate, computing their expiry timestamps from the Unix time `now_ms`.
     pub fn requests(&self, now_ms: u64) -> Vec<Request> {
-        let told = self.0.iter().map(|effect| effect.request(now_ms));
+        let commands = self.0.iter().map(|effect| effect.request(now_ms));
         if self.0.len() < 2 {
-            return told.collect();
+            return commands.collect();
         }
         let word = |word: &str| std::iter::once(Request::new([word]));
-        word("MULTI").chain(told).chain(word("EXEC")).collect()
+        word("MULTI").chain(commands).chain(word("EXEC")).collect()
     }
 }
 
@@ -175,11 +175,11 @@ mod tests {
     #[test]
     fn several_effects_are_told_between_multi_and_exec() {
         let [a, b] = [Effect::delete(&"a".into()), Effect::delete(&"b".into())];
-        let told = |effects: Vec<Effect>| {
+        let commands = |effects: Vec<Effect>| {
             let requests = Effects(effects).requests(0);
             requests.iter().map(Request::to_string).collect::<Vec<_>>()
         };
-        assert_eq!(told(vec![a.clone()]), ["DEL a"]);
-        assert_eq!(told(vec![a, b]), ["MULTI", "DEL a", "DEL b", "EXEC"]);
+        assert_eq!(commands(vec![a.clone()]), ["DEL a"]);
+        assert_eq!(commands(vec![a, b]), ["MULTI", "DEL a", "DEL b", "EXEC"]);
     }
 }

@@ -11,11 +11,11 @@ use super::value::Value;
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Entry {
     value: Value,
-    meaning: Meaning,
+    meaning: Representation,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Meaning {
+enum Representation {
     Plain,
     /// A hash with at least one non-integer value. The list alternates between fields and their values.
     Fields,
@@ -31,11 +31,11 @@ impl Entry {
             return Value::Hash(counters).into();
         }
         let items = fields.into_iter().flat_map(<[Bytes; 2]>::from).collect();
-        Entry { value: Value::List(items), meaning: Meaning::Fields }
+        Entry { value: Value::List(items), meaning: Representation::Fields }
     }
 
     pub(super) fn of_members(sorted: Vec<Bytes>) -> Entry {
-        Entry { value: Value::List(sorted), meaning: Meaning::Members }
+        Entry { value: Value::List(sorted), meaning: Representation::Members }
     }
 
     /// Returns the stored value. A set, or a hash with a non-integer value, appears as a list.
@@ -45,11 +45,11 @@ impl Entry {
 
     /// Returns the value if it is a string, a list or a hash of integers.
     pub(super) fn plain(&self) -> Option<&Value> {
-        (self.meaning == Meaning::Plain).then_some(&self.value)
+        (self.meaning == Representation::Plain).then_some(&self.value)
     }
 
     pub(super) fn into_plain(self) -> Option<Value> {
-        (self.meaning == Meaning::Plain).then_some(self.value)
+        (self.meaning == Representation::Plain).then_some(self.value)
     }
 
     /// Lists the fields of any hash with their values, the oldest first.
@@ -58,7 +58,7 @@ impl Entry {
             (Value::Hash(counters), _) => {
                 Some(counters.iter().map(|(field, it)| (field.clone(), (*it).into())).collect())
             }
-            (Value::List(items), Meaning::Fields) => {
+            (Value::List(items), Representation::Fields) => {
                 Some(items.as_chunks::<2>().0.iter().cloned().map(Into::into).collect())
             }
             _ => None,
@@ -67,7 +67,7 @@ impl Entry {
 
     pub(super) fn members(&self) -> Option<&[Bytes]> {
         match (&self.value, self.meaning) {
-            (Value::List(members), Meaning::Members) => Some(members),
+            (Value::List(members), Representation::Members) => Some(members),
             _ => None,
         }
     }
@@ -85,9 +85,9 @@ impl Entry {
     /// Returns the name of the entry's type, as `TYPE` reports it.
     pub(super) fn kind(&self) -> &'static str {
         match self.meaning {
-            Meaning::Plain => self.value.kind(),
-            Meaning::Fields => "hash",
-            Meaning::Members => "set",
+            Representation::Plain => self.value.kind(),
+            Representation::Fields => "hash",
+            Representation::Members => "set",
         }
     }
 }
@@ -97,16 +97,16 @@ impl Hash for Entry {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         // A string's hash starts with its length, which can never equal these tags.
         match self.meaning {
-            Meaning::Plain => self.value.hash(hasher),
-            Meaning::Fields => (usize::MAX - 2, &self.value).hash(hasher),
-            Meaning::Members => (usize::MAX - 3, &self.value).hash(hasher),
+            Representation::Plain => self.value.hash(hasher),
+            Representation::Fields => (usize::MAX - 2, &self.value).hash(hasher),
+            Representation::Members => (usize::MAX - 3, &self.value).hash(hasher),
         }
     }
 }
 
 impl From<Value> for Entry {
     fn from(value: Value) -> Self {
-        Entry { value, meaning: Meaning::Plain }
+        Entry { value, meaning: Representation::Plain }
     }
 }
 

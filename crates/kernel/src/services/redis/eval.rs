@@ -2,7 +2,7 @@
 //! because a search runs them often, and a browser loads the Lua interpreter only for a user's program.
 
 use super::bytes::Bytes;
-use super::commands::{self, Answer, Call};
+use super::commands::{self, CommandResult, Invocation};
 use super::database::Database;
 use super::integer::integer;
 use super::lua::{self, whole};
@@ -11,13 +11,13 @@ use super::scripts::{Script, line_of_call};
 use super::sha1::sha1_hex;
 
 /// `EVAL script key-count [key ...] [argument ...]`
-pub(super) fn eval(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn eval(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     let text = &call.arguments[1];
     let (keys, arguments) = operands(call.arguments)?;
     let Some(script) = Script::recognise(text) else {
         return lua::run(database, text, keys, arguments);
     };
-    let mut run = Running { text, keys, arguments, database };
+    let mut run = BuiltInRun { text, keys, arguments, database };
     match script {
         Script::CompareAndDelete => run.compare_and_delete(),
         Script::CompareAndExpire => run.compare_and_expire(),
@@ -47,14 +47,14 @@ fn too_many_keys() -> Reply {
 }
 
 /// A running built-in script. Keys and arguments that the client left out are treated as nil, as in Lua.
-struct Running<'a, 'd> {
+struct BuiltInRun<'a, 'd> {
     text: &'a Bytes,
     keys: &'a [Bytes],
     arguments: &'a [Bytes],
     database: &'a mut Database<'d>,
 }
 
-impl Running<'_, '_> {
+impl BuiltInRun<'_, '_> {
     fn key(&self, number: usize) -> Option<Bytes> {
         self.keys.get(number - 1).cloned()
     }
@@ -63,21 +63,21 @@ impl Running<'_, '_> {
         self.arguments.get(number - 1).cloned()
     }
 
-    fn compare_and_delete(&mut self) -> Answer {
+    fn compare_and_delete(&mut self) -> CommandResult {
         if !self.holds_own_value()? {
             return Ok(Reply::Integer(0));
         }
         self.call(1, &[Some("del".into()), self.key(1)])
     }
 
-    fn compare_and_expire(&mut self) -> Answer {
+    fn compare_and_expire(&mut self) -> CommandResult {
         if !self.holds_own_value()? {
             return Ok(Reply::Integer(0));
         }
         self.call(1, &[Some("pexpire".into()), self.key(1), self.argument(2)])
     }
 
-    fn acquire_with_token(&mut self) -> Answer {
+    fn acquire_with_token(&mut self) -> CommandResult {
         let set = [
             Some("set".into()),
             self.key(1),
@@ -92,7 +92,7 @@ impl Running<'_, '_> {
         self.number(1, &[Some("incr".into()), self.key(2)])
     }
 
-    fn lock(&mut self, fences: bool) -> Answer {
+    fn lock(&mut self, fences: bool) -> CommandResult {
         const NONE: Reply = Reply::Integer(-1);
         let (key, owner) = (self.key(1), self.argument(1));
         if self.call(0, &[Some("exists".into()), key.clone()])? == Reply::Integer(1)
@@ -111,7 +111,7 @@ impl Running<'_, '_> {
         Ok(Reply::Array(vec![NONE, token]))
     }
 
-    fn unlock(&mut self) -> Answer {
+    fn unlock(&mut self) -> CommandResult {
         let (key, owner) = (self.key(1), self.argument(1));
         if self.call(0, &[Some("hexists".into()), key.clone(), owner.clone()])? == Reply::Integer(0)
         {
@@ -128,7 +128,7 @@ impl Running<'_, '_> {
         Ok(Reply::Integer(1))
     }
 
-    fn renew(&mut self) -> Answer {
+    fn renew(&mut self) -> CommandResult {
         let key = self.key(1);
         match self.call(0, &[Some("hexists".into()), key.clone(), self.argument(1)])? {
             Reply::Integer(0) => Ok(Reply::Integer(0)),
@@ -144,7 +144,7 @@ impl Running<'_, '_> {
     }
 
     /// Runs a command like `call`, but rounds an integer reply through a double, as Lua does.
-    fn number(&mut self, index: usize, arguments: &[Option<Bytes>]) -> Answer {
+    fn number(&mut self, index: usize, arguments: &[Option<Bytes>]) -> CommandResult {
         Ok(match self.call(index, arguments)? {
             Reply::Integer(number) => Reply::Integer(whole(number as f64)),
             other => other,
@@ -152,7 +152,7 @@ impl Running<'_, '_> {
     }
 
     /// Runs the script's `redis.call` number `index`, counted from 0. Adds the script's hash and line to an error.
-    fn call(&mut self, index: usize, arguments: &[Option<Bytes>]) -> Answer {
+    fn call(&mut self, index: usize, arguments: &[Option<Bytes>]) -> CommandResult {
         let answer = match arguments.iter().cloned().collect::<Option<Vec<_>>>() {
             Some(arguments) => commands::run(self.database, &arguments),
             None => {

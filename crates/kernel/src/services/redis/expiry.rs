@@ -1,7 +1,7 @@
 //! The commands about times to live: `EXPIRE`, `TTL`, `PERSIST` and their relatives.
 
 use super::bytes::Bytes;
-use super::commands::{Answer, Call};
+use super::commands::{CommandResult, Invocation};
 use super::database::Database;
 use super::effect::Effect;
 use super::lifetime::{Form, signed_lifetime_ms};
@@ -64,26 +64,26 @@ impl Conditions {
 }
 
 /// `EXPIRE key seconds [NX | XX | GT | LT]`
-pub(super) fn expire(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn expire(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     set_deadline(Form::Ex, database, call)
 }
 
 /// `PEXPIRE key milliseconds [NX | XX | GT | LT]`
-pub(super) fn pexpire(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn pexpire(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     set_deadline(Form::Px, database, call)
 }
 
 /// `EXPIREAT key date-in-seconds [NX | XX | GT | LT]`
-pub(super) fn expireat(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn expireat(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     set_deadline(Form::ExAt, database, call)
 }
 
 /// `PEXPIREAT key date-in-milliseconds [NX | XX | GT | LT]`
-pub(super) fn pexpireat(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn pexpireat(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     set_deadline(Form::PxAt, database, call)
 }
 
-fn set_deadline(form: Form, database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+fn set_deadline(form: Form, database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     let conditions = Conditions::parse(&call.arguments[3..])?;
     let ms = signed_lifetime_ms(form, &call.arguments[2], database, call.name)?;
     let key = &call.arguments[1];
@@ -104,17 +104,21 @@ fn set_deadline(form: Form, database: &mut Database<'_>, call: &Call<'_>) -> Ans
 }
 
 /// Handles `TTL key`, which returns the time to live rounded to the nearest second.
-pub(super) fn ttl(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn ttl(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     remaining(database, call, |ms| ms.saturating_add(500) / 1000)
 }
 
 /// Handles `PTTL key`, which returns the time to live in milliseconds.
-pub(super) fn pttl(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn pttl(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     remaining(database, call, |ms| ms)
 }
 
 /// Returns the key's time to live converted by `in_unit`, or -2 if the key is missing, or -1 if it has no deadline.
-fn remaining(database: &mut Database<'_>, call: &Call<'_>, in_unit: fn(i64) -> i64) -> Answer {
+fn remaining(
+    database: &mut Database<'_>,
+    call: &Invocation<'_>,
+    in_unit: fn(i64) -> i64,
+) -> CommandResult {
     let key = &call.arguments[1];
     let answer = match (database.contains(key), database.remaining_ms(key)) {
         (false, _) => -2,
@@ -125,7 +129,7 @@ fn remaining(database: &mut Database<'_>, call: &Call<'_>, in_unit: fn(i64) -> i
 }
 
 /// `PERSIST key`
-pub(super) fn persist(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn persist(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     let key = &call.arguments[1];
     let has_deadline = database.contains(key) && database.remaining_ms(key).is_some();
     database.persist(key);

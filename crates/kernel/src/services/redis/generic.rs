@@ -1,29 +1,29 @@
 //! Counters, and commands for keys of any type.
 
 use super::bytes::Bytes;
-use super::commands::{Answer, Call};
+use super::commands::{CommandResult, Invocation};
 use super::database::Database;
 use super::integer::{integer, parse_integer};
 use super::reply::Reply;
 
 /// `INCR key`
-pub(super) fn incr(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn incr(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     add(database, &call.arguments[1], 1)
 }
 
 /// `DECR key`
-pub(super) fn decr(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn decr(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     add(database, &call.arguments[1], -1)
 }
 
 /// `INCRBY key increment`
-pub(super) fn incrby(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn incrby(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     let increment = integer(&call.arguments[2])?;
     add(database, &call.arguments[1], increment)
 }
 
 /// `DECRBY key decrement`
-pub(super) fn decrby(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn decrby(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     let increment = integer(&call.arguments[2])?
         .checked_neg()
         .ok_or_else(|| Reply::error("decrement would overflow"))?;
@@ -31,7 +31,7 @@ pub(super) fn decrby(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
 }
 
 /// Adds `increment` to the integer at `key`, and keeps its deadline. A missing key counts as 0.
-fn add(database: &mut Database<'_>, key: &Bytes, increment: i64) -> Answer {
+fn add(database: &mut Database<'_>, key: &Bytes, increment: i64) -> CommandResult {
     let value = match database.string(key)? {
         Some(value) => parse_integer(&value).ok_or_else(Reply::not_an_integer)?,
         None => 0,
@@ -48,7 +48,7 @@ pub(super) fn sum(value: i64, increment: i64) -> Result<i64, Reply> {
 }
 
 /// Handles `DEL key [key ...]` and `UNLINK key [key ...]`, which return the number of keys deleted.
-pub(super) fn del(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn del(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     count(call, |key| {
         let existed = database.contains(key);
         database.remove(key);
@@ -57,23 +57,23 @@ pub(super) fn del(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
 }
 
 /// `EXISTS key [key ...]`: a key named twice counts twice.
-pub(super) fn exists(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn exists(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     count(call, |key| database.contains(key))
 }
 
-fn count(call: &Call<'_>, mut counts: impl FnMut(&Bytes) -> bool) -> Answer {
+fn count(call: &Invocation<'_>, mut counts: impl FnMut(&Bytes) -> bool) -> CommandResult {
     let total: i64 = call.arguments[1..].iter().map(|key| i64::from(counts(key))).sum();
     Ok(Reply::Integer(total))
 }
 
 /// `TYPE key`
-pub(super) fn r#type(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn r#type(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     let value = database.lookup(&call.arguments[1]);
     Ok(Reply::Status(value.map_or("none", |value| value.kind()).into()))
 }
 
 /// `FLUSHALL [SYNC | ASYNC]`
-pub(super) fn flushall(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn flushall(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     match &call.arguments[1..] {
         [] => {}
         [mode] if mode.is_option("SYNC") || mode.is_option("ASYNC") => {}
@@ -84,7 +84,7 @@ pub(super) fn flushall(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
 }
 
 /// `PING [message]`
-pub(super) fn ping(_: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn ping(_: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     match &call.arguments[1..] {
         [] => Ok(Reply::Status("PONG".into())),
         [message] => Ok(Reply::bulk(message)),
@@ -93,6 +93,6 @@ pub(super) fn ping(_: &mut Database<'_>, call: &Call<'_>) -> Answer {
 }
 
 /// `ECHO message`
-pub(super) fn echo(_: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn echo(_: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     Ok(Reply::bulk(&call.arguments[1]))
 }

@@ -2,7 +2,7 @@
 //! Redis has no defined order.
 
 use super::bytes::{Bytes, Key};
-use super::commands::{Answer, Call};
+use super::commands::{CommandResult, Invocation};
 use super::database::Database;
 use super::entry::Entry;
 use super::generic::sum;
@@ -21,12 +21,12 @@ fn value_of(fields: &Fields, field: &Bytes) -> Option<Bytes> {
     fields.iter().find(|(known, _)| known == field).map(|(_, value)| value.clone())
 }
 
-fn named_value(database: &mut Database<'_>, call: &Call<'_>) -> Result<Option<Bytes>, Reply> {
+fn named_value(database: &mut Database<'_>, call: &Invocation<'_>) -> Result<Option<Bytes>, Reply> {
     Ok(value_of(&hash(database, &call.arguments[1])?, &call.arguments[2]))
 }
 
 /// Writes `pairs` (alternating fields and values) to a hash, and keeps its deadline. Returns the number of new fields.
-fn put(database: &mut Database<'_>, key: &Key, pairs: &[Bytes]) -> Answer {
+fn put(database: &mut Database<'_>, key: &Key, pairs: &[Bytes]) -> CommandResult {
     let mut fields = hash(database, key)?;
     let before = fields.len();
     for [field, value] in pairs.as_chunks().0 {
@@ -41,17 +41,17 @@ fn put(database: &mut Database<'_>, key: &Key, pairs: &[Bytes]) -> Answer {
 }
 
 /// `HSET key field value [field value ...]`
-pub(super) fn hset(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn hset(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     put(database, &call.arguments[1], call.pairs_from(2)?)
 }
 
 /// `HMSET key field value [field value ...]`
-pub(super) fn hmset(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn hmset(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     hset(database, call).map(|_| Reply::ok())
 }
 
 /// `HSETNX key field value`
-pub(super) fn hsetnx(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn hsetnx(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     if named_value(database, call)?.is_some() {
         Ok(Reply::Integer(0))
     } else {
@@ -60,7 +60,7 @@ pub(super) fn hsetnx(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
 }
 
 /// `HINCRBY key field increment`: a missing field counts as 0.
-pub(super) fn hincrby(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn hincrby(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     let increment = integer(&call.arguments[3])?;
     let number = named_value(database, call)?.map_or(Some(0), |value| parse_integer(&value));
     let sum = sum(number.ok_or_else(|| Reply::error("hash value is not an integer"))?, increment)?;
@@ -69,7 +69,7 @@ pub(super) fn hincrby(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
 }
 
 /// Handles `HDEL key field [field ...]`. Deleting the last field deletes the key.
-pub(super) fn hdel(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn hdel(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     let key = &call.arguments[1];
     let mut fields = hash(database, key)?;
     let before = fields.len();
@@ -84,29 +84,29 @@ pub(super) fn hdel(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
 }
 
 /// `HGET key field`
-pub(super) fn hget(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn hget(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     Ok(Reply::Bulk(named_value(database, call)?))
 }
 
 /// `HMGET key field [field ...]`
-pub(super) fn hmget(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn hmget(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     let fields = hash(database, &call.arguments[1])?;
     let values = call.arguments[2..].iter().map(|field| Reply::Bulk(value_of(&fields, field)));
     Ok(Reply::Array(values.collect()))
 }
 
 /// `HEXISTS key field`
-pub(super) fn hexists(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn hexists(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     Ok(Reply::Integer(named_value(database, call)?.is_some().into()))
 }
 
 /// `HLEN key`
-pub(super) fn hlen(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn hlen(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     Ok(Reply::count(hash(database, &call.arguments[1])?.len()))
 }
 
 /// `HGETALL key`, `HKEYS key` and `HVALS key`
-pub(super) fn list(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn list(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     let mut items = Vec::new();
     for (field, value) in hash(database, &call.arguments[1])? {
         if call.name != "hvals" {

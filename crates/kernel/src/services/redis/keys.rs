@@ -10,7 +10,7 @@ pub fn key_in(db: u8, key: &[u8]) -> Key {
 
 /// The positions of the keys among a command's arguments.
 #[derive(Clone, Copy)]
-pub(super) enum Keys {
+pub(super) enum KeyPositions {
     /// No argument is a key. This includes `EVAL`, whose keys are handled in the commands that the script calls.
     NoKey,
     First,
@@ -21,7 +21,7 @@ pub(super) enum Keys {
     EveryOther,
 }
 
-impl Keys {
+impl KeyPositions {
     /// Returns the indices of the keys in a command of length `words`. The command's name has index 0.
     pub(super) fn places(self, words: usize) -> impl Iterator<Item = usize> {
         let (end, step) = match self {

@@ -56,7 +56,7 @@ pub(super) fn signed_lifetime_ms(
         integer(amount)?.checked_mul(scale).ok_or_else(|| Reply::invalid_expire_time(command))?;
     match form {
         Form::Ex | Form::Px => {
-            require_a_date(ms, database, command)?;
+            check_deadline_fits(ms, database, command)?;
             Ok(ms)
         }
         Form::ExAt | Form::PxAt => {
@@ -72,7 +72,11 @@ pub(super) fn signed_lifetime_ms(
 
 /// Fails if the deadline would overflow a signed 64-bit Unix time, as Redis does. Without a wall clock, the current
 /// time counts as 0, which hardly changes the limit of 292 million years.
-fn require_a_date(ms_from_now: i64, database: &Database<'_>, command: &str) -> Result<(), Reply> {
+fn check_deadline_fits(
+    ms_from_now: i64,
+    database: &Database<'_>,
+    command: &str,
+) -> Result<(), Reply> {
     match ms_from_now.checked_add(database.unix_ms().unwrap_or(0)) {
         Some(_) => Ok(()),
         None => Err(Reply::invalid_expire_time(command)),

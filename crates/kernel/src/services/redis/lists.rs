@@ -4,7 +4,7 @@
 //! implements the blocking.
 
 use super::bytes::{Bytes, Key};
-use super::commands::{Answer, Call};
+use super::commands::{CommandResult, Invocation};
 use super::database::Database;
 use super::effect::Effect;
 use super::integer::{integer, parse_integer};
@@ -57,17 +57,17 @@ fn keep(database: &mut Database<'_>, key: &Key, items: Vec<Bytes>) {
 }
 
 /// `LPUSH key element [element ...]`
-pub(super) fn lpush(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn lpush(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     push(database, call, End::Left)
 }
 
 /// `RPUSH key element [element ...]`
-pub(super) fn rpush(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn rpush(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     push(database, call, End::Right)
 }
 
 /// Pushes the elements one at a time, so `LPUSH` leaves its last argument at the left end.
-fn push(database: &mut Database<'_>, call: &Call<'_>, end: End) -> Answer {
+fn push(database: &mut Database<'_>, call: &Invocation<'_>, end: End) -> CommandResult {
     let key = &call.arguments[1];
     let mut items = list(database, key)?.unwrap_or_default();
     call.arguments[2..].iter().for_each(|item| end.push(&mut items, item.clone()));
@@ -77,16 +77,16 @@ fn push(database: &mut Database<'_>, call: &Call<'_>, end: End) -> Answer {
 }
 
 /// `LPOP key [count]`
-pub(super) fn lpop(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn lpop(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     pop(database, call, End::Left)
 }
 
 /// `RPOP key [count]`
-pub(super) fn rpop(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn rpop(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     pop(database, call, End::Right)
 }
 
-fn pop(database: &mut Database<'_>, call: &Call<'_>, end: End) -> Answer {
+fn pop(database: &mut Database<'_>, call: &Invocation<'_>, end: End) -> CommandResult {
     let most = match &call.arguments[2..] {
         [] => None,
         [most] => Some(how_many(most)?),
@@ -112,26 +112,26 @@ fn how_many(argument: &Bytes) -> Result<usize, Reply> {
 }
 
 /// `LLEN key`
-pub(super) fn llen(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn llen(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     Ok(Reply::count(list(database, &call.arguments[1])?.map_or(0, |items| items.len())))
 }
 
 /// Handles `LRANGE key start stop`. Both indices are inclusive, and a negative index counts from the end.
-pub(super) fn lrange(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn lrange(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     let [start, stop] = [integer(&call.arguments[2])?, integer(&call.arguments[3])?];
     let items = list(database, &call.arguments[1])?.unwrap_or_default();
     Ok(Reply::Array(between(&items, start, stop).map(Reply::bulk).collect()))
 }
 
 /// `LINDEX key index`
-pub(super) fn lindex(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn lindex(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     let Some(items) = list(database, &call.arguments[1])? else { return Ok(Reply::Bulk(None)) };
     let index = integer(&call.arguments[2])?;
     Ok(between(&items, index, index).next().map_or(Reply::Bulk(None), Reply::bulk))
 }
 
 /// `LTRIM key start stop`: keeps what `LRANGE` would return.
-pub(super) fn ltrim(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn ltrim(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     let [start, stop] = [integer(&call.arguments[2])?, integer(&call.arguments[3])?];
     if let Some(items) = list(database, &call.arguments[1])? {
         let kept: Vec<Bytes> = between(&items, start, stop).cloned().collect();
@@ -152,7 +152,7 @@ fn between(items: &[Bytes], start: i64, stop: i64) -> impl Iterator<Item = &Byte
 
 /// Handles `LREM key count element`. Removes up to `abs(count)` occurrences, from the left if `count` is positive and
 /// from the right if it is negative. A `count` of 0 removes all of them.
-pub(super) fn lrem(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn lrem(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     let [key, element] = [&call.arguments[1], &call.arguments[3]];
     let wanted = integer(&call.arguments[2])?;
     let Some(mut items) = list(database, key)? else {
@@ -179,18 +179,18 @@ pub(super) fn lrem(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
 }
 
 /// `LMOVE source destination LEFT | RIGHT LEFT | RIGHT`
-pub(super) fn lmove(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn lmove(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     let [from, to] = [End::named(&call.arguments[3])?, End::named(&call.arguments[4])?];
     shift(database, [&call.arguments[1], &call.arguments[2]], [from, to])
 }
 
 /// `RPOPLPUSH source destination`
-pub(super) fn rpoplpush(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn rpoplpush(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     shift(database, [&call.arguments[1], &call.arguments[2]], [End::Right, End::Left])
 }
 
 /// Moves one element from the source list to the destination list. They may be the same list, which allows rotating it.
-fn shift(database: &mut Database<'_>, keys: [&Key; 2], [from, to]: [End; 2]) -> Answer {
+fn shift(database: &mut Database<'_>, keys: [&Key; 2], [from, to]: [End; 2]) -> CommandResult {
     let [source, destination] = keys;
     let Some(mut items) = list(database, source)? else {
         return Ok(Reply::NIL);
@@ -210,17 +210,17 @@ fn shift(database: &mut Database<'_>, keys: [&Key; 2], [from, to]: [End; 2]) -> 
 }
 
 /// `BLPOP key [key ...] timeout`
-pub(super) fn blpop(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn blpop(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     pop_first(database, call, End::Left)
 }
 
 /// `BRPOP key [key ...] timeout`
-pub(super) fn brpop(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn brpop(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     pop_first(database, call, End::Right)
 }
 
 /// Pops an element from the first of the given lists that is not empty.
-fn pop_first(database: &mut Database<'_>, call: &Call<'_>, end: End) -> Answer {
+fn pop_first(database: &mut Database<'_>, call: &Invocation<'_>, end: End) -> CommandResult {
     let (timeout, keys) = call.arguments[1..].split_last().ok_or_else(Reply::syntax_error)?;
     timeout_ms(timeout)?;
     for (key, as_sent) in keys.iter().zip(&call.as_sent[1..]) {
@@ -235,7 +235,7 @@ fn pop_first(database: &mut Database<'_>, call: &Call<'_>, end: End) -> Answer {
 }
 
 /// `BLMOVE source destination LEFT | RIGHT LEFT | RIGHT timeout`
-pub(super) fn blmove(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn blmove(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     End::named(&call.arguments[3])?;
     End::named(&call.arguments[4])?;
     timeout_ms(&call.arguments[5])?;
@@ -246,7 +246,7 @@ pub(super) fn blmove(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
 }
 
 /// `BRPOPLPUSH source destination timeout`
-pub(super) fn brpoplpush(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn brpoplpush(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     timeout_ms(&call.arguments[3])?;
     let plain = [&["RPOPLPUSH".into()], &call.arguments[1..3]].concat();
     database.propagate_as(Effect::verbatim(&plain));

@@ -70,7 +70,7 @@ pub use bytes::{Bytes, Key};
 pub use commands::modelled_commands;
 use database::{Database, Role};
 pub use deadlines::{Calendar, Deadlines};
-use deadlines::{Dated, SOME_DAY};
+use deadlines::{SOME_DAY, WithUnixTime};
 pub use effect::{Effect, Effects};
 use entry::Entry;
 #[doc(hidden)]
@@ -112,7 +112,7 @@ impl Keyspace {
     /// them later, and replicates that.
     pub fn replay(&mut self, deadlines: &mut dyn Deadlines, effects: &Effects) {
         let now = deadlines.unix_ms();
-        let mut dated = Dated { deadlines, now_ms: now.unwrap_or(SOME_DAY) };
+        let mut dated = WithUnixTime { deadlines, now_ms: now.unwrap_or(SOME_DAY) };
         for effect in &effects.0 {
             let request = effect.request(dated.now_ms);
             // The command succeeded on the master, so it cannot fail here.

@@ -3,7 +3,7 @@
 use litemap::LiteMap;
 
 use super::bytes::Bytes;
-use super::commands::{Answer, Call};
+use super::commands::{CommandResult, Invocation};
 use super::connection::unknown_subcommand;
 use super::database::Database;
 use super::eval;
@@ -22,7 +22,7 @@ impl ScriptCache {
     /// every other request unchanged.
     pub fn resolve(&mut self, request: &Request) -> Request {
         let arguments = request.arguments();
-        if let Some(text) = brought(arguments) {
+        if let Some(text) = script_to_cache(arguments) {
             let name = sha1_hex(text).into();
             if !self.0.contains_key(&name) && is_script(text).is_ok() {
                 self.0.insert(name, text.clone());
@@ -40,7 +40,7 @@ impl ScriptCache {
 }
 
 /// Returns the script of an `EVAL` or `SCRIPT LOAD`, unless Redis would reject the request before compiling it.
-fn brought(arguments: &[Bytes]) -> Option<&Bytes> {
+fn script_to_cache(arguments: &[Bytes]) -> Option<&Bytes> {
     match arguments {
         [name, text, _, ..] if name.eq_ignore_ascii_case(b"EVAL") => {
             eval::operands(arguments).ok().map(|_| text)
@@ -57,7 +57,7 @@ fn is_script(text: &Bytes) -> Result<(), Reply> {
 }
 
 /// Handles `EVALSHA sha1 key-count [key ...] [argument ...]` for a script that is not in the cache.
-pub(super) fn evalsha(_: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn evalsha(_: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     if call.arguments[1].len() == 40 {
         eval::operands(call.arguments)?;
     }
@@ -65,7 +65,7 @@ pub(super) fn evalsha(_: &mut Database<'_>, call: &Call<'_>) -> Answer {
 }
 
 /// `SCRIPT LOAD script`
-pub(super) fn script(_: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn script(_: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     let subcommand = &call.arguments[1];
     match &call.arguments[2..] {
         _ if !subcommand.eq_ignore_ascii_case(b"LOAD") => {

@@ -31,13 +31,13 @@ pub struct Session {
 }
 
 /// The server's data during one request, and the effects that the request has had so far.
-struct Server<'a> {
+struct RequestContext<'a> {
     keyspace: &'a mut Keyspace,
     deadlines: &'a mut dyn Deadlines,
     effects: Effects,
 }
 
-impl Server<'_> {
+impl RequestContext<'_> {
     fn run(&mut self, db: u8, request: &Request) -> Reply {
         let (reply, effects) = self.keyspace.run(self.deadlines, request, Role::Program { db });
         self.effects.0.extend(effects.0);
@@ -60,7 +60,7 @@ impl Session {
         deadlines: &mut dyn Deadlines,
         request: &Request,
     ) -> (Reply, Effects) {
-        let mut server = Server { keyspace, deadlines, effects: Effects::default() };
+        let mut server = RequestContext { keyspace, deadlines, effects: Effects::default() };
         let reply = self.answer(db, &mut server, request);
         (reply, server.effects)
     }
@@ -81,7 +81,7 @@ impl Session {
         *self == Self::default()
     }
 
-    fn answer(&mut self, db: u8, server: &mut Server<'_>, request: &Request) -> Reply {
+    fn answer(&mut self, db: u8, server: &mut RequestContext<'_>, request: &Request) -> Reply {
         let words = request.arguments();
         let name = words.first().map(|name| name.to_ascii_lowercase()).unwrap_or_default();
         let was_open = self.transaction.is_open();
@@ -120,7 +120,7 @@ impl Session {
         }
     }
 
-    fn watch(&mut self, db: u8, server: &mut Server<'_>, keys: &[Bytes]) -> Reply {
+    fn watch(&mut self, db: u8, server: &mut RequestContext<'_>, keys: &[Bytes]) -> Reply {
         for key in keys {
             let key = key_in(db, key);
             let exists = server.has(&key);
@@ -133,7 +133,7 @@ impl Session {
         Reply::ok()
     }
 
-    fn exec(&self, db: u8, server: &mut Server<'_>, requests: &[Request]) -> Reply {
+    fn exec(&self, db: u8, server: &mut RequestContext<'_>, requests: &[Request]) -> Reply {
         // A watched key may have expired without having been removed yet.
         if self.is_spoilt || self.watched.iter().any(|(key, exists)| server.has(key) != *exists) {
             return Reply::NoArray;

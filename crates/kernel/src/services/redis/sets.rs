@@ -1,7 +1,7 @@
 //! The commands for sets, which programs use to record the work that they have already done.
 
 use super::bytes::{Bytes, Key};
-use super::commands::{Answer, Call};
+use super::commands::{CommandResult, Invocation};
 use super::database::Database;
 use super::entry::Entry;
 use super::reply::Reply;
@@ -14,7 +14,7 @@ fn set(database: &mut Database<'_>, key: &Key) -> Result<Vec<Bytes>, Reply> {
 
 /// Handles `SADD key member [member ...]` and `SREM key member [member ...]`, which return the number of members added
 /// or removed. Removing the last member deletes the key.
-pub(super) fn change(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn change(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     let key = &call.arguments[1];
     let mut members = set(database, key)?;
     let before = members.len();
@@ -35,16 +35,16 @@ pub(super) fn change(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
 }
 
 /// `SISMEMBER key member`
-pub(super) fn sismember(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn sismember(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     Ok(Reply::Integer(set(database, &call.arguments[1])?.contains(&call.arguments[2]).into()))
 }
 
 /// `SCARD key`
-pub(super) fn scard(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn scard(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     Ok(Reply::count(set(database, &call.arguments[1])?.len()))
 }
 
 /// `SMEMBERS key`. Redis promises no order, and clients make a set of the reply.
-pub(super) fn smembers(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn smembers(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     Ok(Reply::Array(set(database, &call.arguments[1])?.into_iter().map(Reply::bulk).collect()))
 }

@@ -1,7 +1,7 @@
 //! The commands that read and write string values: `SET`, `GET` and their relatives.
 
 use super::bytes::Bytes;
-use super::commands::{Answer, Call};
+use super::commands::{CommandResult, Invocation};
 use super::database::Database;
 use super::effect::Effect;
 use super::lifetime::{Form, lifetime_ms};
@@ -105,7 +105,7 @@ impl<'a> Lifetime<'a> {
 }
 
 /// `SET key value [NX | XX] [GET] [EX s | PX ms | EXAT date | PXAT date | KEEPTTL]`
-pub(super) fn set(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn set(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     let options = Options::of_set(&call.arguments[3..])?;
     let [key, value] = [&call.arguments[1], &call.arguments[2]];
     let ms = options.lifetime.remaining_ms(database, call.name)?;
@@ -137,14 +137,14 @@ pub(super) fn set(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
 }
 
 /// Returns the `SET` to replicate, without its `GET` option, which affects only the reply.
-fn without_get(call: &Call<'_>) -> Effect {
+fn without_get(call: &Invocation<'_>) -> Effect {
     let (operands, options) = call.arguments.split_at(3);
     let options = options.iter().filter(|option| !option.is_option("GET"));
     Effect::verbatim(&operands.iter().chain(options).cloned().collect::<Vec<_>>())
 }
 
 /// `SETNX key value`
-pub(super) fn setnx(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn setnx(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     let key = &call.arguments[1];
     let absent = !database.contains(key);
     if absent {
@@ -154,16 +154,20 @@ pub(super) fn setnx(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
 }
 
 /// `SETEX key seconds value`
-pub(super) fn setex(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn setex(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     set_with_lifetime(database, call, Form::Ex)
 }
 
 /// `PSETEX key milliseconds value`
-pub(super) fn psetex(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn psetex(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     set_with_lifetime(database, call, Form::Px)
 }
 
-fn set_with_lifetime(database: &mut Database<'_>, call: &Call<'_>, form: Form) -> Answer {
+fn set_with_lifetime(
+    database: &mut Database<'_>,
+    call: &Invocation<'_>,
+    form: Form,
+) -> CommandResult {
     let ms = lifetime_ms(form, &call.arguments[2], database, call.name)?;
     let [key, value] = [&call.arguments[1], &call.arguments[3]];
     database.lookup(key);
@@ -174,12 +178,12 @@ fn set_with_lifetime(database: &mut Database<'_>, call: &Call<'_>, form: Form) -
 }
 
 /// `GET key`
-pub(super) fn get(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn get(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     Ok(Reply::Bulk(database.string(&call.arguments[1])?))
 }
 
 /// `GETSET key value`
-pub(super) fn getset(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn getset(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     let key = &call.arguments[1];
     let old_value = database.string(key)?;
     database.store(key, call.arguments[2].clone());
@@ -189,7 +193,7 @@ pub(super) fn getset(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
 }
 
 /// `GETDEL key`
-pub(super) fn getdel(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn getdel(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     let key = &call.arguments[1];
     let value = database.string(key)?;
     database.remove(key);
@@ -198,7 +202,7 @@ pub(super) fn getdel(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
 }
 
 /// `GETEX key [EX s | PX ms | EXAT date | PXAT date | PERSIST]`
-pub(super) fn getex(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn getex(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     let options = Options::of_getex(&call.arguments[2..])?;
     let key = &call.arguments[1];
     // As in Redis, a missing key returns nil even if the expiry time is invalid.
@@ -224,13 +228,13 @@ pub(super) fn getex(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
 }
 
 /// `MGET key [key ...]`: a key of another type counts as missing.
-pub(super) fn mget(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn mget(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     let values = call.arguments[1..].iter().map(|key| database.string(key).unwrap_or(None));
     Ok(Reply::Array(values.map(Reply::Bulk).collect()))
 }
 
 /// `MSET key value [key value ...]`
-pub(super) fn mset(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn mset(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     for [key, value] in call.pairs_from(1)?.as_chunks().0 {
         database.lookup(key);
         database.store(key, value.clone());
@@ -240,7 +244,7 @@ pub(super) fn mset(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
 }
 
 /// Handles `MSETNX key value [key value ...]`, which sets the keys only if none of them exists.
-pub(super) fn msetnx(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn msetnx(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     if call.pairs_from(1)?.iter().step_by(2).any(|key| database.contains(key)) {
         return Ok(Reply::Integer(0));
     }
@@ -248,12 +252,12 @@ pub(super) fn msetnx(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
 }
 
 /// `STRLEN key`
-pub(super) fn strlen(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn strlen(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     Ok(Reply::count(database.string(&call.arguments[1])?.map_or(0, |value| value.len())))
 }
 
 /// Handles `APPEND key value`, which keeps the key's deadline.
-pub(super) fn append(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+pub(super) fn append(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {
     let [key, end] = [&call.arguments[1], &call.arguments[2]];
     let start = database.string(key)?.unwrap_or_default();
     let length = start.len() + end.len();

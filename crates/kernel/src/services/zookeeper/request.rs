@@ -127,18 +127,18 @@ pub enum Reply {
 }
 
 /// An expected version that prints as the option `-v`, or as nothing if any version matches.
-struct V(i32);
+struct VersionOption(i32);
 
-impl fmt::Display for V {
+impl fmt::Display for VersionOption {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.0 == ANY_VERSION { Ok(()) } else { write!(f, " -v {}", self.0) }
     }
 }
 
 /// A node's data that prints as a command's last argument, or as nothing if there is no data.
-struct D<'a>(&'a Data);
+struct DataArgument<'a>(&'a Data);
 
-impl fmt::Display for D<'_> {
+impl fmt::Display for DataArgument<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Some(data) = self.0 else { return Ok(()) };
         let quote = if data.is_empty() || data.contains(&b' ') { "\"" } else { "" };
@@ -158,13 +158,13 @@ impl fmt::Display for Op {
                     CreateMode::Container => " -c",
                     CreateMode::WithTtl => " -t",
                 };
-                write!(f, "create{options} {path}{}", D(data))
+                write!(f, "create{options} {path}{}", DataArgument(data))
             }
-            Op::Delete { path, version } => write!(f, "delete{} {path}", V(*version)),
+            Op::Delete { path, version } => write!(f, "delete{} {path}", VersionOption(*version)),
             Op::SetData { path, data, version } => {
-                write!(f, "set{} {path}{}", V(*version), D(data))
+                write!(f, "set{} {path}{}", VersionOption(*version), DataArgument(data))
             }
-            Op::Check { path, version } => write!(f, "check{} {path}", V(*version)),
+            Op::Check { path, version } => write!(f, "check{} {path}", VersionOption(*version)),
         }
     }
 }
@@ -222,7 +222,7 @@ impl fmt::Display for Reply {
             Reply::Stat(stat) => stat.fmt(f),
             Reply::Data(data, stat) => {
                 let none = if data.is_none() { " null" } else { "" };
-                write!(f, "{stat}{none}{}", D(data))
+                write!(f, "{stat}{none}{}", DataArgument(data))
             }
             Reply::Children(children, _) => {
                 f.write_str("[")?;

@@ -10,7 +10,7 @@ use super::path::Path;
 use super::request::{Done, Op, Reply, Request};
 use super::stat::SessionId;
 use super::state::{State, Txn};
-use super::watches::{Kind, Told, Watches};
+use super::watches::{Notification, WatchKind, Watches};
 
 /// A number that the caller gives to each connection, and never reuses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -178,24 +178,24 @@ impl Server {
                 if path.contains('\0') {
                     return Err(Code::BadArguments);
                 }
-                self.watch(*watch, Kind::Data, path, connection);
+                self.watch(*watch, WatchKind::Data, path, connection);
                 self.state.stat(path).map(Reply::Stat).ok_or(Code::NoNode)
             }
             Request::GetData { path, watch } => {
                 let stat = self.state.stat(path).ok_or(Code::NoNode)?;
-                self.watch(*watch, Kind::Data, path, connection);
+                self.watch(*watch, WatchKind::Data, path, connection);
                 Ok(Reply::Data(self.state.data(path).cloned().flatten(), stat))
             }
             Request::GetChildren { path, watch } => {
                 let stat = self.state.stat(path).ok_or(Code::NoNode)?;
-                self.watch(*watch, Kind::Child, path, connection);
+                self.watch(*watch, WatchKind::Child, path, connection);
                 Ok(Reply::Children(self.state.children(path).map(Path::from).collect(), stat))
             }
             Request::Sync { path } => Ok(Reply::Synced(path.clone())),
             Request::SetWatches(lost) => {
-                let mut told = Vec::new();
-                self.watches.set_again(&self.state, connection, lost, &mut told);
-                tell(told, out);
+                let mut notifications = Vec::new();
+                self.watches.set_again(&self.state, connection, lost, &mut notifications);
+                notify(notifications, out);
                 Ok(Reply::WatchesSet)
             }
             Request::Close => {
@@ -206,7 +206,7 @@ impl Server {
         }
     }
 
-    fn watch(&mut self, wanted: bool, kind: Kind, path: &Path, connection: ConnectionId) {
+    fn watch(&mut self, wanted: bool, kind: WatchKind, path: &Path, connection: ConnectionId) {
         if wanted {
             self.watches.add(kind, path, connection);
         }
@@ -216,9 +216,9 @@ impl Server {
     fn commit(&mut self, txn: &Txn, out: &mut Outbox) -> Vec<Done> {
         let mut changes = Vec::new();
         let done = self.state.apply(txn, &mut changes);
-        let mut told = Vec::new();
-        changes.iter().for_each(|change| self.watches.fire(change, &mut told));
-        tell(told, out);
+        let mut notifications = Vec::new();
+        changes.iter().for_each(|change| self.watches.fire(change, &mut notifications));
+        notify(notifications, out);
         done
     }
 
@@ -235,6 +235,6 @@ impl Server {
     }
 }
 
-fn tell(told: Vec<Told>, out: &mut Outbox) {
-    out.extend(told.into_iter().map(|(watcher, event)| (watcher, ToClient::Event(event))));
+fn notify(notifications: Vec<Notification>, out: &mut Outbox) {
+    out.extend(notifications.into_iter().map(|(watcher, event)| (watcher, ToClient::Event(event))));
 }

@@ -60,7 +60,7 @@ impl fmt::Display for SetWatches {
 
 /// The target of a watch: the node itself (`exists` and `getData`), or its children (`getChildren`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) enum Kind {
+pub(super) enum WatchKind {
     Data,
     Child,
 }
@@ -68,14 +68,14 @@ pub(super) enum Kind {
 /// A server's watches. Each belongs to a connection, so a client must set its watches again after it reconnects.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Default)]
 pub(super) struct Watches {
-    set: LiteMap<(Path, Kind, ConnectionId), ()>,
+    set: LiteMap<(Path, WatchKind, ConnectionId), ()>,
 }
 
-pub(super) type Told = (ConnectionId, WatchedEvent);
+pub(super) type Notification = (ConnectionId, WatchedEvent);
 
 impl Watches {
     /// Adds a watch, unless the connection already has the same one.
-    pub(super) fn add(&mut self, kind: Kind, path: &Path, connection: ConnectionId) {
+    pub(super) fn add(&mut self, kind: WatchKind, path: &Path, connection: ConnectionId) {
         self.set.insert((path.clone(), kind, connection), ());
     }
 
@@ -90,30 +90,30 @@ impl Watches {
 
     /// Fires the node's own watches first, then those on its parent's children. A client that watches
     /// both a node and its children gets one event when the node is deleted.
-    pub(super) fn fire(&mut self, change: &Change, told: &mut Vec<Told>) {
+    pub(super) fn fire(&mut self, change: &Change, notifications: &mut Vec<Notification>) {
         let (kind, path) = match change {
             Change::Created(path) => (EventType::NodeCreated, path),
             Change::Deleted(path) => (EventType::NodeDeleted, path),
             Change::DataSet(path) => (EventType::NodeDataChanged, path),
         };
-        let watchers = self.take(path, Kind::Data);
-        let mut tell = |watchers: &[ConnectionId], kind, path: &Path| {
+        let watchers = self.take(path, WatchKind::Data);
+        let mut notify = |watchers: &[ConnectionId], kind, path: &Path| {
             let event = WatchedEvent { kind, path: path.clone() };
-            told.extend(watchers.iter().map(|watcher| (*watcher, event.clone())));
+            notifications.extend(watchers.iter().map(|watcher| (*watcher, event.clone())));
         };
-        tell(&watchers, kind, path);
+        notify(&watchers, kind, path);
         if kind == EventType::NodeDeleted {
-            let mut others = self.take(path, Kind::Child);
+            let mut others = self.take(path, WatchKind::Child);
             others.retain(|watcher| !watchers.contains(watcher));
-            tell(&others, kind, path);
+            notify(&others, kind, path);
         }
         if kind != EventType::NodeDataChanged {
             let parent: Path = resolve(before_last_slash(path).unwrap_or_default()).into();
-            tell(&self.take(&parent, Kind::Child), EventType::NodeChildrenChanged, &parent);
+            notify(&self.take(&parent, WatchKind::Child), EventType::NodeChildrenChanged, &parent);
         }
     }
 
-    fn take(&mut self, path: &Path, kind: Kind) -> Vec<ConnectionId> {
+    fn take(&mut self, path: &Path, kind: WatchKind) -> Vec<ConnectionId> {
         let mut watchers = Vec::new();
         self.set.retain(|(at, of, watcher), ()| {
             let fires = at == path && *of == kind;
@@ -131,11 +131,13 @@ impl Watches {
         state: &State,
         connection: ConnectionId,
         lost: &SetWatches,
-        told: &mut Vec<Told>,
+        notifications: &mut Vec<Notification>,
     ) {
         use EventType::{NodeChildrenChanged, NodeCreated, NodeDataChanged, NodeDeleted};
         let mut set = |kind, path: &Path, missed: Option<EventType>| match missed {
-            Some(kind) => told.push((connection, WatchedEvent { kind, path: path.clone() })),
+            Some(kind) => {
+                notifications.push((connection, WatchedEvent { kind, path: path.clone() }))
+            }
             None => self.add(kind, path, connection),
         };
         let later = |zxid: Zxid, event| (zxid > lost.since).then_some(event);
@@ -143,16 +145,16 @@ impl Watches {
             let missed = state
                 .stat(path)
                 .map_or(Some(NodeDeleted), |stat| later(stat.mzxid, NodeDataChanged));
-            set(Kind::Data, path, missed);
+            set(WatchKind::Data, path, missed);
         }
         for path in &lost.exist {
-            set(Kind::Data, path, state.stat(path).map(|_| NodeCreated));
+            set(WatchKind::Data, path, state.stat(path).map(|_| NodeCreated));
         }
         for path in &lost.child {
             let missed = state
                 .stat(path)
                 .map_or(Some(NodeDeleted), |stat| later(stat.pzxid, NodeChildrenChanged));
-            set(Kind::Child, path, missed);
+            set(WatchKind::Child, path, missed);
         }
     }
 }

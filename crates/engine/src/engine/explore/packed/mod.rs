@@ -9,7 +9,7 @@
 
 mod memo;
 mod numbered;
-mod rest;
+mod quiescence;
 mod step;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;

@@ -9,7 +9,7 @@ use super::super::bytes::Bytes;
 use super::super::reply::{Reply, one_line};
 use super::super::sha1::sha1_hex;
 use super::meter::{Meter, exceeds};
-use super::{Ask, Next, Task, size, whole};
+use super::{DecodedServer, Next, Task, size, whole};
 
 const PRICES: &str = include_str!("prices.lua");
 const PRELUDE: &str = include_str!("prelude.lua");
@@ -21,10 +21,10 @@ const FORMAT: &str = "format";
 const DEEPEST: usize = 10;
 
 /// The source of replies to a script's commands: first the replies recorded in its task, then the server.
-type Replies<'a> = RefCell<&'a mut Ask<'a>>;
+type Replies<'a> = RefCell<&'a mut DecodedServer<'a>>;
 
 /// Runs a script from its start to its end, or to the first command that gets no reply.
-pub(super) fn run(task: &Task, ask: &mut Ask<'_>) -> Next {
+pub(super) fn run(task: &Task, ask: &mut DecodedServer<'_>) -> Next {
     let mut earlier = task.replies.iter().cloned();
     let mut ask = |command: &[Bytes]| earlier.next().or_else(|| ask(command));
     let replies: Replies<'_> = RefCell::new(&mut ask);
@@ -75,7 +75,7 @@ fn set_prices(lua: &Lua, meter: &Rc<Meter>) -> Result<()> {
     let [spending, reserving] = [meter; 2].map(Rc::clone);
     let spend = lua.create_function(move |lua, steps: f64| spending.spend(lua, steps as u64))?;
     let reserve = lua.create_function(move |lua, bytes: f64| reserving.reserve(lua, bytes))?;
-    let exceed = stopper(lua, meter, exceeds)?;
+    let exceed = abort_function(lua, meter, exceeds)?;
     let compiling = Rc::clone(meter);
     let compile =
         lua.create_function(move |lua, text: LuaString| compiling.compile(lua, &text.as_bytes()?))?;
@@ -86,12 +86,12 @@ fn set_prices(lua: &Lua, meter: &Rc<Meter>) -> Result<()> {
 /// Sets up the globals, and returns a Lua function that runs a script in that environment.
 fn prelude(lua: &Lua, meter: &Rc<Meter>, [call, pcall]: [Function; 2]) -> Result<Function> {
     let hash = lua.create_function(|_, text: LuaString| Ok(sha1_hex(&text.as_bytes()?)))?;
-    let given = vec![call, pcall, hash, stopper(lua, meter, Reply::not_modelled)?];
+    let given = vec![call, pcall, hash, abort_function(lua, meter, Reply::not_modelled)?];
     lua.load(PRELUDE).set_name("=redis").into_function()?.call(Variadic::from(given))
 }
 
 /// Creates a Lua function that aborts the script with the error reply that `gap` builds from the function's argument.
-fn stopper(lua: &Lua, meter: &Rc<Meter>, gap: fn(&str) -> Reply) -> Result<Function> {
+fn abort_function(lua: &Lua, meter: &Rc<Meter>, gap: fn(&str) -> Reply) -> Result<Function> {
     let meter = Rc::clone(meter);
     lua.create_function(move |lua, what: LuaString| {
         meter.stop::<()>(lua, Next::Ends(gap(&String::from_utf8_lossy(&what.as_bytes()?))))

@@ -17,7 +17,7 @@ use std::rc::Rc;
 use std::sync::OnceLock;
 
 use super::bytes::Bytes;
-use super::commands::{self, Answer};
+use super::commands::{self, CommandResult};
 use super::database::Database;
 use super::reply::Reply;
 use super::resp::parse_reply;
@@ -80,7 +80,7 @@ pub type Server<'a> = dyn FnMut(&[u8]) -> Option<Vec<u8>> + 'a;
 pub type Runner = fn(&[u8], &mut Server<'_>) -> Option<Vec<u8>>;
 
 /// A [`Server`] that works on decoded commands and replies instead of RESP.
-type Ask<'a> = dyn FnMut(&[Bytes]) -> Option<Reply> + 'a;
+type DecodedServer<'a> = dyn FnMut(&[Bytes]) -> Option<Reply> + 'a;
 
 static INTERPRETER: OnceLock<Interpreter> = OnceLock::new();
 static RUNNER: OnceLock<Runner> = OnceLock::new();
@@ -106,11 +106,11 @@ pub(super) fn run(
     text: &Bytes,
     keys: &[Bytes],
     arguments: &[Bytes],
-) -> Answer {
+) -> CommandResult {
     refuse_flags(text)?;
     let (keys, arguments) = (keys.to_vec(), arguments.to_vec());
     let task = Task { text: text.clone(), keys, arguments, replies: Vec::new() };
-    let mut running = Running { database, task, reply_bytes: 0, weight: 0, gap: None };
+    let mut running = ScriptHost { database, task, reply_bytes: 0, weight: 0, gap: None };
     for _ in 0..=MOST_RUNS {
         match running.next()? {
             Next::Asks(command) => drop(running.perform(&command)?),
@@ -122,7 +122,7 @@ pub(super) fn run(
 }
 
 /// The server's side of a running script. It limits the work of the script's commands; the interpreter limits its own.
-struct Running<'a, 'd> {
+struct ScriptHost<'a, 'd> {
     database: &'a mut Database<'d>,
     task: Task,
     reply_bytes: usize,
@@ -131,7 +131,7 @@ struct Running<'a, 'd> {
     gap: Option<Reply>,
 }
 
-impl Running<'_, '_> {
+impl ScriptHost<'_, '_> {
     /// Returns the script's next command or its result, from a cache or by running the script. Fails if a command is
     /// not modelled or exceeds a limit.
     fn next(&mut self) -> Result<Next, Reply> {
@@ -177,7 +177,7 @@ impl Running<'_, '_> {
     }
 
     /// Runs a command and records its reply. Fails only if the command is not modelled or exceeds a limit.
-    fn perform(&mut self, command: &[Bytes]) -> Answer {
+    fn perform(&mut self, command: &[Bytes]) -> CommandResult {
         let before = self.database.weight_read();
         let reply = commands::run_in_script(self.database, command).unwrap_or_else(|error| error);
         if reply.gap().is_some() {
@@ -257,12 +257,12 @@ impl Task {
     }
 
     #[cfg(not(target_arch = "wasm32"))]
-    fn run(&self, ask: &mut Ask<'_>) -> Next {
+    fn run(&self, ask: &mut DecodedServer<'_>) -> Next {
         interpreter::run(self, ask)
     }
 
     #[cfg(target_arch = "wasm32")]
-    fn run(&self, ask: &mut Ask<'_>) -> Next {
+    fn run(&self, ask: &mut DecodedServer<'_>) -> Next {
         let mut server = |command: &[u8]| Some(ask(&read_texts(&read(command)?)?)?.to_resp());
         let answer = match RUNNER.get() {
             Some(runner) => runner(&self.write(), &mut server),

@@ -13,8 +13,8 @@ impl Backlog {
         Self { bytes: VecDeque::new(), size }
     }
 
-    pub(super) fn append(&mut self, told: &[u8]) {
-        let kept = &told[told.len().saturating_sub(self.size)..];
+    pub(super) fn append(&mut self, bytes: &[u8]) {
+        let kept = &bytes[bytes.len().saturating_sub(self.size)..];
         let too_many = (self.bytes.len() + kept.len()).saturating_sub(self.size);
         self.bytes.drain(..too_many);
         self.bytes.extend(kept);

@@ -131,21 +131,21 @@ impl<R: Ord + Clone, C: Clone + PartialEq> Replication<R, C> {
         }
         let select = (!self.selected).then(|| Request::words("SELECT 0"));
         self.selected = true;
-        let told = select.into_iter().chain(effects.requests(now_ms));
-        self.pass_on(told.flat_map(|request| request.to_resp()).collect())
+        let requests = select.into_iter().chain(effects.requests(now_ms));
+        self.append_to_stream(requests.flat_map(|request| request.to_resp()).collect())
     }
 
     /// Appends a request for the replicas' offsets to a master's stream, and returns the bytes to send.
     pub fn ask_for_acks(&mut self) -> Vec<u8> {
-        self.pass_on(Request::words("REPLCONF GETACK *").to_resp())
+        self.append_to_stream(Request::words("REPLCONF GETACK *").to_resp())
     }
 
-    fn pass_on(&mut self, told: Vec<u8>) -> Vec<u8> {
-        self.offset += told.len() as u64;
+    fn append_to_stream(&mut self, bytes: Vec<u8>) -> Vec<u8> {
+        self.offset += bytes.len() as u64;
         if let Some(backlog) = &mut self.backlog {
-            backlog.append(&told);
+            backlog.append(&bytes);
         }
-        told
+        bytes
     }
 
     /// Handles `PSYNC` on a master: `replica` asks to resume history `id` from byte `offset`, counted from 1.
@@ -259,13 +259,13 @@ impl<R: Ord + Clone, C: Clone + PartialEq> Replication<R, C> {
     }
 
     /// Adds bytes received from the master to a replica's backlog, and advances its offset.
-    pub fn hear(&mut self, told: &[u8]) {
-        self.pass_on(told.to_vec());
+    pub fn hear(&mut self, bytes: &[u8]) {
+        self.append_to_stream(bytes.to_vec());
     }
 
-    /// Advances a replica's offset by `told` bytes, without storing them in the backlog.
-    pub fn hear_bytes(&mut self, told: u64) {
-        self.offset += told;
+    /// Advances a replica's offset by `bytes`, without storing them in the backlog.
+    pub fn hear_bytes(&mut self, bytes: u64) {
+        self.offset += bytes;
     }
 
     /// Marks a replica's connection to its master as lost.

@@ -1,6 +1,6 @@
 //! Descriptors: opening, reading, writing, closing.
 
-use super::{Access, Ages, Answer, Done, Errno, FileSystem, Flags, Inode, Node, Path};
+use super::{Access, Ages, Answer, Done, Errno, FileSystem, Flags, Inode, InodeData, Path};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Process(pub u32);
@@ -38,7 +38,7 @@ impl FileSystem {
             Some(inode) => self.reopen(ages, inode, flags)?,
             None if flags.create => {
                 let inode = self.new_inode();
-                self.nodes.insert(inode, Node::File { data: Vec::new(), links: 1 });
+                self.nodes.insert(inode, InodeData::File { data: Vec::new(), links: 1 });
                 self.name(parent, path, inode);
                 ages.restart(inode);
                 inode
@@ -53,12 +53,12 @@ impl FileSystem {
 
     fn reopen(&mut self, ages: &mut dyn Ages, inode: Inode, flags: Flags) -> Result<Inode, Errno> {
         match self.nodes.get_mut(&inode) {
-            Some(Node::File { data, .. }) if flags.truncate => {
+            Some(InodeData::File { data, .. }) if flags.truncate => {
                 data.clear();
                 ages.restart(inode);
                 Ok(inode)
             }
-            Some(Node::File { .. }) => Ok(inode),
+            Some(InodeData::File { .. }) => Ok(inode),
             _ if flags.create || flags.truncate || flags.access != Access::ReadOnly => {
                 Err(Errno::Eisdir)
             }
@@ -82,7 +82,7 @@ impl FileSystem {
         if opened.access == Access::WriteOnly {
             return Err(Errno::Ebadf);
         }
-        let Some(Node::File { data, .. }) = self.nodes.get(&opened.inode) else {
+        let Some(InodeData::File { data, .. }) = self.nodes.get(&opened.inode) else {
             return Err(Errno::Eisdir);
         };
         let rest = data.get(opened.offset as usize..).unwrap_or_default();
@@ -102,7 +102,7 @@ impl FileSystem {
         if opened.access == Access::ReadOnly {
             return Err(Errno::Ebadf);
         }
-        let Some(Node::File { data, .. }) = self.nodes.get_mut(&opened.inode) else {
+        let Some(InodeData::File { data, .. }) = self.nodes.get_mut(&opened.inode) else {
             return Err(Errno::Eisdir);
         };
         if bytes.is_empty() {

@@ -46,7 +46,7 @@ impl Packed {
             if world.nodes == start.nodes && world.timers == start.timers {
                 return true;
             }
-            if !self.node_ids().all(|id| world.knows_the_same(&start, id, memo)) {
+            if !self.node_ids().all(|id| world.has_same_memory_and_disk(&start, id, memo)) {
                 return false;
             }
             let running = world.timers.iter().filter(|it| it.is_up);
@@ -60,8 +60,8 @@ impl Packed {
     }
 
     /// Tells whether a node has the same memory and disk in both worlds.
-    fn knows_the_same(&self, other: &Packed, id: NodeId, memo: &Memo) -> bool {
+    fn has_same_memory_and_disk(&self, other: &Packed, id: NodeId, memo: &Memo) -> bool {
         self.nodes[id.index()] == other.nodes[id.index()]
-            || self.timeless(id, memo).knows_the_same(other.timeless(id, memo))
+            || self.timeless(id, memo).has_same_memory_and_disk(other.timeless(id, memo))
     }
 }

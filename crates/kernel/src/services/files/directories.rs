@@ -3,7 +3,7 @@
 use litemap::LiteMap;
 
 use super::path::LONGEST_NAME;
-use super::{Ages, Answer, Done, Errno, FileSystem, Inode, Node, Path, ROOT};
+use super::{Ages, Answer, Done, Errno, FileSystem, Inode, InodeData, Path, ROOT};
 
 impl FileSystem {
     pub(super) fn find(&self, path: &Path) -> Result<Inode, Errno> {
@@ -33,7 +33,7 @@ impl FileSystem {
 
     fn entries(&self, directory: Inode) -> Result<&LiteMap<String, Inode>, Errno> {
         match self.nodes.get(&directory) {
-            Some(Node::Directory { entries, .. }) => Ok(entries),
+            Some(InodeData::Directory { entries, .. }) => Ok(entries),
             _ => Err(Errno::Enotdir),
         }
     }
@@ -43,18 +43,20 @@ impl FileSystem {
     }
 
     pub(super) fn name(&mut self, directory: Inode, path: &Path, inode: Inode) {
-        if let Some(Node::Directory { entries, .. }) = self.nodes.get_mut(&directory) {
+        if let Some(InodeData::Directory { entries, .. }) = self.nodes.get_mut(&directory) {
             entries.insert(path.split().1.into(), inode);
         }
     }
 
     /// Removes a name and lowers the link count.
-    fn unname(&mut self, ages: &mut dyn Ages, directory: Inode, path: &Path) {
-        let Some(Node::Directory { entries, .. }) = self.nodes.get_mut(&directory) else { return };
+    fn remove_name(&mut self, ages: &mut dyn Ages, directory: Inode, path: &Path) {
+        let Some(InodeData::Directory { entries, .. }) = self.nodes.get_mut(&directory) else {
+            return;
+        };
         let Some(inode) = entries.remove(path.split().1) else { return };
         match self.nodes.get_mut(&inode) {
-            Some(Node::File { links, .. }) => *links -= 1,
-            Some(Node::Directory { linked, .. }) => *linked = false,
+            Some(InodeData::File { links, .. }) => *links -= 1,
+            Some(InodeData::Directory { linked, .. }) => *linked = false,
             None => {}
         }
         self.reap(ages, inode);
@@ -65,7 +67,7 @@ impl FileSystem {
         if self.is_directory(found.ok_or(Errno::Enoent)?) {
             return Err(Errno::Eisdir);
         }
-        self.unname(ages, parent, path);
+        self.remove_name(ages, parent, path);
         Ok(Done::Nothing)
     }
 
@@ -75,7 +77,7 @@ impl FileSystem {
             return Err(Errno::Eexist);
         }
         let inode = self.new_inode();
-        self.nodes.insert(inode, Node::Directory { entries: LiteMap::new(), linked: true });
+        self.nodes.insert(inode, InodeData::Directory { entries: LiteMap::new(), linked: true });
         self.name(parent, path, inode);
         Ok(Done::Nothing)
     }
@@ -85,7 +87,7 @@ impl FileSystem {
         if !self.entries(found.ok_or(Errno::Enoent)?)?.is_empty() {
             return Err(Errno::Enotempty);
         }
-        self.unname(ages, parent, path);
+        self.remove_name(ages, parent, path);
         Ok(Done::Nothing)
     }
 
@@ -95,7 +97,7 @@ impl FileSystem {
         if found.is_some() {
             return Err(Errno::Eexist);
         }
-        let Some(Node::File { links, .. }) = self.nodes.get_mut(&inode) else {
+        let Some(InodeData::File { links, .. }) = self.nodes.get_mut(&inode) else {
             return Err(Errno::Eperm);
         };
         *links += 1;
@@ -119,9 +121,9 @@ impl FileSystem {
                 return Ok(Done::Nothing);
             }
             self.may_replace(moved, replaced)?;
-            self.unname(ages, to_parent, to);
+            self.remove_name(ages, to_parent, to);
         }
-        if let Some(Node::Directory { entries, .. }) = self.nodes.get_mut(&from_parent) {
+        if let Some(InodeData::Directory { entries, .. }) = self.nodes.get_mut(&from_parent) {
             entries.remove(from.split().1);
         }
         self.name(to_parent, to, moved);

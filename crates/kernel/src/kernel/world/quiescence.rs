@@ -48,7 +48,7 @@ impl<P: Protocol> World<P> {
                 if *nodes == start {
                     return true;
                 }
-                if !nodes.iter().zip(&start).all(|(now, then)| now.knows_the_same(then)) {
+                if !nodes.iter().zip(&start).all(|(now, then)| now.has_same_memory_and_disk(then)) {
                     return false;
                 }
                 longest = nodes.iter().filter_map(Node::last_timer).fold(longest, Span::max);
