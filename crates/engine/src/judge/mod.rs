@@ -24,8 +24,8 @@ pub use advice::{advice, cannot_tell};
 use crate::checker::Why;
 use crate::engine::Timeline;
 use crate::engine::explore::{
-    Answer, Bounds, Faults, Finding, Found, Outcome, Part, Purpose, Question, SearchPlan, Way,
-    at_the_start,
+    Answer, Bounds, Faults, Finding, Found, Outcome, PlannedSearch, Purpose, Question, SearchPlan,
+    Way, at_the_start,
 };
 use crate::engine::program::{Raised, gap, with_clock_for};
 use crate::ledger::Law;
@@ -163,7 +163,7 @@ impl Judge {
 
     /// Plays the run that a search has found, to see whether the real program could do that.
     fn judge(&self, finding: &Finding) -> Option<Case> {
-        let (found, Part { from, purpose, .. }) = (finding.found()?, &finding.part);
+        let (found, PlannedSearch { from, purpose, .. }) = (finding.found()?, &finding.part);
         let script = found.small_script_within(from, found.laws[0], "", finding.deadline).ok()?;
         let run = script.play().timeline;
         let (gap, mut doubt) = (gap(&run), None);
@@ -224,21 +224,21 @@ fn program_of(run: &Timeline) -> Option<&Program> {
 
 /// Plans a search without faults in which another order may arrive at any time. The fault that was found may have done
 /// nothing but delay that order.
-fn without_faults(broken: &Part, found: &Found) -> Option<Part> {
+fn without_faults(broken: &PlannedSearch, found: &Found) -> Option<PlannedSearch> {
     let has_orders = broken.from.setup().settings.count_of(&ORDERS) > 1;
-    let mut part = Part { purpose: Purpose::Rest, ..broken.clone() };
+    let mut part = PlannedSearch { purpose: Purpose::Rest, ..broken.clone() };
     part.question.laws = found.laws.clone();
     part.question.bounds = Bounds { any_time: true, ..worlds::faultless(&broken.question.bounds) };
     (has_orders && broken.purpose == Purpose::Asked && found.faults.total() > 0).then_some(part)
 }
 
 /// Plans a search for each other kind of fault, if one fault has broken a law.
-fn each_fault_alone(broken: &Part, found: &Found) -> Vec<Part> {
+fn each_fault_alone(broken: &PlannedSearch, found: &Found) -> Vec<PlannedSearch> {
     let Bounds { way, faults, .. } = broken.question.bounds;
     let is_wanted = found.faults.total() == 1 && matches!(way, Way::Timed { .. });
     let kinds = faults.kinds().filter(|kind| is_wanted && found.faults.of(*kind) == 0);
     let alone = |fault| {
-        let mut part = Part { purpose: Purpose::Alone(fault), ..broken.clone() };
+        let mut part = PlannedSearch { purpose: Purpose::Alone(fault), ..broken.clone() };
         let Question { laws, bounds, .. } = &mut part.question;
         *laws = vec![found.laws[0]];
         bounds.way = Way::Timed { faults: 1 };

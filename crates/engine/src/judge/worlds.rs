@@ -9,7 +9,7 @@ use std::ops::RangeInclusive;
 
 use crate::catalog::Setup;
 use crate::engine::explore::{
-    Bounds, Chosen, Fault, Faults, Part, Purpose, Question, SearchPlan, Way, after_script,
+    Bounds, Chosen, Fault, Faults, PlannedSearch, Purpose, Question, SearchPlan, Way, after_script,
     at_the_start,
 };
 use crate::engine::{Script, Timeline};
@@ -66,7 +66,7 @@ struct Worlds<'w> {
     asked: &'w [Question],
     met: &'w Coverage,
     chosen: &'w Chosen,
-    all: Vec<Part>,
+    all: Vec<PlannedSearch>,
 }
 
 /// Plans the searches in the other worlds. `asked` are the questions that were answered from `from`.
@@ -75,7 +75,7 @@ pub(super) fn others(
     asked: &[Question],
     met: &Coverage,
     chosen: &Chosen,
-) -> Vec<Part> {
+) -> Vec<PlannedSearch> {
     let mut worlds = Worlds { from, asked, met, chosen, all: Vec::new() };
     worlds.orders();
     worlds.errors();
@@ -131,7 +131,11 @@ impl Worlds<'_> {
             let is_kept = |it: &Law| Some(*it) == law || *it == Law::EVERY_LINE_IS_SIMULATED;
             question.laws.retain(|it| law.is_none() || is_kept(it));
             let purpose = Purpose::World { after };
-            self.all.extend(start().map(|from| Part { purpose, question, from: from.into() }));
+            self.all.extend(start().map(|from| PlannedSearch {
+                purpose,
+                question,
+                from: from.into(),
+            }));
         }
     }
 

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use super::asynchronous;
 use super::bounds::Bounds;
-use super::happened::Tally;
-use super::moment::{Moment, Turn};
+use super::happened::EventCounters;
+use super::state::{SearchState, Turn};
 use crate::checker::{Expectation, Model, Property};
 use crate::ledger::Law;
 use crate::protocols::actor::World;
@@ -13,38 +13,38 @@ use crate::protocols::event::Verb;
 
 #[derive(Clone)]
 pub(super) struct Adversary {
-    pub(super) start: Moment,
+    pub(super) start: SearchState,
     bounds: Bounds,
     pub(super) laws: Vec<Law>,
-    pub(super) tally: Arc<Tally>,
+    pub(super) tally: Arc<EventCounters>,
 }
 
 impl Adversary {
     pub(super) fn new(world: &World, bounds: Bounds, laws: Vec<Law>) -> Adversary {
-        let start = Moment { world: world.clone(), budget: bounds.budget() };
-        Adversary { start, bounds, laws, tally: Arc::new(Tally::of(&[])) }
+        let start = SearchState { world: world.clone(), budget: bounds.budget() };
+        Adversary { start, bounds, laws, tally: Arc::new(EventCounters::of(&[])) }
     }
 
     /// Makes the search count the events that have one of these verbs.
     pub(super) fn counting(self, verbs: &[&'static Verb]) -> Adversary {
-        Adversary { tally: Arc::new(Tally::of(verbs)), ..self }
+        Adversary { tally: Arc::new(EventCounters::of(verbs)), ..self }
     }
 }
 
 impl Model for Adversary {
-    type State = Moment;
+    type State = SearchState;
     type Action = Turn;
 
-    fn initial_states(&self) -> Vec<Moment> {
+    fn initial_states(&self) -> Vec<SearchState> {
         vec![self.start.clone()]
     }
 
-    fn actions(&self, moment: &Moment, turns: &mut Vec<Turn>) {
-        asynchronous::turns(&self.start, moment, &self.bounds, turns);
+    fn actions(&self, state: &SearchState, turns: &mut Vec<Turn>) {
+        asynchronous::turns(&self.start, state, &self.bounds, turns);
     }
 
-    fn next_state(&self, moment: &Moment, turn: &Turn) -> Option<Moment> {
-        let (after, happenings) = moment.step(turn)?;
+    fn next_state(&self, state: &SearchState, turn: &Turn) -> Option<SearchState> {
+        let (after, happenings) = state.step(turn)?;
         self.tally.count(&turn.step, &happenings);
         Some(after)
     }
@@ -53,19 +53,19 @@ impl Model for Adversary {
         vec![Property {
             name: "every law holds",
             expectation: Expectation::Always,
-            holds: |model, moment| moment.broken(&model.laws).is_empty(),
+            holds: |model, state| state.broken(&model.laws).is_empty(),
         }]
     }
 
-    fn bytes(&self, moment: &Moment) -> usize {
-        moment.bytes()
+    fn bytes(&self, state: &SearchState) -> usize {
+        state.bytes()
     }
 
-    fn within_bounds(&self, moment: &Moment) -> bool {
-        moment.world.network().flights().count() <= usize::from(self.bounds.under_way)
+    fn within_bounds(&self, state: &SearchState) -> bool {
+        state.world.network().flights().count() <= usize::from(self.bounds.under_way)
     }
 
-    fn independent(&self, moment: &Moment, one: &Turn, other: &Turn) -> bool {
-        asynchronous::independent(moment, one, other)
+    fn independent(&self, state: &SearchState, one: &Turn, other: &Turn) -> bool {
+        asynchronous::independent(state, one, other)
     }
 }

@@ -6,71 +6,74 @@ use super::{Answer, CutOff, Found, Outcome, Progress, Question};
 use crate::checker::{self, Checker, Counterexample, Search, Strategy, Verdict, Why};
 use crate::engine::timeline::Timeline;
 
-/// The number of states in the first breadth-first turn. Most mistakes break a law within that many states.
-const NEAR: u64 = 50_000;
+/// The number of states in the first breadth-first phase. Most mistakes break a law within that many states.
+const FIRST_PHASE_STATES: u64 = 50_000;
 
 /// One of two searches that alternate. Neither is enough alone: breadth-first search is slow if every law holds, and
 /// depth-first search may never return from a branch in which a cluster keeps electing leaders.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Turn {
+enum Phase {
     /// Breadth-first search, which finds a shortest run.
-    Near,
+    BreadthFirst,
     /// Depth-first search. It is several times as fast, because each thread keeps one run in memory instead of a whole
     /// level. But its counterexamples are too long to show to a person.
-    All,
+    DepthFirst,
 }
 
 pub(super) struct AnyOrder {
     question: Question,
-    near: Search<Adversary>,
-    all: Search<Adversary>,
-    turn: Turn,
+    breadth_first: Search<Adversary>,
+    depth_first: Search<Adversary>,
+    phase: Phase,
     /// The number of states at which the breadth-first search yields to the depth-first search.
-    patience: u64,
+    switch_at: u64,
 }
 
 impl AnyOrder {
     pub(super) fn new(from: &Timeline, question: &Question) -> AnyOrder {
         let mut question = question.clone();
         question.laws.retain(|law| !law.rests_on_clocks);
-        let [near, all] = [Turn::Near, Turn::All].map(|turn| {
+        let [breadth_first, depth_first] = [Phase::BreadthFirst, Phase::DepthFirst].map(|phase| {
             let (bounds, laws) = (question.bounds.clone(), question.laws.clone());
             let model = Adversary::new(&from.world_to_search(), bounds, laws);
-            begin(model.counting(from.setup().entry.arena.verbs), &question, turn)
+            begin(model.counting(from.setup().entry.arena.verbs), &question, phase)
         });
         let is_enough = question.sleep_sets || question.limits.depth < u32::MAX;
-        let patience = if is_enough { u64::MAX } else { NEAR };
-        AnyOrder { question, near, all, turn: Turn::Near, patience }
+        let switch_at = if is_enough { u64::MAX } else { FIRST_PHASE_STATES };
+        AnyOrder { question, breadth_first, depth_first, phase: Phase::BreadthFirst, switch_at }
     }
 
     pub(super) fn go_on(&mut self) -> bool {
-        let (search, patience) = match self.turn {
-            Turn::Near => (&mut self.near, self.patience),
-            Turn::All => (&mut self.all, self.patience.saturating_mul(20)),
+        let (search, switch_at) = match self.phase {
+            Phase::BreadthFirst => (&mut self.breadth_first, self.switch_at),
+            Phase::DepthFirst => (&mut self.depth_first, self.switch_at.saturating_mul(20)),
         };
         if search.run_for(1) {
-            if search.progress().distinct >= patience {
-                match self.turn {
-                    Turn::Near => self.turn = Turn::All,
-                    Turn::All => {
-                        self.turn = Turn::Near;
-                        self.patience *= 4;
+            if search.progress().distinct >= switch_at {
+                match self.phase {
+                    Phase::BreadthFirst => self.phase = Phase::DepthFirst,
+                    Phase::DepthFirst => {
+                        self.phase = Phase::BreadthFirst;
+                        self.switch_at *= 4;
                     }
                 }
             }
             return true;
         }
-        match (self.turn, outcome(search)) {
+        match (self.phase, outcome(search)) {
             // A law breaks, so let the breadth-first search find a shortest run.
-            (Turn::All, Outcome::Broken(_)) if !self.near.is_over() => {
-                self.turn = Turn::Near;
-                self.patience = u64::MAX;
+            (Phase::DepthFirst, Outcome::Broken(_)) if !self.breadth_first.is_over() => {
+                self.phase = Phase::BreadthFirst;
+                self.switch_at = u64::MAX;
             }
-            (Turn::Near, Outcome::Unfinished(Why::Memory | Why::States)) if !self.all.is_over() => {
+            (Phase::BreadthFirst, Outcome::Unfinished(Why::Memory | Why::States))
+                if !self.depth_first.is_over() =>
+            {
                 // Reset the breadth-first search to free the memory of its worlds.
-                self.near = begin(self.near.model().clone(), &self.question, Turn::Near);
-                self.turn = Turn::All;
-                self.patience = u64::MAX;
+                self.breadth_first =
+                    begin(self.breadth_first.model().clone(), &self.question, Phase::BreadthFirst);
+                self.phase = Phase::DepthFirst;
+                self.switch_at = u64::MAX;
             }
             _ => return false,
         }
@@ -78,7 +81,8 @@ impl AnyOrder {
     }
 
     pub(super) fn progress(&self) -> Progress {
-        let search = if self.turn == Turn::Near { &self.near } else { &self.all };
+        let search =
+            if self.phase == Phase::BreadthFirst { &self.breadth_first } else { &self.depth_first };
         let faults = self.question.bounds.faults.total();
         Progress { faults, any_time: false, statistics: search.progress() }
     }
@@ -90,11 +94,12 @@ impl AnyOrder {
     }
 
     pub(super) fn answer(&self) -> Answer {
-        let (near, all) = (outcome(&self.near), outcome(&self.all));
-        let is_open = matches!(near, Outcome::Unfinished(_));
-        let decided = if is_open { &self.all } else { &self.near };
+        let (breadth_first, depth_first) =
+            (outcome(&self.breadth_first), outcome(&self.depth_first));
+        let is_open = matches!(breadth_first, Outcome::Unfinished(_));
+        let decided = if is_open { &self.depth_first } else { &self.breadth_first };
         let happened = decided.model().tally.read();
-        let outcome = match (near, all) {
+        let outcome = match (breadth_first, depth_first) {
             (Outcome::Unfinished(Why::Stopped), Outcome::Unfinished(why))
             | (Outcome::Unfinished(why), Outcome::Unfinished(_)) => Outcome::Unfinished(why),
             (Outcome::Unfinished(_), decided) | (decided, _) => decided,
@@ -115,11 +120,11 @@ fn outcome(search: &Search<Adversary>) -> Outcome {
     }
 }
 
-fn begin(model: Adversary, question: &Question, turn: Turn) -> Search<Adversary> {
-    let strategy = match turn {
-        Turn::Near if question.sleep_sets => Strategy::SleepSets,
-        Turn::Near => Strategy::BreadthFirst { symmetry: false },
-        Turn::All => Strategy::DepthFirst { symmetry: false },
+fn begin(model: Adversary, question: &Question, phase: Phase) -> Search<Adversary> {
+    let strategy = match phase {
+        Phase::BreadthFirst if question.sleep_sets => Strategy::SleepSets,
+        Phase::BreadthFirst => Strategy::BreadthFirst { symmetry: false },
+        Phase::DepthFirst => Strategy::DepthFirst { symmetry: false },
     };
     // Each of the two searches may use half of the memory.
     let limits = checker::Bounds { bytes: question.limits.bytes / 2, ..question.limits };

@@ -17,87 +17,92 @@
 //! The search skips laws that [rest on clocks](crate::ledger::Law::rests_on_clocks). A lease means nothing without
 //! clocks, and no order is sure to be settled if every event can be put off for ever.
 
-use super::bounds::{Bounds, Cost, Fault};
-use super::moment::{Moment, Turn};
+use super::bounds::{Bounds, BudgetCost, Fault};
+use super::state::{SearchState, Turn};
 use crate::kernel::{Action, InFlight, NodeId, Protocol, Step};
 
-pub(super) fn turns(start: &Moment, moment: &Moment, bounds: &Bounds, turns: &mut Vec<Turn>) {
-    moment.requests(turns);
-    deliveries(moment, turns);
-    timers(moment, turns);
+pub(super) fn turns(
+    start: &SearchState,
+    state: &SearchState,
+    bounds: &Bounds,
+    turns: &mut Vec<Turn>,
+) {
+    state.requests(turns);
+    deliveries(state, turns);
+    timers(state, turns);
     // A crash that a script has armed may never strike, so the other nodes must not wait for it.
-    if let Some(node) = moment.about_to_crash()
+    if let Some(node) = state.about_to_crash()
         && start.about_to_crash().is_none()
     {
-        return turns.retain(|turn| touched(moment, turn) == [Some(node), None]);
+        return turns.retain(|turn| touched(state, turn) == [Some(node), None]);
     }
     let steps: Vec<Step> = turns.iter().map(|turn| turn.step).collect();
     for step in steps {
-        let matters = |at: InFlight| moment.is_fifo(at.from, at.to);
-        moment.crashes_during(step, bounds, matters, turns);
+        let matters = |at: InFlight| state.is_fifo(at.from, at.to);
+        state.crashes_during(step, bounds, matters, turns);
     }
-    moment.crashes(bounds, turns);
-    faults_of_messages(moment, turns);
+    state.crashes(bounds, turns);
+    faults_of_messages(state, turns);
 }
 
 /// Tells whether two turns commute. Turns at different nodes usually do, because each changes only its own node, takes
 /// from its incoming links, and appends to its outgoing links. Planning a mid-step crash commutes with nothing, because
 /// that node's step must follow immediately.
-pub(super) fn independent(moment: &Moment, one: &Turn, other: &Turn) -> bool {
+pub(super) fn independent(state: &SearchState, one: &Turn, other: &Turn) -> bool {
     if [one, other].iter().any(|it| matches!(it.step.action, Action::CrashSending { .. })) {
         return false;
     }
-    let (here, there) = (touched(moment, one), touched(moment, other));
+    let (here, there) = (touched(state, one), touched(state, other));
     let apart = !here.iter().flatten().any(|node| there.contains(&Some(*node)));
     apart
-        && moment.budget.allows_both(one.cost, other.cost)
-        && keeps_its_place(moment, one, &there)
-        && keeps_its_place(moment, other, &here)
+        && state.budget.allows_both(one.cost, other.cost)
+        && keeps_its_place(state, one, &there)
+        && keeps_its_place(state, other, &here)
 }
 
 /// Adds the possible deliveries. On an unordered link, skips a message that equals the one before it, or whose receiver
 /// is not running.
-fn deliveries(moment: &Moment, turns: &mut Vec<Turn>) {
+fn deliveries(state: &SearchState, turns: &mut Vec<Turn>) {
     let is_lost = |at: InFlight| {
-        !moment.is_fifo(at.from, at.to)
-            && moment.world.node(at.to).is_none_or(|node| !node.life.is_up())
+        !state.is_fifo(at.from, at.to)
+            && state.world.node(at.to).is_none_or(|node| !node.life.is_up())
     };
-    let flights = moment.world.network().flights().map(|(at, _)| at);
+    let flights = state.world.network().flights().map(|(at, _)| at);
     let next = flights.filter(|at| {
-        moment.may(&Action::Deliver(*at)).is_ok() && !is_lost(*at) && !says_the_same(moment, *at)
+        state.may(&Action::Deliver(*at)).is_ok() && !is_lost(*at) && !repeats_previous(state, *at)
     });
     turns.extend(next.map(|at| Turn::free(Action::Deliver(at))));
 }
 
 /// Tells whether the message at `at` equals the one before it on its link.
-fn says_the_same(moment: &Moment, at: InFlight) -> bool {
-    let network = moment.world.network();
+fn repeats_previous(state: &SearchState, at: InFlight) -> bool {
+    let network = state.world.network();
     let before = at.nth.checked_sub(1).and_then(|nth| network.get(InFlight { nth, ..at }));
     before.is_some() && before == network.get(at)
 }
 
-fn timers(moment: &Moment, turns: &mut Vec<Turn>) {
-    if !moment.budget.allows(Cost::Timer, 1) {
+fn timers(state: &SearchState, turns: &mut Vec<Turn>) {
+    if !state.budget.allows(BudgetCost::Timer, 1) {
         return;
     }
-    for (id, node) in moment.world.nodes().filter(|(_, node)| node.life.is_up()) {
+    for (id, node) in state.world.nodes().filter(|(_, node)| node.life.is_up()) {
         let count = node.life.process().map_or(0, |process| process.timers.len());
         let fire = |timer| Step::now(Action::Fire { node: id, timer });
         let all = 0..u16::try_from(count).unwrap_or(u16::MAX);
-        turns.extend(all.map(|timer| Turn { step: fire(timer), cost: Cost::Timer }));
+        turns.extend(all.map(|timer| Turn { step: fire(timer), cost: BudgetCost::Timer }));
     }
 }
 
 /// Adds the message faults: drops on FIFO links, and duplicates on unordered links.
-fn faults_of_messages(moment: &Moment, turns: &mut Vec<Turn>) {
-    for (at, _) in moment.world.network().flights() {
-        let (action, fault) = if moment.is_fifo(at.from, at.to) {
+fn faults_of_messages(state: &SearchState, turns: &mut Vec<Turn>) {
+    for (at, _) in state.world.network().flights() {
+        let (action, fault) = if state.is_fifo(at.from, at.to) {
             (Action::Drop(at), Fault::Drop)
         } else {
             (Action::Duplicate(at), Fault::Duplicate)
         };
-        let cost = Cost::Fault(fault);
-        if moment.budget.allows(cost, 1) && !says_the_same(moment, at) {
+        let cost = BudgetCost::Fault(fault);
+        if state.budget.allows(cost, 1) && !repeats_previous(state, at) {
             turns.push(Turn { step: Step::now(action), cost });
         }
     }
@@ -105,7 +110,7 @@ fn faults_of_messages(moment: &Moment, turns: &mut Vec<Turn>) {
 
 /// Returns the nodes that a turn affects. A duplicate also counts for the sender, because it is appended to the link as
 /// if it had been sent again.
-fn touched(moment: &Moment, turn: &Turn) -> [Option<NodeId>; 2] {
+fn touched(state: &SearchState, turn: &Turn) -> [Option<NodeId>; 2] {
     match turn.step.action {
         Action::Deliver(at) | Action::Drop(at) => [Some(at.to), None],
         Action::Duplicate(at) => [Some(at.to), Some(at.from)],
@@ -113,7 +118,7 @@ fn touched(moment: &Moment, turn: &Turn) -> [Option<NodeId>; 2] {
             [Some(node), None]
         }
         Action::Command(nth) => {
-            let commands = &moment.world.protocol().commands;
+            let commands = &state.world.protocol().commands;
             [commands.get(usize::from(nth)).map(|(node, _)| *node), None]
         }
         _ => [None, None],
@@ -123,12 +128,12 @@ fn touched(moment: &Moment, turn: &Turn) -> [Option<NodeId>; 2] {
 /// Tells whether the turn's message keeps its position if one of `senders` sends on the same link. New messages go to
 /// the end of a FIFO link. On an unordered link they overtake slower messages, which can exist if the search began
 /// after a script.
-fn keeps_its_place(moment: &Moment, turn: &Turn, senders: &[Option<NodeId>; 2]) -> bool {
+fn keeps_its_place(state: &SearchState, turn: &Turn, senders: &[Option<NodeId>; 2]) -> bool {
     let (Action::Deliver(at) | Action::Drop(at) | Action::Duplicate(at)) = turn.step.action else {
         return true;
     };
-    !senders.contains(&Some(at.from)) || moment.is_fifo(at.from, at.to) || {
-        let least = moment.world.protocol().link(at.from, at.to).latency.0;
-        moment.world.network().get(at).is_none_or(|flight| flight.remaining <= least)
+    !senders.contains(&Some(at.from)) || state.is_fifo(at.from, at.to) || {
+        let least = state.world.protocol().link(at.from, at.to).latency.0;
+        state.world.network().get(at).is_none_or(|flight| flight.remaining <= least)
     }
 }

@@ -31,10 +31,10 @@ impl Faults {
     }
 
     /// Adds the fault that a turn has cost, if any.
-    pub(super) fn and(self, cost: Cost) -> Faults {
+    pub(super) fn and(self, cost: BudgetCost) -> Faults {
         match cost {
-            Cost::Fault(fault) => self.with(fault, self.of(fault).saturating_add(1)),
-            Cost::Nothing | Cost::Timer => self,
+            BudgetCost::Fault(fault) => self.with(fault, self.of(fault).saturating_add(1)),
+            BudgetCost::Nothing | BudgetCost::Timer => self,
         }
     }
 
@@ -185,7 +185,7 @@ pub(super) struct Budget {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) enum Cost {
+pub(super) enum BudgetCost {
     /// An ordinary step, or the end of a fault.
     Nothing,
     Fault(Fault),
@@ -195,18 +195,18 @@ pub(super) enum Cost {
 
 impl Budget {
     #[inline]
-    pub(super) fn allows(&self, cost: Cost, times: u16) -> bool {
+    pub(super) fn allows(&self, cost: BudgetCost, times: u16) -> bool {
         match cost {
-            Cost::Nothing => true,
-            Cost::Fault(fault) => u16::from(self.of_kind.of(fault)) >= times,
-            Cost::Timer => self.timers >= times,
+            BudgetCost::Nothing => true,
+            BudgetCost::Fault(fault) => u16::from(self.of_kind.of(fault)) >= times,
+            BudgetCost::Timer => self.timers >= times,
         }
     }
 
     /// Tells whether the budget covers both costs together.
-    pub(super) fn allows_both(&self, one: Cost, other: Cost) -> bool {
+    pub(super) fn allows_both(&self, one: BudgetCost, other: BudgetCost) -> bool {
         match (one, other) {
-            (Cost::Fault(_), Cost::Fault(_)) if self.faults < 2 => false,
+            (BudgetCost::Fault(_), BudgetCost::Fault(_)) if self.faults < 2 => false,
             _ if one == other => self.allows(one, 2),
             _ => self.allows(one, 1) && self.allows(other, 1),
         }
@@ -252,14 +252,14 @@ impl Budget {
     /// Deducts `cost`, or returns `None` if the budget does not cover it. Caps each kind of fault at the remaining
     /// total, so that budgets that allow the same faults are equal.
     #[inline]
-    pub(super) fn spend(self, cost: Cost) -> Option<Budget> {
+    pub(super) fn spend(self, cost: BudgetCost) -> Option<Budget> {
         if !self.allows(cost, 1) {
             return None;
         }
         Some(match cost {
-            Cost::Nothing => self,
-            Cost::Timer => Budget { timers: self.timers - 1, ..self },
-            Cost::Fault(fault) => {
+            BudgetCost::Nothing => self,
+            BudgetCost::Timer => Budget { timers: self.timers - 1, ..self },
+            BudgetCost::Fault(fault) => {
                 let faults = self.faults.saturating_sub(1);
                 let of_kind = self.of_kind.with(fault, self.of_kind.of(fault) - 1);
                 Budget { faults, of_kind: of_kind.at_most(faults), ..self }
@@ -282,11 +282,11 @@ mod tests {
     #[test]
     fn a_budget_pays_for_a_kind_and_for_all_together() {
         let budget = Bounds::timed(2).with(Fault::Crash, 1).budget();
-        let (crash, pause) = (Cost::Fault(Fault::Crash), Cost::Fault(Fault::Pause));
+        let (crash, pause) = (BudgetCost::Fault(Fault::Crash), BudgetCost::Fault(Fault::Pause));
         let after = budget.spend(crash).expect("one crash");
         assert_eq!(after.spend(crash), None);
         let empty = after.spend(pause).expect("one more fault");
-        assert!(Fault::ALL.iter().all(|fault| empty.spend(Cost::Fault(*fault)).is_none()));
+        assert!(Fault::ALL.iter().all(|fault| empty.spend(BudgetCost::Fault(*fault)).is_none()));
         assert_eq!(Some(empty), budget.spend(pause).and_then(|budget| budget.spend(crash)));
     }
 }

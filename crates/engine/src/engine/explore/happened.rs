@@ -19,15 +19,15 @@ pub struct Happened {
 
 /// Counters of restarts and events, shared by the threads of a search.
 #[derive(Debug)]
-pub(super) struct Tally {
+pub(super) struct EventCounters {
     restarts: AtomicU64,
     events: Vec<(&'static Verb, AtomicU64)>,
 }
 
-impl Tally {
-    pub(super) fn of(verbs: &[&'static Verb]) -> Tally {
+impl EventCounters {
+    pub(super) fn of(verbs: &[&'static Verb]) -> EventCounters {
         let events = verbs.iter().map(|verb| (*verb, AtomicU64::new(0))).collect();
-        Tally { restarts: AtomicU64::new(0), events }
+        EventCounters { restarts: AtomicU64::new(0), events }
     }
 
     pub(super) fn count(&self, step: &Step, happenings: &[Happening]) {

@@ -1,6 +1,6 @@
 //! Lists the faults and nodes that a search did not try, so that its answer does not claim too much.
 
-use super::bounds::Cost;
+use super::bounds::BudgetCost;
 use super::{Bounds, Fault, Way};
 use crate::kernel::NodeId;
 
@@ -20,7 +20,7 @@ impl Bounds {
             matches!(self.way, Way::Asynchronous { .. })
                 && !matches!(fault, Fault::Crash | Fault::Drop | Fault::Duplicate)
         };
-        let is_tried = |fault: &Fault| allowed.allows(Cost::Fault(*fault), 1);
+        let is_tried = |fault: &Fault| allowed.allows(BudgetCost::Fault(*fault), 1);
         let any_suffers = Fault::ALL.iter().any(|it| it.is_of_a_node() && is_tried(it));
         let spared = nodes.filter(|node| !self.may_suffer(*node));
         LeftOut {

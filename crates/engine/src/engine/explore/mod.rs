@@ -28,12 +28,11 @@ mod adversary;
 mod any_order;
 pub mod asynchronous;
 mod bounds;
+mod breadth_first;
+mod depth_first;
 mod happened;
-mod inquiry;
 mod left_out;
 mod loss;
-mod moment;
-mod nearest;
 mod options;
 mod packed;
 mod plan;
@@ -45,7 +44,8 @@ mod route;
 mod run;
 mod second_click;
 mod seen;
-mod sweep;
+mod split_question;
+mod state;
 pub mod timed;
 mod workloads;
 
@@ -54,18 +54,18 @@ mod tests;
 
 pub use bounds::{Bounds, Fault, Faults, Timeouts, Way};
 pub use happened::Happened;
-pub use inquiry::{Team, leaves_others, tries_any_time};
 pub use left_out::LeftOut;
 #[doc(hidden)]
 pub use loss::for_good;
 pub use options::SearchOptions;
-pub(crate) use plan::Part;
+pub(crate) use plan::PlannedSearch;
 #[doc(hidden)]
 pub use plan::{Chosen, Finding, OutageHarm, Purpose, SearchPlan};
 pub use random::RandomRuns;
 pub use run::{after_script, at_the_start};
 #[doc(hidden)]
 pub use second_click::{can_click_twice, with_second_click};
+pub use split_question::{Team, leaves_others, tries_any_time};
 #[doc(hidden)]
 pub use workloads::Mistake;
 
@@ -77,8 +77,8 @@ use crate::kernel::{Seed, Step};
 use crate::ledger::Law;
 use crate::protocols::event::Verb;
 use any_order::AnyOrder;
-use moment::Moment;
 use rounds::Rounds;
+use state::SearchState;
 
 /// The input of a search: which laws to check, under which faults.
 #[derive(Clone, Debug)]
@@ -103,7 +103,7 @@ impl Question {
 
     /// Adds the law that breaks when a user's program reaches a line that cannot be simulated. Without it, every other
     /// law would seem to hold for such a program.
-    fn minding_gaps(&self, from: &Timeline) -> Question {
+    fn with_gap_law(&self, from: &Timeline) -> Question {
         let (law, mut question) = (Law::EVERY_LINE_IS_SIMULATED, self.clone());
         if from.world().laws().contains(&law) && !self.laws.contains(&law) {
             question.laws.push(law);
@@ -180,8 +180,8 @@ impl CutOff {
 
 /// The input of a timed search with a fixed number of faults, or of random runs.
 #[derive(Clone)]
-struct Task {
-    start: Moment,
+struct TimedTask {
+    start: SearchState,
     bounds: Bounds,
     laws: Vec<Law>,
     /// The events to count.
@@ -190,12 +190,12 @@ struct Task {
     raises_limits: bool,
 }
 
-impl Task {
-    fn new(from: &Timeline, Question { bounds, laws, .. }: &Question) -> Task {
+impl TimedTask {
+    fn new(from: &Timeline, Question { bounds, laws, .. }: &Question) -> TimedTask {
         debug_assert_eq!(from.setup().seed, Seed::Least, "what is found could not be played");
-        let start = Moment { world: from.world_to_search(), budget: bounds.budget() };
+        let start = SearchState { world: from.world_to_search(), budget: bounds.budget() };
         let verbs = from.setup().entry.arena.verbs;
-        Task { start, bounds: bounds.clone(), laws: laws.clone(), verbs, raises_limits: false }
+        TimedTask { start, bounds: bounds.clone(), laws: laws.clone(), verbs, raises_limits: false }
     }
 
     /// Returns zeroed counters for [`timed::count`].
@@ -212,9 +212,9 @@ enum Status {
 }
 
 /// A search in progress.
-pub struct Exploration(Kind);
+pub struct Exploration(Algorithm);
 
-enum Kind {
+enum Algorithm {
     Timed(Box<Rounds>),
     AnyOrder(Box<AnyOrder>),
 }
@@ -223,7 +223,7 @@ impl Exploration {
     /// Lets a timed search follow runs beyond [`Bounds::under_way`] while that is cheap.
     #[must_use]
     pub fn raising_limits(mut self) -> Exploration {
-        if let Kind::Timed(rounds) = &mut self.0 {
+        if let Algorithm::Timed(rounds) = &mut self.0 {
             rounds.raise_limits();
         }
         self
@@ -231,7 +231,7 @@ impl Exploration {
 
     /// Makes a timed search give up after `most` units of work. One unit is the cost of a cached step.
     fn limit_work(&mut self, most: u64) {
-        if let Kind::Timed(rounds) = &mut self.0 {
+        if let Algorithm::Timed(rounds) = &mut self.0 {
             rounds.limit_work(most);
         }
     }
@@ -239,8 +239,8 @@ impl Exploration {
     /// Does a short slice of the search. Returns whether there is more to do.
     pub fn go_on(&mut self) -> bool {
         match &mut self.0 {
-            Kind::Timed(it) => it.go_on(),
-            Kind::AnyOrder(it) => it.go_on(),
+            Algorithm::Timed(it) => it.go_on(),
+            Algorithm::AnyOrder(it) => it.go_on(),
         }
     }
 
@@ -253,24 +253,24 @@ impl Exploration {
     /// Reports how far the search has come.
     pub fn progress(&self) -> Progress {
         match &self.0 {
-            Kind::Timed(it) => it.progress(),
-            Kind::AnyOrder(it) => it.progress(),
+            Algorithm::Timed(it) => it.progress(),
+            Algorithm::AnyOrder(it) => it.progress(),
         }
     }
 
     /// Returns the answer so far, which may be [`Outcome::Unfinished`].
     pub fn answer(&self) -> Answer {
         match &self.0 {
-            Kind::Timed(it) => it.answer(),
-            Kind::AnyOrder(it) => it.answer(),
+            Algorithm::Timed(it) => it.answer(),
+            Algorithm::AnyOrder(it) => it.answer(),
         }
     }
 
     /// Counts the runs that were cut off, which [`Outcome::Holds`] does not cover.
     pub fn cut_off(&self) -> CutOff {
         match &self.0 {
-            Kind::Timed(it) => it.cut_off(),
-            Kind::AnyOrder(it) => it.cut_off(),
+            Algorithm::Timed(it) => it.cut_off(),
+            Algorithm::AnyOrder(it) => it.cut_off(),
         }
     }
 }
@@ -282,15 +282,15 @@ pub fn explore(from: &Timeline, question: &Question) -> Exploration {
 
 /// Searches as [`explore`] does, with further options.
 pub fn explore_with(from: &Timeline, question: &Question, options: SearchOptions) -> Exploration {
-    explore_past_gaps(from, &question.minding_gaps(from), options)
+    explore_past_gaps(from, &question.with_gap_law(from), options)
 }
 
 fn explore_past_gaps(from: &Timeline, question: &Question, options: SearchOptions) -> Exploration {
     Exploration(match question.bounds.way {
         Way::Timed { faults } => {
-            Kind::Timed(Box::new(Rounds::new(from, question, faults, options)))
+            Algorithm::Timed(Box::new(Rounds::new(from, question, faults, options)))
         }
-        Way::Asynchronous { .. } => Kind::AnyOrder(Box::new(AnyOrder::new(from, question))),
+        Way::Asynchronous { .. } => Algorithm::AnyOrder(Box::new(AnyOrder::new(from, question))),
     })
 }
 

@@ -6,7 +6,7 @@
 //! [`Bounds::within`] is then a deadline. The search does not advance to the deadline while a fault is active, and
 //! never treats a run with an active fault as ended.
 
-use super::moment::{has_fault_to_end, is_held};
+use super::state::{has_fault_to_end, is_held};
 use super::{Bounds, Fault};
 use crate::engine::run::news::is_fault_or_repair;
 use crate::engine::timeline::Timeline;

@@ -84,13 +84,13 @@ pub enum OutageHarm {
 
 /// One search of a search plan.
 #[derive(Clone)]
-pub struct Part {
+pub struct PlannedSearch {
     pub purpose: Purpose,
     pub question: Question,
     pub from: Rc<Timeline>,
 }
 
-impl Part {
+impl PlannedSearch {
     /// Limits the number of states, for a follow-up search that the user did not ask for.
     pub(crate) fn limit_to_cheap(&mut self) {
         let Question { bounds, limits, .. } = &mut self.question;
@@ -101,7 +101,7 @@ impl Part {
 
 /// A search that has ended, with its answer.
 pub struct Finding {
-    pub part: Part,
+    pub part: PlannedSearch,
     pub(crate) answer: Answer,
     pub cut_off: CutOff,
     /// See [`SearchOptions::deadline`].
@@ -137,12 +137,12 @@ pub struct SearchPlan {
     /// The searches that have ended, in order.
     pub findings: Vec<Finding>,
     /// The searches that have not begun.
-    pub planned: VecDeque<Part>,
+    pub planned: VecDeque<PlannedSearch>,
     pub(crate) chosen: Chosen,
     /// Whether later searches continue when a program reaches code that is not simulated. It is set once such code has
     /// been found.
     pub(crate) passes_gaps: bool,
-    current: Option<(Part, Exploration)>,
+    current: Option<(PlannedSearch, Exploration)>,
     is_stopped: bool,
 }
 
@@ -159,15 +159,16 @@ impl SearchPlan {
         } else {
             question.clone().in_turn(&Team::of(&from))
         };
-        let part = |question| Part { purpose: Purpose::Asked, question, from: Rc::clone(&from) };
-        let mut planned: VecDeque<Part> = asked.into_iter().map(part).collect();
+        let part =
+            |question| PlannedSearch { purpose: Purpose::Asked, question, from: Rc::clone(&from) };
+        let mut planned: VecDeque<PlannedSearch> = asked.into_iter().map(part).collect();
         let outages =
             if chosen.laws { None } else { planned.back().map(|last| outages(last, &question)) };
         for mistake in Mistake::all_in(from.setup()) {
             let search =
                 mistake.workload.and_then(|it| search_for(it, from.setup(), &question, chosen));
             if let Some((from, question)) = search {
-                planned.push_back(Part {
+                planned.push_back(PlannedSearch {
                     purpose: Purpose::Mistake(mistake),
                     question,
                     from: from.into(),
@@ -265,7 +266,7 @@ impl SearchPlan {
         self.findings.push(finding);
     }
 
-    fn plan_after(&mut self, broken: &Part, found: &Found) {
+    fn plan_after(&mut self, broken: &PlannedSearch, found: &Found) {
         match broken.purpose {
             Purpose::Outage { node, .. } => {
                 self.planned.retain(|part| !matches!(part.purpose, Purpose::Outage { node: other, .. } if other == node));
@@ -356,7 +357,7 @@ impl SearchPlan {
 }
 
 /// Plans one crash of each node that may crash in the question `all`, but not in the liveness search `end`.
-fn outages(end: &Part, all: &Question) -> Vec<Part> {
+fn outages(end: &PlannedSearch, all: &Question) -> Vec<PlannedSearch> {
     let crashes = |bounds: &Bounds, node| {
         bounds.way > (Way::Timed { faults: 0 })
             && bounds.faults.of(Fault::Crash) > 0
@@ -371,7 +372,8 @@ fn outages(end: &Part, all: &Question) -> Vec<Part> {
         let is_server = world.protocol().members[node.index()].role == Role::Server;
         let searches = [
             for_good(law).map(|narrow| (OutageHarm::MoneyLost, narrow)),
-            is_server.then_some((OutageHarm::BankInDoubt, Law { facts: settled_or_sure, ..law })),
+            is_server
+                .then_some((OutageHarm::BankInDoubt, Law { facts: settled_if_in_doubt, ..law })),
             Some((OutageHarm::PaymentOpen, law)),
         ];
         for (leaves, law) in searches.into_iter().flatten() {
@@ -385,7 +387,7 @@ fn outages(end: &Part, all: &Question) -> Vec<Part> {
                 ..question.bounds
             };
             let purpose = Purpose::Outage { node, leaves };
-            let mut part = Part { purpose, question, from: Rc::clone(&end.from) };
+            let mut part = PlannedSearch { purpose, question, from: Rc::clone(&end.from) };
             part.limit_to_cheap();
             parts.push(part);
         }
@@ -394,7 +396,7 @@ fn outages(end: &Part, all: &Question) -> Vec<Part> {
 }
 
 /// Judges as [`settled`] does, but only while a bank is in doubt.
-fn settled_or_sure(score: &Score, over: bool) -> Vec<Fact> {
+fn settled_if_in_doubt(score: &Score, over: bool) -> Vec<Fact> {
     let is_in_doubt = Claimed::InDoubt.among(&score.claims).next().is_some();
     if is_in_doubt { settled(score, over) } else { Vec::new() }
 }

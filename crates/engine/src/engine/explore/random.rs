@@ -8,11 +8,11 @@ use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 use rand::RngExt;
 use rand_pcg::Pcg32;
 
-use super::bounds::{Bounds, Cost, Fault};
-use super::moment::Turn;
+use super::bounds::{Bounds, BudgetCost, Fault};
 use super::packed::{Memo, Packed};
 use super::route::Route;
-use super::{Found, Question, Task, timed};
+use super::state::Turn;
+use super::{Found, Question, TimedTask, timed};
 use crate::engine::timeline::Timeline;
 use crate::kernel::{Action, Fingerprint, NodeId};
 use crate::parallel;
@@ -21,7 +21,7 @@ use crate::protocols::Role;
 /// The maximum number of steps in a run.
 const LONGEST: u32 = 800;
 /// The number of consecutive steps without an event or a write after which a run ends.
-const DULL: u32 = 200;
+const MOST_IDLE_STEPS: u32 = 200;
 /// The work of each thread in one call of `go_on`, in cached steps.
 const SLICE: u64 = 50_000;
 /// The size at which a thread's cache is cleared. That costs little, since random runs seldom share their later states.
@@ -37,7 +37,7 @@ impl Bounds {
 
 /// A batch of random runs in progress. The result depends on the seed, but not on the number of threads.
 pub struct RandomRuns {
-    task: Task,
+    task: TimedTask,
     seed: u64,
     runs: u64,
     begun: AtomicU64,
@@ -59,7 +59,7 @@ impl RandomRuns {
     /// Prepares `runs` runs within the timed bounds of `question`, from where [`explore`](super::explore) would begin.
     pub fn new(from: &Timeline, question: &Question, runs: u64, seed: u64) -> RandomRuns {
         let (task, threads) =
-            (Task::new(from, &question.minding_gaps(from)), question.threads.max(1));
+            (TimedTask::new(from, &question.with_gap_law(from)), question.threads.max(1));
         let most_bytes = MOST_BYTES.min(question.limits.bytes / threads as u64) as usize;
         let thread = |_| Thread { memo: Memo::new(&task), steps: 0, found: None };
         let threads = (0..threads).map(thread).collect();
@@ -77,8 +77,8 @@ impl RandomRuns {
                 if memo.bytes() > *most_bytes {
                     memo.forget(task);
                 }
-                let dice = Pcg32::new(Fingerprint::of(&(*seed, nth)).0 as u64, 5);
-                let (route, is_broken) = Temper::draw(dice, &task.bounds).run(task, memo);
+                let rng = Pcg32::new(Fingerprint::of(&(*seed, nth)).0 as u64, 5);
+                let (route, is_broken) = FaultProfile::draw(rng, &task.bounds).run(task, memo);
                 *steps += u64::from(route.length);
                 *found = is_broken.then_some((nth, route));
             }
@@ -107,8 +107,8 @@ impl RandomRuns {
 }
 
 /// The randomly drawn fault configuration of one run.
-struct Temper {
-    dice: Pcg32,
+struct FaultProfile {
+    rng: Pcg32,
     /// A bit set of the kinds of fault that are enabled.
     kinds: u8,
     spares_gateways: bool,
@@ -120,38 +120,38 @@ struct Temper {
     end: u32,
 }
 
-impl Temper {
-    fn draw(mut dice: Pcg32, bounds: &Bounds) -> Temper {
+impl FaultProfile {
+    fn draw(mut rng: Pcg32, bounds: &Bounds) -> FaultProfile {
         let allowed: Vec<Fault> = bounds.faults.kinds().collect();
-        let one = allowed.get(dice.random_range(0..allowed.len().max(1) as u32) as usize);
-        Temper {
-            kinds: dice.random::<u8>() & dice.random::<u8>() | one.map_or(0, |it| 1 << *it as u8),
-            spares_gateways: dice.random_ratio(3, 4),
-            targets: dice.random::<u64>() & (dice.random::<u64>() | dice.random::<u64>()),
-            near_target: 1 << dice.random_range(1..4u8),
-            elsewhere: 1 << dice.random_range(4..10u8),
-            end: 1 << dice.random_range(1..8u8),
-            dice,
+        let one = allowed.get(rng.random_range(0..allowed.len().max(1) as u32) as usize);
+        FaultProfile {
+            kinds: rng.random::<u8>() & rng.random::<u8>() | one.map_or(0, |it| 1 << *it as u8),
+            spares_gateways: rng.random_ratio(3, 4),
+            targets: rng.random::<u64>() & (rng.random::<u64>() | rng.random::<u64>()),
+            near_target: 1 << rng.random_range(1..4u8),
+            elsewhere: 1 << rng.random_range(4..10u8),
+            end: 1 << rng.random_range(1..8u8),
+            rng,
         }
     }
 
     fn one_in(&mut self, chances: u32) -> bool {
-        self.dice.random::<u32>().is_multiple_of(chances)
+        self.rng.random::<u32>().is_multiple_of(chances)
     }
 
     /// Plays one run. Returns it, and whether it breaks a law in its last step.
-    fn run(mut self, task: &Task, memo: &mut Memo) -> (Route, bool) {
+    fn run(mut self, task: &TimedTask, memo: &mut Memo) -> (Route, bool) {
         let mut world = Packed::of(&task.start, memo);
         let (mut next, mut route, mut turns) = (world.clone(), Route::default(), Vec::new());
         let (mut target, mut aims_until, mut news_at) = (None, 0, 0);
         while !world.is_broken(memo) {
-            let is_crowded = world.posts.len() > task.bounds.under_way.into();
-            if route.length >= LONGEST.min(news_at + DULL) || is_crowded {
+            let is_crowded = world.flights.len() > task.bounds.under_way.into();
+            if route.length >= LONGEST.min(news_at + MOST_IDLE_STEPS) || is_crowded {
                 return (route, false);
             }
             let must_ask = world.open.len() > usize::from(task.bounds.any_time);
             let step = world.ordinary_step();
-            let ordinary = step.map(|step| Turn { step, cost: Cost::Nothing });
+            let ordinary = step.map(|step| Turn { step, cost: BudgetCost::Nothing });
             next.copy_from(&world);
             let effect = ordinary.and_then(|turn| next.take(&turn, memo));
             if let Some(effect) = effect.map(|it| memo.effect(it))
@@ -175,18 +175,18 @@ impl Temper {
                 timed::turns(&world, &task.bounds, memo, &mut turns);
             }
             turns.retain(|turn| match turn.cost {
-                Cost::Fault(fault) => {
+                BudgetCost::Fault(fault) => {
                     let target = if aims { target } else { None };
-                    strikes && self.likes(fault, turn.step.action, target, memo)
+                    strikes && self.allows(fault, turn.step.action, target, memo)
                 }
-                Cost::Nothing | Cost::Timer => ends && Some(*turn) != ordinary,
+                BudgetCost::Nothing | BudgetCost::Timer => ends && Some(*turn) != ordinary,
             });
             let turn = if turns.is_empty() {
                 let Some(turn) = ordinary else { return (route, false) };
                 std::mem::swap(&mut world, &mut next);
                 turn
             } else {
-                let turn = turns[self.dice.random_range(0..turns.len() as u32) as usize];
+                let turn = turns[self.rng.random_range(0..turns.len() as u32) as usize];
                 world.take(&turn, memo);
                 turn
             };
@@ -196,7 +196,7 @@ impl Temper {
     }
 
     /// Tells whether this run's configuration allows a fault. If there is a `target`, only that node may crash.
-    fn likes(&self, fault: Fault, action: Action, target: Option<NodeId>, memo: &Memo) -> bool {
+    fn allows(&self, fault: Fault, action: Action, target: Option<NodeId>, memo: &Memo) -> bool {
         let is_gateway = |id: NodeId| memo.system().members[id.index()].role == Role::Gateway;
         self.kinds >> fault as u8 & 1 == 1
             && !(self.spares_gateways && node(action).is_some_and(is_gateway))

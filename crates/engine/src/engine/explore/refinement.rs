@@ -5,9 +5,9 @@ use std::sync::{Arc, Mutex};
 
 use super::adversary::Adversary;
 use super::bounds::{Bounds, Fault, Faults, Way};
-use super::moment::{Moment, Turn};
 use super::packed::{Memo, Packed};
-use super::{Question, Task, at_the_start, timed};
+use super::state::{SearchState, Turn};
+use super::{Question, TimedTask, at_the_start, timed};
 use crate::catalog::{self, Setup};
 use crate::checker::specs::{ResourceManager, TCommit};
 use crate::checker::{Checker, Expectation, Model, Property};
@@ -20,10 +20,10 @@ use crate::protocols::commit::database::{Database, Decision, Transaction};
 type Settings = &'static [(&'static str, &'static str)];
 
 /// A protocol, its settings, the bounds of the search, and whether `TCommit` is expected to allow every step.
-type Case = (&'static str, Settings, fn() -> Bounds, bool);
+type RefinementCase = (&'static str, Settings, fn() -> Bounds, bool);
 
 /// The protocols whose banks prepare through `commit/database.rs`, with and without their mistakes.
-const CASES: &[Case] = &[
+const CASES: &[RefinementCase] = &[
     ("two-phase", &[], any_order, true),
     ("two-phase", &[], two_faults, true),
     ("two-phase", &[("presume", "nothing")], two_faults, true),
@@ -54,7 +54,7 @@ fn any_order() -> Bounds {
 /// A state of the search, paired with the corresponding state of the specification.
 #[derive(Clone, PartialEq, Eq, Hash)]
 struct State {
-    moment: Moment,
+    concrete: SearchState,
     /// The banks' states in each attempt at the transfer. Each start of the service is a new attempt, and these
     /// searches have at most two.
     attempts: [Vec<ResourceManager>; 2],
@@ -77,32 +77,32 @@ impl Model for Refinement {
     fn initial_states(&self) -> Vec<State> {
         let working = vec![ResourceManager::Working; self.specification.managers];
         let attempts = [working.clone(), working];
-        let moments = self.search.initial_states().into_iter();
-        moments
-            .map(|moment| State { moment, attempts: attempts.clone(), is_allowed: true })
+        let initial = self.search.initial_states().into_iter();
+        initial
+            .map(|concrete| State { concrete, attempts: attempts.clone(), is_allowed: true })
             .collect()
     }
 
     fn actions(&self, state: &State, turns: &mut Vec<Turn>) {
         if matches!(self.bounds.way, Way::Asynchronous { .. }) {
-            return self.search.actions(&state.moment, turns);
+            return self.search.actions(&state.concrete, turns);
         }
         let memo = &mut self.memo.lock().expect("no thread has panicked");
-        timed::turns(&Packed::of(&state.moment, memo), &self.bounds, memo, turns);
+        timed::turns(&Packed::of(&state.concrete, memo), &self.bounds, memo, turns);
     }
 
     fn next_state(&self, state: &State, turn: &Turn) -> Option<State> {
-        let moment = self.search.next_state(&state.moment, turn)?;
+        let concrete = self.search.next_state(&state.concrete, turn)?;
         let mut attempts = state.attempts.clone();
         for (epoch, managers) in (1..).zip(&mut attempts) {
             let txn = Transaction { transfer: TRANSFER, epoch };
-            for (bank, manager) in banks(&moment.world).zip(managers) {
-                *manager = refined(&moment.world, bank, txn, *manager);
+            for (bank, manager) in banks(&concrete.world).zip(managers) {
+                *manager = refined(&concrete.world, bank, txn, *manager);
             }
         }
         let mut steps = state.attempts.iter().zip(&attempts);
         let is_allowed = steps.all(|(before, after)| self.allows(before, after));
-        Some(State { moment, attempts, is_allowed })
+        Some(State { concrete, attempts, is_allowed })
     }
 
     fn properties(&self) -> Vec<Property<Self>> {
@@ -115,13 +115,13 @@ impl Model for Refinement {
 
     /// Hashes a state with the adversary's remaining time rounded up to 10 seconds. With the exact time, nodes that
     /// retry for ever would never repeat a state.
-    fn fingerprint(&self, State { moment, attempts, is_allowed }: &State) -> Fingerprint {
-        let time = moment.budget.time().as_ms().div_ceil(10_000);
-        Fingerprint::of(&(&moment.world, moment.budget.faults(), time, attempts, is_allowed))
+    fn fingerprint(&self, State { concrete, attempts, is_allowed }: &State) -> Fingerprint {
+        let time = concrete.budget.time().as_ms().div_ceil(10_000);
+        Fingerprint::of(&(&concrete.world, concrete.budget.faults(), time, attempts, is_allowed))
     }
 
     fn within_bounds(&self, state: &State) -> bool {
-        self.search.within_bounds(&state.moment)
+        self.search.within_bounds(&state.concrete)
     }
 }
 
@@ -172,7 +172,7 @@ fn a_commit_protocol_takes_only_steps_that_tcommit_allows() {
         }
         let bounds = bounds();
         let start = at_the_start(&setup, bounds.way);
-        let memo = Memo::new(&Task::new(&start, &Question::new(bounds.clone(), &[])));
+        let memo = Memo::new(&TimedTask::new(&start, &Question::new(bounds.clone(), &[])));
         let (start, memo) = (start.world().world(), Arc::new(Mutex::new(memo)));
         let specification = TCommit { managers: banks(start).count() };
         let search = Adversary::new(start, bounds.clone(), Vec::new());

@@ -1,17 +1,19 @@
 //! Runs the timed search in rounds that allow more and more faults, until a law breaks.
 //!
-//! In each round the depth-first [`Sweep`] does most of the work. The breadth-first search gets a small share, because
-//! the sweep may take long to reach a breach near the start. When the sweep finds a breach, the breadth-first search
-//! tries to replace it with a shortest run.
+//! In each round the [`DepthFirst`] search does most of the work. The breadth-first search gets a small share, because
+//! the depth-first search may take long to reach a breach near the start. When the depth-first search finds a breach,
+//! the breadth-first search tries to replace it with a shortest run.
 //!
 //! Runs that a limit cuts off are always counted (`CutOff`). They are also kept, and continued while that is cheap.
 
 use super::bounds::{Bounds, Way};
-use super::nearest::Nearest;
+use super::breadth_first::BreadthFirst;
+use super::depth_first::DepthFirst;
 use super::packed::Memo;
 use super::route::Route;
-use super::sweep::Sweep;
-use super::{Answer, CutOff, Happened, Outcome, Progress, Question, SearchOptions, Status, Task};
+use super::{
+    Answer, CutOff, Happened, Outcome, Progress, Question, SearchOptions, Status, TimedTask,
+};
 use crate::checker::{Statistics, Why};
 use crate::engine::timeline::Timeline;
 
@@ -22,10 +24,10 @@ const SLICE: u64 = 8_000;
 const LARGE: u64 = 500_000;
 /// The work that a round may spend with raised limits. A large round may spend a quarter of its own work instead.
 const CHEAP: u64 = 1_000_000;
-/// The maximum work spent on finding a shorter counterexample than the sweep's.
+/// The maximum work spent on finding a shorter counterexample than the depth-first search's.
 const SHORTENING: u64 = 5_000_000;
-/// The ratio of the sweep's work to that of the breadth-first search.
-const SWEEP_SHARE: u64 = 64;
+/// The ratio of the depth-first search's work to that of the breadth-first search.
+const DEPTH_FIRST_SHARE: u64 = 64;
 
 /// The limit on messages in flight is doubled only while it is below this value.
 const MOST_UNDER_WAY: u16 = 192;
@@ -46,39 +48,39 @@ pub(super) struct Rounds {
 /// A search with a fixed maximum number of faults.
 struct Round {
     faults: u8,
-    task: Task,
-    sweep: Sweep,
+    task: TimedTask,
+    depth_first: DepthFirst,
     effort: u64,
     /// The breadth-first search, or `None` if it found nothing or was dropped to free memory.
-    nearest: Option<Nearest>,
-    /// The counterexample that the sweep has found.
+    breadth_first: Option<BreadthFirst>,
+    /// The counterexample that the depth-first search has found.
     found: Option<Route>,
-    /// The runs that were cut off when the sweep last finished, and the effort at which the round stops trying higher
-    /// limits. It is `None` until the sweep has finished once.
+    /// The runs that were cut off when the depth-first search last finished, and the effort at which the round stops
+    /// trying higher limits. It is `None` until the depth-first search has finished once.
     complete: Option<(CutOff, u64)>,
     most_bytes: u64,
 }
 
 impl Round {
-    fn new(task: Task, bounds: &Bounds, faults: u8, any_time: bool) -> Round {
+    fn new(task: TimedTask, bounds: &Bounds, faults: u8, any_time: bool) -> Round {
         let bounds = Bounds { way: Way::Timed { faults }, any_time, ..bounds.clone() };
-        let mut task = Task { bounds, ..task };
+        let mut task = TimedTask { bounds, ..task };
         let faults_end = task.start.budget.faults_end;
         task.start.budget = task.bounds.budget();
         task.start.budget.faults_end = faults_end;
-        let (sweep, nearest) = (Sweep::new(&task), Some(Nearest::new(&task)));
+        let (depth_first, breadth_first) = (DepthFirst::new(&task), Some(BreadthFirst::new(&task)));
         let (effort, found, complete, most_bytes) = (0, None, None, 0);
-        Round { faults, task, sweep, effort, nearest, found, complete, most_bytes }
+        Round { faults, task, depth_first, effort, breadth_first, found, complete, most_bytes }
     }
 
     fn cut_off(&self) -> CutOff {
-        self.complete.map_or_else(|| self.sweep.cut_off(&self.task), |(cut_off, _)| cut_off)
+        self.complete.map_or_else(|| self.depth_first.cut_off(&self.task), |(cut_off, _)| cut_off)
     }
 
     /// Resumes the runs that were cut off, with higher limits. Returns `false` if there are none or that is not
     /// possible.
     fn raise_limits(&mut self) -> bool {
-        let cut_off = self.sweep.cut_off(&self.task);
+        let cut_off = self.depth_first.cut_off(&self.task);
         let until = self.effort + CHEAP.max(self.effort / 4);
         self.complete = Some((cut_off, self.complete.map_or(until, |(_, until)| until)));
         let under_way = &mut self.task.bounds.under_way;
@@ -87,7 +89,7 @@ impl Round {
         if makes_room {
             *under_way = (*under_way * 2).max(1);
         }
-        (makes_room || cut_off.endless > 0) && self.sweep.take_up()
+        (makes_room || cut_off.endless > 0) && self.depth_first.requeue_cut_off()
     }
 }
 
@@ -99,7 +101,7 @@ impl Rounds {
         options: SearchOptions,
     ) -> Rounds {
         let mut question = question.clone();
-        let mut task = Task::new(from, &question);
+        let mut task = TimedTask::new(from, &question);
         if let Some(deadline) = options.deadline(from, &question.bounds) {
             question.bounds.within = deadline;
             task.start.budget.faults_end = true;
@@ -148,28 +150,30 @@ impl Rounds {
         let effort = SLICE.min(states_left).max(1);
         let depth = self.question.limits.depth;
         let round = &mut self.round;
-        let is_due = |nearest: &Nearest| {
-            round.complete.is_none() && nearest.effort * SWEEP_SHARE + LARGE < round.effort
+        let is_due = |breadth_first: &BreadthFirst| {
+            round.complete.is_none()
+                && breadth_first.effort * DEPTH_FIRST_SHARE + LARGE < round.effort
         };
         let alone = depth < u32::MAX || round.found.is_some();
-        let Some(nearest) = round.nearest.as_mut().filter(|it| alone || is_due(it)) else {
-            return self.sweep(effort);
+        let Some(breadth_first) = round.breadth_first.as_mut().filter(|it| alone || is_due(it))
+        else {
+            return self.search_depth_first(effort);
         };
-        match nearest.go_on(&round.task, &mut self.memos[0], effort, depth) {
+        match breadth_first.go_on(&round.task, &mut self.memos[0], effort, depth) {
             Status::Broken(route) => Some(Outcome::Broken(route.replay(&round.task))),
-            Status::Going if round.found.is_none() || nearest.effort < SHORTENING => None,
-            _ if nearest.is_too_deep || round.found.is_some() => {
+            Status::Going if round.found.is_none() || breadth_first.effort < SHORTENING => None,
+            _ if breadth_first.is_too_deep || round.found.is_some() => {
                 Some(Outcome::Unfinished(Why::Depth))
             }
             _ if alone => Some(Outcome::Holds),
             _ => {
-                round.nearest = None;
+                round.breadth_first = None;
                 None
             }
         }
     }
 
-    fn sweep(&mut self, mut effort: u64) -> Option<Outcome> {
+    fn search_depth_first(&mut self, mut effort: u64) -> Option<Outcome> {
         let round = &mut self.round;
         let mut threads = 1;
         if round.effort > LARGE && self.question.threads > 1 {
@@ -179,12 +183,12 @@ impl Rounds {
         }
         let spent = |memos: &[Memo]| memos.iter().map(|memo| memo.effort).sum::<u64>();
         let before = spent(&self.memos);
-        let status = round.sweep.go_on(&round.task, &mut self.memos[..threads], effort);
+        let status = round.depth_first.go_on(&round.task, &mut self.memos[..threads], effort);
         round.effort += spent(&self.memos) - before;
         match status {
             Status::Broken(route) => {
-                if round.complete.is_some() || round.nearest.is_none() {
-                    round.nearest = Some(Nearest::new(&round.task));
+                if round.complete.is_some() || round.breadth_first.is_none() {
+                    round.breadth_first = Some(BreadthFirst::new(&round.task));
                 }
                 round.found = Some(route);
                 None
@@ -202,8 +206,8 @@ impl Rounds {
         let (limits, states) = (self.question.limits, self.statistics().distinct);
         let round = &mut self.round;
         let memos = self.memos.iter().map(Memo::bytes).sum::<usize>() as u64;
-        let nearest = round.nearest.as_ref().map_or(0, Nearest::bytes) as u64;
-        let bytes = memos + nearest + round.sweep.bytes() as u64;
+        let breadth_first = round.breadth_first.as_ref().map_or(0, BreadthFirst::bytes) as u64;
+        let bytes = memos + breadth_first + round.depth_first.bytes() as u64;
         round.most_bytes = round.most_bytes.max(bytes);
         if bytes <= limits.bytes {
             let work: u64 = self.memos.iter().map(|memo| memo.effort + memo.bulk()).sum();
@@ -213,21 +217,21 @@ impl Rounds {
         if limits.depth < u32::MAX || round.found.is_some() {
             return Some(Why::Memory);
         }
-        if round.nearest.take().is_some() {
+        if round.breadth_first.take().is_some() {
             return None;
         }
         // With less than a quarter of the memory left for them, the caches would be cleared too often.
         if bytes - memos > limits.bytes / 4 * 3 {
             return Some(Why::Memory);
         }
-        round.sweep.unpack();
+        round.depth_first.unpack();
         self.memos.iter_mut().for_each(|memo| memo.forget(&round.task));
         let kept = self.memos.iter().map(Memo::bytes).sum::<usize>() as u64;
         (kept > limits.bytes / 8).then_some(Why::Memory)
     }
 
-    /// Returns the outcome of a search that stops early: the sweep's counterexample if there is one, or else
-    /// unfinished.
+    /// Returns the outcome of a search that stops early: the depth-first search's counterexample if there is one, or
+    /// else unfinished.
     fn give_up(&self, why: Why) -> Outcome {
         let found = self.round.found.as_ref().map(|route| route.replay(&self.round.task));
         found.map_or(Outcome::Unfinished(why), Outcome::Broken)
@@ -260,13 +264,13 @@ impl Rounds {
         None
     }
 
-    fn is_breadth_first(&self) -> Option<&Nearest> {
-        if self.question.limits.depth < u32::MAX { self.round.nearest.as_ref() } else { None }
+    fn depth_limited_search(&self) -> Option<&BreadthFirst> {
+        if self.question.limits.depth < u32::MAX { self.round.breadth_first.as_ref() } else { None }
     }
 
     fn statistics(&self) -> Statistics {
-        let nearest = self.is_breadth_first().map(|it| it.statistics);
-        let statistics = nearest.unwrap_or_else(|| self.round.sweep.statistics());
+        let breadth_first = self.depth_limited_search().map(|it| it.statistics);
+        let statistics = breadth_first.unwrap_or_else(|| self.round.depth_first.statistics());
         Statistics { bytes: self.round.most_bytes, ..statistics }
     }
 
@@ -277,7 +281,7 @@ impl Rounds {
 
     pub(super) fn cut_off(&self) -> CutOff {
         let mut now = self.round.cut_off();
-        now.crowded += self.is_breadth_first().map_or(0, |it| it.statistics.outside);
+        now.crowded += self.depth_limited_search().map_or(0, |it| it.statistics.outside);
         let Some(before) = self.cut_off_before.filter(|it| it.runs() > 0) else { return now };
         // Report the lower of the two limits, but ignore the current one if it cut off no run.
         let lower = |runs: u64, now, before| if runs == 0 { before } else { u32::min(now, before) };
@@ -290,13 +294,13 @@ impl Rounds {
     }
 
     pub(super) fn answer(&self) -> Answer {
-        let Round { faults, task, sweep, .. } = &self.round;
-        let nearest = self.is_breadth_first().map(|it| &*it.counts);
+        let Round { faults, task, depth_first, .. } = &self.round;
+        let breadth_first = self.depth_limited_search().map(|it| &*it.counts);
         Answer {
             outcome: self.outcome.clone().unwrap_or_else(|| self.give_up(Why::Stopped)),
             proved: faults.checked_sub(1),
             progress: self.progress(),
-            happened: Happened::of(task.verbs, sweep.counts().chain(nearest)),
+            happened: Happened::of(task.verbs, depth_first.counts().chain(breadth_first)),
         }
     }
 }

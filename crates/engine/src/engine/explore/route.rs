@@ -1,9 +1,9 @@
 //! A timed run, stored as its deviations from the ordinary schedule.
 
-use super::bounds::{Cost, Faults};
-use super::moment::Turn;
+use super::bounds::{BudgetCost, Faults};
 use super::packed::{Memo, Packed};
-use super::{Found, Task};
+use super::state::Turn;
+use super::{Found, TimedTask};
 use crate::kernel::Step;
 
 #[derive(Clone, Debug, Default)]
@@ -38,12 +38,12 @@ impl Route {
     fn turn(&self, nth: u32, ordinary: impl FnOnce() -> Option<Step>) -> Turn {
         match self.detours.iter().find(|(before, _)| *before == nth) {
             Some((_, turn)) => *turn,
-            None => Turn { step: ordinary().expect("the run went on"), cost: Cost::Nothing },
+            None => Turn { step: ordinary().expect("the run went on"), cost: BudgetCost::Nothing },
         }
     }
 
     /// Plays the route from the task's start, and returns the resulting world.
-    pub(super) fn follow(&self, task: &Task, memo: &mut Memo) -> Packed {
+    pub(super) fn follow(&self, task: &TimedTask, memo: &mut Memo) -> Packed {
         let mut world = Packed::of(&task.start, memo);
         for nth in 0..self.length {
             world.take(&self.turn(nth, || world.ordinary_step()), memo);
@@ -52,15 +52,15 @@ impl Route {
     }
 
     /// Replays a counterexample on the kernel's world to confirm it. Panics if a step is refused or no law breaks.
-    pub(super) fn replay(&self, task: &Task) -> Found {
-        let (mut moment, mut faults, mut steps) = (task.start.clone(), Faults::NONE, Vec::new());
+    pub(super) fn replay(&self, task: &TimedTask) -> Found {
+        let (mut state, mut faults, mut steps) = (task.start.clone(), Faults::NONE, Vec::new());
         for nth in 0..self.length {
-            let turn = self.turn(nth, || moment.world.ordinary_step());
-            moment = moment.step(&turn).expect("the kernel allows what the search did").0;
+            let turn = self.turn(nth, || state.world.ordinary_step());
+            state = state.step(&turn).expect("the kernel allows what the search did").0;
             faults = faults.and(turn.cost);
             steps.push(turn.step);
         }
-        let laws = moment.broken(&task.laws);
+        let laws = state.broken(&task.laws);
         assert!(!laws.is_empty(), "the kernel sees what the search saw");
         Found { laws, faults, steps }
     }

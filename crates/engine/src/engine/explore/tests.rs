@@ -5,7 +5,7 @@ use rand_pcg::Pcg32;
 
 use super::adversary::Adversary;
 use super::bounds::{Bounds, Fault};
-use super::moment::{Moment, Turn};
+use super::state::{SearchState, Turn};
 use crate::catalog::{self, Setup};
 use crate::checker::{Checker, Model, Strategy};
 use crate::kernel::Protocol;
@@ -52,24 +52,21 @@ fn independent_turns_commute() {
             .with(Fault::Duplicate, 3);
         let model = Adversary::new(&world, bounds, Vec::new());
         for seed in 1..=40 {
-            walk(&model, seed, |moment, turns| pairs += commuting(&model, moment, turns));
+            walk(&model, seed, |state, turns| pairs += commuting(&model, state, turns));
         }
     }
     assert!(pairs > 30_000, "only {pairs} pairs were independent");
 }
 
-fn commuting(model: &Adversary, moment: &Moment, turns: &[Turn]) -> usize {
+fn commuting(model: &Adversary, state: &SearchState, turns: &[Turn]) -> usize {
     let mut pairs = 0;
     for (at, one) in turns.iter().enumerate() {
         for other in &turns[at + 1..] {
-            if !model.independent(moment, one, other) {
+            if !model.independent(state, one, other) {
                 continue;
             }
             let both = |first: &Turn, second: &Turn| {
-                moment
-                    .step(first)
-                    .and_then(|(moment, _)| moment.step(second))
-                    .map(|(moment, _)| moment)
+                state.step(first).and_then(|(state, _)| state.step(second)).map(|(state, _)| state)
             };
             let (there, back) = (both(one, other), both(other, one));
             assert!(there.is_some() && there == back, "{one:?} and {other:?} do not commute");
@@ -85,9 +82,9 @@ fn no_time_goes_by_without_time() {
     for world in worlds() {
         let model = Adversary::new(&world, Bounds::asynchronous(8), Vec::new());
         for seed in 1..=20 {
-            walk(&model, seed, |moment, _| {
-                for (at, flight) in moment.world.network().flights() {
-                    let latency = moment.world.protocol().link(at.from, at.to).latency.0;
+            walk(&model, seed, |state, _| {
+                for (at, flight) in state.world.network().flights() {
+                    let latency = state.world.protocol().link(at.from, at.to).latency.0;
                     assert_eq!(flight.remaining, latency);
                 }
             });

@@ -41,9 +41,9 @@
 //! same as a cut. A delayed message takes a hundred hours longer than usual, so everything else happens first. The
 //! adversary ends the delay by delivering the message early, as a user could. Otherwise it arrives eventually.
 
-use super::bounds::{Bounds, Cost, Fault};
-use super::moment::{HELD, Moment, Turn, is_held};
+use super::bounds::{Bounds, BudgetCost, Fault};
 use super::packed::{ABOUT_TO_CRASH, DOWN, Memo, PAUSED, Packed, SKEWED};
+use super::state::{HELD, SearchState, Turn, is_held};
 use crate::kernel::{Action, Clock, Dated, Jump, NodeId, Protocol, Rate, Span, Step};
 
 /// The rates that are tried for a skewed clock: twice as fast and half as fast.
@@ -77,7 +77,7 @@ pub(super) fn turns(
         faults(world, None, bounds, memo, turns);
         return next;
     }
-    turns.extend(next.map(|step| Turn { step, cost: Cost::Nothing }));
+    turns.extend(next.map(|step| Turn { step, cost: BudgetCost::Nothing }));
     // A crash that the search has armed strikes in the next step. One that a script has armed may never strike.
     if world.flags & ABOUT_TO_CRASH != 0 && !memo.starts_armed {
         turns.retain(|turn| Some(turn.step) == next);
@@ -88,7 +88,7 @@ pub(super) fn turns(
     {
         let others =
             world.timers_due(wait).map(|action| Step { wait, action }).filter(|it| *it != next);
-        turns.extend(others.map(|step| Turn { step, cost: Cost::Nothing }));
+        turns.extend(others.map(|step| Turn { step, cost: BudgetCost::Nothing }));
     }
     if next.is_none() || !world.budget.is_over() {
         ends(world, next, memo, turns);
@@ -124,7 +124,7 @@ fn ends(world: &Packed, next: Option<Step>, memo: &Memo, turns: &mut Vec<Turn>) 
         let matters = match next {
             None => true,
             Some(_) if memo.is_fifo(from, to) => {
-                world.posts.iter().any(|it| (it.from, it.to) == (from, to))
+                world.flights.iter().any(|it| (it.from, it.to) == (from, to))
             }
             Some(step) => {
                 matches!(step.action, Action::Deliver(at) if (at.from, at.to) == (from, to))
@@ -134,8 +134,8 @@ fn ends(world: &Packed, next: Option<Step>, memo: &Memo, turns: &mut Vec<Turn>) 
             turns.push(Turn::free(Action::Heal(from, to)));
         }
     }
-    if world.posts.iter().any(|post| is_held(post.remaining)) {
-        let held = world.deliverable().filter(|(_, post)| is_held(post.remaining));
+    if world.flights.iter().any(|flight| is_held(flight.remaining)) {
+        let held = world.deliverable().filter(|(_, flight)| is_held(flight.remaining));
         turns.extend(held.map(|(at, _)| Turn::free(Action::Deliver(at))));
     }
 }
@@ -147,10 +147,10 @@ fn faults(
     memo: &mut Memo,
     turns: &mut Vec<Turn>,
 ) {
-    let allows = |fault| world.budget.allows(Cost::Fault(fault), 1);
+    let allows = |fault| world.budget.allows(BudgetCost::Fault(fault), 1);
     let mut offer = |fault, action| {
         if allows(fault) {
-            turns.push(Turn { step: Step::now(action), cost: Cost::Fault(fault) });
+            turns.push(Turn { step: Step::now(action), cost: BudgetCost::Fault(fault) });
         }
     };
     let may_suffer = |node: &NodeId| bounds.may_suffer(*node) && !world.is(*node, DOWN);
@@ -178,7 +178,8 @@ fn faults(
         offer(Fault::Pause, Action::Pause(node));
         if allows(Fault::Crash)
             && world.budget.lets_fault_last(step.wait)
-            && let Some(effect) = world.clone().take(&Turn { step, cost: Cost::Nothing }, memo)
+            && let Some(effect) =
+                world.clone().take(&Turn { step, cost: BudgetCost::Nothing }, memo)
         {
             let effect = memo.effect(effect);
             // If the step writes nothing, a crash before its first message is equivalent to a crash before the step.
@@ -191,7 +192,7 @@ fn faults(
         }
     }
     for node in world.node_ids().filter(|node| allows(Fault::Crash) && may_suffer(node)) {
-        let unsynced = world.timeless(node, memo).disk.unsynced() as u16;
+        let unsynced = world.node_with_zeroed_timers(node, memo).disk.unsynced() as u16;
         (0..=unsynced).for_each(|keep| offer(Fault::Crash, Action::Crash { node, keep }));
     }
     if allows(Fault::Jump) || allows(Fault::Skew) {
@@ -199,22 +200,22 @@ fn faults(
     }
 }
 
-fn faults_of_clocks(moment: &Moment, bounds: &Bounds, turns: &mut Vec<Turn>) {
-    for id in moment.world.node_ids().filter(|id| bounds.may_suffer(*id)) {
-        let jump = Cost::Fault(Fault::Jump);
-        if moment.budget.allows(jump, 1) {
+fn faults_of_clocks(state: &SearchState, bounds: &Bounds, turns: &mut Vec<Turn>) {
+    for id in state.world.node_ids().filter(|id| bounds.may_suffer(*id)) {
+        let jump = BudgetCost::Fault(Fault::Jump);
+        if state.budget.allows(jump, 1) {
             let step = |by| Step::now(Action::Jump(id, Jump::Forward(by)));
-            let mut waits: Vec<Span> = waits_of_day(moment, id).collect();
-            for date in dates(moment, id) {
+            let mut waits: Vec<Span> = wall_clock_waits(state, id).collect();
+            for date in dates(state, id) {
                 if !waits.contains(&date) {
                     waits.push(date);
                 }
             }
             turns.extend(waits.into_iter().map(|by| Turn { step: step(by), cost: jump }));
         }
-        let skew = Cost::Fault(Fault::Skew);
-        let is_true = moment.world.node(id).is_some_and(|node| node.rate == Rate::TRUE);
-        if is_true && moment.budget.allows(skew, 1) {
+        let skew = BudgetCost::Fault(Fault::Skew);
+        let is_true = state.world.node(id).is_some_and(|node| node.rate == Rate::TRUE);
+        if is_true && state.budget.allows(skew, 1) {
             let step = |rate| Step::now(Action::Skew(id, rate));
             let rates = WRONG_RATES.into_iter().flatten();
             turns.extend(rates.map(|rate| Turn { step: step(rate), cost: skew }));
@@ -223,9 +224,9 @@ fn faults_of_clocks(moment: &Moment, bounds: &Bounds, turns: &mut Vec<Turn>) {
 }
 
 /// Lists the remaining times of a node's wall-clock timers that are not due yet, by the node's own clock.
-fn waits_of_day(moment: &Moment, id: NodeId) -> impl Iterator<Item = Span> {
-    let protocol = moment.world.protocol();
-    let process = moment.world.node(id).and_then(|node| node.life.process());
+fn wall_clock_waits(state: &SearchState, id: NodeId) -> impl Iterator<Item = Span> {
+    let protocol = state.world.protocol();
+    let process = state.world.node(id).and_then(|node| node.life.process());
     let timers = process.into_iter().flat_map(|process| process.timers.iter());
     let by_wall = timers.filter(move |(timer, _)| protocol.clock(id, timer) == Clock::Wall);
     by_wall.map(|(_, left)| left.local()).filter(|left| !left.is_zero())
@@ -233,14 +234,14 @@ fn waits_of_day(moment: &Moment, id: NodeId) -> impl Iterator<Item = Span> {
 
 /// Lists the remaining times of the dates that are compared with a node's clock. These are the dates on its own disk
 /// or, if it has none but sends timestamps, the dates on the other nodes' disks.
-fn dates(moment: &Moment, id: NodeId) -> Vec<Span> {
+fn dates(state: &SearchState, id: NodeId) -> Vec<Span> {
     let mut dates = Vec::new();
-    let Some(disk) = moment.world.node(id).map(|node| node.disk.read()) else { return dates };
+    let Some(disk) = state.world.node(id).map(|node| node.disk.read()) else { return dates };
     // Try a clock jump on a copy of the disk. The copy changes only if it stores dates or a clock offset.
     let mut jumped = disk.clone();
     jumped.set_clock(Jump::Forward(HELD));
     if jumped != *disk {
-        let compared = moment.world.nodes().filter(|(other, _)| *other == id || !disk.is_dated());
+        let compared = state.world.nodes().filter(|(other, _)| *other == id || !disk.is_dated());
         for (_, node) in compared {
             node.disk.read().clone().each_date(&mut |left| dates.push(left.local()));
         }

@@ -1,6 +1,6 @@
 //! Searches for a mistake that the default search misses, using the [`Workload`] that the protocol declares for it.
 
-use super::bounds::Cost;
+use super::bounds::BudgetCost;
 use super::{Bounds, Chosen, Faults, Question, Way, after_script, at_the_start, tries_any_time};
 use crate::catalog::Setup;
 use crate::engine::Script;
@@ -54,7 +54,8 @@ pub(super) fn search_for(
             setup.settings.set(name, value).ok()?;
         }
     }
-    let faults = workload.faults.iter().fold(Faults::NONE, |all, one| all.and(Cost::Fault(*one)));
+    let faults =
+        workload.faults.iter().fold(Faults::NONE, |all, one| all.and(BudgetCost::Fault(*one)));
     let way = Way::Timed { faults: faults.total() };
     let from = if workload.opening.is_empty() {
         at_the_start(&setup, way)

@@ -13,7 +13,8 @@ use super::narrate::span;
 use super::text::fill;
 use super::{Lang, Text, say};
 use crate::engine::explore::{
-    Bounds, Fault, Faults, Finding, Mistake, OutageHarm, Outcome, Part, Purpose, SearchPlan, Way,
+    Bounds, Fault, Faults, Finding, Mistake, OutageHarm, Outcome, PlannedSearch, Purpose,
+    SearchPlan, Way,
 };
 use crate::kernel::NodeId;
 use crate::ledger::Law;
@@ -182,7 +183,7 @@ pub(crate) fn with(lang: Lang, finding: &Finding) -> String {
         _ => Text::new("with {}", "在 {}后"),
     };
     let takes = words.say(lang).replace("{}", &faults(lang, used));
-    let Part { purpose, from, .. } = &finding.part;
+    let PlannedSearch { purpose, from, .. } = &finding.part;
     let settings = || {
         let changed = from.setup().settings.changed().into_iter();
         changed.map(|it| format!("{}={}", it.name, it.value)).collect::<Vec<_>>().join(sep(lang))

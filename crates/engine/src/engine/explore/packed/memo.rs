@@ -2,10 +2,12 @@
 //!
 //! A step is keyed by the node's state, its input, and the remaining times of the timers that it reads.
 
-use super::numbered::{Map, Name, Numbered, bytes_of};
+use super::interner::{FastMap, Interned, Interner, bytes_of};
 use super::verdicts::Verdicts;
-use super::{ABOUT_TO_CRASH, DATED, DOWN, Local, PAUSED, Packed, Post, SKEWED, Timer};
-use crate::engine::explore::Task;
+use super::{
+    ABOUT_TO_CRASH, DATED, DOWN, PAUSED, Packed, PackedMessage, PackedNode, SKEWED, Timer,
+};
+use crate::engine::explore::TimedTask;
 use crate::kernel::{
     Action, Countdown, Dated, Delivery, Life, NodeId, NodeOf, Protocol, Rate, Rng, Shared, Span,
     Step, TimerChange,
@@ -18,10 +20,10 @@ const LEARNING: u64 = 30;
 
 /// The effects of one step of a node.
 pub(in super::super) struct Effect {
-    pub(super) after: Local,
+    pub(super) after: PackedNode,
     /// The node's timers after the step. A timer that the step did not set is paired with its index before the step.
     pub(super) timers: Box<[(Timer, Option<u16>)]>,
-    pub(in super::super) sends: Box<[Post]>,
+    pub(in super::super) sends: Box<[PackedMessage]>,
     /// The step's events, as indices into the arena's verbs.
     pub(in super::super) verbs: Box<[u16]>,
     pub(super) has_same_timers: bool,
@@ -33,7 +35,7 @@ pub(in super::super) struct Effect {
 /// A node of the decision tree that finds a cached step. The tree branches on a timer only if the actor reads its
 /// remaining time.
 #[derive(Clone, Copy)]
-enum Known {
+enum DecisionNode {
     Reads { timer: u16, branch: u32 },
     Does(u32),
 }
@@ -45,16 +47,16 @@ pub(in super::super) struct Memo {
     pub(in super::super) starts_armed: bool,
     verbs: &'static [&'static Verb],
     /// The states of nodes, with all timers at zero.
-    pub(super) nodes: Numbered<(NodeId, NodeOf<System>)>,
-    pub(super) messages: Numbered<(&'static str, Message)>,
+    pub(super) nodes: Interner<(NodeId, NodeOf<System>)>,
+    pub(super) messages: Interner<(&'static str, Message)>,
     pub(super) effects: Vec<Effect>,
     effects_heap: usize,
     /// The roots of the decision trees, keyed by node state and input.
-    steps: Map<(u32, u64), Known>,
+    steps: FastMap<(u32, u64), DecisionNode>,
     /// The other nodes of the decision trees, keyed by branch number and the timer's remaining nanoseconds.
-    branches: Map<(u32, u64), Known>,
-    older_nodes: Map<(u32, Span), Local>,
-    older_messages: Map<(u32, Span), Name>,
+    branches: FastMap<(u32, u64), DecisionNode>,
+    older_nodes: FastMap<(u32, Span), PackedNode>,
+    older_messages: FastMap<(u32, Span), Interned>,
     pub(super) verdicts: Verdicts,
     pub(super) spare_words: Vec<[u8; 8]>,
     /// The work done so far. One unit is the cost of a cached step.
@@ -65,19 +67,19 @@ pub(in super::super) struct Memo {
 }
 
 impl Memo {
-    pub(in super::super) fn new(task: &Task) -> Memo {
+    pub(in super::super) fn new(task: &TimedTask) -> Memo {
         Memo {
             start: task.start.world.clone(),
             starts_armed: task.start.about_to_crash().is_some(),
             verbs: task.verbs,
-            nodes: Numbered::new(),
-            messages: Numbered::new(),
+            nodes: Interner::new(),
+            messages: Interner::new(),
             effects: Vec::new(),
             effects_heap: 0,
-            steps: Map::default(),
-            branches: Map::default(),
-            older_nodes: Map::default(),
-            older_messages: Map::default(),
+            steps: FastMap::default(),
+            branches: FastMap::default(),
+            older_nodes: FastMap::default(),
+            older_messages: FastMap::default(),
             verdicts: Verdicts::new(&task.laws, task.start.world.nodes().count()),
             spare_words: Vec::new(),
             effort: 0,
@@ -86,7 +88,7 @@ impl Memo {
     }
 
     /// Clears the cache. This invalidates every [`Packed`] that was made with it, but fingerprints stay valid.
-    pub(in super::super) fn forget(&mut self, task: &Task) {
+    pub(in super::super) fn forget(&mut self, task: &TimedTask) {
         *self = Memo { effort: self.effort, other_bulk: self.bulk(), ..Memo::new(task) };
     }
 
@@ -116,7 +118,7 @@ impl Memo {
         self.system().link(from, to).delivery == Delivery::Fifo
     }
 
-    pub(super) fn local(&mut self, id: NodeId, mut node: NodeOf<System>) -> Local {
+    pub(super) fn pack_node(&mut self, id: NodeId, mut node: NodeOf<System>) -> PackedNode {
         let timers = node.timers_mut().map(|left| *left = Countdown::of(Span::ZERO)).count() as u16;
         let flag = |flag, is| if is { flag } else { 0 };
         let flags = flag(PAUSED, matches!(node.life, Life::Paused(_)))
@@ -124,15 +126,21 @@ impl Memo {
             | flag(ABOUT_TO_CRASH, node.life.is_about_to_crash())
             | flag(SKEWED, node.rate != Rate::TRUE)
             | flag(DATED, node.disk.is_dated() || node.drifts());
-        let Name { number, hash } = self.nodes.name((id, node), |(_, node)| node.bytes());
-        Local { hash, number, timers, flags }
+        let Interned { number, hash } = self.nodes.intern((id, node), |(_, node)| node.bytes());
+        PackedNode { hash, number, timers, flags }
     }
 
-    pub(super) fn post(&mut self, link: (NodeId, NodeId), remaining: Span, it: &Message) -> Post {
+    pub(super) fn pack_message(
+        &mut self,
+        link: (NodeId, NodeId),
+        remaining: Span,
+        it: &Message,
+    ) -> PackedMessage {
         let (from, to) = link;
         let (is_fifo, is_dated) = (self.is_fifo(from, to), it.is_dated());
-        let Name { number, hash } = self.messages.name((it.kind(), it.clone()), |it| it.1.share());
-        Post { remaining, hash, number, from, to, is_fifo, is_dated }
+        let Interned { number, hash } =
+            self.messages.intern((it.kind(), it.clone()), |it| it.1.share());
+        PackedMessage { remaining, hash, number, from, to, is_fifo, is_dated }
     }
 
     /// Returns the index of the effect of `action` on a node, and computes the effect if it is not cached. `input` must
@@ -142,8 +150,8 @@ impl Memo {
         let mut known = self.steps.get(&(world.nodes[id.index()].number, input));
         loop {
             match known {
-                Some(&Known::Does(effect)) => return effect,
-                Some(&Known::Reads { timer, branch }) => {
+                Some(&DecisionNode::Does(effect)) => return effect,
+                Some(&DecisionNode::Reads { timer, branch }) => {
                     let left = world.timers_of(id)[usize::from(timer)].left;
                     known = self.branches.get(&(branch, left.as_ns()));
                 }
@@ -172,12 +180,12 @@ impl Memo {
         };
         let effect = Effect {
             verbs: outcome.events.iter().filter_map(verb).map(|place| place as u16).collect(),
-            after: self.local(id, after.clone()),
+            after: self.pack_node(id, after.clone()),
             timers: Timer::all(id, after)
                 .zip(has().map(|it| (!is_new(it)).then(|| place(it))))
                 .collect(),
             sends: (outcome.sent.iter())
-                .map(|it| self.post((id, it.at.to), it.latency, &it.message))
+                .map(|it| self.pack_message((id, it.at.to), it.latency, &it.message))
                 .collect(),
             has_same_timers: had().eq(has()),
             has_written: after.disk != before.disk,
@@ -193,37 +201,37 @@ impl Memo {
         for timer in outcome.read.iter().map(place) {
             let new = || {
                 fresh += 1;
-                Known::Reads { timer, branch: fresh }
+                DecisionNode::Reads { timer, branch: fresh }
             };
-            let Known::Reads { branch, .. } = *entry.or_insert_with(new) else {
+            let DecisionNode::Reads { branch, .. } = *entry.or_insert_with(new) else {
                 unreachable!("an actor does the same with the same input")
             };
             let left = packed.timers_of(id)[usize::from(timer)].left;
             entry = self.branches.entry((branch, left.as_ns()));
         }
-        entry.or_insert(Known::Does(number));
+        entry.or_insert(DecisionNode::Does(number));
         number
     }
 
     /// Returns a node's state after the time `by` has passed for the dates and the clock offset on its disk.
-    pub(super) fn older_node(&mut self, number: u32, by: Span) -> Local {
+    pub(super) fn older_node(&mut self, number: u32, by: Span) -> PackedNode {
         if let Some(older) = self.older_nodes.get(&(number, by)) {
             return *older;
         }
         self.effort += LEARNING / 3;
         let (id, mut node) = self.nodes.get(number).clone();
         node.elapse(by);
-        let older = self.local(id, node);
+        let older = self.pack_node(id, node);
         self.older_nodes.insert((number, by), older);
         older
     }
 
     /// Returns a message after the time `by` has passed for the dates in it.
-    pub(super) fn older_message(&mut self, number: u32, by: Span) -> Name {
+    pub(super) fn older_message(&mut self, number: u32, by: Span) -> Interned {
         *self.older_messages.entry((number, by)).or_insert_with(|| {
             let (kind, mut message) = self.messages.get(number).clone();
             message.each_date(&mut |left| *left = left.elapse(by, Rate::TRUE));
-            self.messages.name((kind, message), |it| it.1.share())
+            self.messages.intern((kind, message), |it| it.1.share())
         })
     }
 }

@@ -7,8 +7,8 @@
 //! Only time and the network's queues are reimplemented here. `tests.rs` compares them with the kernel, and the kernel
 //! replays every counterexample.
 
+mod interner;
 mod memo;
-mod numbered;
 mod quiescence;
 mod step;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -18,7 +18,7 @@ mod verdicts;
 pub(super) use memo::Memo;
 
 use super::bounds::Budget;
-use super::moment::{HELD, Moment, is_held};
+use super::state::{HELD, SearchState, is_held};
 use crate::kernel::{
     Action, Countdown, Disk, Flight, InFlight, Life, Node, NodeId, NodeOf, Rate, Span, Step,
 };
@@ -33,7 +33,7 @@ const DATED: u8 = 16;
 
 /// An interned node state, which excludes the remaining times of the node's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Local {
+struct PackedNode {
     hash: u64,
     number: u32,
     timers: u16,
@@ -59,7 +59,7 @@ impl Timer {
 
 /// An interned message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Post {
+pub(super) struct PackedMessage {
     pub(super) remaining: Span,
     hash: u64,
     number: u32,
@@ -69,21 +69,21 @@ pub(super) struct Post {
     is_dated: bool,
 }
 
-impl Post {
+impl PackedMessage {
     #[inline]
     fn link(&self) -> u16 {
         u16::from(self.from.0) << 8 | u16::from(self.to.0)
     }
 }
 
-/// A compact [`Moment`]. Its indices are valid only in the [`Memo`] that created it.
+/// A compact [`SearchState`]. Its indices are valid only in the [`Memo`] that created it.
 #[derive(Clone, Debug)]
 pub(super) struct Packed {
-    nodes: Vec<Local>,
+    nodes: Vec<PackedNode>,
     /// The timers of all nodes, sorted by node.
     timers: Vec<Timer>,
     /// The messages in flight, sorted by link and then by position on the link.
-    pub(super) posts: Vec<Post>,
+    pub(super) flights: Vec<PackedMessage>,
     pub(super) cuts: Vec<(NodeId, NodeId)>,
     /// The commands that were not given yet.
     pub(super) open: Vec<u16>,
@@ -93,15 +93,16 @@ pub(super) struct Packed {
 }
 
 impl Packed {
-    pub(super) fn of(Moment { world, budget }: &Moment, memo: &mut Memo) -> Packed {
-        let nodes: Vec<_> = world.nodes().map(|(id, node)| memo.local(id, node.clone())).collect();
+    pub(super) fn of(SearchState { world, budget }: &SearchState, memo: &mut Memo) -> Packed {
+        let nodes: Vec<_> =
+            world.nodes().map(|(id, node)| memo.pack_node(id, node.clone())).collect();
         let commands = (0..).take(world.protocol().commands.len());
         Packed {
             flags: nodes.iter().fold(0, |all, it| all | it.flags),
             nodes,
             timers: world.nodes().flat_map(|(id, node)| Timer::all(id, node)).collect(),
-            posts: (world.network().flights())
-                .map(|(at, it)| memo.post((at.from, at.to), it.remaining, &it.message))
+            flights: (world.network().flights())
+                .map(|(at, it)| memo.pack_message((at.from, at.to), it.remaining, &it.message))
                 .collect(),
             cuts: world.network().cuts().collect(),
             open: commands.filter(|nth| !world.was_given(*nth)).collect(),
@@ -109,31 +110,31 @@ impl Packed {
         }
     }
 
-    pub(super) fn unpack(&self, memo: &Memo) -> Moment {
+    pub(super) fn unpack(&self, memo: &Memo) -> SearchState {
         let nodes = self.node_ids().map(|id| self.node(id, memo)).collect();
-        Moment { world: self.assemble(nodes, self.posts.iter(), memo), budget: self.budget }
+        SearchState { world: self.assemble(nodes, self.flights.iter(), memo), budget: self.budget }
     }
 
     /// Unpacks only what a step of the node `stepping` depends on. The other nodes are marked as down, which is
     /// cheaper.
     fn unpack_for(&self, stepping: NodeId, memo: &Memo) -> World {
-        let node = |id| match self.timeless(id, memo) {
+        let node = |id| match self.node_with_zeroed_timers(id, memo) {
             _ if id == stepping => self.node(id, memo),
             Node { disk, rate, .. } => {
                 Node { life: Life::Down, disk: Disk::new(disk.read().clone()), rate: *rate }
             }
         };
-        let posts = self.posts.iter().filter(|post| post.to == stepping);
-        self.assemble(self.node_ids().map(node).collect(), posts, memo)
+        let flights = self.flights.iter().filter(|flight| flight.to == stepping);
+        self.assemble(self.node_ids().map(node).collect(), flights, memo)
     }
 
     fn assemble<'p>(
         &self,
         nodes: Vec<NodeOf<System>>,
-        posts: impl Iterator<Item = &'p Post>,
+        flights: impl Iterator<Item = &'p PackedMessage>,
         memo: &Memo,
     ) -> World {
-        let flights = posts.map(|it| {
+        let flights = flights.map(|it| {
             let (_, message) = memo.messages.get(it.number).clone();
             (it.from, it.to, Flight { remaining: it.remaining, message })
         });
@@ -145,12 +146,16 @@ impl Packed {
     }
 
     /// Returns a node with all its timers at zero.
-    pub(super) fn timeless<'m>(&self, id: NodeId, memo: &'m Memo) -> &'m NodeOf<System> {
+    pub(super) fn node_with_zeroed_timers<'m>(
+        &self,
+        id: NodeId,
+        memo: &'m Memo,
+    ) -> &'m NodeOf<System> {
         &memo.nodes.get(self.nodes[id.index()].number).1
     }
 
     fn node(&self, id: NodeId, memo: &Memo) -> NodeOf<System> {
-        let mut node = self.timeless(id, memo).clone();
+        let mut node = self.node_with_zeroed_timers(id, memo).clone();
         node.timers_mut().zip(self.timers_of(id)).for_each(|(left, timer)| *left = timer.left);
         node
     }
@@ -159,7 +164,7 @@ impl Packed {
     pub(super) fn copy_from(&mut self, other: &Packed) {
         self.nodes.clone_from(&other.nodes);
         self.timers.clone_from(&other.timers);
-        self.posts.clone_from(&other.posts);
+        self.flights.clone_from(&other.flights);
         self.cuts.clone_from(&other.cuts);
         self.open.clone_from(&other.open);
         self.flags = other.flags;
@@ -168,7 +173,7 @@ impl Packed {
 
     pub(super) fn bytes(&self) -> usize {
         let rows =
-            size_of_val(&*self.nodes) + size_of_val(&*self.timers) + size_of_val(&*self.posts);
+            size_of_val(&*self.nodes) + size_of_val(&*self.timers) + size_of_val(&*self.flights);
         size_of::<Packed>() + rows + 3 * 16
     }
 
@@ -196,13 +201,13 @@ impl Packed {
 
     /// Lists the messages that could arrive.
     #[inline]
-    pub(super) fn deliverable(&self) -> impl Iterator<Item = (InFlight, &Post)> {
+    pub(super) fn deliverable(&self) -> impl Iterator<Item = (InFlight, &PackedMessage)> {
         let (mut link, mut nth) = (None, 0);
-        self.posts.iter().filter_map(move |post| {
-            nth = if link.replace(post.link()) == Some(post.link()) { nth + 1 } else { 0 };
-            let Post { from, to, .. } = *post;
-            let waits = post.is_fifo && (nth > 0 || self.cuts.contains(&(from, to)));
-            (!waits && !self.is(to, PAUSED)).then_some((InFlight { from, to, nth }, post))
+        self.flights.iter().filter_map(move |flight| {
+            nth = if link.replace(flight.link()) == Some(flight.link()) { nth + 1 } else { 0 };
+            let PackedMessage { from, to, .. } = *flight;
+            let waits = flight.is_fifo && (nth > 0 || self.cuts.contains(&(from, to)));
+            (!waits && !self.is(to, PAUSED)).then_some((InFlight { from, to, nth }, flight))
         })
     }
 
@@ -211,9 +216,9 @@ impl Packed {
     pub(super) fn ordinary_step(&self) -> Option<Step> {
         const NEVER: Span = Span::us(u64::MAX);
         let mut next = Step { wait: NEVER, action: Action::Elapse };
-        for (at, post) in self.deliverable() {
-            if post.remaining < next.wait {
-                next = Step { wait: post.remaining, action: Action::Deliver(at) };
+        for (at, flight) in self.deliverable() {
+            if flight.remaining < next.wait {
+                next = Step { wait: flight.remaining, action: Action::Deliver(at) };
             }
         }
         // Dividing by a constant is much faster.
@@ -249,10 +254,10 @@ impl Packed {
         words.extend(self.timers.iter().map(|it| it.left.as_ns().to_le_bytes()));
         words.extend(self.cuts.iter().map(|(from, to)| [from.0, to.0, 0, 0, 0, 0, 0, 0]));
         words.extend(self.open.iter().map(|nth| u64::from(*nth).to_le_bytes()));
-        for post in &self.posts {
-            let remaining = if is_held(post.remaining) { HELD } else { post.remaining };
-            let place = remaining.as_us() << 16 | u64::from(post.link());
-            words.extend([place, post.hash].map(u64::to_le_bytes));
+        for flight in &self.flights {
+            let remaining = if is_held(flight.remaining) { HELD } else { flight.remaining };
+            let place = remaining.as_us() << 16 | u64::from(flight.link());
+            words.extend([place, flight.hash].map(u64::to_le_bytes));
         }
         xxhash_rust::xxh3::xxh3_128(words.as_flattened())
     }

@@ -62,6 +62,8 @@ impl Packed {
     /// Tells whether a node has the same memory and disk in both worlds.
     fn has_same_memory_and_disk(&self, other: &Packed, id: NodeId, memo: &Memo) -> bool {
         self.nodes[id.index()] == other.nodes[id.index()]
-            || self.timeless(id, memo).has_same_memory_and_disk(other.timeless(id, memo))
+            || self
+                .node_with_zeroed_timers(id, memo)
+                .has_same_memory_and_disk(other.node_with_zeroed_timers(id, memo))
     }
 }

@@ -1,8 +1,8 @@
 //! Applies steps to a packed world. Time and message queues are computed here, and the nodes' steps come from the
 //! cache.
 
-use super::{ABOUT_TO_CRASH, DATED, DOWN, Memo, PAUSED, Packed, Post, SKEWED, Timer};
-use crate::engine::explore::moment::{Turn, is_held};
+use super::{ABOUT_TO_CRASH, DATED, DOWN, Memo, PAUSED, Packed, PackedMessage, SKEWED, Timer};
+use crate::engine::explore::state::{Turn, is_held};
 use crate::kernel::{Action, InFlight, Rng, Span, Step};
 
 impl Packed {
@@ -31,7 +31,7 @@ impl Packed {
     fn has_fault_to_end(&self) -> bool {
         self.flags & (PAUSED | DOWN | SKEWED) != 0
             || !self.cuts.is_empty()
-            || self.posts.iter().any(|it| is_held(it.remaining))
+            || self.flights.iter().any(|it| is_held(it.remaining))
     }
 
     #[inline]
@@ -42,27 +42,27 @@ impl Packed {
         for timer in &mut self.timers {
             timer.left = timer.left.elapse(by, timer.rate);
         }
-        for post in &mut self.posts {
-            post.remaining = post.remaining.minus(by);
-            if post.is_dated {
-                let older = memo.older_message(post.number, by);
-                post.number = older.number;
-                post.hash = older.hash;
+        for flight in &mut self.flights {
+            flight.remaining = flight.remaining.minus(by);
+            if flight.is_dated {
+                let older = memo.older_message(flight.number, by);
+                flight.number = older.number;
+                flight.hash = older.hash;
             }
         }
         if self.flags & DATED != 0 {
-            for local in self.nodes.iter_mut().filter(|it| it.flags & DATED != 0) {
-                *local = memo.older_node(local.number, by);
+            for packed_node in self.nodes.iter_mut().filter(|it| it.flags & DATED != 0) {
+                *packed_node = memo.older_node(packed_node.number, by);
             }
         }
     }
 
     pub(super) fn perform(&mut self, action: Action, memo: &mut Memo) -> Option<u32> {
-        memo.effort += 1 + self.posts.len() as u64 / 16;
+        memo.effort += 1 + self.flights.len() as u64 / 16;
         let mut arrives = None;
         let (id, kind, detail) = match action {
             Action::Deliver(at) if !self.is_lost(at) => {
-                let message = self.posts[*arrives.insert(self.place(at))].number;
+                let message = self.flights[*arrives.insert(self.place(at))].number;
                 (at.to, 0, u64::from(message) << 8 | u64::from(at.from.0))
             }
             Action::Fire { node, timer } => (node, 1, timer.into()),
@@ -80,7 +80,7 @@ impl Packed {
         };
         let number = memo.step(self, id, detail << 8 | kind, action);
         if let Some(place) = arrives {
-            self.posts.remove(place);
+            self.flights.remove(place);
         } else if let Action::Command(nth) = action {
             self.open.retain(|it| *it != nth);
         }
@@ -105,17 +105,17 @@ impl Packed {
             self.timers.copy_within(end.., first);
             self.timers.truncate(first + self.timers.len() - end);
         }
-        effect.sends.iter().for_each(|post| self.send(*post));
+        effect.sends.iter().for_each(|flight| self.send(*flight));
         Some(number)
     }
 
     fn perform_without_input(&mut self, action: Action, memo: &mut Memo) {
         match action {
-            Action::Deliver(at) | Action::Drop(at) => _ = self.posts.remove(self.place(at)),
-            Action::Duplicate(at) => self.send(self.posts[self.place(at)]),
+            Action::Deliver(at) | Action::Drop(at) => _ = self.flights.remove(self.place(at)),
+            Action::Duplicate(at) => self.send(self.flights[self.place(at)]),
             Action::Delay(at, by) if !memo.is_fifo(at.from, at.to) => {
-                let post = self.posts.remove(self.place(at));
-                self.send(Post { remaining: post.remaining + by, ..post });
+                let flight = self.flights.remove(self.place(at));
+                self.send(PackedMessage { remaining: flight.remaining + by, ..flight });
             }
             Action::Cut(from, to) => {
                 self.cuts.insert(self.cuts.partition_point(|it| *it < (from, to)), (from, to));
@@ -123,34 +123,34 @@ impl Packed {
             Action::Heal(from, to) => self.cuts.retain(|it| *it != (from, to)),
             // Rare actions are applied by the kernel, on an unpacked world.
             _ => {
-                let mut moment = self.unpack(memo);
-                moment.world.apply(&Step::now(action), &mut Rng::Least).expect("it was offered");
-                *self = Packed::of(&moment, memo);
+                let mut state = self.unpack(memo);
+                state.world.apply(&Step::now(action), &mut Rng::Least).expect("it was offered");
+                *self = Packed::of(&state, memo);
             }
         }
     }
 
     #[inline]
     fn place(&self, at: InFlight) -> usize {
-        let first = self.posts.iter().position(|it| (it.from, it.to) == (at.from, at.to));
+        let first = self.flights.iter().position(|it| (it.from, it.to) == (at.from, at.to));
         first.expect("it is under way") + usize::from(at.nth)
     }
 
     #[inline]
-    fn send(&mut self, mut post: Post) {
-        let mut place = self.posts.len();
-        self.posts.push(post);
+    fn send(&mut self, mut flight: PackedMessage) {
+        let mut place = self.flights.len();
+        self.flights.push(flight);
         while place > 0 {
-            let other = self.posts[place - 1];
-            if post.is_fifo && other.link() == post.link() {
-                post.remaining = post.remaining.max(other.remaining);
+            let other = self.flights[place - 1];
+            if flight.is_fifo && other.link() == flight.link() {
+                flight.remaining = flight.remaining.max(other.remaining);
             }
-            if (other.link(), other.remaining) <= (post.link(), post.remaining) {
+            if (other.link(), other.remaining) <= (flight.link(), flight.remaining) {
                 break;
             }
-            self.posts[place] = other;
+            self.flights[place] = other;
             place -= 1;
         }
-        self.posts[place] = post;
+        self.flights[place] = flight;
     }
 }

@@ -7,7 +7,7 @@ use rand_pcg::Pcg32;
 use super::{Memo, Packed};
 use crate::catalog::{self, Setup};
 use crate::engine::Script;
-use crate::engine::explore::{Bounds, Fault, Question, Task, at_the_start, timed};
+use crate::engine::explore::{Bounds, Fault, Question, TimedTask, at_the_start, timed};
 use crate::engine::program::script_of;
 use crate::protocols::program::recipes;
 
@@ -16,7 +16,7 @@ fn compare(setup: &Setup, walks: u64) -> u64 {
     let bounds = Bounds::timed(5).with(Fault::Jump, 1).with(Fault::Skew, 1);
     let bounds = Bounds { any_time: true, within: Bounds::outlasting(setup), ..bounds };
     let from = at_the_start(setup, bounds.way);
-    let task = Task::new(&from, &Question::new(bounds, from.world().laws()));
+    let task = TimedTask::new(&from, &Question::new(bounds, from.world().laws()));
     let (mut memo, mut turns, mut steps) = (Memo::new(&task), Vec::new(), 0);
     let name = format!("{} {:?}", setup.entry.id, setup.settings.changed());
     for seed in 0..walks {

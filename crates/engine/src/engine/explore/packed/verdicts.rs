@@ -1,6 +1,6 @@
 //! Checks the laws on a packed world. The score is built node by node as usual, but each node's report is cached.
 
-use super::numbered::{Map, Numbered, bytes_of, mix};
+use super::interner::{FastMap, Interner, bytes_of, mix};
 use super::{Memo, Packed};
 use crate::kernel::NodeId;
 use crate::ledger::{Cents, Law, Score, Verdict};
@@ -21,29 +21,29 @@ pub(super) enum Judged {
 pub(super) struct Verdicts {
     laws: Vec<Law>,
     /// The interned scores. Number 0 is the empty score without messages in flight, and number 1 the one with them.
-    pub(super) scores: Numbered<Score>,
+    pub(super) scores: Interner<Score>,
     /// The score after a node's report, keyed by the previous score, the node's state and its due timers. The value is
     /// `None` if the report reads remaining times, and so cannot be cached.
-    reports: Map<(u64, u64), Option<u32>>,
+    reports: FastMap<(u64, u64), Option<u32>>,
     /// The latest entry of `reports` for each node, without and with messages under way.
     latest: Vec<((u64, u64), Option<u32>)>,
-    judged: Map<u32, Judged>,
+    judged: FastMap<u32, Judged>,
     /// Recent verdicts, keyed by a hash of everything that they depend on.
     lately: Vec<(u64, Judged)>,
 }
 
 impl Verdicts {
     pub(super) fn new(laws: &[Law], nodes: usize) -> Verdicts {
-        let mut scores = Numbered::new();
+        let mut scores = Interner::new();
         for under_way in [false, true] {
-            scores.name(Score { under_way, ..Score::default() }, |_| 0);
+            scores.intern(Score { under_way, ..Score::default() }, |_| 0);
         }
         Verdicts {
             laws: laws.to_vec(),
             scores,
-            reports: Map::default(),
+            reports: FastMap::default(),
             latest: vec![((u64::MAX, 0), None); 2 * nodes],
-            judged: Map::default(),
+            judged: FastMap::default(),
             lately: vec![(0, Judged::ByTheKernel); LATELY],
         }
     }
@@ -88,7 +88,7 @@ impl Packed {
 
     #[inline]
     pub(super) fn judge(&self, memo: &mut Memo) -> Judged {
-        let mut key = u64::from(self.posts.is_empty());
+        let mut key = u64::from(self.flights.is_empty());
         self.nodes.iter().for_each(|it| key = key.wrapping_add(it.hash));
         for (nth, _) in (0..).zip(&self.timers).filter(|(_, it)| it.left.as_ns() == 0) {
             key = mix(key ^ nth);
@@ -103,15 +103,15 @@ impl Packed {
     }
 
     fn score(&self, memo: &mut Memo) -> Option<u32> {
-        let mut score = u32::from(!self.posts.is_empty());
+        let mut score = u32::from(!self.flights.is_empty());
         let mut timers = self.timers.iter();
-        for (id, local) in self.node_ids().zip(&self.nodes) {
+        for (id, packed_node) in self.node_ids().zip(&self.nodes) {
             let mut due = 0;
-            for timer in timers.by_ref().take(local.timers.into()) {
+            for timer in timers.by_ref().take(packed_node.timers.into()) {
                 due |= u64::from(timer.left.as_ns() == 0).checked_shl(timer.nth.into())?;
             }
-            let key = (u64::from(score) << 32 | u64::from(local.number), due);
-            let place = 2 * id.index() + usize::from(self.posts.is_empty());
+            let key = (u64::from(score) << 32 | u64::from(packed_node.number), due);
+            let place = 2 * id.index() + usize::from(self.flights.is_empty());
             if memo.verdicts.latest[place].0 != key {
                 let known = memo.verdicts.reports.get(&key).copied();
                 let after = known.unwrap_or_else(|| self.report(id, score, key, memo));
@@ -128,7 +128,7 @@ impl Packed {
         let mut after = memo.verdicts.scores.get(score).clone();
         let actor = &memo.system().members[id.index()].actor;
         let reads_times = actor.report_by_time(id, &self.node(id, memo), &mut after);
-        let after = (!reads_times).then(|| memo.verdicts.scores.name(after, |_| 160).number);
+        let after = (!reads_times).then(|| memo.verdicts.scores.intern(after, |_| 160).number);
         memo.verdicts.reports.insert(key, after);
         after
     }

@@ -7,9 +7,9 @@ use crate::kernel::Fingerprint;
 
 /// A fast hasher for keys that the search generates itself. Maps that use it are never iterated.
 #[derive(Default)]
-pub(super) struct Quick(u64);
+pub(super) struct FastHasher(u64);
 
-impl Hasher for Quick {
+impl Hasher for FastHasher {
     fn write(&mut self, bytes: &[u8]) {
         bytes.iter().for_each(|byte| self.write_u64((*byte).into()));
     }
@@ -37,10 +37,10 @@ pub(super) fn mix(word: u64) -> u64 {
     wide as u64 ^ (wide >> 64) as u64
 }
 
-pub(super) type Map<K, V> = HashMap<K, V, BuildHasherDefault<Quick>>;
+pub(super) type FastMap<K, V> = HashMap<K, V, BuildHasherDefault<FastHasher>>;
 
 /// Estimates the memory of a map, which has 8 slots for every 7 entries and one control byte per slot.
-pub(super) fn bytes_of<K, V>(map: &Map<K, V>) -> usize {
+pub(super) fn bytes_of<K, V>(map: &FastMap<K, V>) -> usize {
     map.capacity() * (size_of::<(K, V)>() + 1) * 8 / 7
 }
 
@@ -49,9 +49,9 @@ fn bulk(length: usize) -> u64 {
     length.saturating_sub(1024) as u64 / 8
 }
 
-/// The identifier of a value in a [`Numbered`].
+/// The identifier of a value in an [`Interner`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Name {
+pub(super) struct Interned {
     /// The value's index in its table.
     pub(super) number: u32,
     /// The value's hash, which is the same in the tables of all threads.
@@ -59,30 +59,30 @@ pub(super) struct Name {
 }
 
 /// An interning table: two values get the same number if and only if they are equal.
-pub(super) struct Numbered<T> {
-    numbers: Map<u64, u32>,
+pub(super) struct Interner<T> {
+    numbers: FastMap<u64, u32>,
     values: Vec<T>,
     heap: usize,
     /// The [`bulk`] of the largest value.
     pub(super) most_bulk: u64,
-    /// The sum of the [`bulk`] of the values in all calls of `name`, including repeated values.
+    /// The sum of the [`bulk`] of the values in all calls of `intern`, including repeated values.
     pub(super) bulk: u64,
 }
 
-impl<T: Eq + Hash> Numbered<T> {
+impl<T: Eq + Hash> Interner<T> {
     pub(super) fn new() -> Self {
-        Numbered { numbers: Map::default(), values: Vec::new(), heap: 0, most_bulk: 0, bulk: 0 }
+        Interner { numbers: FastMap::default(), values: Vec::new(), heap: 0, most_bulk: 0, bulk: 0 }
     }
 
     /// Interns a value, and returns its identifier. `heap` estimates the memory that the value points to directly.
-    pub(super) fn name(&mut self, value: T, heap: impl FnOnce(&T) -> usize) -> Name {
+    pub(super) fn intern(&mut self, value: T, heap: impl FnOnce(&T) -> usize) -> Interned {
         let (fingerprint, length) = Fingerprint::with_length(&value);
         self.bulk += bulk(length);
         self.most_bulk = self.most_bulk.max(bulk(length));
         let mut hash = fingerprint.0 as u64;
         while let Some(&number) = self.numbers.get(&hash) {
             if *self.get(number) == value {
-                return Name { number, hash };
+                return Interned { number, hash };
             }
             hash = mix(hash);
         }
@@ -91,7 +91,7 @@ impl<T: Eq + Hash> Numbered<T> {
         self.heap += heap(&value) + length;
         self.numbers.insert(hash, number);
         self.values.push(value);
-        Name { number, hash }
+        Interned { number, hash }
     }
 
     #[inline]

@@ -5,10 +5,10 @@ use std::collections::VecDeque;
 use super::packed::{Memo, Packed};
 use super::route::Route;
 use super::seen::{Seen, Visit};
-use super::{Status, Task, timed};
+use super::{Status, TimedTask, timed};
 use crate::checker::Statistics;
 
-pub(super) struct Nearest {
+pub(super) struct BreadthFirst {
     seen: Seen,
     queue: VecDeque<(Packed, Route)>,
     queue_bytes: usize,
@@ -21,9 +21,9 @@ pub(super) struct Nearest {
     pub(super) counts: Vec<u64>,
 }
 
-impl Nearest {
-    pub(super) fn new(task: &Task) -> Nearest {
-        Nearest {
+impl BreadthFirst {
+    pub(super) fn new(task: &TimedTask) -> BreadthFirst {
+        BreadthFirst {
             seen: Seen::new(),
             queue: VecDeque::new(),
             queue_bytes: 0,
@@ -41,7 +41,7 @@ impl Nearest {
     /// Continues the search for about `effort` cached steps, among runs of at most `depth` steps.
     pub(super) fn go_on(
         &mut self,
-        task: &Task,
+        task: &TimedTask,
         memo: &mut Memo,
         effort: u64,
         depth: u32,
@@ -55,7 +55,7 @@ impl Nearest {
 
     fn expand(
         &mut self,
-        task: &Task,
+        task: &TimedTask,
         memo: &mut Memo,
         until: u64,
         depth: u32,
@@ -87,7 +87,7 @@ impl Nearest {
         &mut self,
         world: Packed,
         route: Route,
-        task: &Task,
+        task: &TimedTask,
         memo: &mut Memo,
     ) -> Result<(), Route> {
         self.statistics.generated += 1;
@@ -99,7 +99,7 @@ impl Nearest {
         if world.is_broken(memo) {
             return Err(route);
         }
-        if world.posts.len() > task.bounds.under_way.into() {
+        if world.flights.len() > task.bounds.under_way.into() {
             self.statistics.outside += 1;
         } else {
             self.queue_bytes += world.bytes() + route.bytes();

@@ -9,11 +9,11 @@
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use super::moment::Turn;
 use super::packed::{Memo, Packed};
 use super::route::Route;
 use super::seen::{Recent, Seen, Visit};
-use super::{CutOff, Status, Task, timed};
+use super::state::Turn;
+use super::{CutOff, Status, TimedTask, timed};
 use crate::checker::Statistics;
 use crate::kernel::{Action, Step};
 use crate::parallel;
@@ -25,12 +25,12 @@ const ROOM: usize = 12;
 /// The work, in cached steps, after which a thread checks whether other threads need work.
 const SHARES_EVERY: u64 = 256;
 
-pub(super) struct Sweep {
-    shared: Shared,
+pub(super) struct DepthFirst {
+    shared: SharedWork,
     walkers: Vec<Walker>,
 }
 
-struct Shared {
+struct SharedWork {
     seen: Seen,
     /// Runs that no thread follows yet.
     waiting: Mutex<Vec<Route>>,
@@ -38,7 +38,7 @@ struct Shared {
     longest: u32,
 }
 
-impl Shared {
+impl SharedWork {
     fn waiting(&self) -> MutexGuard<'_, Vec<Route>> {
         self.waiting.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -68,15 +68,15 @@ struct Fork {
     without_choice: u32,
 }
 
-impl Sweep {
-    pub(super) fn new(task: &Task) -> Sweep {
+impl DepthFirst {
+    pub(super) fn new(task: &TimedTask) -> DepthFirst {
         let waiting = Mutex::new(vec![Route::default()]);
-        let shared = Shared { seen: Seen::new(), waiting, longest: CutOff::LONGEST };
-        Sweep { shared, walkers: vec![Walker::new(task)] }
+        let shared = SharedWork { seen: Seen::new(), waiting, longest: CutOff::LONGEST };
+        DepthFirst { shared, walkers: vec![Walker::new(task)] }
     }
 
     /// Continues the search with one thread for each of `memos`. Each thread does about `effort` cached steps.
-    pub(super) fn go_on(&mut self, task: &Task, memos: &mut [Memo], effort: u64) -> Status {
+    pub(super) fn go_on(&mut self, task: &TimedTask, memos: &mut [Memo], effort: u64) -> Status {
         let threads = memos.len();
         self.walkers.resize_with(threads.max(self.walkers.len()), || Walker::new(task));
         let shared = &self.shared;
@@ -103,7 +103,7 @@ impl Sweep {
         }
     }
 
-    pub(super) fn cut_off(&self, task: &Task) -> CutOff {
+    pub(super) fn cut_off(&self, task: &TimedTask) -> CutOff {
         let sum = |kind: usize| self.walkers.iter().map(|it| it.cut_off[kind]).sum();
         let (under_way, longest) = (task.bounds.under_way, self.shared.longest);
         CutOff { crowded: sum(0), under_way, endless: sum(1), longest }
@@ -111,7 +111,7 @@ impl Sweep {
 
     /// Queues the cut-off runs again, and doubles the length limit if any run reached it. Does nothing and returns
     /// `false` if there were too many runs to keep them all.
-    pub(super) fn take_up(&mut self) -> bool {
+    pub(super) fn requeue_cut_off(&mut self) -> bool {
         if self.walkers.iter().any(|it| it.kept.len() == MOST_KEPT) {
             return false;
         }
@@ -150,7 +150,7 @@ impl Sweep {
 }
 
 impl Walker {
-    fn new(task: &Task) -> Walker {
+    fn new(task: &TimedTask) -> Walker {
         Walker {
             recent: Recent::new(),
             forks: Vec::new(),
@@ -165,7 +165,7 @@ impl Walker {
     }
 
     /// Takes a run from the shared queue if this thread is idle. Returns `false` if it is idle and the queue is empty.
-    fn has_work(&mut self, task: &Task, shared: &Shared, memo: &mut Memo) -> bool {
+    fn has_work(&mut self, task: &TimedTask, shared: &SharedWork, memo: &mut Memo) -> bool {
         if self.height == 0 {
             let Some(route) = shared.waiting().pop() else { return false };
             let world = route.follow(task, memo);
@@ -178,7 +178,7 @@ impl Walker {
     }
 
     /// Moves one untried branch to the shared queue, unless the queue already has a run for each other thread.
-    fn share(&mut self, shared: &Shared, others: usize) {
+    fn share(&mut self, shared: &SharedWork, others: usize) {
         if others > 0
             && !self.broken
             && shared.waiting().len() < others
@@ -198,7 +198,7 @@ impl Walker {
         Some(route)
     }
 
-    fn walk(&mut self, task: &Task, shared: &Shared, memo: &mut Memo, until: u64) {
+    fn walk(&mut self, task: &TimedTask, shared: &SharedWork, memo: &mut Memo, until: u64) {
         while self.height > 0 && memo.effort < until && !self.broken {
             let mut top = self.height - 1;
             let fork = &mut self.forks[top];
@@ -230,7 +230,7 @@ impl Walker {
 
     /// Checks the laws in the world of the fork `at`, and lists its turns. Returns whether to search its successors.
     #[inline]
-    fn visit(&mut self, at: usize, task: &Task, shared: &Shared, memo: &mut Memo) -> bool {
+    fn visit(&mut self, at: usize, task: &TimedTask, shared: &SharedWork, memo: &mut Memo) -> bool {
         let fork = &mut self.forks[at];
         let world = &fork.world;
         self.statistics.generated += 1;
@@ -243,11 +243,11 @@ impl Walker {
             return false;
         }
         let most = usize::from(task.bounds.under_way);
-        let is_crowded = world.posts.len() > most;
+        let is_crowded = world.flights.len() > most;
         // After the period for faults, a run usually cycles while messages pile up for an unreachable node. Allow some
         // extra messages so that the cycle is detected, and the run need not be counted as cut off.
         let has_room =
-            task.raises_limits && world.budget.is_over() && world.posts.len() < most + ROOM;
+            task.raises_limits && world.budget.is_over() && world.flights.len() < most + ROOM;
         if is_crowded && !has_room {
             return self.cut_off(0);
         }

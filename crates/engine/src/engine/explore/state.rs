@@ -1,6 +1,6 @@
 //! A state of a search: a world, and what the adversary may still do.
 
-use super::bounds::{Bounds, Budget, Cost};
+use super::bounds::{Bounds, Budget, BudgetCost};
 use crate::kernel::{Action, Delivery, InFlight, NodeId, Protocol, Rate, Refusal, Rng, Span, Step};
 use crate::ledger::Law;
 use crate::protocols::actor::{World, score};
@@ -28,7 +28,7 @@ pub(super) fn has_fault_to_end(world: &World) -> bool {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Moment {
+pub(super) struct SearchState {
     pub(super) world: World,
     pub(super) budget: Budget,
 }
@@ -36,23 +36,23 @@ pub(super) struct Moment {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Turn {
     pub(super) step: Step,
-    pub(super) cost: Cost,
+    pub(super) cost: BudgetCost,
 }
 
 impl Turn {
     pub(super) fn free(action: Action) -> Turn {
-        Turn { step: Step::now(action), cost: Cost::Nothing }
+        Turn { step: Step::now(action), cost: BudgetCost::Nothing }
     }
 }
 
-impl Moment {
+impl SearchState {
     /// Returns the state after `turn` and the events that it emits, or `None` if the turn is not possible.
-    pub(super) fn step(&self, turn: &Turn) -> Option<(Moment, Vec<Happening>)> {
+    pub(super) fn step(&self, turn: &Turn) -> Option<(SearchState, Vec<Happening>)> {
         let budget = self.budget.spend(turn.cost)?;
         let mut world = self.world.clone();
         let outcome = world.apply(&turn.step, &mut Rng::Least).ok()?;
         let budget = budget.elapse(turn.step.wait, || has_open_fault(&world));
-        Some((Moment { world, budget }, outcome.events))
+        Some((SearchState { world, budget }, outcome.events))
     }
 
     pub(super) fn bytes(&self) -> usize {
@@ -86,7 +86,7 @@ impl Moment {
     /// Adds the possible crashes, one for each number of unsynced writes that survive, and restarts, which cost
     /// nothing.
     pub(super) fn crashes(&self, bounds: &Bounds, turns: &mut Vec<Turn>) {
-        let cost = Cost::Fault(super::bounds::Fault::Crash);
+        let cost = BudgetCost::Fault(super::bounds::Fault::Crash);
         let can_crash = self.budget.allows(cost, 1);
         for (id, node) in self.world.nodes() {
             if node.life.process().is_none() {
@@ -114,7 +114,7 @@ impl Moment {
         matters: impl Fn(InFlight) -> bool,
         turns: &mut Vec<Turn>,
     ) {
-        let cost = Cost::Fault(super::bounds::Fault::Crash);
+        let cost = BudgetCost::Fault(super::bounds::Fault::Crash);
         if !self.budget.allows(cost, 1) {
             return;
         }
