@@ -1,7 +1,7 @@
 //! Draws measured probabilities with their confidence intervals, and curves through them.
 
 use super::scale::Scale;
-use super::{Anchor, COLOURS, Drawing};
+use super::{COLOURS, Drawing, TextAnchor};
 
 const SIZE: (u32, u32) = (680, 400);
 const LEFT: f64 = 48.0;
@@ -62,7 +62,7 @@ impl Curves {
             let line = TOP + LINE * nth as f64;
             mark(nth, (RIGHT + 18.0, line), &mut drawing);
             drawing.add(format_args!("</g>"));
-            drawing.text((RIGHT + 30.0, line + 4.5), Anchor::Start, &curve.name);
+            drawing.text((RIGHT + 30.0, line + 4.5), TextAnchor::Start, &curve.name);
         }
         drawing
     }
@@ -72,15 +72,15 @@ impl Curves {
         for percent in [0, 25, 50, 75, 100] {
             let height = y.at(f64::from(percent) / 100.0);
             drawing.line((LEFT, height), (RIGHT, height), grid);
-            drawing.text((LEFT - 6.0, height + 4.0), Anchor::End, &format!("{percent} %"));
+            drawing.text((LEFT - 6.0, height + 4.0), TextAnchor::End, &format!("{percent} %"));
         }
         for tick in x.ticks() {
             let place = x.at(tick);
             drawing.line((place, BOTTOM), (place, BOTTOM + 5.0), "stroke=\"currentColor\"");
-            drawing.text((place, BOTTOM + 20.0), Anchor::Middle, &tick.to_string());
+            drawing.text((place, BOTTOM + 20.0), TextAnchor::Middle, &tick.to_string());
         }
-        drawing.text((8.0, TOP - 20.0), Anchor::Start, &self.y);
-        drawing.text((RIGHT, BOTTOM + 40.0), Anchor::End, &self.x);
+        drawing.text((8.0, TOP - 20.0), TextAnchor::Start, &self.y);
+        drawing.text((RIGHT, BOTTOM + 40.0), TextAnchor::End, &self.x);
     }
 }
 

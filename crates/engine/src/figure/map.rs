@@ -1,7 +1,7 @@
 //! Draws the outcome for each combination of two parameters as a coloured grid.
 
 use super::scale::Scale;
-use super::{Anchor, Drawing};
+use super::{Drawing, TextAnchor};
 
 const SIZE: (u32, u32) = (680, 420);
 const LEFT: f64 = 48.0;
@@ -80,17 +80,17 @@ impl Map {
             }
         }
         for tick in x.ticks() {
-            drawing.text((x.at(tick), BOTTOM + 18.0), Anchor::Middle, &tick.to_string());
+            drawing.text((x.at(tick), BOTTOM + 18.0), TextAnchor::Middle, &tick.to_string());
         }
         for tick in y.ticks() {
-            drawing.text((LEFT - 6.0, y.at(tick) + 4.0), Anchor::End, &tick.to_string());
+            drawing.text((LEFT - 6.0, y.at(tick) + 4.0), TextAnchor::End, &tick.to_string());
         }
-        drawing.text((8.0, TOP - 16.0), Anchor::Start, &self.y);
-        drawing.text((RIGHT, BOTTOM + 38.0), Anchor::End, &self.x);
+        drawing.text((8.0, TOP - 16.0), TextAnchor::Start, &self.y);
+        drawing.text((RIGHT, BOTTOM + 38.0), TextAnchor::End, &self.x);
         for (nth, kind) in self.kinds.iter().enumerate() {
             let line = TOP + LINE * nth as f64;
             self.patch(nth, (RIGHT + 16.0, line), (14.0, 14.0), &mut drawing);
-            drawing.text((RIGHT + 36.0, line + 11.5), Anchor::Start, &kind.name);
+            drawing.text((RIGHT + 36.0, line + 11.5), TextAnchor::Start, &kind.name);
         }
         drawing
     }

@@ -39,7 +39,7 @@ pub struct Drawing {
 }
 
 #[derive(Clone, Copy)]
-enum Anchor {
+enum TextAnchor {
     Start,
     Middle,
     End,
@@ -61,11 +61,11 @@ impl Drawing {
         let _ = self.content.write_fmt(element);
     }
 
-    fn text(&mut self, (x, y): (f64, f64), anchor: Anchor, text: &str) {
+    fn text(&mut self, (x, y): (f64, f64), anchor: TextAnchor, text: &str) {
         let anchor = match anchor {
-            Anchor::Start => "start",
-            Anchor::Middle => "middle",
-            Anchor::End => "end",
+            TextAnchor::Start => "start",
+            TextAnchor::Middle => "middle",
+            TextAnchor::End => "end",
         };
         self.add(format_args!(
             "<text x=\"{x:.1}\" y=\"{y:.1}\" text-anchor=\"{anchor}\">{}</text>",

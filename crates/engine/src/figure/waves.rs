@@ -1,7 +1,7 @@
 //! Draws how counts change during a run, as square waves one below the other.
 
 use super::scale::Scale;
-use super::{Anchor, COLOURS, Drawing};
+use super::{COLOURS, Drawing, TextAnchor};
 
 const LEFT: f64 = 260.0;
 const RIGHT: f64 = 700.0;
@@ -32,9 +32,9 @@ impl Waves {
             let place = x.at(tick);
             let grid = "stroke=\"currentColor\" stroke-opacity=\".18\"";
             drawing.line((place, TOP), (place, bottom + 4.0), grid);
-            drawing.text((place, bottom + 18.0), Anchor::Middle, &tick.to_string());
+            drawing.text((place, bottom + 18.0), TextAnchor::Middle, &tick.to_string());
         }
-        drawing.text((RIGHT, bottom + 38.0), Anchor::End, &self.x);
+        drawing.text((RIGHT, bottom + 38.0), TextAnchor::End, &self.x);
         for (nth, (name, wave)) in self.waves.iter().enumerate() {
             let zero = TOP + ROW * (nth + 1) as f64 - 6.0;
             let most = wave.iter().map(|(_, value)| *value).max().unwrap_or(0).max(1);
@@ -46,8 +46,8 @@ impl Waves {
             drawing.add(format_args!(
                 "<path d=\"M{LEFT} {zero:.1}{steps}H{RIGHT}\" fill=\"none\" stroke=\"{colour}\" stroke-width=\"2\"/>"
             ));
-            drawing.text((LEFT - 24.0, zero), Anchor::End, name);
-            drawing.text((LEFT - 6.0, y(most) + 4.0), Anchor::End, &most.to_string());
+            drawing.text((LEFT - 24.0, zero), TextAnchor::End, name);
+            drawing.text((LEFT - 6.0, y(most) + 4.0), TextAnchor::End, &most.to_string());
         }
         drawing
     }

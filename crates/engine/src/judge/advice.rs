@@ -1,6 +1,6 @@
 //! Tells the author of a program what breaks it, in which line, and what cures it.
 
-use super::diagnosis::{Blow, Diagnosis, Flaw, LockFate, diagnose};
+use super::diagnosis::{Diagnosis, Flaw, InjectedFault, LockFate, diagnose};
 use crate::engine::Timeline;
 use crate::engine::program::Raised;
 use crate::kernel::NodeId;
@@ -23,8 +23,10 @@ pub fn cannot_tell(lang: Lang, gap: &Raised) -> String {
 /// Python program or cannot be diagnosed.
 pub fn advice(lang: Lang, run: &Timeline, law: Law) -> Vec<String> {
     let Some(found) = diagnose(run, law) else { return Vec::new() };
-    let takes =
-        fill(Text::new("It takes {}.", "触发条件：{}。").say(lang), &[takes(lang, run, &found)]);
+    let takes = fill(
+        Text::new("It takes {}.", "触发条件：{}。").say(lang),
+        &[describe_faults(lang, run, &found)],
+    );
     let (flaw, cure) = flaw(lang, &found);
     let cure = fill(Text::new("Cure: {}", "修复：{}").say(lang), &[cure.say(lang)]);
     let what: Vec<String> = [unanswered(lang, run, &found), lock(lang, &found), Some(flaw)]
@@ -35,27 +37,31 @@ pub fn advice(lang: Lang, run: &Timeline, law: Law) -> Vec<String> {
 }
 
 /// Describes the faults that break the law, such as `a pause of worker-a that is longer than the lease`.
-pub(super) fn takes(lang: Lang, run: &Timeline, found: &Diagnosis) -> String {
+pub(super) fn describe_faults(lang: Lang, run: &Timeline, found: &Diagnosis) -> String {
     let names = run.world().names();
     let name = |node: NodeId| &*names[node.index()];
     let outlasts = found.lock == LockFate::Expired && !matches!(found.flaw, Flaw::EndlessLock(_));
-    let blow = |blow: &Blow| {
-        let (words, one, other) = match *blow {
-            Blow::Lost(from, to) => {
+    let fault = |fault: &InjectedFault| {
+        let (words, one, other) = match *fault {
+            InjectedFault::Lost(from, to) => {
                 (Text::new("one lost message ({} → {})", "丢失一条消息（{} → {}）"), from, to)
             }
-            Blow::Late(from, to) => {
+            InjectedFault::Late(from, to) => {
                 (Text::new("one late message ({} → {})", "一条消息迟到（{} → {}）"), from, to)
             }
-            Blow::Duplicate(from, to) => {
+            InjectedFault::Duplicate(from, to) => {
                 (Text::new("one duplicated message ({} → {})", "一条消息重复（{} → {}）"), from, to)
             }
-            Blow::Cut(from, to) => {
+            InjectedFault::Cut(from, to) => {
                 (Text::new("one cut link ({} → {})", "一条链路中断（{} → {}）"), from, to)
             }
-            Blow::Crash(node) => (Text::new("one crash of {0}", "{0} 崩溃一次"), node, node),
-            Blow::Clock(node) => (Text::new("a wrong clock at {0}", "{0} 的时钟不准"), node, node),
-            Blow::Pause(node) if matches!(found.flaw, Flaw::KeyForgotten(_)) => (
+            InjectedFault::Crash(node) => {
+                (Text::new("one crash of {0}", "{0} 崩溃一次"), node, node)
+            }
+            InjectedFault::Clock(node) => {
+                (Text::new("a wrong clock at {0}", "{0} 的时钟不准"), node, node)
+            }
+            InjectedFault::Pause(node) if matches!(found.flaw, Flaw::KeyForgotten(_)) => (
                 Text::new(
                     "a pause of {0} that outlasts the idempotency key",
                     "{0} 暂停，且时间超过幂等键的有效期",
@@ -63,7 +69,7 @@ pub(super) fn takes(lang: Lang, run: &Timeline, found: &Diagnosis) -> String {
                 node,
                 node,
             ),
-            Blow::Pause(node) if outlasts => (
+            InjectedFault::Pause(node) if outlasts => (
                 Text::new(
                     "a pause of {0} that is longer than the lease",
                     "{0} 暂停，且时间超过租约",
@@ -71,7 +77,9 @@ pub(super) fn takes(lang: Lang, run: &Timeline, found: &Diagnosis) -> String {
                 node,
                 node,
             ),
-            Blow::Pause(node) => (Text::new("one pause of {0}", "{0} 暂停一次"), node, node),
+            InjectedFault::Pause(node) => {
+                (Text::new("one pause of {0}", "{0} 暂停一次"), node, node)
+            }
         };
         fill(words.say(lang), &[name(one), name(other)])
     };
@@ -86,7 +94,9 @@ pub(super) fn takes(lang: Lang, run: &Timeline, found: &Diagnosis) -> String {
     };
     let status = failure_status(&run.setup().settings).filter(|it| *it < 500);
     let is_refused = found.unanswered.as_ref().is_some_and(|it| it.1.starts_with("server-error"));
-    if let (Some(status), true, [Blow::Crash(node)]) = (status, is_refused, &found.faults[..]) {
+    if let (Some(status), true, [InjectedFault::Crash(node)]) =
+        (status, is_refused, &found.faults[..])
+    {
         let words = Text::new(
             "a refusal with HTTP {0}, which the run shows as a crash of {1}",
             "请求被 HTTP {0} 拒绝（在运行中表示为 {1} 崩溃）",
@@ -96,7 +106,7 @@ pub(super) fn takes(lang: Lang, run: &Timeline, found: &Diagnosis) -> String {
     match &found.faults[..] {
         [] => Text::new("no fault at all", "不需要任何故障").say(lang).to_owned(),
         faults => {
-            fill(symptom.say(lang), &[list(lang, &faults.iter().map(blow).collect::<Vec<_>>())])
+            fill(symptom.say(lang), &[list(lang, &faults.iter().map(fault).collect::<Vec<_>>())])
         }
     }
 }

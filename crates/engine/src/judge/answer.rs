@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::advice::{advice, cannot_tell, takes};
 use super::diagnosis::diagnose;
-use super::doubt::Doubt;
-use super::{Judge, worlds};
+use super::doubt::SuspectedFlaw;
+use super::{Judge, other_settings};
 use crate::engine::explore::{Bounds, Fault, Finding, Outcome, Purpose, SearchPlan};
 use crate::engine::program::Raised;
 use crate::ledger::Law;
@@ -38,7 +38,7 @@ impl Judge {
         if let Some((_, gap)) = self.gap() {
             return cannot_tell(lang, gap);
         }
-        if let Some(Doubt { line, why }) = self.doubt {
+        if let Some(SuspectedFlaw { line, why }) = self.doubt {
             return cannot_tell(lang, &Raised { line, error: why.say(lang).to_owned() });
         }
         let verdict = match shown {
@@ -75,7 +75,7 @@ impl Judge {
             if let Some(run) =
                 self.case_of(other).filter(|case| case.gap.is_none()).map(|case| &case.run)
             {
-                enough.extend(diagnose(run, law).map(|found| takes(lang, run, &found)));
+                enough.extend(diagnose(run, law).map(|found| describe_faults(lang, run, &found)));
             } else if other.answer.outcome == Outcome::Holds && self.first_gap().is_none() {
                 harmless.push(fault);
             }
@@ -113,17 +113,17 @@ impl Judge {
             return Vec::new();
         }
         let faults = self.survey.question.bounds.faults.kinds().map(|fault| kind(lang, fault));
-        let worlds = worlds::themes(&self.survey).into_iter().map(|theme| theme.say(lang));
+        let themes = other_settings::themes(&self.survey).into_iter().map(|theme| theme.say(lang));
         let mut lines =
             Vec::from_iter(listed(lang, Text::new("Tried: {}.", "已尝试：{}。"), faults));
-        lines.extend(listed(lang, Text::new("Partly tried: {}.", "只试了部分情形：{}。"), worlds));
-        if let Some(met) = &self.coverage {
-            lines.extend(never_ran(lang, met));
+        lines.extend(listed(lang, Text::new("Partly tried: {}.", "只试了部分情形：{}。"), themes));
+        if let Some(coverage) = &self.coverage {
+            lines.extend(never_ran(lang, coverage));
             let words = Text::new(
                 "Environment variables that kept their defaults: {}.",
                 "只用了默认值的环境变量：{}。",
             );
-            lines.extend(listed(lang, words, &met.unset));
+            lines.extend(listed(lang, words, &coverage.unset));
         }
         lines.extend(listed(lang, Text::new("It ran in {}.", "运行于 {}。"), program.versions()));
         let assumptions = self.survey.from.setup().assumptions();
@@ -151,7 +151,7 @@ impl Judge {
         );
         let mut notes = Vec::from_iter(listed(lang, engine, program.versions()));
         if self.passes_program() {
-            notes.extend(self.coverage.as_ref().and_then(|met| exceptions(lang, met)));
+            notes.extend(self.coverage.as_ref().and_then(|coverage| exceptions(lang, coverage)));
         } else if self.doubt.is_none() {
             let later = Text::new(
                 "Resets, errors 5xx and a second order are tried in full only once every law holds.",
@@ -203,8 +203,8 @@ fn nothing_found(lang: Lang, survey: &SearchPlan, bounds: &Bounds) -> String {
 }
 
 /// Names the lines that never ran, such as `Lines 5–6, 9 never ran.`
-fn never_ran(lang: Lang, met: &Coverage) -> Option<String> {
-    let stretches = met.never_ran();
+fn never_ran(lang: Lang, coverage: &Coverage) -> Option<String> {
+    let stretches = coverage.never_ran();
     let words = match stretches[..] {
         [(first, last)] if first == last => Text::new("Line {} never ran.", "第 {} 行从未执行。"),
         _ => Text::new("Lines {} never ran.", "第 {} 行从未执行。"),
@@ -215,8 +215,8 @@ fn never_ran(lang: Lang, met: &Coverage) -> Option<String> {
     listed(lang, words, stretches.into_iter().map(stretch))
 }
 
-fn exceptions(lang: Lang, met: &Coverage) -> Option<String> {
-    let raised = met.raised.iter().map(|(class, lines)| {
+fn exceptions(lang: Lang, coverage: &Coverage) -> Option<String> {
+    let raised = coverage.raised.iter().map(|(class, lines)| {
         let lines: Vec<String> = lines.iter().map(u32::to_string).collect();
         let words = if lines.len() == 1 {
             Text::new("{} (line {})", "{}（第 {} 行）")
@@ -230,7 +230,7 @@ fn exceptions(lang: Lang, met: &Coverage) -> Option<String> {
 
 fn other_settings(lang: Lang, survey: &SearchPlan) -> Option<String> {
     let mut values: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
-    for setting in worlds::settings_tried(survey) {
+    for setting in other_settings::settings_tried(survey) {
         values.entry(setting.name).or_default().insert(setting.value.to_string());
     }
     let settings = values.into_iter().map(|(name, values)| match &Vec::from_iter(values)[..] {

@@ -10,7 +10,7 @@ use crate::protocols::program::Language;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Diagnosis {
-    pub faults: Vec<Blow>,
+    pub faults: Vec<InjectedFault>,
     /// The fate of the first lock before the law broke.
     pub lock: LockFate,
     /// The first call that ended without an answer: its line, and the name of its timer.
@@ -20,7 +20,7 @@ pub(super) struct Diagnosis {
 
 /// A fault in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Blow {
+pub(super) enum InjectedFault {
     Lost(NodeId, NodeId),
     Late(NodeId, NodeId),
     Duplicate(NodeId, NodeId),
@@ -71,7 +71,7 @@ pub(super) enum Flaw {
 pub(super) fn diagnose(run: &Timeline, law: Law) -> Option<Diagnosis> {
     let program = run.setup().settings.program_in(Language::Python)?;
     let end = run.index().broken_at(law).map_or(run.len(), |step| step as usize);
-    let past = Past { run, end };
+    let past = RunToBreach { run, end };
     let lock = past.lock();
     let flaw = if law == Law::AN_ORDER_IS_CHARGED_ONCE {
         past.second_charge()?
@@ -93,12 +93,12 @@ pub(super) fn diagnose(run: &Timeline, law: Law) -> Option<Diagnosis> {
 }
 
 /// A run up to the step that breaks the law.
-struct Past<'r> {
+struct RunToBreach<'r> {
     run: &'r Timeline,
     end: usize,
 }
 
-impl Past<'_> {
+impl RunToBreach<'_> {
     /// Lists the steps that have the event `verb`.
     fn steps(&self, verb: &str) -> impl DoubleEndedIterator<Item = usize> {
         let events = self.run.index().events_between(1, self.end).iter();
@@ -112,21 +112,21 @@ impl Past<'_> {
         events.filter_map(|(_, event)| event.number("line")).next_back().map(|line| line as u32)
     }
 
-    fn faults(&self) -> Vec<Blow> {
+    fn faults(&self) -> Vec<InjectedFault> {
         let actions = self.run.branch().log().iter().take(self.end).map(|entry| entry.step.action);
-        let blow = |action| match action {
-            Action::Drop(at) => Some(Blow::Lost(at.from, at.to)),
-            Action::Delay(at, _) => Some(Blow::Late(at.from, at.to)),
-            Action::Duplicate(at) => Some(Blow::Duplicate(at.from, at.to)),
-            Action::Cut(from, to) => Some(Blow::Cut(from, to)),
+        let fault = |action| match action {
+            Action::Drop(at) => Some(InjectedFault::Lost(at.from, at.to)),
+            Action::Delay(at, _) => Some(InjectedFault::Late(at.from, at.to)),
+            Action::Duplicate(at) => Some(InjectedFault::Duplicate(at.from, at.to)),
+            Action::Cut(from, to) => Some(InjectedFault::Cut(from, to)),
             Action::Crash { node, .. } | Action::CrashSending { node, .. } => {
-                Some(Blow::Crash(node))
+                Some(InjectedFault::Crash(node))
             }
-            Action::Pause(node) => Some(Blow::Pause(node)),
-            Action::Jump(node, _) | Action::Skew(node, _) => Some(Blow::Clock(node)),
+            Action::Pause(node) => Some(InjectedFault::Pause(node)),
+            Action::Jump(node, _) | Action::Skew(node, _) => Some(InjectedFault::Clock(node)),
             _ => None,
         };
-        actions.filter_map(blow).collect()
+        actions.filter_map(fault).collect()
     }
 
     fn lock(&self) -> LockFate {
@@ -144,7 +144,8 @@ impl Past<'_> {
             _ => None,
         });
         let redis = self.run.world().nodes_as(Role::Server);
-        let has_crashed = redis.iter().any(|node| self.faults().contains(&Blow::Crash(*node)));
+        let has_crashed =
+            redis.iter().any(|node| self.faults().contains(&InjectedFault::Crash(*node)));
         // If Redis did not crash, the second grant was for a lock with a different name.
         fate.filter(|fate| has_crashed || *fate != LockFate::Forgotten).unwrap_or(LockFate::Held)
     }
@@ -204,7 +205,8 @@ impl Past<'_> {
             let is_last = worker_steps
                 .clone()
                 .all(|(later, _)| later <= *step || self.run.index().node(later) != node);
-            let has_crashed = node.is_some_and(|node| self.faults().contains(&Blow::Crash(node)));
+            let has_crashed =
+                node.is_some_and(|node| self.faults().contains(&InjectedFault::Crash(node)));
             is_last && !has_crashed && *step + 2 < self.end
         });
         let line = |step| {

@@ -6,7 +6,7 @@ use crate::text::Text;
 
 /// A reason to answer “cannot tell”, although every line was simulated.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Doubt {
+pub(super) struct SuspectedFlaw {
     /// The line that causes the doubt, or 0 if there is none.
     pub line: u32,
     /// The reason and the remedy.
@@ -35,19 +35,19 @@ const LOST_SCRIPT: Text = Text::new(
 );
 
 /// Checks a program in which no search has found anything.
-pub(super) fn find(program: &Program, met: &Coverage) -> Option<Doubt> {
+pub(super) fn find(program: &Program, coverage: &Coverage) -> Option<SuspectedFlaw> {
     let found = [
-        (short_key(met), SHORT_KEY),
-        (met.changes_terms, OTHER_TERMS),
+        (short_key(coverage), SHORT_KEY),
+        (coverage.changes_terms, OTHER_TERMS),
         (trusts_script_cache(program), LOST_SCRIPT),
     ];
-    found.into_iter().find_map(|(line, why)| Some(Doubt { line: line?, why }))
+    found.into_iter().find_map(|(line, why)| Some(SuspectedFlaw { line: line?, why }))
 }
 
 /// Finds the line that gives one of `FAR_ORDERS` nearly the same idempotency key as the first order.
-fn short_key(met: &Coverage) -> Option<u32> {
+fn short_key(coverage: &Coverage) -> Option<u32> {
     let (first, far) =
-        (met.keys.first()?, met.keys.iter().find(|key| FAR_ORDERS.contains(&key.order))?);
+        (coverage.keys.first()?, coverage.keys.iter().find(|key| FAR_ORDERS.contains(&key.order))?);
     let names_order = far.text.contains(&far.order.to_string())
         || far.text.to_lowercase().contains(&format!("{:x}", far.order));
     let same = far.text.bytes().zip(first.text.bytes()).filter(|(a, b)| a == b).count();

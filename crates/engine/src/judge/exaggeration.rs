@@ -1,7 +1,7 @@
 //! Finds out whether a law breaks only because the simulation exaggerates: it stretches short sleeps, can make every
 //! random draw unlucky, and repeats random values. Such a run is no verdict on a program.
 
-use super::doubt::Doubt;
+use super::doubt::SuspectedFlaw;
 use crate::engine::Script;
 use crate::engine::script::judge;
 use crate::ledger::{Law, Verdict};
@@ -32,7 +32,7 @@ const EXAGGERATIONS: [(&str, &str, Text); 2] = [
 
 /// Replays a script that leaves an order open, turning off one exaggeration at a time. Returns a doubt if all laws then
 /// hold. Settings that the user chose are not changed.
-pub(super) fn doubt(script: &Script, is_chosen: impl Fn(&str) -> bool) -> Option<Doubt> {
+pub(super) fn doubt(script: &Script, is_chosen: impl Fn(&str) -> bool) -> Option<SuspectedFlaw> {
     EXAGGERATIONS.into_iter().filter(|it| !is_chosen(it.0)).find_map(|(name, value, why)| {
         let mut plain = script.clone();
         plain.setup.settings.set(name, value).ok()?;
@@ -41,7 +41,7 @@ pub(super) fn doubt(script: &Script, is_chosen: impl Fn(&str) -> bool) -> Option
         }
         let played = plain.play();
         let holds = judge(&played.timeline).iter().all(|it| it.verdict == Verdict::Holds);
-        (holds && played.error.is_none()).then_some(Doubt { line: 0, why })
+        (holds && played.error.is_none()).then_some(SuspectedFlaw { line: 0, why })
     })
 }
 
@@ -51,10 +51,10 @@ const REPEATED: Text = Text::new(
 );
 
 /// Replays a script that breaks `law` with random values that do not repeat. Returns a doubt if the law then holds.
-pub(super) fn doubt_draws(script: &Script, law: Law) -> Option<Doubt> {
+pub(super) fn doubt_draws(script: &Script, law: Law) -> Option<SuspectedFlaw> {
     let mut plain = script.clone();
     plain.setup.settings.set(DRAWS.name, "1000000").ok()?;
     let reports = judge(&plain.play().timeline);
     let holds = reports.iter().any(|it| it.law == law && it.verdict == Verdict::Holds);
-    holds.then_some(Doubt { line: 0, why: REPEATED })
+    holds.then_some(SuspectedFlaw { line: 0, why: REPEATED })
 }

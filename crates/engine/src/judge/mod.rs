@@ -15,7 +15,7 @@ mod answer;
 mod diagnosis;
 mod doubt;
 mod exaggeration;
-mod worlds;
+mod other_settings;
 
 use std::ptr;
 
@@ -31,29 +31,29 @@ use crate::engine::program::{Raised, gap, with_clock_for};
 use crate::ledger::Law;
 use crate::protocols::program::settings::ORDERS;
 use crate::protocols::program::{Coverage, Language, Program};
-use doubt::Doubt;
+use doubt::SuspectedFlaw;
 
 /// A wrapper around a search plan that adds searches for a Python program. Any other plan runs unchanged.
 pub struct Judge {
     pub survey: SearchPlan,
     /// The runs of the program that break a law, in the order of the survey's findings.
-    cases: Vec<Case>,
+    cases: Vec<FailingRun>,
     /// The program's coverage over all runs, or `None` if the search begins after a script.
     coverage: Option<Coverage>,
     /// The reason why the searches give no verdict, although they have met no gap.
-    doubt: Option<Doubt>,
+    doubt: Option<SuspectedFlaw>,
     has_worlds: bool,
 }
 
 /// A run of the program that breaks a law.
-struct Case {
+struct FailingRun {
     /// The position of its finding in the survey.
     finding: usize,
     run: Timeline,
     /// The first thing in the run that is not simulated.
     gap: Option<Raised>,
     /// The reason why the run may not happen to the real program.
-    doubt: Option<Doubt>,
+    doubt: Option<SuspectedFlaw>,
 }
 
 impl Judge {
@@ -121,7 +121,7 @@ impl Judge {
         program_of(&self.survey.from)
     }
 
-    fn case_of(&self, finding: &Finding) -> Option<&Case> {
+    fn case_of(&self, finding: &Finding) -> Option<&FailingRun> {
         self.cases.iter().find(|case| ptr::eq(&self.survey.findings[case.finding], finding))
     }
 
@@ -157,12 +157,12 @@ impl Judge {
         if !self.survey.chosen.start {
             self.coverage = self.program().map(Program::coverage);
         }
-        self.plan_other_worlds();
+        self.plan_other_settings();
         self.doubt = self.find_doubt();
     }
 
     /// Plays the run that a search has found, to see whether the real program could do that.
-    fn judge(&self, finding: &Finding) -> Option<Case> {
+    fn judge(&self, finding: &Finding) -> Option<FailingRun> {
         let (found, PlannedSearch { from, purpose, .. }) = (finding.found()?, &finding.part);
         let script = found.small_script_within(from, found.laws[0], "", finding.deadline).ok()?;
         let run = script.play().timeline;
@@ -176,7 +176,7 @@ impl Judge {
         if doubt.is_none() && gap.is_none() && self.program()?.coverage().repeats_draws {
             doubt = exaggeration::doubt_draws(&script, found.laws[0]);
         }
-        Some(Case { finding: self.survey.findings.len(), run, gap, doubt })
+        Some(FailingRun { finding: self.survey.findings.len(), run, gap, doubt })
     }
 
     /// Restarts the searches with a clock if the program tried to read the time of day in runs that had none.
@@ -192,22 +192,22 @@ impl Judge {
     }
 
     /// Plans the searches under other settings, once the program has passed all requested searches.
-    fn plan_other_worlds(&mut self) {
+    fn plan_other_settings(&mut self) {
         let SearchPlan { from, question, findings, planned, chosen, .. } = &mut self.survey;
         let is_next = !self.has_worlds
             && matches!(question.bounds.way, Way::Timed { .. })
             && planned.iter().all(|part| part.purpose != Purpose::Asked)
             && findings.iter().all(|finding| finding.answer.outcome == Outcome::Holds);
-        let (Some(met), true) = (&self.coverage, is_next) else { return };
+        let (Some(coverage), true) = (&self.coverage, is_next) else { return };
         let asked = findings.iter().filter(|finding| finding.part.purpose == Purpose::Asked);
         let asked: Vec<Question> = asked.map(|finding| finding.part.question.clone()).collect();
-        for part in worlds::others(from, &asked, met, chosen).into_iter().rev() {
+        for part in other_settings::searches(from, &asked, coverage, chosen).into_iter().rev() {
             planned.push_front(part);
         }
         self.has_worlds = true;
     }
 
-    fn find_doubt(&self) -> Option<Doubt> {
+    fn find_doubt(&self) -> Option<SuspectedFlaw> {
         if let Some(doubt) = self.cases.iter().find_map(|case| case.doubt) {
             return (!self.has_breach()).then_some(doubt);
         }
@@ -228,7 +228,8 @@ fn without_faults(broken: &PlannedSearch, found: &Found) -> Option<PlannedSearch
     let has_orders = broken.from.setup().settings.count_of(&ORDERS) > 1;
     let mut part = PlannedSearch { purpose: Purpose::Rest, ..broken.clone() };
     part.question.laws = found.laws.clone();
-    part.question.bounds = Bounds { any_time: true, ..worlds::faultless(&broken.question.bounds) };
+    part.question.bounds =
+        Bounds { any_time: true, ..other_settings::faultless(&broken.question.bounds) };
     (has_orders && broken.purpose == Purpose::Asked && found.faults.total() > 0).then_some(part)
 }
 

@@ -16,12 +16,12 @@ pub fn first_difference(
     comparison: &Comparison,
 ) -> Option<[String; 3]> {
     let row = comparison.rows.get(comparison.first?)?;
-    let left = told(lang, Text::new("first run", "第一次运行"), left, row.left);
-    let right = told(lang, Text::new("second run", "第二次运行"), right, row.right);
+    let left = describe_step(lang, Text::new("first run", "第一次运行"), left, row.left);
+    let right = describe_step(lang, Text::new("second run", "第二次运行"), right, row.right);
     Some([PARTING.say(lang).to_string(), left, right])
 }
 
-fn told(lang: Lang, which: Text, side: Side<'_>, step: Option<u32>) -> String {
+fn describe_step(lang: Lang, which: Text, side: Side<'_>, step: Option<u32>) -> String {
     let names = side.timeline.world().names();
     let record = step.and_then(|step| Some((step, side.run().record(step as usize)?)));
     let which = which.say(lang);

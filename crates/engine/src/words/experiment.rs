@@ -44,7 +44,7 @@ pub fn courses(lang: Lang, measured: &Measured) -> Vec<Course> {
     let experiment = measured.experiment;
     let course = |(curve, tallies): (&experiment::Curve, &Vec<Tally>)| Course {
         curve: curve.title.say(lang).to_owned(),
-        goes: goes(lang, experiment, tallies),
+        goes: describe_curve(lang, experiment, tallies),
         fit: fit(lang, experiment, tallies),
     };
     experiment.curves.iter().zip(&measured.curves).map(course).collect()
@@ -68,7 +68,7 @@ pub fn summary(lang: Lang, measured: &Measured) -> String {
 }
 
 /// Describes a curve's ends and where it crosses 50 %, such as `0 % at 2, 100 % at 40, 50 % at 9.6`.
-fn goes(lang: Lang, experiment: &Experiment, tallies: &[Tally]) -> String {
+fn describe_curve(lang: Lang, experiment: &Experiment, tallies: &[Tally]) -> String {
     let chances = experiment.chances(tallies);
     let (Some((from, first)), Some((to, last))) = (chances.first(), chances.last()) else {
         return String::new();

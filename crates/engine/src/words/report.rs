@@ -14,7 +14,7 @@ use crate::kernel::{Fate, Span};
 use crate::ledger::{Law, Verdict};
 
 /// The most steps that a report lists. For a longer run, it lists only the first and the last steps.
-const MOST_TOLD: usize = 200;
+const MOST_LISTED: usize = 200;
 
 /// Formats the run up to its current step as plain text: the setup, the events, the broken laws and the ledger.
 pub fn incident_report(lang: Lang, timeline: &Timeline) -> String {
@@ -92,14 +92,14 @@ fn steps_that_matter(timeline: &Timeline) -> Vec<usize> {
     let here = timeline.position();
     let index = timeline.index();
     let events = index.events_between(1, here);
-    let told = events.iter().map(|(step, _)| *step as usize);
+    let with_events = events.iter().map(|(step, _)| *step as usize);
     let log = timeline.branch().log().iter().take(here);
     let faults = (1..).zip(log).filter(|(_, entry)| is_fault_or_repair(entry.step.action));
     let faults = faults.map(|(step, _)| step);
     let lost = index.messages().iter().filter_map(|message| message.ended);
     let lost = lost.filter(|(_, fate)| *fate != Fate::Handled).map(|(step, _)| step as usize);
     let mut matters = vec![false; here + 1];
-    for step in told.chain(faults).chain(lost).filter(|step| *step <= here) {
+    for step in with_events.chain(faults).chain(lost).filter(|step| *step <= here) {
         matters[step] = true;
     }
     (0..=here).filter(|step| matters[*step]).collect()
@@ -107,10 +107,10 @@ fn steps_that_matter(timeline: &Timeline) -> Vec<usize> {
 
 fn story(lang: Lang, timeline: &Timeline) -> Vec<String> {
     let steps = steps_that_matter(timeline);
-    let omitted = steps.len().saturating_sub(MOST_TOLD);
-    let first = if omitted == 0 { steps.len() } else { MOST_TOLD / 2 };
+    let omitted = steps.len().saturating_sub(MOST_LISTED);
+    let first = if omitted == 0 { steps.len() } else { MOST_LISTED / 2 };
     let mut lines: Vec<String> =
-        steps.iter().take(first).flat_map(|step| told(lang, timeline, *step)).collect();
+        steps.iter().take(first).flat_map(|step| step_lines(lang, timeline, *step)).collect();
     if omitted > 0 {
         lines.push(say(
             lang,
@@ -119,11 +119,13 @@ fn story(lang: Lang, timeline: &Timeline) -> Vec<String> {
             &[&omitted.to_string()],
         ));
     }
-    lines.extend(steps.iter().skip(first + omitted).flat_map(|step| told(lang, timeline, *step)));
+    lines.extend(
+        steps.iter().skip(first + omitted).flat_map(|step| step_lines(lang, timeline, *step)),
+    );
     lines
 }
 
-fn told(lang: Lang, timeline: &Timeline, step: usize) -> Vec<String> {
+fn step_lines(lang: Lang, timeline: &Timeline, step: usize) -> Vec<String> {
     let names = timeline.world().names();
     let index = timeline.index();
     let sentences = transcript(lang, timeline, step..=step).into_iter();

@@ -66,7 +66,7 @@ impl Vocabulary {
             }
             let mut longest = None;
             for (form, term) in &self.0 {
-                if let Some(length) = spelt(&text.as_bytes()[start..], form.as_bytes())
+                if let Some(length) = match_length(&text.as_bytes()[start..], form.as_bytes())
                     && start + length > end
                 {
                     end = start + length;
@@ -83,7 +83,7 @@ impl Vocabulary {
 
 /// Returns the length of `form` or its plural, if `text` begins with it. The match is case-sensitive only if `form`
 /// begins with a capital letter.
-fn spelt(text: &[u8], form: &[u8]) -> Option<usize> {
+fn match_length(text: &[u8], form: &[u8]) -> Option<usize> {
     let start = text.get(..form.len())?;
     let is_same =
         if form[0].is_ascii_uppercase() { start == form } else { start.eq_ignore_ascii_case(form) };

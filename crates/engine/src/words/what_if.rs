@@ -103,22 +103,22 @@ pub fn tried(lang: Lang, sweep: &Sweep) -> String {
 
 /// Describes how a run ends, such as `Order 42 charged twice`.
 pub fn ending(lang: Lang, arena: &Arena, ending: &Ending) -> String {
-    let told = news(lang, arena, &ending.books, ending.broken.iter().copied()).0;
+    let summary = news(lang, arena, &ending.books, ending.broken.iter().copied()).0;
     let late = Text::new("{}; old balance until it expires", "{}；过期之前一直是旧余额");
-    if ending.expired_late { fill(late.say(lang), &[&told]) } else { told }
+    if ending.expired_late { fill(late.say(lang), &[&summary]) } else { summary }
 }
 
 /// Describes the ending of `stretch`, and how it differs from other ranges whose payments end the same way.
 #[doc(hidden)]
 pub fn ending_among(lang: Lang, sweep: &Sweep, stretch: &Stretch) -> String {
-    let (told, broken) = (ending(lang, sweep.arena, stretch.ending), &stretch.ending.broken);
+    let (summary, broken) = (ending(lang, sweep.arena, stretch.ending), &stretch.ending.broken);
     let mut alike = sweep.stretches();
-    alike.retain(|other| ending(lang, sweep.arena, other.ending) == told);
+    alike.retain(|other| ending(lang, sweep.arena, other.ending) == summary);
     let own =
         broken.iter().filter(|law| alike.iter().any(|other| !other.ending.broken.contains(law)));
     let waits = broken.is_empty() && sweep.unsettled.contains(&stretch.from);
     let more = own.map(|law| law.breach).chain(waits.then_some(UNSETTLED));
-    more.fold(told, |told, more| told + Text::new("; ", "；").say(lang) + more.say(lang))
+    more.fold(summary, |summary, more| summary + Text::new("; ", "；").say(lang) + more.say(lang))
 }
 
 /// Builds the figure that shows the ending for each combination of two parameters.

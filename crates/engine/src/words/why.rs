@@ -6,7 +6,7 @@ use super::text::{fill, labelled};
 use super::{Lang, Text, say};
 use crate::engine::why::{Account, Link, Part};
 use crate::engine::{By, Instruction, Timeline, news};
-use crate::kernel::{Action, Fate};
+use crate::kernel::Fate;
 use crate::ledger::{Claimed, Law};
 use crate::protocols::simulation::Health;
 
@@ -70,8 +70,8 @@ pub fn heading(lang: Lang, account: &Account) -> String {
 
 /// Lists remarks on what the explanation omits, and on how certain it is.
 pub fn remarks(lang: Lang, account: &Account) -> Vec<String> {
-    let told: Vec<u32> = account.links.iter().map(|link| link.step).collect();
-    let more = account.past.iter().filter(|step| !told.contains(step)).count();
+    let listed: Vec<u32> = account.links.iter().map(|link| link.step).collect();
+    let more = account.past.iter().filter(|step| !listed.contains(step)).count();
     let english = if more == 1 {
         "One earlier step may also have played a part."
     } else {
@@ -167,14 +167,14 @@ const WAITS: [(Claimed, Text); 3] = [
 fn waiting_banks(lang: Lang, timeline: &Timeline, step: usize) -> Vec<String> {
     let world = timeline.branch().world(step);
     let names = world.names();
-    let told = |(kind, text): (Claimed, Text)| {
+    let describe = |(kind, text): (Claimed, Text)| {
         let banks = kind.among(timeline.index().claims(step)).map(|claim| claim.lane);
         let up = banks.filter(|bank| world.health(*bank) == Some(Health::Up));
         let mut banks: Vec<String> = up.map(|bank| names[bank.index()].clone()).collect();
         banks.dedup();
         (!banks.is_empty()).then(|| fill(text.say(lang), &[list(lang, &banks)]))
     };
-    WAITS.into_iter().filter_map(told).collect()
+    WAITS.into_iter().filter_map(describe).collect()
 }
 
 fn note(lang: Lang, timeline: &Timeline, account: &Account, link: &Link) -> String {

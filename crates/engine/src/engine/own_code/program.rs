@@ -203,18 +203,22 @@ pub fn exception(run: &Timeline, step: usize) -> Option<Raised> {
     if run.index().broken_at(Law::EVERY_LINE_IS_SIMULATED).is_some_and(|gap| step > gap as usize) {
         return None;
     }
-    told(run, step, RAISES.name)
+    reported_error(run, step, RAISES.name)
 }
 
 /// Returns the first thing in a run that is not simulated. What follows it says nothing about the real program.
 #[doc(hidden)]
 pub fn gap(run: &Timeline) -> Option<Raised> {
-    told(run, run.index().broken_at(Law::EVERY_LINE_IS_SIMULATED)? as usize, "cannot-tell")
+    reported_error(
+        run,
+        run.index().broken_at(Law::EVERY_LINE_IS_SIMULATED)? as usize,
+        "cannot-tell",
+    )
 }
 
 /// Parses the error that `step` sends to the gateway, such as `500 line 12: KeyError: 'token'`. Returns `None` unless
 /// the step has the event `verb`.
-fn told(run: &Timeline, step: usize, verb: &str) -> Option<Raised> {
+fn reported_error(run: &Timeline, step: usize, verb: &str) -> Option<Raised> {
     let record = run.record(step)?;
     let line = record.events.iter().find(|event| event.verb.name == verb)?.number("line")?;
     let after = format!(" line {line}: ");

@@ -47,8 +47,8 @@ pub struct Entry {
 
 /// A cached block of the step records that follow a snapshot, up to the last one that was requested.
 #[derive(Clone)]
-struct Stretch {
-    /// The index of the snapshot in `Branch::kept`.
+struct RecordBlock {
+    /// The index of the snapshot in `Branch::snapshots`.
     number: usize,
     records: Vec<Rc<StepRecord>>,
     /// The world after the last step in `records`.
@@ -56,15 +56,15 @@ struct Stretch {
 }
 
 #[derive(Clone)]
-struct Kept {
+struct Snapshot {
     world: Rc<Simulation>,
     under_way: Rc<UnderWay>,
     director: Rc<Director>,
 }
 
-impl Kept {
-    fn of(world: &Simulation, index: &Index, director: &Director) -> Kept {
-        Kept {
+impl Snapshot {
+    fn of(world: &Simulation, index: &Index, director: &Director) -> Snapshot {
+        Snapshot {
             world: Rc::new(world.clone()),
             under_way: Rc::new(index.under_way().clone()),
             director: Rc::new(director.clone()),
@@ -81,13 +81,13 @@ pub struct Branch {
     seed: Seed,
     log: Vec<Entry>,
     /// The snapshots after steps 0, `STRIDE`, 2·`STRIDE` and so on.
-    kept: Vec<Kept>,
+    snapshots: Vec<Snapshot>,
     index: Index,
     /// The scheduler's state after the last step.
     director: Director,
     /// The record of the last step. It is cached because playback requests it after every step.
     latest: Option<Rc<StepRecord>>,
-    records: RefCell<VecDeque<Rc<Stretch>>>,
+    records: RefCell<VecDeque<Rc<RecordBlock>>>,
     /// A cache of single records in two generations, the newer first. A hit in the older generation is copied to the
     /// newer.
     singles: RefCell<[LiteMap<usize, Rc<StepRecord>>; 2]>,
@@ -101,7 +101,7 @@ impl Branch {
             parent: None,
             seed,
             log: Vec::new(),
-            kept: vec![Kept::of(world, &index, &director)],
+            snapshots: vec![Snapshot::of(world, &index, &director)],
             index,
             director,
             latest: None,
@@ -117,7 +117,7 @@ impl Branch {
             parent: Some((id, step)),
             seed: self.seed,
             log: self.log[..step].to_vec(),
-            kept: self.kept[..=step / STRIDE].to_vec(),
+            snapshots: self.snapshots[..=step / STRIDE].to_vec(),
             index: self.index.until(step, self.under_way(step), self.world(step).score()),
             director: self.director(step).into_owned(),
             latest: None,
@@ -143,12 +143,12 @@ impl Branch {
     }
 
     /// Returns the step of the last snapshot at or before `step`.
-    pub(super) fn kept_before(step: usize) -> usize {
+    pub(super) fn snapshot_before(step: usize) -> usize {
         step / STRIDE * STRIDE
     }
 
-    pub(super) fn fork_kept(&self, step: usize) -> Simulation {
-        self.kept[step / STRIDE].world.as_ref().clone()
+    pub(super) fn fork_snapshot(&self, step: usize) -> Simulation {
+        self.snapshots[step / STRIDE].world.as_ref().clone()
     }
 
     /// Advances `world` from its state after step `from` to its state after step `to`.
@@ -163,22 +163,22 @@ impl Branch {
 
     pub fn world(&self, step: usize) -> Simulation {
         let step = step.min(self.len());
-        let kept = Branch::kept_before(step);
-        let mut world = self.fork_kept(kept);
-        self.replay(&mut world, kept, step);
+        let snapshot_step = Branch::snapshot_before(step);
+        let mut world = self.fork_snapshot(snapshot_step);
+        self.replay(&mut world, snapshot_step, step);
         world
     }
 
     pub(super) fn push(&mut self, entry: Entry, record: StepRecord, world: &Simulation) {
         let now = self.index.time(self.len()) + entry.step.wait;
         self.director.follow(&entry, record.events.iter(), now);
-        self.director.strike(record.crashed_mid_step(), now);
+        self.director.schedule_restart(record.crashed_mid_step(), now);
         self.director.slow.follow(&record);
         self.log.push(entry);
         self.index.push(entry.by, &record, world, &self.director);
         self.latest = Some(Rc::new(record));
         if self.log.len().is_multiple_of(STRIDE) {
-            self.kept.push(Kept::of(world, &self.index, &self.director));
+            self.snapshots.push(Snapshot::of(world, &self.index, &self.director));
         }
     }
 
@@ -187,12 +187,12 @@ impl Branch {
         if step == self.len() {
             return Cow::Borrowed(&self.director);
         }
-        let mut director = Director::clone(&self.kept[step / STRIDE].director);
-        for number in Branch::kept_before(step) + 1..=step {
+        let mut director = Director::clone(&self.snapshots[step / STRIDE].director);
+        for number in Branch::snapshot_before(step) + 1..=step {
             let events = self.index.events_between(number, number).iter();
             let events = events.map(|(_, event)| event);
             director.follow(&self.log[number - 1], events, self.index.time(number));
-            director.strike(self.index.crashed_in(number), self.index.time(number));
+            director.schedule_restart(self.index.crashed_in(number), self.index.time(number));
             if director.slow.is_concerned_by(self.log[number - 1].step.action) {
                 self.record(number).iter().for_each(|record| director.slow.follow(record));
             }
@@ -207,7 +207,7 @@ impl Branch {
     /// Returns the messages in flight after `step`, as indices into [`Index::messages`].
     pub fn under_way(&self, step: usize) -> UnderWay {
         let number = step.min(self.len()) / STRIDE;
-        self.index.carry(UnderWay::clone(&self.kept[number].under_way), number * STRIDE, step)
+        self.index.carry(UnderWay::clone(&self.snapshots[number].under_way), number * STRIDE, step)
     }
 
     /// Returns the record of `step`. Steps count from 1.
@@ -215,7 +215,7 @@ impl Branch {
         let at = step.checked_sub(1).filter(|at| *at < self.len())?;
         match &self.latest {
             Some(latest) if step == self.len() => Some(Rc::clone(latest)),
-            _ => self.stretch(at / STRIDE, step).records.get(at % STRIDE).cloned(),
+            _ => self.record_block(at / STRIDE, step).records.get(at % STRIDE).cloned(),
         }
     }
 
@@ -245,21 +245,21 @@ impl Branch {
     }
 
     /// Returns the block of records that follows snapshot `number`, rebuilt at least up to `step`.
-    fn stretch(&self, number: usize, step: usize) -> Rc<Stretch> {
+    fn record_block(&self, number: usize, step: usize) -> Rc<RecordBlock> {
         let first = number * STRIDE;
         let mut cache = self.records.borrow_mut();
-        let known = cache.iter().position(|stretch| stretch.number == number);
-        let mut stretch = known.and_then(|at| cache.remove(at)).unwrap_or_else(|| {
-            Rc::new(Stretch { number, records: Vec::new(), world: self.fork_kept(first) })
+        let known = cache.iter().position(|block| block.number == number);
+        let mut block = known.and_then(|at| cache.remove(at)).unwrap_or_else(|| {
+            Rc::new(RecordBlock { number, records: Vec::new(), world: self.fork_snapshot(first) })
         });
-        for at in first + stretch.records.len()..step.min(self.len()) {
-            let Stretch { records, world, .. } = Rc::make_mut(&mut stretch);
+        for at in first + block.records.len()..step.min(self.len()) {
+            let RecordBlock { records, world, .. } = Rc::make_mut(&mut block);
             let rng = &mut self.seed.rng(at as u64);
             let Ok(record) = world.apply(&self.log[at].step, rng) else { break };
             records.push(Rc::new(record));
         }
-        cache.push_front(Rc::clone(&stretch));
+        cache.push_front(Rc::clone(&block));
         cache.truncate(KEPT_STRETCHES);
-        stretch
+        block
     }
 }

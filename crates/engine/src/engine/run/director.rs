@@ -125,7 +125,7 @@ impl Director {
         let (lasts, line) = match entry.by {
             By::Director => (None, 0),
             By::Hand { lasts } => (lasts, 0),
-            By::Rule(line) => (self.next_one_is_done(), line),
+            By::Rule(line) => (self.pop_agenda(), line),
         };
         let instruction = Instruction::Do(entry.step.action);
         if let Action::CrashSending { node, .. } = entry.step.action {
@@ -133,12 +133,12 @@ impl Director {
         } else if let (Some(lasts), Some(inverse)) = (lasts, instruction.inverse()) {
             self.plan(now + lasts, inverse, None, line);
         }
-        self.notice(events, now);
+        self.trigger_rules(events, now);
     }
 
     /// Schedules the restart of a node that crashed in the middle of the last step, if the crash has a duration. If
     /// several crashes are armed for the node, the latest one applies.
-    pub(super) fn strike(&mut self, crashed: Option<NodeId>, now: Span) {
+    pub(super) fn schedule_restart(&mut self, crashed: Option<NodeId>, now: Span) {
         if let Some(nth) = self.armed.iter().rposition(|(node, _)| Some(*node) == crashed)
             && let (node, Planned { lasts: Some(lasts), line, .. }) = self.armed.remove(nth)
         {
@@ -147,13 +147,13 @@ impl Director {
     }
 
     /// Removes the first instruction from the agenda, and returns its duration if it has one.
-    fn next_one_is_done(&mut self) -> Option<Span> {
+    fn pop_agenda(&mut self) -> Option<Span> {
         let first = *self.agenda.keys().next()?;
         self.agenda.remove(&first)?.lasts
     }
 
     /// Starts the rules that waited for one of these events.
-    fn notice<'e>(&mut self, events: impl Iterator<Item = &'e Event> + Clone, now: Span) {
+    fn trigger_rules<'e>(&mut self, events: impl Iterator<Item = &'e Event> + Clone, now: Span) {
         let mut given = Vec::new();
         self.waiting.retain_mut(|(rule, seen)| {
             let Trigger::When(anchor) = rule.trigger else { return false };

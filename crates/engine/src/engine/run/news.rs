@@ -36,14 +36,14 @@ impl News {
         if matches!(record.step.action, Action::CrashSending { .. }) {
             None
         } else if says(&REFUSALS)
-            || !told(before).eq(told(after))
+            || !settlements(before).eq(settlements(after))
             || !shown(before).eq(shown(after))
         {
             Some(News::Money)
         } else if is_fault_or_repair(record.step.action) || record.crashed_mid_step().is_some() {
             Some(News::Fault)
         } else {
-            (says(&REASONS) || !has_the_same(before, after)).then_some(News::State)
+            (says(&REASONS) || !has_same_state(before, after)).then_some(News::State)
         }
     }
 }
@@ -55,7 +55,7 @@ pub fn is_fault_or_repair(action: Action) -> bool {
 }
 
 /// Lists each payment with what its customer was told and how often it was made.
-fn told(score: &Score) -> impl Iterator<Item = impl PartialEq> {
+fn settlements(score: &Score) -> impl Iterator<Item = impl PartialEq> {
     score.books.payments.iter().map(|payment| (payment.id, payment.settlement, payment.times()))
 }
 
@@ -63,8 +63,8 @@ fn shown(score: &Score) -> impl Iterator<Item = impl PartialEq> {
     score.reads.iter().map(|read| (read.by, read.shown))
 }
 
-fn has_the_same(before: &Score, after: &Score) -> bool {
-    own(before).eq(own(after))
+fn has_same_state(before: &Score, after: &Score) -> bool {
+    own_claims(before).eq(own_claims(after))
         && before.books == after.books
         && before.totals == after.totals
         && before.decided == after.decided
@@ -73,7 +73,7 @@ fn has_the_same(before: &Score, after: &Score) -> bool {
 }
 
 /// Lists the claims, except those of followers about who their leader is.
-fn own(score: &Score) -> impl Iterator<Item = &Claim> {
+fn own_claims(score: &Score) -> impl Iterator<Item = &Claim> {
     let is_own =
         |claim: &&Claim| !matches!(claim.kind, Claimed::Leads(_)) || claim.lane == claim.whose;
     score.claims.iter().filter(is_own)

@@ -13,10 +13,10 @@ pub(super) struct FreshSteps(Vec<(u32, Option<Fingerprint>)>);
 
 impl FreshSteps {
     pub(super) fn push(&mut self, step: u32, record: &StepRecord, is_given: bool, is_news: bool) {
-        let likeness = (!is_given).then(|| likeness(record));
+        let repeat_key = (!is_given).then(|| repeat_key(record));
         let mut seen = self.0.iter().rev().take(REMEMBERED).map_while(|(_, earlier)| *earlier);
-        if is_news || !seen.any(|earlier| Some(earlier) == likeness) {
-            self.0.push((step, likeness));
+        if is_news || !seen.any(|earlier| Some(earlier) == repeat_key) {
+            self.0.push((step, repeat_key));
         }
     }
 
@@ -34,7 +34,7 @@ impl FreshSteps {
     }
 }
 
-fn likeness(record: &StepRecord) -> Fingerprint {
+fn repeat_key(record: &StepRecord) -> Fingerprint {
     let link = match record.step.action {
         Action::Deliver(at) | Action::Delay(at, _) => Some((at.from, at.to)),
         _ => None,

@@ -264,10 +264,10 @@ impl Timeline {
     /// continues from that world instead.
     fn find(&mut self, step: usize, onward: bool) {
         let branch = &self.branches[self.current.0];
-        let kept = Branch::kept_before(step);
-        if !(onward && self.position >= kept) {
-            self.world = branch.fork_kept(kept);
-            self.position = kept;
+        let snapshot_step = Branch::snapshot_before(step);
+        if !(onward && self.position >= snapshot_step) {
+            self.world = branch.fork_snapshot(snapshot_step);
+            self.position = snapshot_step;
         }
         branch.replay(&mut self.world, self.position, step);
         self.position = step;

@@ -2,12 +2,10 @@
 
 use super::Expectation;
 use super::error::{ScriptError, Want};
-use super::phrase::Phrase;
+use super::phrase::{ParseResult, Phrase};
 use crate::ledger::{Cents, Verdict};
 
-type Read = Result<Expectation, ScriptError>;
-
-pub(super) fn expectation_line(mut phrase: Phrase<'_, '_>) -> Read {
+pub(super) fn expectation_line(mut phrase: Phrase<'_, '_>) -> ParseResult<Expectation> {
     phrase.words.take();
     let expectation = match phrase.words.peek_text() {
         "" => return Err(phrase.words.expected(Want::Expectation)),
@@ -23,7 +21,7 @@ pub(super) fn expectation_line(mut phrase: Phrase<'_, '_>) -> Read {
 }
 
 /// Reads `order 42 charged 2 times`.
-fn charged(phrase: &mut Phrase<'_, '_>) -> Read {
+fn charged(phrase: &mut Phrase<'_, '_>) -> ParseResult<Expectation> {
     phrase.words.take();
     let word = phrase.words.word(Want::Number)?;
     let order = phrase.vocabulary.order(word.text).map_err(|kind| phrase.words.fail_back(kind))?;
@@ -43,7 +41,7 @@ fn times(phrase: &mut Phrase<'_, '_>) -> Result<u32, ScriptError> {
 }
 
 /// Reads `balance alice 400.00`.
-fn balance(phrase: &mut Phrase<'_, '_>) -> Read {
+fn balance(phrase: &mut Phrase<'_, '_>) -> ParseResult<Expectation> {
     phrase.words.take();
     let word = phrase.words.word(Want::Account)?;
     let owner = phrase.vocabulary.account(word.text);
@@ -67,7 +65,7 @@ fn cents(text: &str) -> Option<Cents> {
 }
 
 /// Reads `fingerprint 0123456789abcdef`.
-fn fingerprint(phrase: &mut Phrase<'_, '_>) -> Read {
+fn fingerprint(phrase: &mut Phrase<'_, '_>) -> ParseResult<Expectation> {
     phrase.words.take();
     let text = phrase.words.peek_text();
     let is_hex = text.len() == 16 && text.bytes().all(|byte| byte.is_ascii_hexdigit());
@@ -80,14 +78,14 @@ fn fingerprint(phrase: &mut Phrase<'_, '_>) -> Read {
 }
 
 /// Reads `worker-a acquires` or `worker-a acquires 2 times`.
-fn happens(phrase: &mut Phrase<'_, '_>) -> Read {
+fn happens(phrase: &mut Phrase<'_, '_>) -> ParseResult<Expectation> {
     let (node, verb) = (phrase.node()?, phrase.verb()?);
     let times = if phrase.words.peek().is_some() { Some(times(phrase)?) } else { None };
     Ok(Expectation::Happens { node, verb, times })
 }
 
 /// Reads `an_order_is_charged_once broken`.
-fn law(phrase: &mut Phrase<'_, '_>) -> Read {
+fn law(phrase: &mut Phrase<'_, '_>) -> ParseResult<Expectation> {
     let word = phrase.words.word(Want::Expectation)?;
     let law = phrase.vocabulary.law(word.text).map_err(|kind| phrase.words.fail_back(kind))?;
     let verdict = match phrase.words.peek_text() {

@@ -21,12 +21,12 @@ impl PartNames {
         let runs = sequel::split(text);
         // The nth `say` line belongs to the nth part that has a text. The same holds for questions and choices.
         let [mut says, mut asks, mut choices] =
-            [Kind::Part, Kind::Question, Kind::Choice].map(|kind| {
+            [NamedItem::Part, NamedItem::Question, NamedItem::Choice].map(|kind| {
                 let of_kind = runs
                     .iter()
                     .flat_map(|run| &run.lines)
                     .map(Line::words)
-                    .filter(move |line| Kind::of(line.peek_text()) == Some(kind));
+                    .filter(move |line| NamedItem::of(line.peek_text()) == Some(kind));
                 of_kind.map(|line| line.name())
             });
         let or_number = |name: Option<Option<&str>>, number: usize| {
@@ -49,20 +49,20 @@ impl PartNames {
 
 /// The kind of item that a name in brackets identifies.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(super) enum NamedItem {
     Part,
     Question,
     Choice,
     Fix,
 }
 
-impl Kind {
-    pub(super) fn of(first_word: &str) -> Option<Kind> {
+impl NamedItem {
+    pub(super) fn of(first_word: &str) -> Option<NamedItem> {
         match first_word {
-            "say" => Some(Kind::Part),
-            "ask" => Some(Kind::Question),
-            "choice" | "right" => Some(Kind::Choice),
-            "fix" => Some(Kind::Fix),
+            "say" => Some(NamedItem::Part),
+            "ask" => Some(NamedItem::Question),
+            "choice" | "right" => Some(NamedItem::Choice),
+            "fix" => Some(NamedItem::Fix),
             _ => None,
         }
     }
@@ -70,14 +70,14 @@ impl Kind {
 
 /// The names that earlier lines have taken, each with its line.
 #[derive(Default)]
-pub(super) struct Taken<'t>(Vec<(Kind, &'t str, u32)>);
+pub(super) struct Taken<'t>(Vec<(NamedItem, &'t str, u32)>);
 
 impl<'t> Taken<'t> {
     /// Reserves the line's name, if it has one. The name must be unused, be safe in a URL, and begin with a letter.
     pub(super) fn take(&mut self, line: &Words<'t>) -> Result<(), ScriptError> {
-        let kind = Kind::of(line.peek_text());
-        if kind == Some(Kind::Question) {
-            self.0.retain(|(kind, ..)| *kind != Kind::Choice);
+        let kind = NamedItem::of(line.peek_text());
+        if kind == Some(NamedItem::Question) {
+            self.0.retain(|(kind, ..)| *kind != NamedItem::Choice);
         }
         let Some((kind, name)) = kind.zip(line.name()) else { return Ok(()) };
         let is_plain = name.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '-');
@@ -102,10 +102,10 @@ mod tests {
     fn names(lines: &str) -> Result<Vec<String>, String> {
         let text = format!("run lock/none\n{lines}");
         let script = Script::parse(&text).map_err(|errors| errors.to_string())?;
-        let told = |names: &PartNames| {
+        let describe = |names: &PartNames| {
             format!("{}/{}/{}", names.part, names.question, names.choices.join(","))
         };
-        Ok(PartNames::of_script(&text, &script.task.parts).iter().map(told).collect())
+        Ok(PartNames::of_script(&text, &script.task.parts).iter().map(describe).collect())
     }
 
     #[test]

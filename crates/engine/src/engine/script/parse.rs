@@ -5,10 +5,10 @@ use super::error::{ErrorKind, Name, ScriptError, ScriptErrors, Section, Want};
 use super::expectation::expectation_line;
 use super::fix_it::{self, FixableScript};
 use super::names::Taken;
-use super::phrase::{Phrase, Told};
+use super::phrase::{ParsedInstructions, Phrase};
 use super::sequel::{self, RunText};
 use super::spelling::lines;
-use super::task::{OF_A_QUESTION, TELLING, tell};
+use super::task::{OF_A_QUESTION, TELLING, lesson_line};
 use super::variation::{Variation, VariationUse};
 use super::vocabulary::{Vocabulary, find_law, unknown};
 use super::words::{Line, Words};
@@ -78,7 +78,7 @@ fn read_run<'t>(
     let lines: Vec<Words<'_>> = run.lines.iter().map(Line::words).collect();
     let mut head = reader.head(&lines, own);
     if let (Some(program), Some((script, _))) = (&run.program, &mut head) {
-        reader.note(program.to(&mut script.setup));
+        reader.note(program.add_to(&mut script.setup));
     }
     head.map(|(mut script, body)| match instead {
         // Drop the cure and the fixes: they apply only to the script's own setup.
@@ -269,7 +269,7 @@ impl Reader {
                 _ if TELLING.contains(&words.peek_text()) => {
                     let mut below = lines[at + 1..].iter().map(Words::peek_text);
                     let next = below.find(|it| !OF_A_QUESTION.contains(it)).unwrap_or_default();
-                    names.take(words).and(tell(phrase, next, &mut script))
+                    names.take(words).and(lesson_line(phrase, next, &mut script))
                 }
                 _ if let Some(show) = super::Show::read(words) => match show {
                     _ if script.task.parts.iter().all(|part| part.text.is_empty()) => {
@@ -397,9 +397,9 @@ pub(super) fn rule_line(mut phrase: Phrase<'_, '_>) -> Result<Vec<Rule>, ScriptE
     let line = phrase.words.line;
     let at = phrase.words.take().is_some_and(|word| word.text == "at");
     let trigger = if at { Trigger::At(phrase.span()?) } else { Trigger::When(phrase.anchor()?) };
-    let told = phrase.instruction()?;
-    let rule = |instruction| Rule { trigger, instruction, lasts: told.lasts, line };
-    Ok(told.instructions.into_iter().map(rule).collect())
+    let parsed = phrase.instruction()?;
+    let rule = |instruction| Rule { trigger, instruction, lasts: parsed.lasts, line };
+    Ok(parsed.instructions.into_iter().map(rule).collect())
 }
 
 /// Parses a line into one move, or into two if it changes both directions of a link.
@@ -421,11 +421,11 @@ fn move_line(mut phrase: Phrase<'_, '_>) -> Result<Vec<Move>, ScriptError> {
     Ok(given(wait, phrase.instruction()?))
 }
 
-fn given(wait: Span, told: Told) -> Vec<Move> {
-    let lasts = told.lasts;
+fn given(wait: Span, parsed: ParsedInstructions) -> Vec<Move> {
+    let lasts = parsed.lasts;
     let waits = std::iter::once(wait).chain(std::iter::repeat(Span::ZERO));
     let give = |(wait, instruction)| Move::Give { wait, instruction, lasts };
-    waits.zip(told.instructions).map(give).collect()
+    waits.zip(parsed.instructions).map(give).collect()
 }
 
 /// Reads `elapse 10s`.

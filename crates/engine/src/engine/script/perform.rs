@@ -157,14 +157,14 @@ impl Expectation {
             }
             Expectation::Fingerprint(number) => {
                 let found = timeline.fingerprint();
-                (leading(found) != *number).then_some(Found::Fingerprint(found))
+                (upper_bits(found) != *number).then_some(Found::Fingerprint(found))
             }
         }
     }
 }
 
 /// Returns the upper 64 bits of a fingerprint, which are the ones that are printed.
-fn leading(fingerprint: Fingerprint) -> u64 {
+fn upper_bits(fingerprint: Fingerprint) -> u64 {
     (fingerprint.0 >> 64) as u64
 }
 

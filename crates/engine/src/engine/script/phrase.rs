@@ -26,7 +26,7 @@ pub(super) const INSTRUCTIONS: [&str; 15] = [
     "elapse",
 ];
 
-pub(super) struct Told {
+pub(super) struct ParsedInstructions {
     /// The line's instruction, or two if it changes both directions of a link.
     pub(super) instructions: Vec<Instruction>,
     /// The time after which the instructions are undone automatically.
@@ -38,20 +38,20 @@ pub(super) struct Phrase<'v, 't> {
     pub(super) words: Words<'t>,
 }
 
-type Read<T> = Result<T, ScriptError>;
+pub(super) type ParseResult<T> = Result<T, ScriptError>;
 
 impl<'t> Phrase<'_, 't> {
-    pub(super) fn span(&mut self) -> Read<Span> {
+    pub(super) fn span(&mut self) -> ParseResult<Span> {
         let word = self.words.word(Want::Time)?;
         word.text.parse().map_err(|why| self.words.fail_back(ErrorKind::Time(why)))
     }
 
     /// Reads a time, unless the line ends here.
-    fn lasts(&mut self) -> Read<Option<Span>> {
+    fn lasts(&mut self) -> ParseResult<Option<Span>> {
         if self.words.peek().is_some() { self.span().map(Some) } else { Ok(None) }
     }
 
-    pub(super) fn node(&mut self) -> Read<NodeId> {
+    pub(super) fn node(&mut self) -> ParseResult<NodeId> {
         let word = self.words.word(Want::Node)?;
         self.vocabulary.node(word.text).map_err(|kind| {
             // Without blanks, `a->b` is one word.
@@ -63,17 +63,17 @@ impl<'t> Phrase<'_, 't> {
         })
     }
 
-    pub(super) fn verb(&mut self) -> Read<&'static str> {
+    pub(super) fn verb(&mut self) -> ParseResult<&'static str> {
         let word = self.words.word(Want::Verb)?;
         self.vocabulary.verb(word.text).map_err(|kind| self.words.fail_back(kind))
     }
 
-    pub(super) fn number(&mut self, least: u64, most: u64) -> Read<u64> {
+    pub(super) fn number(&mut self, least: u64, most: u64) -> ParseResult<u64> {
         let word = self.words.word(Want::Number)?;
         self.bounded(&word, word.text, least, most)
     }
 
-    fn bounded(&self, word: &Word<'_>, digits: &str, least: u64, most: u64) -> Read<u64> {
+    fn bounded(&self, word: &Word<'_>, digits: &str, least: u64, most: u64) -> ParseResult<u64> {
         let number = digits.parse().ok().filter(|number| (least..=most).contains(number));
         number.ok_or_else(|| {
             let kind = ErrorKind::Number { word: word.text.to_string(), least, most };
@@ -82,7 +82,7 @@ impl<'t> Phrase<'_, 't> {
     }
 
     /// Reads `#2`, if it is there.
-    fn ordinal(&mut self, most: u64) -> Read<Option<u64>> {
+    fn ordinal(&mut self, most: u64) -> ParseResult<Option<u64>> {
         let Some(word) = self.words.peek() else { return Ok(None) };
         let Some(digits) = word.text.strip_prefix('#') else { return Ok(None) };
         let number = self.bounded(&word, digits, 1, most)?;
@@ -91,7 +91,7 @@ impl<'t> Phrase<'_, 't> {
     }
 
     /// Reads `worker-a acquires #2`.
-    pub(super) fn anchor(&mut self) -> Read<Anchor> {
+    pub(super) fn anchor(&mut self) -> ParseResult<Anchor> {
         let node = self.node()?;
         let verb = self.verb()?;
         let nth = self.ordinal(u64::from(u32::MAX))?.unwrap_or(1);
@@ -99,7 +99,7 @@ impl<'t> Phrase<'_, 't> {
     }
 
     /// Reads `worker-a -> bank #2`.
-    fn in_flight(&mut self) -> Read<InFlight> {
+    fn in_flight(&mut self) -> ParseResult<InFlight> {
         let from = self.node()?;
         if !self.words.take_if("->") {
             return Err(self.words.expected(Want::Arrow));
@@ -110,17 +110,17 @@ impl<'t> Phrase<'_, 't> {
     }
 
     /// Reads the rest of a line as an instruction.
-    pub(super) fn instruction(&mut self) -> Read<Told> {
+    pub(super) fn instruction(&mut self) -> ParseResult<ParsedInstructions> {
         let first = self.words.peek_text();
         if !INSTRUCTIONS.contains(&first) {
             return self.command();
         }
         self.words.take();
-        let told = match first {
+        let parsed = match first {
             "cut" | "heal" => self.link(first == "cut")?,
             "slow" => self.slow()?,
             "crash" => self.crash()?,
-            "pause" => Told {
+            "pause" => ParsedInstructions {
                 instructions: vec![Instruction::Do(Action::Pause(self.node()?))],
                 lasts: self.lasts()?,
             },
@@ -129,10 +129,10 @@ impl<'t> Phrase<'_, 't> {
             _ => once(Instruction::Do(self.plain(first)?)),
         };
         self.words.end()?;
-        Ok(told)
+        Ok(parsed)
     }
 
-    fn plain(&mut self, first: &str) -> Read<Action> {
+    fn plain(&mut self, first: &str) -> ParseResult<Action> {
         Ok(match first {
             "deliver" => Action::Deliver(self.in_flight()?),
             "drop" => Action::Drop(self.in_flight()?),
@@ -146,7 +146,7 @@ impl<'t> Phrase<'_, 't> {
     }
 
     /// Reads a command of the protocol, which takes the rest of the line.
-    fn command(&mut self) -> Read<Told> {
+    fn command(&mut self) -> ParseResult<ParsedInstructions> {
         let start = self.words.clone();
         let Some((text, columns)) = self.words.rest() else {
             return Err(self.words.expected(Want::Instruction));
@@ -170,7 +170,7 @@ impl<'t> Phrase<'_, 't> {
     }
 
     /// Reads `a -> b` or `a <-> b`.
-    fn directions(&mut self) -> Read<impl Iterator<Item = (NodeId, NodeId)> + use<>> {
+    fn directions(&mut self) -> ParseResult<impl Iterator<Item = (NodeId, NodeId)> + use<>> {
         let from = self.node()?;
         let both = self.words.take_if("<->");
         if !both && !self.words.take_if("->") {
@@ -181,22 +181,22 @@ impl<'t> Phrase<'_, 't> {
     }
 
     /// Reads `a -> b 40s for 2m`.
-    fn slow(&mut self) -> Read<Told> {
+    fn slow(&mut self) -> ParseResult<ParsedInstructions> {
         let (directions, by) = (self.directions()?, self.span()?);
         let slow = directions.map(|(from, to)| Instruction::Do(Slow { from, to, by }.action()));
         let lasts = if self.words.take_if("for") { Some(self.span()?) } else { self.lasts()? };
-        Ok(Told { instructions: slow.collect(), lasts })
+        Ok(ParsedInstructions { instructions: slow.collect(), lasts })
     }
 
-    fn link(&mut self, cut: bool) -> Read<Told> {
+    fn link(&mut self, cut: bool) -> ParseResult<ParsedInstructions> {
         let one_way = |(from, to)| {
             Instruction::Do(if cut { Action::Cut(from, to) } else { Action::Heal(from, to) })
         };
         let instructions = self.directions()?.map(one_way).collect();
-        Ok(Told { instructions, lasts: if cut { self.lasts()? } else { None } })
+        Ok(ParsedInstructions { instructions, lasts: if cut { self.lasts()? } else { None } })
     }
 
-    fn crash(&mut self) -> Read<Told> {
+    fn crash(&mut self) -> ParseResult<ParsedInstructions> {
         let node = self.node()?;
         let crash = if self.words.take_if("sending") {
             // The highest count is reserved, but scripts that name it must still parse.
@@ -208,26 +208,26 @@ impl<'t> Phrase<'_, 't> {
         } else {
             Action::Crash { node, keep: 0 }
         };
-        Ok(Told { instructions: vec![Instruction::Do(crash)], lasts: self.lasts()? })
+        Ok(ParsedInstructions { instructions: vec![Instruction::Do(crash)], lasts: self.lasts()? })
     }
 
-    fn count(&mut self) -> Read<u16> {
+    fn count(&mut self) -> ParseResult<u16> {
         let count = self.number(0, u64::from(u16::MAX))?;
         Ok(u16::try_from(count).unwrap_or(u16::MAX))
     }
 
-    fn skew(&mut self) -> Read<Told> {
+    fn skew(&mut self) -> ParseResult<ParsedInstructions> {
         let node = self.node()?;
         let permille = self.number(100, 10_000)?;
         let rate = u16::try_from(permille).ok().and_then(Rate::permille).unwrap_or(Rate::TRUE);
-        Ok(Told {
+        Ok(ParsedInstructions {
             instructions: vec![Instruction::Do(Action::Skew(node, rate))],
             lasts: self.lasts()?,
         })
     }
 
     /// Reads a node and one of its timers, by name or by number.
-    fn timer(&mut self) -> Read<Instruction> {
+    fn timer(&mut self) -> ParseResult<Instruction> {
         let node = self.node()?;
         if let Some(nth) = self.ordinal(u64::from(u16::MAX))? {
             let timer = u16::try_from(nth - 1).unwrap_or(u16::MAX);
@@ -237,7 +237,7 @@ impl<'t> Phrase<'_, 't> {
         Ok(Instruction::Fire { node, timer })
     }
 
-    fn jump(&mut self) -> Read<Jump> {
+    fn jump(&mut self) -> ParseResult<Jump> {
         let word = self.words.word(Want::SignedTime)?;
         let (sign, span) = word.text.split_at_checked(1).unwrap_or(("", ""));
         let jump = match sign {
@@ -249,6 +249,6 @@ impl<'t> Phrase<'_, 't> {
     }
 }
 
-fn once(instruction: Instruction) -> Told {
-    Told { instructions: vec![instruction], lasts: None }
+fn once(instruction: Instruction) -> ParsedInstructions {
+    ParsedInstructions { instructions: vec![instruction], lasts: None }
 }

@@ -39,11 +39,11 @@ impl fmt::Display for Script {
             writeln!(f, "challenge cure")?;
         }
         write_part(f, words.rules(&self.rules))?;
-        write_part(f, self.told(&words, false, &self.moves))?;
+        write_part(f, self.moves_with_texts(&words, false, &self.moves))?;
         if let Some(cure) = &self.task.cure {
             let cured = Vocabulary::of(&cure.setup(&self.setup));
             let mut lines: Vec<String> = cure.changes.iter().map(|it| it.line(&words)).collect();
-            lines.extend(self.told(&cured, true, &cure.moves));
+            lines.extend(self.moves_with_texts(&cured, true, &cure.moves));
             write_part(f, lines)?;
         }
         let expectations = self.expectations.iter();
@@ -54,7 +54,12 @@ impl fmt::Display for Script {
 
 impl Script {
     /// Formats the moves of a run as lines, with the lesson's texts and questions between them.
-    fn told(&self, words: &Vocabulary, cured: bool, moves: &[Lined<Move>]) -> Vec<String> {
+    fn moves_with_texts(
+        &self,
+        words: &Vocabulary,
+        cured: bool,
+        moves: &[Lined<Move>],
+    ) -> Vec<String> {
         let (mut lines, mut made) = (Vec::new(), 0);
         for part in self.task.parts.iter().filter(|part| part.cured == cured) {
             let after = part.after.clamp(made, moves.len());
@@ -160,7 +165,7 @@ impl Vocabulary {
         let back = |one: &Rule, other: &Rule| {
             one.trigger == other.trigger
                 && one.lasts == other.lasts
-                && is_back(&one.instruction, &other.instruction)
+                && is_reverse(&one.instruction, &other.instruction)
         };
         let line = |rule: &Rule, both_ways| {
             let instruction = self.instruction_line(&rule.instruction, rule.lasts, both_ways);
@@ -177,7 +182,7 @@ impl Vocabulary {
             (
                 Move::Give { instruction, lasts, .. },
                 Move::Give { wait, instruction: other, lasts: lasts_too },
-            ) => wait.is_zero() && lasts == lasts_too && is_back(instruction, other),
+            ) => wait.is_zero() && lasts == lasts_too && is_reverse(instruction, other),
             _ => false,
         };
         fold_pairs(moves, back, |line, both_ways| match &line.what {
@@ -234,7 +239,7 @@ impl Vocabulary {
 }
 
 /// Returns whether two instructions make the same change to opposite directions of a link.
-fn is_back(one: &Instruction, other: &Instruction) -> bool {
+fn is_reverse(one: &Instruction, other: &Instruction) -> bool {
     match (one, other) {
         (Instruction::Do(Action::Cut(a, b)), Instruction::Do(Action::Cut(c, d)))
         | (Instruction::Do(Action::Heal(a, b)), Instruction::Do(Action::Heal(c, d))) => {

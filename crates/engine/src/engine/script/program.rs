@@ -6,19 +6,19 @@ use super::words::is_fence;
 use crate::catalog::Setup;
 use crate::protocols::program::Program;
 
-pub(super) struct Brought<'t> {
+pub(super) struct EmbeddedProgram<'t> {
     /// The number of the line that says `program`.
     line: u32,
     text: &'t str,
 }
 
 /// Splits the text of a run into its script and its program, if it has one.
-pub(super) fn split(text: &str, first_line: u32) -> (&str, Option<Brought<'_>>) {
+pub(super) fn split(text: &str, first_line: u32) -> (&str, Option<EmbeddedProgram<'_>>) {
     let mut at = 0;
     for (line, raw) in (first_line..).zip(text.split_inclusive('\n')) {
         let after = at + raw.len();
         if begins(raw) {
-            return (&text[..at], Some(Brought { line, text: &text[after..] }));
+            return (&text[..at], Some(EmbeddedProgram { line, text: &text[after..] }));
         }
         at = after;
     }
@@ -32,8 +32,8 @@ pub(super) fn begins(raw: &str) -> bool {
 /// The maximum length of the line `program` in bytes. It allows for other spellings, such as full-width letters.
 const LONGEST: usize = 40;
 
-impl Brought<'_> {
-    pub(super) fn to(&self, setup: &mut Setup) -> Result<(), ScriptError> {
+impl EmbeddedProgram<'_> {
+    pub(super) fn add_to(&self, setup: &mut Setup) -> Result<(), ScriptError> {
         if !setup.entry.knobs.run_programs() {
             let kind = ErrorKind::NoProgram;
             return Err(ScriptError { line: self.line, columns: 1..8, kind });

@@ -3,7 +3,7 @@
 //! Adding a field to the public [`Script`] would be a breaking change. So [`Script::parse`] checks every run and
 //! returns only the first.
 
-use super::program::{self, Brought};
+use super::program::{self, EmbeddedProgram};
 use super::spelling::{lines, words};
 use super::words::{Line, statements};
 use super::{Script, ScriptErrors};
@@ -13,7 +13,7 @@ use crate::catalog;
 pub(super) struct RunText<'t> {
     /// The statements, without the word `then`.
     pub(super) lines: Vec<Line<'t>>,
-    pub(super) program: Option<Brought<'t>>,
+    pub(super) program: Option<EmbeddedProgram<'t>>,
 }
 
 impl Script {

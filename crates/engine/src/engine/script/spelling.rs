@@ -44,7 +44,7 @@ pub(super) fn spelled(raw: &str) -> Vec<Spelled> {
             continue;
         }
         match c {
-            '#' if is_number(1) && !words.are_none() => {
+            '#' if is_number(1) && !words.is_empty() => {
                 words.end();
                 words.push(c, column);
             }
@@ -108,7 +108,7 @@ struct Splitter {
 }
 
 impl Splitter {
-    fn are_none(&self) -> bool {
+    fn is_empty(&self) -> bool {
         self.all.is_empty() && self.current.is_none()
     }
 

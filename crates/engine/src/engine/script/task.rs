@@ -130,7 +130,7 @@ pub(super) fn questions(world: &Simulation, verbs: &[&str]) -> Vec<(String, Abou
     named.chain(balances).collect()
 }
 
-/// The first words of the lines that [`tell`] reads.
+/// The first words of the lines that [`lesson_line`] reads.
 pub(super) const TELLING: [&str; 10] =
     ["say", "slide", "try", "note", "ask", "choice", "right", "given", "judged", "because"];
 
@@ -139,7 +139,7 @@ pub(super) const OF_A_QUESTION: &[&str] = TELLING.split_at(7).1;
 
 /// Parses a line of a lesson's text or question. `next` is the first word of the next line that is not in
 /// [`OF_A_QUESTION`].
-pub(super) fn tell(
+pub(super) fn lesson_line(
     phrase: Phrase<'_, '_>,
     next: &str,
     script: &mut Script,

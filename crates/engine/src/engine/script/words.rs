@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use super::error::{ErrorKind, ScriptError, Want};
-use super::names::Kind;
+use super::names::NamedItem;
 use super::spelling::{Spelled, lines, spelled};
 use crate::text::{Lang, Said};
 
@@ -53,7 +53,7 @@ pub(super) fn statements(text: &str, first_line: u32) -> Vec<Line<'_>> {
             && Line::of(number, raw)
                 .is_some_and(|line| ["with", "answer", "because"].contains(&line.first()));
         match read.last_mut() {
-            Some(open) if !is_of_fix && open.goes_on(raw) => open.below.push(raw.trim()),
+            Some(open) if !is_of_fix && open.is_continued_by(raw) => open.below.push(raw.trim()),
             _ if is_fence(raw) => {}
             _ => read.extend(Line::of(number, raw)),
         }
@@ -110,7 +110,7 @@ fn named(raw: &str) -> Option<(Vec<Spelled>, String)> {
     let (first, rest) = raw.split_once(['[', '［', '【'])?;
     let word = first.trim_start().to_ascii_lowercase();
     if word != "try" && word != "vary" {
-        Kind::of(&word)?;
+        NamedItem::of(&word)?;
     }
     let (name, rest) = rest.split_once([']', '］', '】'])?;
     let width = name.chars().count() + 2;
@@ -144,7 +144,7 @@ impl<'t> Line<'t> {
         Lang::ALL.into_iter().find(|lang| lang.short() == self.first())
     }
 
-    fn goes_on(&self, raw: &str) -> bool {
+    fn is_continued_by(&self, raw: &str) -> bool {
         let indent = |line: &str| line.len() - line.trim_start().len();
         LONG.contains(&self.first()) && (raw.trim().is_empty() || indent(raw) > indent(self.raw))
     }

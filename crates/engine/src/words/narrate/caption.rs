@@ -7,11 +7,11 @@
 
 mod cause;
 mod changes;
-pub(super) mod matter;
+pub(super) mod damage;
 mod messages;
 
+use super::fragments::{it, sentence, subject};
 use super::steps::{acting, event_clauses, ignored_clause, timer_clauses};
-use super::units::{it, sentence, subject};
 use crate::engine::Timeline;
 use crate::kernel::Action;
 use crate::protocols::lock::event::GIVES_UP;
@@ -24,7 +24,7 @@ use cause::Cause;
 const MOST_WORDS: usize = 22;
 
 /// A step to describe, with its context and the caption's language.
-struct Step<'a> {
+struct CaptionedStep<'a> {
     lang: Lang,
     names: &'a [String],
     record: &'a StepRecord,
@@ -40,7 +40,7 @@ pub fn caption(lang: Lang, run: &Timeline) -> Option<String> {
     let (before, after) = (&run.branch().world(run.position() - 1), run.world());
     let names = &after.names();
     let who = subject(lang, &acting(names, record));
-    let step = Step { lang, names, record, before, after, who };
+    let step = CaptionedStep { lang, names, record, before, after, who };
 
     let (news, money) = (step.news(), changes::money(&step));
     let is_news = !news.is_empty() || money.is_some();
@@ -57,7 +57,7 @@ pub fn caption(lang: Lang, run: &Timeline) -> Option<String> {
 
     let is_own = matches!(record.step.action, Action::Deliver(_) | Action::Fire { .. });
     let is_idle = is_own && deeds.is_empty() && !is_news;
-    let (breach, obstacles) = matter::damage(lang, run, is_idle).unzip();
+    let (breach, obstacles) = damage::damage(lang, run, is_idle).unzip();
     let obstacles = joined(lang, &obstacles.unwrap_or_default());
     if let Some(breach) = &breach
         && (is_idle || is_own && !obstacles.is_empty())
@@ -70,19 +70,19 @@ pub fn caption(lang: Lang, run: &Timeline) -> Option<String> {
         None
     };
     let end = money.or(breach).or(ignored);
-    let with_end = |told: String| match &end {
-        Some(end) if told.contains([':', '：']) => step.say("{}; {}", "{}；{}", &[&told, end]),
-        Some(end) => labelled(lang, &told, end),
-        None => told,
+    let with_end = |text: String| match &end {
+        Some(end) if text.contains([':', '：']) => step.say("{}; {}", "{}；{}", &[&text, end]),
+        Some(end) => labelled(lang, &text, end),
+        None => text,
     };
-    let whole = with_end(step.told(&cause, &deeds));
+    let whole = with_end(step.cause_and_effect(&cause, &deeds));
     if deeds.is_empty() {
         return Some(step.finished(&whole));
     }
     let effect = step.done(&step.who, &deeds);
     let fitting = [whole, with_end(effect.clone()), effect]
         .into_iter()
-        .find(|told| length(told) <= MOST_WORDS);
+        .find(|text| length(text) <= MOST_WORDS);
     Some(step.finished(&fitting.unwrap_or_else(|| step.done(&step.who, &deeds[..1]))))
 }
 
@@ -104,7 +104,7 @@ fn joined(lang: Lang, clauses: &[String]) -> String {
     }
 }
 
-impl Step<'_> {
+impl CaptionedStep<'_> {
     fn say(&self, en: &'static str, zh: &'static str, values: &[&str]) -> String {
         say(self.lang, en, zh, values)
     }
@@ -146,10 +146,10 @@ impl Step<'_> {
         }
     }
 
-    fn told(&self, cause: &Cause, deeds: &[String]) -> String {
+    fn cause_and_effect(&self, cause: &Cause, deeds: &[String]) -> String {
         let effect = self.done(&self.who, deeds);
         match cause {
-            Cause::Whole(told) => told.clone(),
+            Cause::Whole(text) => text.clone(),
             Cause::Own(cause) | Cause::Other(cause) | Cause::Moment(cause) if deeds.is_empty() => {
                 cause.clone()
             }
@@ -162,15 +162,15 @@ impl Step<'_> {
 
     /// Turns a clause into a sentence. A node's name or a key at its start is not capitalised.
     fn finished(&self, clause: &str) -> String {
-        let mut told = sentence(self.lang, clause.trim_end());
-        let first = told.split([' ', '’']).next().unwrap_or_default();
+        let mut text = sentence(self.lang, clause.trim_end());
+        let first = text.split([' ', '’']).next().unwrap_or_default();
         if self.lang == Lang::En
             && first.bytes().all(|letter| letter.is_ascii_lowercase() || letter == b'-')
             && self.names.iter().all(|name| name != first)
-            && let Some(initial) = told.get_mut(..1)
+            && let Some(initial) = text.get_mut(..1)
         {
             initial.make_ascii_uppercase();
         }
-        told
+        text
     }
 }

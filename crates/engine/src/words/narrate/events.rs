@@ -1,6 +1,6 @@
 //! Events as clauses: `worker-a charges order 42`.
 
-use super::units::{name, sentence, subject};
+use super::fragments::{name, sentence, subject};
 use crate::kernel::NodeId;
 use crate::protocols::simulation::Event;
 use crate::words::Lang;

@@ -1,6 +1,6 @@
 //! Faults as clauses: crashes, pauses, cut links, lost messages, clocks.
 
-use super::units::{factor, name, quoted, span};
+use super::fragments::{factor, name, quoted, span};
 use crate::kernel::{Action, Jump, Rate};
 use crate::protocols::simulation::StepRecord;
 use crate::words::text::fill;

@@ -1,7 +1,7 @@
 //! Instructions as phrases: what a person or a script wants done.
 
+use super::fragments::{factor, list, name, ordinal, quoted, span};
 use super::labels::phrase;
-use super::units::{factor, list, name, ordinal, quoted, span};
 use crate::engine::interference::{Interference, Source};
 use crate::engine::partition::Partition;
 use crate::engine::{Instruction, Timeline};

@@ -1,6 +1,6 @@
 //! Renders the phrases that protocols define, in a given language.
 
-use super::units::{quoted, span, subject};
+use super::fragments::{quoted, span, subject};
 use crate::kernel::Span;
 use crate::protocols::wording::{Phrase, TimerWords};
 use crate::words::text::fill;

@@ -8,6 +8,7 @@ mod caption;
 mod coverage;
 mod events;
 mod faults;
+mod fragments;
 mod instructions;
 mod labels;
 mod laws;
@@ -21,11 +22,11 @@ mod steps;
 #[cfg(test)]
 mod tests;
 mod undone;
-mod units;
 
 #[doc(hidden)]
-pub use caption::{caption, matter::blockers};
+pub use caption::{caption, damage::blockers};
 pub use events::event_sentence;
+pub use fragments::{list, span};
 pub use instructions::instruction_phrase;
 pub(crate) use instructions::message_phrase;
 #[doc(hidden)]
@@ -47,4 +48,3 @@ pub use settings::{setting, setting_error, value};
 pub use steps::step_sentence;
 #[doc(hidden)]
 pub use undone::{undone, why_refused, why_undone};
-pub use units::{list, span};

@@ -1,6 +1,6 @@
 //! The ledger in words.
 
-use super::units::span;
+use super::fragments::span;
 use crate::catalog::Arena;
 use crate::engine::Timeline;
 use crate::kernel::{NodeId, Span};
@@ -46,8 +46,8 @@ fn headline_with(
     blocked_for: &dyn Fn(&Payment) -> Option<Span>,
 ) -> String {
     let is_any = books.payments.iter().any(is_begun);
-    let told = books.payments.iter().filter(|payment| !is_any || is_begun(payment));
-    let payments = told.map(|payment| {
+    let listed = books.payments.iter().filter(|payment| !is_any || is_begun(payment));
+    let payments = listed.map(|payment| {
         let (mut outcome, _) = payment_outcome(lang, arena, payment);
         if let Some(blocked) = blocked_for(payment) {
             let seconds = span(lang, Span::s((blocked.as_ms() + 500) / 1_000));
@@ -79,10 +79,10 @@ pub fn news_of_run(
 ) -> (String, bool) {
     let (arena, world) = (run.setup().entry.arena, run.world());
     let books = world.books();
-    let told = without_requests(lang, run, run.position(), &books).unwrap_or_else(|| {
+    let summary = without_requests(lang, run, run.position(), &books).unwrap_or_else(|| {
         headline_with(lang, arena, world.calls(), &books, &|payment| run.blocked_for(payment))
     });
-    let told = match world.dialect().cost {
+    let summary = match world.dialect().cost {
         Some((verb, words)) => {
             let events = run.index().events_between(1, run.position()).iter();
             let cost = fill(
@@ -90,14 +90,20 @@ pub fn news_of_run(
                 &[events.filter(|(_, event)| event.verb == verb).count().to_string()],
             );
             if books.payments.iter().any(is_begun) {
-                say(lang, "{}; {}", "{}；{}", &[&told, &cost])
+                say(lang, "{}; {}", "{}；{}", &[&summary, &cost])
             } else {
                 cost
             }
         }
-        None => told,
+        None => summary,
     };
-    with_breach(lang, arena, told, &books, &mut broken.into_iter().map(|law| run.as_it_stands(law)))
+    with_breach(
+        lang,
+        arena,
+        summary,
+        &books,
+        &mut broken.into_iter().map(|law| run.as_it_stands(law)),
+    )
 }
 
 fn is_begun(payment: &Payment) -> bool {
@@ -132,19 +138,19 @@ pub fn without_requests(lang: Lang, run: &Timeline, step: usize, books: &Books) 
 fn with_breach(
     lang: Lang,
     arena: &Arena,
-    told: String,
+    summary: String,
     books: &Books,
     broken: &mut dyn Iterator<Item = Law>,
 ) -> (String, bool) {
     let looks_bad = books.payments.iter().any(|payment| (arena.outcome)(payment).is_bad);
     if looks_bad || books.drift() != Cents(0) {
-        return (told, true);
+        return (summary, true);
     }
     // Two leases by themselves cost nobody money, so any other law comes first.
     let law = broken.min_by_key(|law| *law == Law::AT_MOST_ONE_HOLDER);
     match law.map(|law| law.breach.say(lang)) {
-        Some(breach) => (format!("{told}{}{breach}", Text::new("; ", "；").say(lang)), true),
-        None => (told, false),
+        Some(breach) => (format!("{summary}{}{breach}", Text::new("; ", "；").say(lang)), true),
+        None => (summary, false),
     }
 }
 

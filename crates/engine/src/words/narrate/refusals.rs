@@ -1,6 +1,6 @@
 //! Why an action is not possible, and what to do instead.
 
-use super::units::{name, ordinal, span};
+use super::fragments::{name, ordinal, span};
 use crate::engine::Misfire;
 use crate::kernel::{Action, Refusal};
 use crate::words::text::fill;

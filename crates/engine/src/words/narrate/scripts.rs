@@ -66,8 +66,8 @@ pub fn halt(lang: Lang, names: &[String], halt: &Halt) -> String {
 pub fn unmet(lang: Lang, unmet: &Unmet) -> String {
     let found = match unmet.found {
         Found::Law(LawReport { law, verdict, broken_at }) => {
-            let told = [law.title.say(lang), verdict_word(lang, verdict)];
-            let text = fill(Text::new("{}: {}", "{}：{}").say(lang), &told);
+            let values = [law.title.say(lang), verdict_word(lang, verdict)];
+            let text = fill(Text::new("{}: {}", "{}：{}").say(lang), &values);
             let at = Text::new("{} at step {}", "{}（第 {} 步）").say(lang);
             broken_at.map_or(text.clone(), |step| fill(at, &[&text, &step.to_string()]))
         }

@@ -1,6 +1,6 @@
 //! Settings and their values.
 
-use super::units::{list, quoted, span};
+use super::fragments::{list, quoted, span};
 use crate::protocols::settings::{Setting, SettingError, Value};
 use crate::text::labelled;
 use crate::words::{Lang, say};

@@ -2,8 +2,8 @@
 
 use super::events::event_clause;
 use super::faults::{fault_clause, lost};
+use super::fragments::{it, name, quoted, sentence, subject};
 use super::labels::{fired_clause, phrase, send_clause, set_clause};
-use super::units::{it, name, quoted, sentence, subject};
 use crate::kernel::{Action, Fate, TimerChange};
 use crate::protocols::lock::event::{ASKS, DELETES};
 use crate::protocols::simulation::{Arrival, Sent, StepRecord};
@@ -17,10 +17,10 @@ use crate::words::{Lang, Text, say};
 /// `worker-a gets “OK” from redis: it now believes it holds the lock. It asks bank whether order 42 is paid.`
 pub fn step_sentence(lang: Lang, names: &[String], record: &StepRecord) -> String {
     let cause = cause_clause(lang, names, record);
-    let told = events_clause(lang, names, record);
-    let first = match told {
+    let happened = events_clause(lang, names, record);
+    let first = match happened {
         None => cause,
-        Some(told) => labelled(lang, &cause, &told),
+        Some(happened) => labelled(lang, &cause, &happened),
     };
     let first = sentence(lang, &first);
     match effects_clause(lang, names, record) {
@@ -149,7 +149,7 @@ pub(super) fn ignored_clause(lang: Lang, it: &str, record: &StepRecord) -> Optio
 }
 
 /// Tells whether an event already describes this message: "gateway asks worker-a to pay order 42".
-fn is_told(record: &StepRecord, sent: &Sent) -> bool {
+fn is_described_by_event(record: &StepRecord, sent: &Sent) -> bool {
     let mut asks = record.events.iter().filter(|event| *event.verb == ASKS);
     asks.any(|event| event.number("node") == Some(sent.at.to.into()))
 }
@@ -157,11 +157,12 @@ fn is_told(record: &StepRecord, sent: &Sent) -> bool {
 /// Describes the messages that the step sent, the timers that it set, and any crash in mid-step.
 fn effects_clause(lang: Lang, names: &[String], record: &StepRecord) -> Option<String> {
     let asker = record.arrived.as_ref().map(|arrived| arrived.at.from);
-    let sends = record.sent.iter().filter(|sent| !is_told(record, sent)).map(|sent| {
-        let answers = asker == Some(sent.at.to);
-        let to = name(names, sent.at.to);
-        send_clause(lang, &to, &sent.text, sent.means.as_ref(), answers)
-    });
+    let sends =
+        record.sent.iter().filter(|sent| !is_described_by_event(record, sent)).map(|sent| {
+            let answers = asker == Some(sent.at.to);
+            let to = name(names, sent.at.to);
+            send_clause(lang, &to, &sent.text, sent.means.as_ref(), answers)
+        });
     let mut effects = Vec::new();
     if !matches!(record.step.action, Action::Crash { .. }) {
         effects.extend(sends.chain(timer_clauses(lang, record)));

@@ -79,7 +79,7 @@ fn sent_later(
     let sent = later.iter().find(|line| at.nth == 0 && (line.from, line.to) == link)?.sent;
     let names = Vocabulary::of(run.setup());
     let text = Text::new("; {} sends it later, at step {}", "；{} 要到第 {} 步才发出它");
-    let told = fill(text.say(lang), &[names.name(at.from), sent.to_string()]);
+    let reason = fill(text.say(lang), &[names.name(at.from), sent.to_string()]);
     let flights = run.branch().world(sent as usize).flights();
     let is_fifo =
         flights.iter().any(|flight| flight.fifo && (flight.at.from, flight.at.to) == link);
@@ -96,9 +96,9 @@ fn sent_later(
             Text::new(", and “{}” would delay it", "，用“{}”可以延迟它"),
             Action::Delay(InFlight::every(at.from, at.to), *by),
         ),
-        _ => return Some(told),
+        _ => return Some(reason),
     };
-    Some(told + &fill(text.say(lang), &[names.action(&fault)]))
+    Some(reason + &fill(text.say(lang), &[names.action(&fault)]))
 }
 
 /// Explains why a planned mid-step crash has not happened. Returns `None` if `undone` is not such a crash.

@@ -15,18 +15,22 @@ pub(super) struct Aligned {
 /// The similarity score of two equal items.
 pub(super) const SAME: u16 = 4;
 
-/// Aligns two sequences of the lengths `left` and `right`. `likeness` scores the items at two indices: 0 if they cannot
-/// be paired, and at most [`SAME`].
-pub(super) fn align(left: usize, right: usize, likeness: impl Fn(usize, usize) -> u16) -> Aligned {
+/// Aligns two sequences of the lengths `left` and `right`. `similarity` scores the items at two indices: 0 if they
+/// cannot be paired, and at most [`SAME`].
+pub(super) fn align(
+    left: usize,
+    right: usize,
+    similarity: impl Fn(usize, usize) -> u16,
+) -> Aligned {
     let shorter = left.min(right);
-    let head = (0..shorter).take_while(|at| likeness(*at, *at) == SAME).count();
-    let same_from_end = |n: &usize| likeness(left - 1 - n, right - 1 - n) == SAME;
+    let head = (0..shorter).take_while(|at| similarity(*at, *at) == SAME).count();
+    let same_from_end = |n: &usize| similarity(left - 1 - n, right - 1 - n) == SAME;
     let tail = (0..shorter - head).take_while(same_from_end).count();
     let (rows, columns) = (left - head - tail, right - head - tail);
     let whole = rows <= LONGEST && columns <= LONGEST;
     let (rows, columns) = (rows.min(LONGEST), columns.min(LONGEST));
     let mut pairs: Vec<(usize, usize)> = (0..head).map(|at| (at, at)).collect();
-    let middle = best(rows, columns, |at, to| likeness(head + at, head + to));
+    let middle = best(rows, columns, |at, to| similarity(head + at, head + to));
     pairs.extend(middle.into_iter().map(|(at, to)| (head + at, head + to)));
     if !whole {
         return Aligned { pairs, ends: (head + rows, head + columns), whole };
@@ -39,14 +43,14 @@ pub(super) fn align(left: usize, right: usize, likeness: impl Fn(usize, usize) -
 fn best(
     rows: usize,
     columns: usize,
-    likeness: impl Fn(usize, usize) -> u16,
+    similarity: impl Fn(usize, usize) -> u16,
 ) -> Vec<(usize, usize)> {
     let width = columns + 1;
     // The best total score from each cell to the end of both sequences.
     let mut reach = vec![0u16; (rows + 1) * width];
     for at in (0..rows).rev() {
         for to in (0..columns).rev() {
-            let paired = match likeness(at, to) {
+            let paired = match similarity(at, to) {
                 0 => 0,
                 score => score + reach[(at + 1) * width + to + 1],
             };
@@ -57,7 +61,7 @@ fn best(
     let (mut at, mut to, mut pairs) = (0, 0, Vec::new());
     while at < rows && to < columns {
         let here = reach[at * width + to];
-        let score = likeness(at, to);
+        let score = similarity(at, to);
         if score > 0 && here == score + reach[(at + 1) * width + to + 1] {
             pairs.push((at, to));
             at += 1;
@@ -77,12 +81,12 @@ mod tests {
 
     fn pairs(left: &str, right: &str) -> Vec<(usize, usize)> {
         let (left, right) = (left.as_bytes(), right.as_bytes());
-        let likeness = |at: usize, to: usize| match (left[at], right[to]) {
+        let similarity = |at: usize, to: usize| match (left[at], right[to]) {
             (one, other) if one == other => SAME,
             (one, other) if one.eq_ignore_ascii_case(&other) => 1,
             _ => 0,
         };
-        align(left.len(), right.len(), likeness).pairs
+        align(left.len(), right.len(), similarity).pairs
     }
 
     #[test]

@@ -79,10 +79,11 @@ impl Comparison {
         let only_right = lanes[1].keys().filter(|lane| !lanes[0].contains_key(*lane));
         for lane in lanes[0].keys().chain(only_right) {
             let [one, other] = lanes.each_ref().map(|lanes| lanes.get(lane).unwrap_or(&nobody));
-            let likeness = |at: usize, to: usize| {
-                signatures[0][one[at] as usize - 1].likeness(&signatures[1][other[to] as usize - 1])
+            let similarity = |at: usize, to: usize| {
+                signatures[0][one[at] as usize - 1]
+                    .similarity(&signatures[1][other[to] as usize - 1])
             };
-            let aligned = align::align(one.len(), other.len(), likeness);
+            let aligned = align::align(one.len(), other.len(), similarity);
             whole &= aligned.whole;
             one[aligned.ends.0..].iter().for_each(|step| left_out[0][*step as usize] = true);
             other[aligned.ends.1..].iter().for_each(|step| left_out[1][*step as usize] = true);

@@ -18,12 +18,12 @@ pub(super) struct Signature {
     rule: Option<&'static str>,
     /// The receiver and text of each message that the step sent.
     sent: Vec<(String, String)>,
-    happened: Vec<Happened>,
+    happened: Vec<NamedEvent>,
 }
 
 /// An event, with node names in place of node ids.
 #[derive(PartialEq, Eq)]
-struct Happened {
+struct NamedEvent {
     verb: &'static str,
     numbers: Vec<(&'static str, String)>,
 }
@@ -59,7 +59,7 @@ impl Signature {
             fate: arrived.map(|arrived| arrived.fate),
             rule: record.rule,
             sent: sent.collect(),
-            happened: record.events.iter().map(|event| Happened::of(event, names)).collect(),
+            happened: record.events.iter().map(|event| NamedEvent::of(event, names)).collect(),
         }
     }
 
@@ -68,7 +68,7 @@ impl Signature {
     }
 
     /// Scores how well two steps match. Returns 0 if they cannot be paired.
-    pub(super) fn likeness(&self, other: &Signature) -> u16 {
+    pub(super) fn similarity(&self, other: &Signature) -> u16 {
         if self.cause != other.cause {
             return 0;
         }
@@ -98,18 +98,18 @@ impl Signature {
     }
 }
 
-impl Happened {
-    fn of(event: &Event, names: &Vocabulary) -> Happened {
+impl NamedEvent {
+    fn of(event: &Event, names: &Vocabulary) -> NamedEvent {
         let said = |(key, number): &(&'static str, u64)| match u8::try_from(*number) {
             Ok(node) if *key == "node" => (*key, names.name(crate::kernel::NodeId(node))),
             _ => (*key, number.to_string()),
         };
-        Happened { verb: event.verb.name, numbers: event.numbers.iter().map(said).collect() }
+        NamedEvent { verb: event.verb.name, numbers: event.numbers.iter().map(said).collect() }
     }
 
     /// Returns whether two events have the same verb and agree on the values that both have. One run may have fencing
     /// tokens where the other has none.
-    fn agrees(&self, other: &Happened) -> bool {
+    fn agrees(&self, other: &NamedEvent) -> bool {
         let same = |(key, value): &(&'static str, String)| {
             let theirs = other.numbers.iter().find(|(known, _)| known == key);
             theirs.is_none_or(|(_, theirs)| theirs == value)

@@ -1,6 +1,6 @@
 //! Ties instructions to events instead of step counts: `when worker-a acquires pause worker-a 40s`.
 
-use super::trial::{Draft, Item, Search, items, merged};
+use super::drafts::{Draft, Item, Minimiser, items, merged};
 use crate::engine::instruction::{Anchor, Instruction, Move, Rule, Trigger, Until};
 use crate::engine::timeline::Timeline;
 use crate::kernel::{Action, Span};
@@ -9,7 +9,7 @@ use crate::protocols::simulation::Event;
 /// The maximum number of earlier events that are tried as an instruction's trigger.
 const MOST_ANCHORS: usize = 8;
 
-impl Search {
+impl Minimiser {
     /// Joins a fault and its end into one instruction: `pause worker-a 40s`.
     pub(super) fn pair_up(&mut self) {
         let mut at = 0;

@@ -6,17 +6,17 @@
 //! any one of its instructions the law holds.
 
 mod anchor;
-mod round;
-mod trial;
+mod drafts;
+mod round_numbers;
 
-pub use trial::without;
+pub use drafts::without;
 
 use super::reduce::reduce;
 use crate::engine::instruction::{Move, Until};
 use crate::engine::script::{Expectation, Lined, Script};
 use crate::engine::timeline::Timeline;
 use crate::ledger::{Law, Verdict};
-use trial::{Item, Search, items, keeping};
+use drafts::{Item, Minimiser, items, keeping};
 
 #[derive(Clone, Debug)]
 pub struct Minimised {
@@ -37,7 +37,7 @@ type RunFilter = Box<dyn Fn(&Timeline, usize) -> bool>;
 
 /// Minimises a script, but only to runs that `admits` accepts.
 pub(crate) fn minimise_among(script: &Script, law: Law, admits: RunFilter) -> Option<Minimised> {
-    let mut search = Search::of(script, law, admits)?;
+    let mut search = Minimiser::of(script, law, admits)?;
     search.end_at_the_breach();
     search.pair_up();
     search.leave_out();
@@ -48,7 +48,7 @@ pub(crate) fn minimise_among(script: &Script, law: Law, admits: RunFilter) -> Op
     Some(Minimised { script, thorough: search.thorough })
 }
 
-impl Search {
+impl Minimiser {
     /// Tries to replace the moves after the breach with `play until quiet`.
     fn end_at_the_breach(&mut self) {
         let Some(trace) = self.trace() else { return };
@@ -61,11 +61,11 @@ impl Search {
                 self.try_draft(short);
             }
         }
-        self.let_go();
+        self.end_with_play_until_quiet();
     }
 
     /// Ends the script with `play until quiet`, if the law then still breaks.
-    fn let_go(&mut self) {
+    fn end_with_play_until_quiet(&mut self) {
         let mut open = self.draft.clone();
         if matches!(open.moves.last(), Some(Move::Play(_))) {
             open.moves.pop();
@@ -83,7 +83,7 @@ impl Search {
     }
 }
 
-impl trial::Draft {
+impl drafts::Draft {
     /// Converts the draft to a script with line numbers.
     fn script(&self, title: &str, expectation: Expectation) -> Script {
         let mut script = Script::new(self.setup.clone(), self.rules.clone(), self.moves.clone());

@@ -19,7 +19,7 @@ pub(super) const EFFORT: StepBudget = StepBudget::steps(200_000);
 const SLACK: Span = Span::ms(500);
 
 #[derive(Clone, Copy)]
-struct Given {
+struct ExecutedInstruction {
     step: u32,
     rule: Option<usize>,
 }
@@ -42,7 +42,8 @@ impl<'t> Counterfactuals<'t> {
     pub(super) fn instructions(&mut self) -> (Vec<u32>, Vec<u32>) {
         let given = self.given();
         let needed = reduce(given.clone(), |kept| {
-            let is_kept = |one: &Given| kept.iter().any(|other| other.step == one.step);
+            let is_kept =
+                |one: &ExecutedInstruction| kept.iter().any(|other| other.step == one.step);
             let (mut instead, mut silent) = (Vec::new(), Vec::new());
             for one in given.iter().filter(|one| !is_kept(one)) {
                 match one.rule {
@@ -59,15 +60,14 @@ impl<'t> Counterfactuals<'t> {
     }
 
     /// Lists the instructions that were executed up to the breach, except waits.
-    fn given(&self) -> Vec<Given> {
+    fn given(&self) -> Vec<ExecutedInstruction> {
         let log = self.timeline.branch().log().iter().take(self.breach.step as usize);
         let misfires = self.timeline.index().misfires();
         let given = (1..).zip(log).filter_map(|(step, entry)| match entry.by {
             _ if entry.step.action == Action::Elapse => None,
-            By::Hand { .. } => Some(Given { step, rule: None }),
-            By::Rule(_) => {
-                rule_of(self.timeline, step).map(|rule| Given { step, rule: Some(rule) })
-            }
+            By::Hand { .. } => Some(ExecutedInstruction { step, rule: None }),
+            By::Rule(_) => rule_of(self.timeline, step)
+                .map(|rule| ExecutedInstruction { step, rule: Some(rule) }),
             By::Director => None,
         });
         given.filter(|one| misfires.iter().all(|misfire| misfire.step != one.step)).collect()

@@ -1,16 +1,16 @@
 //! Explains why a law broke: the few steps that caused it, and how they follow from each other.
 //!
 //! Start from the steps that broke the law and take everything that happened before them ([`causes`]). Replay the run
-//! without each cause to see which were needed (`counterfactual`). Then choose the steps to show (`tell`), and confirm
-//! them with all other faults in place (`removal`). A liveness law breaks because something did not happen, so the
-//! explanation also says where each worker stopped (`standstill`).
+//! without each cause to see which were needed (`counterfactual`). Then choose the steps to show (`select_steps`), and
+//! confirm them with all other faults in place (`removal`). A liveness law breaks because something did not happen, so
+//! the explanation also says where each worker stopped (`standstill`).
 
 pub mod causes;
 mod counterfactual;
 mod decisive;
 mod removal;
+mod select_steps;
 mod standstill;
-mod tell;
 
 use crate::engine::rerun::breach;
 use crate::engine::timeline::Timeline;
@@ -19,7 +19,7 @@ use crate::ledger::Law;
 use causes::Causes;
 use counterfactual::{Counterfactuals, EFFORT};
 use removal::Removals;
-use tell::Teller;
+use select_steps::StepSelector;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Account {
@@ -73,8 +73,9 @@ pub fn why(timeline: &Timeline, law: Law) -> Option<Account> {
     }
     let still = standstill::standstills(timeline, law, found.step);
     let past = causes.past(&[&decisive[..], &needed, &still].concat(), |_, _| true);
-    let teller = Teller { timeline, law, causes: &causes, past: &past, decisive, needed, still };
-    let links = teller.tell(&mut counterfactuals);
+    let selector =
+        StepSelector { timeline, law, causes: &causes, past: &past, decisive, needed, still };
+    let links = selector.select(&mut counterfactuals);
     let thorough = counterfactuals.thorough;
     Some(Account { law, step: found.step, links, past, spare, thorough }.confirmed(timeline))
 }

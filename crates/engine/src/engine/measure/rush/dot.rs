@@ -156,7 +156,7 @@ impl<'a> Answers<'a> {
             let settlement = match payment.settlement {
                 // A scheduled job sends no answer, so its charge counts as the answer.
                 Settlement::NotSubmitted if payment.times() > 0 => Settlement::Acknowledged,
-                told => told,
+                answered => answered,
             };
             match self.payments.iter_mut().find(|known| known.id == id) {
                 Some(known) if known.settlement != settlement => {

@@ -9,14 +9,14 @@ use crate::kernel::{Action, NodeId};
 use crate::protocols::actor::World;
 
 /// An action that fires a timer, with the timer's node and name.
-pub(super) type Move = (Action, NodeId, String);
+pub(super) type TimerMove = (Action, NodeId, String);
 
 /// A run, identified by the index of its last link. `None` is the run without moves.
 pub(super) type RunId = Option<u32>;
 
 /// A run's last move.
 #[derive(Clone, Copy)]
-struct Link {
+struct RunLink {
     /// The index of the previous link plus one, or 0 for a run's first link.
     before: u32,
     /// The move's index in [`Frontier::moves`].
@@ -26,8 +26,8 @@ struct Link {
 pub(super) struct Frontier {
     start: World,
     /// The distinct moves, each stored once.
-    moves: Vec<Move>,
-    links: Vec<Link>,
+    moves: Vec<TimerMove>,
+    links: Vec<RunLink>,
     waiting: VecDeque<RunId>,
     /// The cached worlds of some runs in `waiting`, in the same order.
     kept: VecDeque<(RunId, World)>,
@@ -63,12 +63,12 @@ impl Frontier {
     }
 
     /// Returns a new run that consists of `run` followed by the move `made`.
-    pub(super) fn extend(&mut self, run: RunId, made: Move) -> RunId {
+    pub(super) fn extend(&mut self, run: RunId, made: TimerMove) -> RunId {
         let place = self.moves.iter().position(|known| *known == made).unwrap_or_else(|| {
             self.moves.push(made);
             self.moves.len() - 1
         });
-        self.links.push(Link { before: run.map_or(0, |last| last + 1), made: place as u32 });
+        self.links.push(RunLink { before: run.map_or(0, |last| last + 1), made: place as u32 });
         Some(self.links.len() as u32 - 1)
     }
 
@@ -97,7 +97,7 @@ impl Frontier {
     }
 
     /// Lists the moves of a run, backwards.
-    pub(super) fn moves(&self, run: RunId) -> impl Iterator<Item = &Move> {
+    pub(super) fn moves(&self, run: RunId) -> impl Iterator<Item = &TimerMove> {
         self.links_of(run).map(|link| self.move_at(link))
     }
 
@@ -106,7 +106,7 @@ impl Frontier {
         let mut rest = Frontier::new(self.start.clone(), self.room);
         rest.waiting.clear();
         for run in runs {
-            let moves: Vec<Move> = self.moves(*run).cloned().collect();
+            let moves: Vec<TimerMove> = self.moves(*run).cloned().collect();
             *run = moves.into_iter().rfold(None, |before, made| rest.extend(before, made));
         }
         *self = rest;
@@ -116,7 +116,7 @@ impl Frontier {
         self.replayed.last().map_or(&self.start, |(_, world)| world)
     }
 
-    fn move_at(&self, link: u32) -> &Move {
+    fn move_at(&self, link: u32) -> &TimerMove {
         &self.moves[self.links[link as usize].made as usize]
     }
 

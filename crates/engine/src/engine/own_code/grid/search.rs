@@ -5,7 +5,7 @@
 
 use std::collections::HashSet;
 
-use super::frontier::{Frontier, Move, RunId};
+use super::frontier::{Frontier, RunId, TimerMove};
 use super::{Gap, Limit, Limits, Verdict, all_at_once, with_serial_check};
 use crate::catalog::Setup;
 use crate::engine::timeline::Timeline;
@@ -210,7 +210,7 @@ impl Search {
     }
 
     fn play(&self, setup: Setup, last: RunId) -> Timeline {
-        let moves: Vec<&Move> = self.frontier.moves(last).collect();
+        let moves: Vec<&TimerMove> = self.frontier.moves(last).collect();
         let mut run = all_at_once(setup);
         for (_, node, timer) in moves.into_iter().rev() {
             let made = choose(&mut run, *node, timer.clone());
@@ -250,7 +250,7 @@ fn make(
 }
 
 /// Lists the timers that a scheduler may fire, each with its node and its name.
-fn choices(world: &World) -> Vec<Move> {
+fn choices(world: &World) -> Vec<TimerMove> {
     let mut all = Vec::new();
     for (node, state) in world.nodes() {
         for (timer, it) in

@@ -6,10 +6,10 @@ use crate::engine::explore::Fault;
 use crate::engine::script::cure::change;
 use crate::engine::script::names::Taken;
 use crate::engine::script::parse::Reader;
-use crate::engine::script::phrase::Phrase;
+use crate::engine::script::phrase::{ParseResult, Phrase};
 use crate::engine::script::vocabulary::{find_law, unknown};
 use crate::engine::script::words::Words;
-use crate::engine::script::{Change, ErrorKind, Name, ScriptError, Vocabulary, Want};
+use crate::engine::script::{Change, ErrorKind, Name, Vocabulary, Want};
 use crate::engine::timeline::MOST_STEPS;
 use crate::ledger::Law;
 
@@ -17,8 +17,6 @@ const MOST_FIXES: usize = 4;
 
 /// The maximum number of faults in an attack. A search with more would not finish.
 const MOST_FAULTS: u64 = 9;
-
-type Read<T> = Result<T, ScriptError>;
 
 /// The lines of Fix it, set aside while the rest of a script is read.
 #[derive(Default)]
@@ -104,7 +102,7 @@ impl<'t> Lines<'t> {
             }
             let name = head.name().map_or_else(|| (fixes.len() + 1).to_string(), str::to_owned);
             let mut fix = Fix { name, title: reader.text(head), ..Fix::default() };
-            let (mut given, mut changed) = (Given::default(), Given::default());
+            let (mut given, mut changed) = (SeenOnce::default(), SeenOnce::default());
             for line in &lines[1..] {
                 let phrase = Phrase { vocabulary: known, words: line.clone() };
                 let read = match line.peek_text() {
@@ -130,10 +128,10 @@ impl<'t> Lines<'t> {
 
 /// The items that may appear only once, each with the line on which it appeared.
 #[derive(Default)]
-struct Given(Vec<(String, u32)>);
+struct SeenOnce(Vec<(String, u32)>);
 
-impl Given {
-    fn once(&mut self, what: &str, line: &Words<'_>) -> Read<()> {
+impl SeenOnce {
+    fn once(&mut self, what: &str, line: &Words<'_>) -> ParseResult<()> {
         if let Some(&(_, first)) = self.0.iter().find(|(given, _)| given == what) {
             return Err(line.fail(ErrorKind::Repeated { what: what.to_owned(), first }));
         }
@@ -150,11 +148,11 @@ struct Terms {
     goal: Option<Goal>,
     attack: Attack,
     remains: Vec<Remains>,
-    given: Given,
+    given: SeenOnce,
 }
 
 impl Terms {
-    fn read(&mut self, mut phrase: Phrase<'_, '_>) -> Read<()> {
+    fn read(&mut self, mut phrase: Phrase<'_, '_>) -> ParseResult<()> {
         let line = phrase.words.clone();
         phrase.words.take();
         match (line.peek_text(), phrase.words.peek_text()) {
@@ -215,13 +213,13 @@ fn skip(words: &mut Words<'_>, fillers: &[&str]) -> bool {
     words.left() > 0
 }
 
-fn law(phrase: &mut Phrase<'_, '_>) -> Read<Law> {
+fn law(phrase: &mut Phrase<'_, '_>) -> ParseResult<Law> {
     let word = phrase.words.word(Want::Law)?;
     find_law(phrase.vocabulary.laws, word.text).map_err(|kind| phrase.words.fail_back(kind))
 }
 
 /// Reads `1`, `1 pause crash of worker-a worker-b`, or `2 faults: pauses or crashes`.
-fn faults(mut phrase: Phrase<'_, '_>) -> Read<AllowedFaults> {
+fn faults(mut phrase: Phrase<'_, '_>) -> ParseResult<AllowedFaults> {
     let most = phrase.number(0, MOST_FAULTS)? as u8;
     let (mut kinds, mut victims) = (Vec::new(), Vec::new());
     while skip(&mut phrase.words, &["fault", "faults", "and", "or"])
@@ -250,7 +248,7 @@ fn faults(mut phrase: Phrase<'_, '_>) -> Read<AllowedFaults> {
 }
 
 /// Reads `the-lock-that-expired no_wallet_is_overdrawn`, and faults if they follow.
-fn remains_line(mut phrase: Phrase<'_, '_>) -> Read<Remains> {
+fn remains_line(mut phrase: Phrase<'_, '_>) -> ParseResult<Remains> {
     let lesson = phrase.words.peek_text().to_owned();
     if lesson.is_empty() || phrase.vocabulary.law(&lesson).is_ok() {
         return Err(phrase.words.fail(flaw::NO_LESSON));
@@ -262,7 +260,7 @@ fn remains_line(mut phrase: Phrase<'_, '_>) -> Read<Remains> {
 }
 
 /// Reads `with set lease 60s`, `with run lock/etcd` or `with restart 12s`.
-fn with_line(mut phrase: Phrase<'_, '_>, setup: &Setup) -> Read<Change> {
+fn with_line(mut phrase: Phrase<'_, '_>, setup: &Setup) -> ParseResult<Change> {
     phrase.words.take();
     let mut words = phrase.words.clone();
     if !["set", "run", "restart"].into_iter().any(|word| words.take_if(word)) {
@@ -277,7 +275,7 @@ fn with_line(mut phrase: Phrase<'_, '_>, setup: &Setup) -> Read<Change> {
 }
 
 /// Reads `answer holds`.
-fn answer_line(mut words: Words<'_>) -> Read<Expected> {
+fn answer_line(mut words: Words<'_>) -> ParseResult<Expected> {
     words.take();
     let answer = Expected::ALL.into_iter().find(|answer| words.take_if(answer.name()));
     let answer = answer.ok_or_else(|| words.fail(flaw::NO_ANSWER))?;

@@ -1,6 +1,6 @@
 //! The beginning of a caption: the message, timer, customer or fault that made the step happen.
 
-use super::Step;
+use super::CaptionedStep;
 use super::messages::Label;
 use crate::kernel::{Action, Fate};
 use crate::protocols::card::Machine;
@@ -8,9 +8,9 @@ use crate::protocols::commit::event::COMMITS;
 use crate::protocols::lock::event::{ASKS, SUBMITS};
 use crate::protocols::simulation::Arrival;
 use crate::protocols::wording::{Subject, Worded};
+use crate::words::narrate::fragments::{name, subject};
 use crate::words::narrate::labels::{phrase, send_clause};
 use crate::words::narrate::steps::{cause_clause, event_clauses};
-use crate::words::narrate::units::{name, subject};
 use crate::words::text::labelled;
 
 /// The clause for a step's cause. The variant decides how the node's actions are joined to it.
@@ -27,9 +27,9 @@ pub(super) enum Cause {
     Implied,
 }
 
-impl Step<'_> {
+impl CaptionedStep<'_> {
     pub(super) fn cause(&self, news: &str, is_news: bool) -> Cause {
-        let Step { lang, names, record, .. } = *self;
+        let CaptionedStep { lang, names, record, .. } = *self;
         if let Some(arrived) = &record.arrived {
             return match (record.step.action, arrived.fate) {
                 (Action::Deliver(_), Fate::Handled) => self.arrival(arrived, news, is_news),
@@ -69,14 +69,14 @@ impl Step<'_> {
     }
 
     fn arrival(&self, arrived: &Arrival, news: &str, is_news: bool) -> Cause {
-        let Step { lang, names, record, .. } = *self;
+        let CaptionedStep { lang, names, record, .. } = *self;
         let (from, to) = (&name(names, arrived.at.from), &name(names, arrived.at.to));
         let label = self.label(arrived.at.from, &arrived.short, &arrived.text);
         if self.machine(arrived.at.to) == Machine::Database
             && matches!(&label, Label::Name(name) if name == "COMMIT")
-            && let Some(told) = self.commit(from)
+            && let Some(clause) = self.commit(from)
         {
-            return Cause::Whole(told);
+            return Cause::Whole(clause);
         }
         let is_request = self.serves(arrived.at.to) && !self.serves(arrived.at.from)
             || matches!(self.machine(arrived.at.from), Machine::Shop | Machine::Phone);

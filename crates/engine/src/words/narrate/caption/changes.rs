@@ -2,7 +2,7 @@
 
 use faultline_kernel::phrase;
 
-use super::Step;
+use super::CaptionedStep;
 use crate::kernel::{Action, NodeId};
 use crate::protocols::card::{Card, Cell, Item, Machine};
 use crate::protocols::quorum::Count;
@@ -11,7 +11,7 @@ use crate::protocols::wording::{Phrase, Worded};
 use crate::words::{Text, narrate};
 
 /// Returns the card of a node that has handled a message or a timer, before and after.
-fn cards(&Step { record, before, after, .. }: &Step<'_>) -> Option<(Card, Card)> {
+fn cards(&CaptionedStep { record, before, after, .. }: &CaptionedStep<'_>) -> Option<(Card, Card)> {
     let node = record.node?;
     let has_acted = matches!(record.step.action, Action::Deliver(_) | Action::Fire { .. });
     if !has_acted || after.health(node) != Some(Health::Up) {
@@ -25,15 +25,15 @@ pub(super) fn items(card: &Card) -> impl Iterator<Item = &Item> {
 }
 
 /// Lists the vote counts that the step updated or completed, as clauses without a subject: `has 3 of 5 grants`.
-pub(super) fn counts(step: &Step<'_>) -> Vec<String> {
-    let Step { lang, record, before, .. } = *step;
+pub(super) fn counts(step: &CaptionedStep<'_>) -> Vec<String> {
+    let CaptionedStep { lang, record, before, .. } = *step;
     let Some((old, new)) = cards(step) else { return Vec::new() };
     let (old, new) = (Count::all_on(&old), Count::all_on(&new));
     let vote = record.arrived.as_ref().and_then(|arrived| {
         let (_, flight) = before.world().network().flights().find(|(at, _)| *at == arrived.at)?;
         Some((arrived.at.from, flight.message.as_vote()?))
     });
-    let told = |count: &Count| {
+    let describe = |count: &Count| {
         let is_namesake = |other: &&Count| other.label == count.label;
         // Two counts of one name cannot be told apart.
         if count.yes == count.of
@@ -64,7 +64,7 @@ pub(super) fn counts(step: &Step<'_>) -> Vec<String> {
         let values = [yes.into(), count.of.into(), count.label.clone(), count.needed.into()];
         Some(narrate::phrase(lang, &words.with(values)))
     };
-    old.iter().filter_map(told).collect()
+    old.iter().filter_map(describe).collect()
 }
 
 fn log(card: &Card) -> Option<&[Cell]> {
@@ -90,8 +90,8 @@ fn is_copy(one: &Cell, other: &Cell) -> bool {
 
 /// Describes the last log entry that the step committed, as a clause without a subject. Gives no exact count for a
 /// majority, because the node may know of fewer copies than exist.
-pub(super) fn commit(step: &Step<'_>) -> Option<String> {
-    let Step { lang, after, .. } = *step;
+pub(super) fn commit(step: &CaptionedStep<'_>) -> Option<String> {
+    let CaptionedStep { lang, after, .. } = *step;
     let (old, new) = cards(step)?;
     let old = log(&old)?;
     let is_new =
@@ -114,7 +114,7 @@ pub(super) fn commit(step: &Step<'_>) -> Option<String> {
 }
 
 /// Describes the last entry that the step added to the node's log, as a clause without a subject.
-pub(super) fn appended(step: &Step<'_>) -> Option<String> {
+pub(super) fn appended(step: &CaptionedStep<'_>) -> Option<String> {
     let (old, new) = cards(step)?;
     let is_new =
         |cell: &&Cell| !log(&old).unwrap_or_default().iter().any(|known| is_copy(known, cell));
@@ -123,7 +123,7 @@ pub(super) fn appended(step: &Step<'_>) -> Option<String> {
 }
 
 /// Tells the new balance of a customer whose money has moved.
-pub(super) fn money(step: &Step<'_>) -> Option<String> {
+pub(super) fn money(step: &CaptionedStep<'_>) -> Option<String> {
     // A phone only shows a balance, and its event says so.
     if step.machine(step.record.node?) == Machine::Phone {
         return None;
@@ -137,7 +137,7 @@ pub(super) fn money(step: &Step<'_>) -> Option<String> {
 }
 
 /// Replaces the line number in `clause` with the statement's keyword, because the code may not be visible.
-pub(super) fn with_statement(step: &Step<'_>, clause: String) -> String {
+pub(super) fn with_statement(step: &CaptionedStep<'_>, clause: String) -> String {
     let named = || {
         let line = step.record.events.iter().find_map(|event| event.number("line"))?.to_string();
         let keyword = step.before.card(step.record.node?)?.code()?.keyword()?;

@@ -1,13 +1,13 @@
 //! Messages as a caption names them, and what a node sends.
 
-use super::Step;
+use super::CaptionedStep;
 use crate::kernel::{Action, NodeId};
 use crate::protocols::card::Machine;
 use crate::protocols::simulation::Sent;
 use crate::protocols::wording::Phrase;
 use crate::words::Lang;
+use crate::words::narrate::fragments::{list, name};
 use crate::words::narrate::labels::{phrase, send_clause};
-use crate::words::narrate::units::{list, name};
 
 /// A message's short label, classified by how a sentence can use it.
 pub(super) enum Label {
@@ -18,7 +18,7 @@ pub(super) enum Label {
     None,
 }
 
-impl Step<'_> {
+impl CaptionedStep<'_> {
     pub(super) fn machine(&self, node: NodeId) -> Machine {
         self.after.machines()[node.index()]
     }
@@ -51,7 +51,7 @@ impl Step<'_> {
     /// Describes the main message that the node sends, as a clause without a subject. A broadcast counts as one
     /// message.
     pub(super) fn sends(&self) -> Vec<String> {
-        let Step { lang, names, record, .. } = *self;
+        let CaptionedStep { lang, names, record, .. } = *self;
         let asker = record.arrived.as_ref().map(|arrived| arrived.at.from);
         let telling =
             record.sent.iter().find(|sent| sent.means.is_some() || Some(sent.at.to) == asker);
@@ -72,7 +72,7 @@ impl Step<'_> {
             many => self.say("each of {1} machines", "{0}", &[&list(lang, &to), &many.to_string()]),
         };
         let label = self.label(first.at.from, &first.short, &first.text);
-        let told = match (label, &first.means) {
+        let clause = match (label, &first.means) {
             (Label::Name(label), _) if answers => self.say("answers {}", "返回 {}", &[&label]),
             (Label::Words(label), _)
                 if answers && !phrase(Lang::En, &first.short).ends_with('?') =>
@@ -87,6 +87,6 @@ impl Step<'_> {
             (Label::Words(label), _) => self.say("tells {} “{}”", "告诉 {}“{}”", &[&to, &label]),
             (Label::None, _) => self.say("sends {} a message", "向 {} 发送消息", &[&to]),
         };
-        vec![told]
+        vec![clause]
     }
 }

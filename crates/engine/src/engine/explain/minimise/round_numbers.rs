@@ -1,4 +1,4 @@
-use super::trial::Search;
+use super::drafts::Minimiser;
 use crate::engine::instruction::{Instruction, Move, Rule, Trigger};
 use crate::kernel::{Action, Jump, Rate, Span};
 
@@ -63,7 +63,7 @@ fn simpler(instruction: &Instruction) -> Vec<Instruction> {
     actions.into_iter().map(Instruction::Do).collect()
 }
 
-impl Search {
+impl Minimiser {
     /// Makes every time as short and as round as possible. One change may allow another, so this
     /// repeats until nothing changes.
     pub(super) fn round(&mut self) {

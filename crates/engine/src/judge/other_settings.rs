@@ -60,38 +60,38 @@ const THEMES: [(&str, Text); 7] = [
     (ORDERS.name, Text::new("three orders", "三个订单")),
 ];
 
-struct Worlds<'w> {
+struct OtherSettings<'w> {
     from: &'w Timeline,
     /// The questions that were answered from `from`. The first is the one about the money.
     asked: &'w [Question],
-    met: &'w Coverage,
+    coverage: &'w Coverage,
     chosen: &'w Chosen,
     all: Vec<PlannedSearch>,
 }
 
 /// Plans the searches in the other worlds. `asked` are the questions that were answered from `from`.
-pub(super) fn others(
+pub(super) fn searches(
     from: &Timeline,
     asked: &[Question],
-    met: &Coverage,
+    coverage: &Coverage,
     chosen: &Chosen,
 ) -> Vec<PlannedSearch> {
-    let mut worlds = Worlds { from, asked, met, chosen, all: Vec::new() };
-    worlds.orders();
-    worlds.errors();
-    worlds.chance();
-    worlds.time();
-    worlds.outages();
-    worlds.refusals();
-    worlds.all
+    let mut planner = OtherSettings { from, asked, coverage, chosen, all: Vec::new() };
+    planner.orders();
+    planner.errors();
+    planner.chance();
+    planner.time();
+    planner.outages();
+    planner.refusals();
+    planner.all
 }
 
 /// Lists the settings that the extra searches changed from the user's setup.
 pub(super) fn settings_tried(survey: &SearchPlan) -> Vec<Setting> {
     let own = survey.from.setup().settings.changed();
     let parts = survey.findings.iter().map(|finding| &finding.part);
-    let worlds = parts.filter(|part| matches!(part.purpose, Purpose::World { .. }));
-    let settings = worlds.flat_map(|part| part.from.setup().settings.changed());
+    let planner = parts.filter(|part| matches!(part.purpose, Purpose::World { .. }));
+    let settings = planner.flat_map(|part| part.from.setup().settings.changed());
     settings.filter(|setting| !own.contains(setting)).collect()
 }
 
@@ -103,7 +103,7 @@ pub(super) fn themes(survey: &SearchPlan) -> Vec<Text> {
     themes.map(|(_, theme)| theme).collect()
 }
 
-impl Worlds<'_> {
+impl OtherSettings<'_> {
     /// Returns the setup with `settings` applied, or `None` if one of them is invalid or was chosen by the user.
     fn with(&self, settings: &[(&str, &str)]) -> Option<Setup> {
         let mut setup = self.from.setup().clone();
@@ -173,7 +173,11 @@ impl Worlds<'_> {
     /// Lists the errors that may replace the bank's answer, before or after the charge.
     fn symptoms(&self) -> &'static [&'static str] {
         // The module `bank` raises the same exception for every status.
-        if self.met.uses_http { &["reset", "500", "502", "503", "504"] } else { &["reset", "500"] }
+        if self.coverage.uses_http {
+            &["reset", "500", "502", "503", "504"]
+        } else {
+            &["reset", "500"]
+        }
     }
 
     fn errors(&mut self) {
@@ -185,7 +189,7 @@ impl Worlds<'_> {
     }
 
     fn chance(&mut self) {
-        if !self.met.uses_random {
+        if !self.coverage.uses_random {
             return;
         }
         for end in ["low", "high"] {
@@ -200,7 +204,7 @@ impl Worlds<'_> {
     }
 
     fn time(&mut self) {
-        if self.met.uses_clock {
+        if self.coverage.uses_clock {
             self.ask_with(&[(CLOCKS.name, "apart")], CHARGED_ONCE, &|bounds| {
                 only(bounds, &[Fault::Drop, Fault::Pause])
             });
@@ -235,7 +239,7 @@ impl Worlds<'_> {
     /// Plans searches that check that the order is paid after a server's outage ends.
     fn outages(&mut self) {
         // 429 is tried only in an outage, because no bank charges and then answers 429.
-        for symptom in self.symptoms().iter().chain(self.met.uses_http.then_some(&"429")) {
+        for symptom in self.symptoms().iter().chain(self.coverage.uses_http.then_some(&"429")) {
             self.outage(Role::Bank, FIRST_MINUTE, &[(NO_ANSWER.name, symptom)], None);
         }
         self.outage(Role::Server, FIRST_MINUTE, &[(NO_ANSWER.name, "reset")], None);
@@ -263,7 +267,7 @@ impl Worlds<'_> {
         if source.contains("status_code") || program.is_some_and(|it| it.versions().is_some()) {
             statuses.extend(STATUSES.into_iter().flatten());
         }
-        for status in statuses.iter().filter(|it| self.met.uses_http && !TRIED.contains(it)) {
+        for status in statuses.iter().filter(|it| self.coverage.uses_http && !TRIED.contains(it)) {
             // A 5xx error is no reason to give up an order, so all laws are checked for it.
             let law = if *status < 500 { PAID_IF_SAID } else { None };
             self.outage(Role::Bank, FIRST_MINUTE, &[(REFUSAL.name, &status.to_string())], law);

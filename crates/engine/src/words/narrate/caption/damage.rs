@@ -6,7 +6,7 @@ use crate::kernel::NodeId;
 use crate::ledger::{Claimed, Law};
 use crate::protocols::card::{Item, LockState};
 use crate::protocols::simulation::{Health, Simulation};
-use crate::words::narrate::units::{list, name};
+use crate::words::narrate::fragments::{list, name};
 use crate::words::narrate::{drift, news_of_run};
 use crate::words::text::fill;
 use crate::words::{Lang, Text, anomaly};
@@ -68,21 +68,21 @@ pub fn blockers(lang: Lang, world: &Simulation) -> Vec<String> {
     let (names, claims) = (world.names(), world.score().claims);
     let nodes = || (0..names.len() as u8).map(NodeId);
     let cards: Vec<_> = nodes().filter_map(|node| world.card(node)).collect();
-    let mut told = Vec::new();
+    let mut clauses = Vec::new();
     for item in cards.iter().flat_map(items) {
         if let Item::Lock(LockState { holder: Some(holder), waiting, .. }) = item {
             let waits = Text::new("{} waits for {}", "{} 在等 {}").say(lang);
-            told.extend(
+            clauses.extend(
                 waiting
                     .iter()
                     .map(|waiter| fill(waits, &[name(&names, *waiter), name(&names, *holder)])),
             );
         }
     }
-    told.dedup();
-    let is_queued = !told.is_empty();
+    clauses.dedup();
+    let is_queued = !clauses.is_empty();
     let mut tell = |words: Text, is_one: &dyn Fn(NodeId) -> bool| {
-        told.extend(said_of(lang, world, words, is_one))
+        clauses.extend(said_of(lang, world, words, is_one))
     };
     let has = |kind: Claimed, node| kind.among(&claims).any(|claim| claim.lane == node);
     tell(Text::new("{} {} in doubt", "{} 仍未决"), &|node| has(Claimed::InDoubt, node));
@@ -92,5 +92,5 @@ pub fn blockers(lang: Lang, world: &Simulation) -> Vec<String> {
     tell(Text::new("the lock still belongs to {}", "锁仍登记在 {} 名下"), &|node| {
         !is_queued && Claimed::OnRecord.among(&claims).any(|claim| claim.whose == node)
     });
-    told
+    clauses
 }

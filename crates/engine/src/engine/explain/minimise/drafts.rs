@@ -84,7 +84,7 @@ pub(super) struct Mark {
 }
 
 /// The state of a minimisation: the smallest draft so far that breaks the law, and the remaining budget of steps.
-pub(super) struct Search {
+pub(super) struct Minimiser {
     pub(super) draft: Draft,
     pub(super) law: Law,
     /// The breach of the law in the original script.
@@ -96,16 +96,16 @@ pub(super) struct Search {
     pub(super) thorough: bool,
 }
 
-impl Search {
+impl Minimiser {
     /// Starts to minimise `script`. Returns `None` if it cannot be played or does not break `law`.
-    pub(super) fn of(script: &Script, law: Law, admits: RunFilter) -> Option<Search> {
+    pub(super) fn of(script: &Script, law: Law, admits: RunFilter) -> Option<Minimiser> {
         let played = script.play();
         if played.error.is_some() {
             return None;
         }
         let found = breach(&played.timeline, law)?;
         let most = patience(played.timeline.len());
-        Some(Search {
+        Some(Minimiser {
             draft: draft(script),
             law,
             breach: found,

@@ -22,7 +22,7 @@ const MOST_TRIED: usize = 32;
 /// The maximum number of connecting steps that are shown. Those nearest to the breach are chosen.
 const MOST_PASSAGES: usize = 12;
 
-pub(super) struct Teller<'t> {
+pub(super) struct StepSelector<'t> {
     pub(super) timeline: &'t Timeline,
     pub(super) law: Law,
     pub(super) causes: &'t Causes,
@@ -32,54 +32,54 @@ pub(super) struct Teller<'t> {
     pub(super) still: Vec<u32>,
 }
 
-type Told = LiteMap<u32, Part>;
+type Selection = LiteMap<u32, Part>;
 
-impl Teller<'_> {
-    pub(super) fn tell(&self, counterfactuals: &mut Counterfactuals<'_>) -> Vec<Link> {
-        let mut told = Told::new();
+impl StepSelector<'_> {
+    pub(super) fn select(&self, counterfactuals: &mut Counterfactuals<'_>) -> Vec<Link> {
+        let mut selected = Selection::new();
         let faults = self.needed.iter().filter(|step| !self.is_command(**step));
-        sorted::extend(&mut told, faults.map(|step| (*step, Part::Needed)));
-        sorted::extend(&mut told, self.decisive.iter().map(|step| (*step, Part::Decisive)));
-        sorted::extend(&mut told, self.races(counterfactuals));
+        sorted::extend(&mut selected, faults.map(|step| (*step, Part::Needed)));
+        sorted::extend(&mut selected, self.decisive.iter().map(|step| (*step, Part::Decisive)));
+        sorted::extend(&mut selected, self.races(counterfactuals));
         for (step, part) in self.losses() {
-            told.entry(step).or_insert(part);
+            selected.entry(step).or_insert(part);
         }
-        for step in self.passages(&told, counterfactuals) {
-            told.entry(step).or_insert(Part::Passage);
+        for step in self.passages(&selected, counterfactuals) {
+            selected.entry(step).or_insert(Part::Passage);
         }
-        self.fill(&mut told, self.ends());
+        self.fill(&mut selected, self.ends());
         let commands = self.needed.iter().filter(|step| self.is_command(**step));
-        self.fill(&mut told, commands.map(|step| (*step, Part::Needed)));
-        if told.len() < 3 || self.law.is_of_the_end || self.works_by_absence() {
-            self.fill(&mut told, self.first_events());
+        self.fill(&mut selected, commands.map(|step| (*step, Part::Needed)));
+        if selected.len() < 3 || self.law.is_of_the_end || self.harms_by_prevention() {
+            self.fill(&mut selected, self.first_events());
         }
         self.fill(
-            &mut told,
-            self.first_events().into_iter().filter(|(step, _)| self.is_peculiar(*step)),
+            &mut selected,
+            self.first_events().into_iter().filter(|(step, _)| self.has_protocol_event(*step)),
         );
-        self.stand_still(&mut told);
-        let steps: Vec<u32> = told.keys().copied().collect();
+        self.add_standstills(&mut selected);
+        let steps: Vec<u32> = selected.keys().copied().collect();
         let link = |(step, part): (&u32, &Part)| {
             let (step, part) = (*step, *part);
             Link { step, part, after: self.nearest(step, &steps) }
         };
-        told.iter().map(link).collect()
+        selected.iter().map(link).collect()
     }
 
     /// Adds steps from `more` until the explanation has `FEW` steps.
-    fn fill(&self, told: &mut Told, more: impl IntoIterator<Item = (u32, Part)>) {
+    fn fill(&self, selected: &mut Selection, more: impl IntoIterator<Item = (u32, Part)>) {
         for (step, part) in more {
-            if told.len() < FEW {
-                told.entry(step).or_insert(part);
+            if selected.len() < FEW {
+                selected.entry(step).or_insert(part);
             }
         }
     }
 
     /// Adds the last step of every blocked worker, without a limit: a deadlock is only clear if its whole cycle is
     /// shown.
-    fn stand_still(&self, told: &mut Told) {
+    fn add_standstills(&self, selected: &mut Selection) {
         for step in self.still.iter().copied() {
-            let part = told.entry(step).or_insert(Part::Standstill);
+            let part = selected.entry(step).or_insert(Part::Standstill);
             if *part == Part::Passage {
                 *part = Part::Standstill;
             }
@@ -134,7 +134,11 @@ impl Teller<'_> {
 
     /// Returns the connecting steps that changed a claim, such as who holds the lock, and that the breach needed. If
     /// one of them handles a message that another sent, the sending step is left out.
-    fn passages(&self, told: &Told, counterfactuals: &mut Counterfactuals<'_>) -> Vec<u32> {
+    fn passages(
+        &self,
+        selected: &Selection,
+        counterfactuals: &mut Counterfactuals<'_>,
+    ) -> Vec<u32> {
         let index = self.timeline.index();
         let changed = |step: &u32| {
             let at = *step as usize;
@@ -143,7 +147,7 @@ impl Teller<'_> {
         };
         let steps: Vec<u32> = self.past.iter().copied().filter(changed).collect();
         let steps = &steps[steps.len().saturating_sub(MOST_TRIED)..];
-        let told_by_next = |step: u32| {
+        let is_shown_by_next = |step: u32| {
             let mut next = steps.iter().filter(|next| self.is_handled(**next));
             next.any(|next| self.causes.direct(*next).contains(&(step, Tie::Message)))
         };
@@ -154,7 +158,7 @@ impl Teller<'_> {
         let mut kept: Vec<u32> = steps
             .iter()
             .copied()
-            .filter(|step| !told.contains_key(step) && !told_by_next(*step))
+            .filter(|step| !selected.contains_key(step) && !is_shown_by_next(*step))
             .filter(|step| waited_for(*step) || counterfactuals.needs(*step))
             .collect();
         kept.drain(..kept.len().saturating_sub(MOST_PASSAGES));
@@ -193,14 +197,14 @@ impl Teller<'_> {
 
     /// Returns whether a needed fault is not among the causes of any decisive step. Such a fault did harm by preventing
     /// something.
-    fn works_by_absence(&self) -> bool {
+    fn harms_by_prevention(&self) -> bool {
         let past = self.causes.past(&self.decisive, |_, _| true);
         self.needed.iter().any(|step| !past.contains(step))
     }
 
     /// Returns whether a step has an event that is specific to its protocol, not shared by the arena. Laws do not see
     /// such events, so the events are never decisive.
-    fn is_peculiar(&self, step: u32) -> bool {
+    fn has_protocol_event(&self, step: u32) -> bool {
         let own = self.timeline.setup().entry.arena;
         let Some(shared) = ARENAS.iter().find(|arena| arena.id == own.id) else { return false };
         let events = self.timeline.index().events_between(step as usize, step as usize);
@@ -221,10 +225,10 @@ impl Teller<'_> {
         first
     }
 
-    /// Returns the steps in `told` that `step` depends on with no other step of `told` in between.
-    fn nearest(&self, step: u32, told: &[u32]) -> Vec<u32> {
-        // Stop at each step in `told`: its causes are listed with that step.
-        let near = self.causes.past(&[step], |of, _| of == step || !told.contains(&of));
-        near.into_iter().filter(|one| *one != step && told.contains(one)).collect()
+    /// Returns the steps in `selected` that `step` depends on with no other step of `selected` in between.
+    fn nearest(&self, step: u32, selected: &[u32]) -> Vec<u32> {
+        // Stop at each step in `selected`: its causes are listed with that step.
+        let near = self.causes.past(&[step], |of, _| of == step || !selected.contains(&of));
+        near.into_iter().filter(|one| *one != step && selected.contains(one)).collect()
     }
 }
