@@ -21,7 +21,7 @@ use crate::engine::{Script, Timeline};
 use crate::judge::Judge;
 use crate::ledger::Law;
 use crate::words::explore::{progress, round};
-use crate::words::survey::{self as say, Row, Standing};
+use crate::words::survey::{self as say, LawRow, Standing};
 use crate::words::{Lang, Text, grid};
 
 /// The memory that browsers give a page without asking.
@@ -148,7 +148,7 @@ impl Search {
 
     fn settle(&mut self) {
         self.judge.stop();
-        let shown = |row: Row<'_>| {
+        let shown = |row: LawRow<'_>| {
             let finding: &Finding = row.shown_by?;
             Some((
                 (row.law, row.standing),
@@ -226,7 +226,7 @@ impl Search {
         )
     }
 
-    fn item(&self, lang: Lang, row: Row<'_>) -> Item {
+    fn item(&self, lang: Lang, row: LawRow<'_>) -> Item {
         let mut said = [vec![row.faults], row.otherwise].concat();
         said.retain(|clause| !clause.is_empty());
         let faults = said.join(Text::new("; ", "；").say(lang));

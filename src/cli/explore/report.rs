@@ -196,7 +196,7 @@ impl ExploreReport {
         let is_timed = matches!(survey.question.bounds.way, Way::Timed { .. });
         let timeless =
             survey.from.world().laws().iter().filter(|law| !is_timed && law.rests_on_clocks);
-        let row = |row: say::Row<'_>| LawReport {
+        let row = |row: say::LawRow<'_>| LawReport {
             law: row.law.name,
             verdict: row.standing.word().say(Lang::En),
             faults: row.faults,

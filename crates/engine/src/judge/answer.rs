@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::advice::{advice, cannot_tell, takes};
+use super::advice::{advice, cannot_tell, describe_faults};
 use super::diagnosis::diagnose;
 use super::doubt::SuspectedFlaw;
 use super::{Judge, other_settings};
@@ -12,7 +12,7 @@ use crate::ledger::Law;
 use crate::protocols::program::settings::KEY_LIFE;
 use crate::protocols::program::{Coverage, Program};
 use crate::words::explore::{kind, quoted, sep};
-use crate::words::survey::{self as say, Row, Standing};
+use crate::words::survey::{self as say, LawRow, Standing};
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
@@ -49,7 +49,7 @@ impl Judge {
     }
 
     /// Lists the status of each law. After a gap, the law about gaps is broken, and every unbroken law is undecided.
-    pub fn rows(&self, lang: Lang) -> Vec<Row<'_>> {
+    pub fn rows(&self, lang: Lang) -> Vec<LawRow<'_>> {
         let mut rows = say::rows(lang, &self.survey);
         let Some((finding, gap)) = self.first_gap() else { return rows };
         for row in rows.iter_mut().filter(|row| row.standing != Standing::Broken) {
@@ -58,9 +58,9 @@ impl Judge {
                 let faults =
                     fill(words.say(lang), &[gap.line.to_string(), say::with(lang, finding)]);
                 let (standing, shown_by) = (Standing::Broken, Some(finding));
-                Row { standing, faults, shown_by, ..Row::undecided(row.law) }
+                LawRow { standing, faults, shown_by, ..LawRow::undecided(row.law) }
             } else {
-                Row::undecided(row.law)
+                LawRow::undecided(row.law)
             };
         }
         rows

@@ -1,8 +1,8 @@
 //! Judges the user's Python program: runs the extra searches for programs, and derives the answer from them.
 //!
-//! A program that passes is searched again under other settings (`worlds`). A program that fails is searched under each
-//! kind of fault alone, so that the answer can say which faults break it. A run does not count as a breach if it
-//! depends on an `exaggeration`, or reaches a gap (an operation that is not simulated).
+//! A program that passes is searched again under other settings (see `other_settings`). A program that fails is
+//! searched under each kind of fault alone, so that the answer can say which faults break it. A run does not count as a
+//! breach if it depends on an `exaggeration`, or reaches a gap (an operation that is not simulated).
 //!
 //! The answer is a test result, not a proof. A program's source cannot show what else may matter, so a pass names what
 //! was not tried. No rule here is specific to one program.
@@ -42,7 +42,7 @@ pub struct Judge {
     coverage: Option<Coverage>,
     /// The reason why the searches give no verdict, although they have met no gap.
     doubt: Option<SuspectedFlaw>,
-    has_worlds: bool,
+    has_planned_other_settings: bool,
 }
 
 /// A run of the program that breaks a law.
@@ -61,7 +61,13 @@ impl Judge {
         if let Some(program) = program_of(&survey.from) {
             program.forget_coverage();
         }
-        Judge { survey, cases: Vec::new(), coverage: None, doubt: None, has_worlds: false }
+        Judge {
+            survey,
+            cases: Vec::new(),
+            coverage: None,
+            doubt: None,
+            has_planned_other_settings: false,
+        }
     }
 
     /// Continues the search for a short time. Returns whether there is more to do.
@@ -194,7 +200,7 @@ impl Judge {
     /// Plans the searches under other settings, once the program has passed all requested searches.
     fn plan_other_settings(&mut self) {
         let SearchPlan { from, question, findings, planned, chosen, .. } = &mut self.survey;
-        let is_next = !self.has_worlds
+        let is_next = !self.has_planned_other_settings
             && matches!(question.bounds.way, Way::Timed { .. })
             && planned.iter().all(|part| part.purpose != Purpose::Asked)
             && findings.iter().all(|finding| finding.answer.outcome == Outcome::Holds);
@@ -204,7 +210,7 @@ impl Judge {
         for part in other_settings::searches(from, &asked, coverage, chosen).into_iter().rev() {
             planned.push_front(part);
         }
-        self.has_worlds = true;
+        self.has_planned_other_settings = true;
     }
 
     fn find_doubt(&self) -> Option<SuspectedFlaw> {

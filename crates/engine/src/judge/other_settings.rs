@@ -1,4 +1,4 @@
-//! The other settings (“worlds”) under which a Python program is searched once it has passed the default search.
+//! The other settings under which a Python program is searched once it has passed the default search.
 //!
 //! The kernel only loses and delays messages. A setting decides which error the program then sees. Other settings
 //! control its random values, clocks and orders, and the bank's behaviour. Each is tried alone, and only if the program
@@ -69,7 +69,7 @@ struct OtherSettings<'w> {
     all: Vec<PlannedSearch>,
 }
 
-/// Plans the searches in the other worlds. `asked` are the questions that were answered from `from`.
+/// Plans the searches under the other settings. `asked` are the questions that were answered from `from`.
 pub(super) fn searches(
     from: &Timeline,
     asked: &[Question],

@@ -42,10 +42,10 @@ pub struct Mention {
 }
 
 /// The spellings to look for in one script and language. A spelling paired with `None` only looks like a term.
-pub struct Vocabulary(Vec<(&'static str, Option<&'static Term>)>);
+pub struct TermSpellings(Vec<(&'static str, Option<&'static Term>)>);
 
-impl Vocabulary {
-    pub fn of(script: &str, lang: Lang) -> Vocabulary {
+impl TermSpellings {
+    pub fn of(script: &str, lang: Lang) -> TermSpellings {
         let mut forms = Vec::new();
         for term in all().iter().filter(|term| term.fits(script)) {
             for form in term.forms.say(lang).split(", ").filter(|form| !form.is_empty()) {
@@ -54,7 +54,7 @@ impl Vocabulary {
                 );
             }
         }
-        Vocabulary(forms)
+        TermSpellings(forms)
     }
 
     /// Finds the terms in a text, in order. Of spellings that begin at one place, the longest counts.
@@ -115,7 +115,7 @@ mod tests {
     }
 
     fn found(protocol: &str, lang: Lang, text: &str) -> Vec<&'static str> {
-        let mentions = Vocabulary::of(&format!("run {protocol}"), lang).mentions(text);
+        let mentions = TermSpellings::of(&format!("run {protocol}"), lang).mentions(text);
         mentions.iter().map(|mention| mention.term.name.en).collect()
     }
 
@@ -159,7 +159,8 @@ mod tests {
     fn no_spelling_has_two_senses_in_one_protocol() {
         for (entry, _) in catalog::entries() {
             for lang in Lang::ALL {
-                let forms = Vocabulary::of(&format!("run {}/{}", entry.arena.id, entry.id), lang).0;
+                let forms =
+                    TermSpellings::of(&format!("run {}/{}", entry.arena.id, entry.id), lang).0;
                 for (nth, (form, _)) in forms.iter().enumerate() {
                     assert!(
                         forms[..nth].iter().all(|(other, _)| other != form),

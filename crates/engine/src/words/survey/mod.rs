@@ -6,7 +6,7 @@ mod rows;
 pub use notes::known_mistakes;
 pub(crate) use notes::{counts, notes};
 pub(crate) use rows::rows;
-pub use rows::{Row, Standing};
+pub use rows::{LawRow, Standing};
 
 use super::explore::{counted, faults, kind, quoted, reason, sep, with_commas};
 use super::narrate::span;

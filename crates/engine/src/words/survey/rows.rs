@@ -31,7 +31,7 @@ impl Standing {
     }
 }
 
-pub struct Row<'s> {
+pub struct LawRow<'s> {
     pub law: Law,
     pub standing: Standing,
     /// The faults under which the law has this standing, in words.
@@ -42,13 +42,13 @@ pub struct Row<'s> {
     pub shown_by: Option<&'s Finding>,
 }
 
-impl Row<'_> {
+impl LawRow<'_> {
     pub(crate) const fn undecided(law: Law) -> Self {
-        Row::new(law, Standing::Undecided, String::new())
+        LawRow::new(law, Standing::Undecided, String::new())
     }
 
     const fn new(law: Law, standing: Standing, faults: String) -> Self {
-        Row { law, standing, faults, otherwise: Vec::new(), shown_by: None }
+        LawRow { law, standing, faults, otherwise: Vec::new(), shown_by: None }
     }
 
     /// Formats this row's status as a clause, to be added to a row with a worse status.
@@ -62,19 +62,19 @@ impl Row<'_> {
     }
 }
 
-pub(crate) fn rows(lang: Lang, survey: &SearchPlan) -> Vec<Row<'_>> {
+pub(crate) fn rows(lang: Lang, survey: &SearchPlan) -> Vec<LawRow<'_>> {
     let laws = survey.question.laws.iter();
     laws.map(|law| with_outages(lang, survey, row(lang, survey, *law))).collect()
 }
 
-fn row(lang: Lang, survey: &SearchPlan, law: Law) -> Row<'_> {
+fn row(lang: Lang, survey: &SearchPlan, law: Law) -> LawRow<'_> {
     if let Some((finding, _)) = survey.breaches().find(|(_, found)| found.laws.contains(&law)) {
         let faults = with(lang, finding);
-        return Row { shown_by: Some(finding), ..Row::new(law, Standing::Broken, faults) };
+        return LawRow { shown_by: Some(finding), ..LawRow::new(law, Standing::Broken, faults) };
     }
     let artefacts = survey.findings.iter().filter(|finding| finding.is_artefact);
     if artefacts.filter_map(Finding::found).any(|found| found.laws.contains(&law)) {
-        return Row::undecided(law);
+        return LawRow::undecided(law);
     }
     let judged = survey.findings.iter().rfind(|it| {
         matches!(it.part.purpose, Purpose::Asked | Purpose::Rest)
@@ -96,12 +96,12 @@ fn row(lang: Lang, survey: &SearchPlan, law: Law) -> Row<'_> {
             (Standing::Undecided, Text::new("not searched yet", "尚未搜索").say(lang).to_owned())
         }
     };
-    let searched = Row::new(law, standing, faults);
+    let searched = LawRow::new(law, standing, faults);
     match survey.breaches().find(|(finding, _)| finding.also_breaks.contains(&law)) {
-        Some((finding, _)) => Row {
+        Some((finding, _)) => LawRow {
             otherwise: vec![searched.as_clause(lang)],
             shown_by: Some(finding),
-            ..Row::new(law, Standing::Broken, with(lang, finding))
+            ..LawRow::new(law, Standing::Broken, with(lang, finding))
         },
         None => searched,
     }
@@ -109,7 +109,7 @@ fn row(lang: Lang, survey: &SearchPlan, law: Law) -> Row<'_> {
 
 /// Adds the results of the single-crash searches to a law's row. They change the row's status only if they also change
 /// the headline.
-fn with_outages<'s>(lang: Lang, survey: &'s SearchPlan, mut row: Row<'s>) -> Row<'s> {
+fn with_outages<'s>(lang: Lang, survey: &'s SearchPlan, mut row: LawRow<'s>) -> LawRow<'s> {
     let is_broken = row.standing == Standing::Broken;
     for standing in [Standing::Holds, Standing::Blocked, Standing::Lost] {
         let Some((crash, finding)) = outage(lang, survey, row.law, standing) else { continue };

@@ -6,14 +6,14 @@ mod tests;
 use super::Lesson;
 use crate::engine::script::{FixIt, Variation, VariationUse};
 use crate::words::Lang;
-use crate::words::terms::{Mention, Vocabulary};
+use crate::words::terms::{Mention, TermSpellings};
 
 /// A lesson's first uses of terms in one language, each with its paragraph.
 pub(crate) struct FirstUses(Vec<(String, Mention)>);
 
 impl FirstUses {
     pub(super) fn of(lesson: &Lesson, fix_it: Option<&FixIt>, lang: Lang) -> FirstUses {
-        let vocabulary = Vocabulary::of(&lesson.source, lang);
+        let vocabulary = TermSpellings::of(&lesson.source, lang);
         let (mut uses, mut known) = (Vec::new(), Vec::new());
         // Learners may skip a fix or a paragraph, so its terms are marked again where the story comes to them.
         let mut read = |text: &str, is_optional: bool| {

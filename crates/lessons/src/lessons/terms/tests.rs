@@ -43,7 +43,7 @@ fn out_of_order(path: &[&Lesson], lang: Lang) -> Vec<String> {
     let (mut explained, mut faults) = (BTreeSet::new(), Vec::new());
     for lesson in path {
         let [vocabulary, english] =
-            [lang, Lang::En].map(|lang| Vocabulary::of(&lesson.source, lang));
+            [lang, Lang::En].map(|lang| TermSpellings::of(&lesson.source, lang));
         for (statement, text) in screens(lesson, lang) {
             let used: BTreeSet<_> =
                 vocabulary.mentions(&text).iter().map(|mention| mention.term.name.en).collect();
