@@ -21,6 +21,7 @@ pub struct DiagramWords {
     pub folded: &'static str,
     pub unfold: &'static str,
     /// The label of the area to the right of the playhead.
+    #[deprecated(note = "the page no longer shows this label; use your own text")]
     pub under_way: &'static str,
 
     pub paused: &'static str,
@@ -88,29 +89,43 @@ pub struct DiagramWords {
     /// The label of a request that has yet to be submitted.
     pub request: &'static str,
 
+    #[deprecated(note = "the page no longer shows this label; use your own text")]
     pub hint: &'static str,
     pub legend: &'static str,
     pub node: &'static str,
     pub tools: &'static str,
     pub deliver_now: &'static str,
+    #[deprecated(note = "the page no longer shows this label; use your own text")]
     pub delay_by: &'static str,
+    #[deprecated(note = "the page no longer shows this label; use your own text")]
     pub drop: &'static str,
+    #[deprecated(note = "the page no longer shows this label; use your own text")]
     pub double: &'static str,
     pub fire_now: &'static str,
+    #[deprecated(note = "the page no longer shows this label; use your own text")]
     pub pause_for: &'static str,
     pub jump_by: &'static str,
     pub skew_by: &'static str,
     /// The label of the tool that cuts all links of a node.
+    #[deprecated(note = "the page no longer shows this label; use your own text")]
     pub cut_off: &'static str,
+    #[deprecated(note = "the page no longer shows this label; use your own text")]
     pub reconnect: &'static str,
+    #[deprecated(note = "the page no longer shows this label; use your own text")]
     pub cut_link: &'static str,
+    #[deprecated(note = "the page no longer shows this label; use your own text")]
     pub heal_link: &'static str,
+    #[deprecated(note = "the page no longer shows this label; use your own text")]
     pub process: &'static str,
+    #[deprecated(note = "the page no longer shows this label; use your own text")]
     pub clock: &'static str,
+    #[deprecated(note = "the page no longer shows this label; use your own text")]
     pub links: &'static str,
     pub close: &'static str,
     /// The explanation of a disabled tool. Placeholders: tool, reason.
+    #[deprecated(note = "the page no longer shows this label; use your own text")]
     pub off: &'static str,
+    #[deprecated(note = "the page no longer shows this label; use your own text")]
     pub go_to_step: &'static str,
 
     pub lang: Lang,
@@ -142,6 +157,7 @@ pub fn diagram(lang: Lang) -> &'static DiagramWords {
     &WORDS[lang as usize]
 }
 
+#[expect(deprecated, reason = "released labels keep their texts")]
 const fn words(lang: Lang) -> DiagramWords {
     DiagramWords {
         title: Text::new("Space-time diagram of the run", "本次运行的时空图").say(lang),

@@ -20,6 +20,7 @@ fn faults<const NTH: usize>(count: u32) -> String {
 }
 
 /// Returns the labels of the `NTH` language. `NTH` is a constant, as the functions in [`Ui`] cannot capture a value.
+#[expect(deprecated, reason = "released labels keep their texts")]
 const fn labels<const NTH: usize>() -> Ui {
     let lang = Lang::ALL[NTH];
     Ui {

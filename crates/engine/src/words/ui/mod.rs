@@ -13,6 +13,7 @@ pub struct Ui {
     /// The label of the button that leads from the damage to its explanation.
     pub how: &'static str,
     pub lessons: &'static str,
+    #[deprecated(note = "the page no longer shows this label; use your own text")]
     pub more_lessons: &'static str,
     /// The label of a completed lesson.
     pub done: &'static str,
@@ -41,6 +42,7 @@ pub struct Ui {
     pub step: &'static str,
     pub to_end: &'static str,
     pub fit: &'static str,
+    #[deprecated(note = "the page no longer shows this label; use your own text")]
     pub fit_gloss: &'static str,
     pub speed: &'static str,
     pub scrubber: &'static str,
@@ -122,9 +124,12 @@ pub struct Ui {
     pub seed_gloss: &'static str,
     pub reseed: &'static str,
     pub seed_bad: &'static str,
+    #[deprecated(note = "the page no longer shows this label; use your own text")]
     pub script_gloss: &'static str,
     pub script_run: &'static str,
+    #[deprecated(note = "the page no longer shows this label; use your own text")]
     pub script_reset: &'static str,
+    #[deprecated(note = "the page no longer shows this label; use your own text")]
     pub script_text: &'static str,
     pub share_gloss: &'static str,
     pub share_field: &'static str,
