@@ -9,7 +9,7 @@ use serde::Serialize;
 use super::source::Source;
 use super::{Outcome, language, write_json};
 use crate::catalog::{self, Setup};
-use crate::engine::rush::{Counts, Dot, Kind, Row, RushHour};
+use crate::engine::rush::{Counts, Dot, DotKind, RushHour, RushRow};
 use crate::engine::{Script, Timeline};
 use crate::kernel::Span;
 use crate::parallel;
@@ -58,7 +58,7 @@ pub(super) struct Rush {
 }
 
 pub(super) enum Played {
-    All(RushHour, Vec<(Row, Vec<Dot>)>),
+    All(RushHour, Vec<(RushRow, Vec<Dot>)>),
     One(Box<Timeline>, Dot),
 }
 
@@ -138,7 +138,7 @@ impl Rush {
             let (run, dot) = row.play(number - 1);
             return Ok(Played::One(Box::new(run), dot));
         }
-        let play = |row: Row| {
+        let play = |row: RushRow| {
             let dots = vec![OnceLock::new(); customers];
             parallel::for_each(parallel::all_threads(), 0..customers, |nth| {
                 dots[nth].get_or_init(|| row.play(nth).1);
@@ -174,10 +174,10 @@ impl Played {
 }
 
 impl RowReport {
-    fn of(row: &Row, dots: &[Dot]) -> RowReport {
+    fn of(row: &RushRow, dots: &[Dot]) -> RowReport {
         let counts = Counts::of(dots, None);
         let broken = counts.harmed().filter_map(|counter| {
-            let Kind::Broken(law) = counter.kind else { return None };
+            let DotKind::Broken(law) = counter.kind else { return None };
             let (law, cost_cents) = (row.laws.get(usize::from(law))?.name, counter.cost.0);
             Some(BreachReport { law, cost_cents, customers: numbers(dots, counter.kind) })
         });
@@ -187,11 +187,12 @@ impl RowReport {
         RowReport {
             protocol: format!("{}/{}", row.setup.entry.arena.id, row.setup.entry.id),
             faults: row.faults.iter().map(ToString::to_string).collect(),
-            paid_at_once: counts.customers(Kind::AtOnce),
-            waited: counts.customers(Kind::Waited),
-            declined: counts.customers(Kind::Declined),
-            never_answered: counts.customers(Kind::Unanswered) + counts.customers(Kind::Untold),
-            charged_but_never_told: numbers(dots, Kind::Untold),
+            paid_at_once: counts.customers(DotKind::AtOnce),
+            waited: counts.customers(DotKind::Waited),
+            declined: counts.customers(DotKind::Declined),
+            never_answered: counts.customers(DotKind::Unanswered)
+                + counts.customers(DotKind::Untold),
+            charged_but_never_told: numbers(dots, DotKind::Untold),
             broken: broken.collect(),
             median_wait_us,
             p99_wait_us,
@@ -204,14 +205,14 @@ impl RowReport {
 }
 
 /// Lists the numbers of the customers of a kind.
-fn numbers(dots: &[Dot], kind: Kind) -> Vec<usize> {
+fn numbers(dots: &[Dot], kind: DotKind) -> Vec<usize> {
     (1..).zip(dots).filter(|(_, dot)| dot.kind(None) == kind).map(|(number, _)| number).collect()
 }
 
 fn write_text(
     lang: Lang,
     plan: &RushHour,
-    rows: &[(Row, Vec<Dot>)],
+    rows: &[(RushRow, Vec<Dot>)],
     out: &mut impl Write,
 ) -> io::Result<()> {
     let entry = plan.setup().entry;

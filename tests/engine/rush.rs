@@ -1,7 +1,9 @@
 //! Rush hour: many customers under one schedule of faults, each a run of its own.
 
 use faultline::catalog::Setup;
-use faultline::engine::rush::{AT_ONCE, Counts, Dial, Dot, Kind, MOST_CUSTOMERS, Row, RushHour};
+use faultline::engine::rush::{
+    AT_ONCE, Counts, Dot, DotKind, MOST_CUSTOMERS, RushDial, RushHour, RushRow,
+};
 use faultline::engine::{Script, Timeline};
 use faultline::kernel::{Action, Span};
 use faultline::ledger::{Cents, Settlement};
@@ -15,14 +17,14 @@ fn plan(text: &str) -> RushHour {
     RushHour::read(text).unwrap_or_else(|why| panic!("{text}: {why:?}"))
 }
 
-fn dots(plan: &RushHour, row: &Row) -> Vec<Dot> {
+fn dots(plan: &RushHour, row: &RushRow) -> Vec<Dot> {
     (0..plan.customers()).map(|nth| row.play(nth).1).collect()
 }
 
 /// Writes each row's counters on one line.
 fn counted(text: &str) -> Vec<String> {
     let plan = plan(text);
-    let line = |row: &Row| {
+    let line = |row: &RushRow| {
         let counts = Counts::of(&dots(&plan, row), None);
         let counters = counts.counters.iter().map(|counter| {
             let told =
@@ -84,26 +86,26 @@ fn a_request_waits_for_its_server_and_that_time_counts() {
     let row = &plan.rows()[0];
     let (run, first) = row.play(0);
     assert!(run.index().misfires().is_empty());
-    assert_eq!(first.kind(None), Kind::Waited);
-    assert_eq!(first.kind(Some(Span::s(29))), Kind::UnderWay);
-    assert_eq!(row.play(99).1.kind(None), Kind::Unanswered);
+    assert_eq!(first.kind(None), DotKind::Waited);
+    assert_eq!(first.kind(Some(Span::s(29))), DotKind::UnderWay);
+    assert_eq!(row.play(99).1.kind(None), DotKind::Unanswered);
 }
 
 /// Judges a run from its laws, books and events alone.
-fn kind_of(run: &Timeline, row: &Row) -> Kind {
+fn kind_of(run: &Timeline, row: &RushRow) -> DotKind {
     let payments = run.world().books().payments;
     let has = |settlement| payments.iter().any(|payment| payment.settlement == settlement);
     let damage = run.first_damage(run.len()).map(|(law, _)| law).filter(|law| !law.is_of_the_end);
     let answer = run.index().events().iter().find(|(_, event)| event.verb.name == "acknowledges");
     match (damage, answer) {
         (Some(law), _) => {
-            Kind::Broken(row.laws.iter().position(|known| *known == law).unwrap() as u8)
+            DotKind::Broken(row.laws.iter().position(|known| *known == law).unwrap() as u8)
         }
-        (None, None) if payments[0].times() > 0 => Kind::Untold,
-        (None, None) => Kind::Unanswered,
-        _ if has(Settlement::Declined) => Kind::Declined,
-        (None, Some((step, _))) if run.index().time(*step as usize) > AT_ONCE => Kind::Waited,
-        _ => Kind::AtOnce,
+        (None, None) if payments[0].times() > 0 => DotKind::Untold,
+        (None, None) => DotKind::Unanswered,
+        _ if has(Settlement::Declined) => DotKind::Declined,
+        (None, Some((step, _))) if run.index().time(*step as usize) > AT_ONCE => DotKind::Waited,
+        _ => DotKind::AtOnce,
     }
 }
 
@@ -132,7 +134,9 @@ fn a_hundred_dots_open_as_scripts_and_each_run_has_the_outcome_of_its_dot() {
         }
     }
     assert_eq!(seen.len(), 100);
-    for kind in [Kind::AtOnce, Kind::Waited, Kind::Declined, Kind::Untold, Kind::Broken(0)] {
+    for kind in
+        [DotKind::AtOnce, DotKind::Waited, DotKind::Declined, DotKind::Untold, DotKind::Broken(0)]
+    {
         assert!(seen.contains(&kind), "no run is {kind:?}");
     }
 }
@@ -151,11 +155,11 @@ fn offered() -> impl Iterator<Item = (RushHour, bool)> {
 fn without_faults_all_are_answered_and_no_protocol_with_a_guarantee_has_a_red_dot() {
     assert_eq!(offered().count(), 48);
     for (mut plan, guarantees) in sweep(offered()) {
-        plan.turn(Dial::Rate, 1);
+        plan.turn(RushDial::Rate, 1);
         for dot in dots(&plan, &plan.rows()[0]) {
             let is_fine = match dot.kind(None) {
-                Kind::Broken(_) => !guarantees,
-                kind => kind < Kind::Unanswered,
+                DotKind::Broken(_) => !guarantees,
+                kind => kind < DotKind::Unanswered,
             };
             assert!(is_fine, "{}: {dot:?}", plan.text());
         }

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::engine::rush::{Dot, Row, RushHour};
+use crate::engine::rush::{Dot, RushHour, RushRow};
 use crate::json;
 use crate::message::Topic;
 
@@ -39,7 +39,7 @@ pub(crate) struct Crowd {
     number: u32,
     customers: usize,
     /// Each row with its next customer.
-    rows: Vec<(Row, usize)>,
+    rows: Vec<(RushRow, usize)>,
 }
 
 impl Crowd {

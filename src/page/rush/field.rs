@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use yew::{Html, html};
 
-use crate::engine::rush::Kind;
+use crate::engine::rush::DotKind;
 
 /// The picture's units in a pixel. They are whole numbers, which print quickly.
 pub(super) const UNITS: i32 = 10;
@@ -51,12 +51,12 @@ impl Field {
     }
 
     /// Finds the dot that a pointer means.
-    pub(super) fn aim(&self, kinds: &[Kind], (x, y): (i32, i32)) -> Option<usize> {
+    pub(super) fn aim(&self, kinds: &[DotKind], (x, y): (i32, i32)) -> Option<usize> {
         let distance = |nth: &usize| {
             let centre = self.centre(*nth);
             (centre.0 - x * UNITS).abs().max((centre.1 - y * UNITS).abs())
         };
-        let nearest = |is_wanted: fn(Kind) -> bool| {
+        let nearest = |is_wanted: fn(DotKind) -> bool| {
             let wanted = (0..kinds.len()).filter(|nth| is_wanted(kinds[*nth]));
             wanted.min_by_key(distance).filter(|nth| distance(nth) <= FINGER)
         };
@@ -66,7 +66,7 @@ impl Field {
     }
 
     /// Draws the dots, as one path for each class.
-    pub(super) fn dots(&self, kinds: &[Kind]) -> Html {
+    pub(super) fn dots(&self, kinds: &[DotKind]) -> Html {
         let shapes: [String; CLASSES.len()] = std::array::from_fn(|nth| shape(nth, self.radius()));
         let mut paths: [String; CLASSES.len()] = Default::default();
         for (nth, kind) in kinds.iter().enumerate() {
@@ -79,7 +79,7 @@ impl Field {
 }
 
 /// Draws the dot of a kind alone, for a counter.
-pub(super) fn legend(kind: Kind) -> Html {
+pub(super) fn legend(kind: DotKind) -> Html {
     let d = format!("M0 0{}", shape(class(kind), 50));
     html! { <svg viewBox="-60 -60 120 120" aria-hidden="true">{ path(class(kind), 50, d) }</svg> }
 }
@@ -93,14 +93,14 @@ fn path(class: usize, radius: i32, d: String) -> Html {
 pub(super) const CLASSES: [&str; 6] =
     ["under-way", "at-once", "waited", "declined", "unanswered", "broken"];
 
-pub(super) fn class(kind: Kind) -> usize {
+pub(super) fn class(kind: DotKind) -> usize {
     match kind {
-        Kind::UnderWay => 0,
-        Kind::AtOnce => 1,
-        Kind::Waited => 2,
-        Kind::Declined => 3,
-        Kind::Unanswered => 4,
-        Kind::Untold | Kind::Broken(_) => 5,
+        DotKind::UnderWay => 0,
+        DotKind::AtOnce => 1,
+        DotKind::Waited => 2,
+        DotKind::Declined => 3,
+        DotKind::Unanswered => 4,
+        DotKind::Untold | DotKind::Broken(_) => 5,
     }
 }
 

@@ -22,7 +22,7 @@ use super::scripts;
 use super::state::{Act, DisplayMode, LabAct, State};
 use crate::catalog::Setup;
 use crate::engine::Script;
-use crate::engine::rush::{Dial, Dot, Fault, Harm, Kind, Row, RushHour};
+use crate::engine::rush::{Dot, DotKind, Fault, FaultEffect, RushDial, RushHour, RushRow};
 use crate::engine::script::Change;
 use crate::kernel::Span;
 use crate::lab::Command;
@@ -57,13 +57,13 @@ pub(crate) struct Rush {
 /// A row, and its dots as far as the worker has come.
 #[derive(Clone, PartialEq)]
 struct PlayedRow {
-    row: Rc<Row>,
+    row: Rc<RushRow>,
     dots: Rc<Vec<Dot>>,
 }
 
 #[derive(Clone, PartialEq)]
 pub(crate) enum RushMessage {
-    Turn(Dial, u32),
+    Turn(RushDial, u32),
     /// Make this fault now.
     Strike(Fault),
     /// End the fault at this place of the plan now.
@@ -77,7 +77,7 @@ pub(crate) enum RushMessage {
     /// Open the run of a row's customer.
     Watch(usize, usize),
     /// Open the run of a row's next customer of a kind.
-    WatchNext(usize, Kind),
+    WatchNext(usize, DotKind),
     /// Open the next run that has broken a law, in any row.
     WatchNextBad,
     /// Search for a run that breaks a row's protocol.
@@ -109,7 +109,7 @@ impl Rush {
     /// Changes the plan, and asks for the dots that are not known to stay.
     fn replan(&mut self, change: impl FnOnce(&mut RushHour)) {
         change(Rc::make_mut(&mut self.plan));
-        let played = |(nth, row): (usize, Row)| {
+        let played = |(nth, row): (usize, RushRow)| {
             let kept = self.rows.get(nth).map(|old| &old.dots[..row.keeps(&old.row, &old.dots)]);
             PlayedRow { dots: Rc::new(kept.unwrap_or_default().to_vec()), row: Rc::new(row) }
         };
@@ -143,7 +143,7 @@ impl Rush {
     fn next(
         &self,
         now: Option<Span>,
-        is_wanted: impl Fn(usize, Kind) -> bool,
+        is_wanted: impl Fn(usize, DotKind) -> bool,
     ) -> Option<(usize, usize)> {
         let dots = (0..self.rows.len())
             .flat_map(|row| self.dots(row, now).iter().enumerate().map(move |dot| (row, dot)));
@@ -168,7 +168,7 @@ impl Rush {
     }
 
     /// Chooses a time for a fault that is made after the end: an early one, at which its node is there.
-    fn free_moment(&self, harm: &Harm) -> Span {
+    fn free_moment(&self, harm: &FaultEffect) -> Span {
         let (length, faults) = (self.plan.length(), &self.rows[0].row.faults);
         let tenths = (2..10).map(|nth| Span::s(length.as_ms() / 1000 * nth / 10));
         let is_taken = |time| {

@@ -1,7 +1,7 @@
 //! The fault and the fix that are ready for a protocol, and the lessons that lead to them.
 
 use super::{Rush, RushMessage};
-use crate::engine::rush::{Fault, Kind, RushHour};
+use crate::engine::rush::{DotKind, Fault, RushHour};
 use crate::kernel::Span;
 use crate::lessons::{self, LessonState};
 use crate::page::route::Route;
@@ -98,7 +98,7 @@ impl Rush {
     pub(super) fn offer(&self, now: Option<Span>) -> Option<Offer> {
         let Ready { fault, mistakes, fix, .. } = self.ready()?;
         let is_harmed =
-            self.dots(0, now).iter().any(|dot| matches!(dot.kind(now), Kind::Broken(_)));
+            self.dots(0, now).iter().any(|dot| matches!(dot.kind(now), DotKind::Broken(_)));
         if let Some((button, fault)) = fault.filter(|_| !is_harmed) {
             let fault: Fault = self.read_option(("fault", fault))?.faults.pop()?;
             if self.plan.faults.iter().all(|made| made.harm != fault.harm) {

@@ -53,7 +53,7 @@ impl Visitor {
     fn enter_rush_hour(&mut self) {
         let route = Route::rush_after(&self.page.run().lecture().unwrap()).unwrap();
         self.send(Message::Go(route));
-        self.press(RushMessage::Turn(Dial::Rate, 2));
+        self.press(RushMessage::Turn(RushDial::Rate, 2));
     }
 
     fn wait(&mut self, seconds: f64) {
@@ -201,8 +201,8 @@ fn one_order_and_the_search_have_the_rows_settings_and_lead_back() {
 
 #[test]
 fn a_finger_beside_a_small_bad_dot_means_that_dot_and_a_mouse_on_a_large_one_does_not() {
-    let mut kinds = vec![Kind::AtOnce; 1000];
-    kinds[500] = Kind::Broken(0);
+    let mut kinds = vec![DotKind::AtOnce; 1000];
+    kinds[500] = DotKind::Broken(0);
     for (size, meant) in [((356, 124), 500), ((1060, 200), 501)] {
         let field = Field::new(kinds.len(), size);
         let (x, y) = field.centre(501);

@@ -4,8 +4,8 @@ use super::explore::with_commas;
 use super::text::{Short, fill, labelled};
 use super::{Lang, Text, Ui, narrate};
 use crate::engine::rush::{
-    AT_ONCE, Counts, Fault, Harm, Kind, LONGEST_GAP, MOST_CUSTOMERS, MOST_FAULTS, OptionError, Row,
-    RushHour,
+    AT_ONCE, Counts, DotKind, Fault, FaultEffect, LONGEST_GAP, MOST_CUSTOMERS, MOST_FAULTS,
+    OptionError, RushHour, RushRow,
 };
 use crate::engine::script::{Change, changed};
 use crate::kernel::Span;
@@ -52,10 +52,14 @@ const FIX_NO_DAMAGE: Text =
     Text::new("With the change, none of these is harmed.", "改动后，这批用户没有出现资损。");
 const MORE_UNANSWERED: Text = Text::new("No answer reaches {} more.", "另有 {} 位没有得到答复。");
 /// The other outcomes that the summary names, each with its English singular and its general text.
-const DISAPPOINTMENTS: [(Kind, &str, Text); 3] = [
-    (Kind::Unanswered, "1 gets no answer.", Text::new("{} get no answer.", "{} 位没有得到答复。")),
-    (Kind::Declined, "1 is declined.", Text::new("{} are declined.", "{} 位被拒绝。")),
-    (Kind::Waited, "1 waits.", Text::new("{} wait.", "{} 位等了很久。")),
+const DISAPPOINTMENTS: [(DotKind, &str, Text); 3] = [
+    (
+        DotKind::Unanswered,
+        "1 gets no answer.",
+        Text::new("{} get no answer.", "{} 位没有得到答复。"),
+    ),
+    (DotKind::Declined, "1 is declined.", Text::new("{} are declined.", "{} 位被拒绝。")),
+    (DotKind::Waited, "1 waits.", Text::new("{} wait.", "{} 位等了很久。")),
 ];
 
 const NOT_OFFERED: Text = Text::new(
@@ -101,15 +105,15 @@ pub fn money(Cents(cents): Cents) -> String {
 }
 
 /// Says what became of the customers of a kind: `paid at once`.
-pub fn kind(lang: Lang, row: &Row, kind: Kind) -> String {
+pub fn kind(lang: Lang, row: &RushRow, kind: DotKind) -> String {
     let text = match kind {
-        Kind::UnderWay => Text::new("under way", "进行中"),
-        Kind::AtOnce => Text::new("paid at once", "立即付款成功"),
-        Kind::Waited => Text::new("waited over {}", "等待超过 {}"),
-        Kind::Declined => Text::new("declined", "被拒绝"),
-        Kind::Unanswered => Text::new("never answered", "始终没有答复"),
-        Kind::Untold => Text::new("charged, but never told", "已扣款却没有得到答复"),
-        Kind::Broken(law) => match row.laws.get(usize::from(law)) {
+        DotKind::UnderWay => Text::new("under way", "进行中"),
+        DotKind::AtOnce => Text::new("paid at once", "立即付款成功"),
+        DotKind::Waited => Text::new("waited over {}", "等待超过 {}"),
+        DotKind::Declined => Text::new("declined", "被拒绝"),
+        DotKind::Unanswered => Text::new("never answered", "始终没有答复"),
+        DotKind::Untold => Text::new("charged, but never told", "已扣款却没有得到答复"),
+        DotKind::Broken(law) => match row.laws.get(usize::from(law)) {
             Some(law) if !law.costs_only_time() => law.breach,
             _ => Text::new("money stays locked", "资金一直被锁住"),
         },
@@ -147,12 +151,12 @@ pub fn changes(lang: Lang, plan: &RushHour, changes: &[Change]) -> String {
 /// Describes a fault, such as `worker-a paused for 40 s`.
 pub fn fault(lang: Lang, fault: &Fault) -> String {
     let text = match (&fault.harm, fault.lasts) {
-        (Harm::Pause(_), Some(_)) => Text::new("{} paused for {}", "{} 暂停 {}"),
-        (Harm::Pause(_), None) => Text::new("{} paused for good", "{} 一直暂停"),
-        (Harm::Crash(_), Some(_)) => Text::new("{} down for {}", "{} 宕机 {}"),
-        (Harm::Crash(_), None) => Text::new("{} down for good", "{} 一直宕机"),
-        (Harm::Cut(..), Some(_)) => Text::new("{} cut for {}", "{} 断开 {}"),
-        (Harm::Cut(..), None) => Text::new("{} cut for good", "{} 一直断开"),
+        (FaultEffect::Pause(_), Some(_)) => Text::new("{} paused for {}", "{} 暂停 {}"),
+        (FaultEffect::Pause(_), None) => Text::new("{} paused for good", "{} 一直暂停"),
+        (FaultEffect::Crash(_), Some(_)) => Text::new("{} down for {}", "{} 宕机 {}"),
+        (FaultEffect::Crash(_), None) => Text::new("{} down for good", "{} 一直宕机"),
+        (FaultEffect::Cut(..), Some(_)) => Text::new("{} cut for {}", "{} 断开 {}"),
+        (FaultEffect::Cut(..), None) => Text::new("{} cut for good", "{} 一直断开"),
     };
     let lasts = rounded(lang, fault.lasts.unwrap_or_default());
     fill(text.say(lang), &[fault.harm.nodes().join(" → "), lasts])
@@ -165,7 +169,7 @@ pub fn rounded(lang: Lang, time: Span) -> String {
 }
 
 /// Lists a row's details: waiting times, messages per payment, near misses, and faults that were left out.
-pub fn small_print(lang: Lang, row: &Row, counts: &Counts) -> Vec<String> {
+pub fn small_print(lang: Lang, row: &RushRow, counts: &Counts) -> Vec<String> {
     let waits = counts.waits.map(|waits| match waits.map(|wait| Some(rounded(lang, wait?))) {
         [Some(median), Some(nearly_all)] => fill(WAITS.say(lang), &[median, nearly_all]),
         [Some(median), None] => fill(SOME_ENDLESS.say(lang), &[median]),
@@ -187,7 +191,7 @@ pub fn limit(lang: Lang, plan: &RushHour) -> Option<String> {
 }
 
 /// Summarises the rows. If there is no damage, the text covers only these customers, and never claims safety.
-pub fn verdict(lang: Lang, rows: &[(&Row, Counts)]) -> String {
+pub fn verdict(lang: Lang, rows: &[(&RushRow, Counts)]) -> String {
     let mut sentences = Vec::new();
     let mut say = |text: Text, values: &[String]| sentences.push(fill(text.say(lang), values));
     for ((row, counts), (damage, none)) in
@@ -207,7 +211,9 @@ pub fn verdict(lang: Lang, rows: &[(&Row, Counts)]) -> String {
             match counts.customers(kind) {
                 0 => {}
                 // Say “more”, because the customers who were charged but never told also got no answer.
-                customers if kind == Kind::Unanswered && counts.customers(Kind::Untold) > 0 => {
+                customers
+                    if kind == DotKind::Unanswered && counts.customers(DotKind::Untold) > 0 =>
+                {
                     say(MORE_UNANSWERED, &[count(customers)])
                 }
                 1 => say(Text::new(one, many.zh), &[count(1)]),
@@ -219,7 +225,7 @@ pub fn verdict(lang: Lang, rows: &[(&Row, Counts)]) -> String {
 }
 
 /// Describes what each customer does, and what customers do not share. The counts apply only to this workload.
-pub fn workload(lang: Lang, row: &Row) -> String {
+pub fn workload(lang: Lang, row: &RushRow) -> String {
     let mut sentences = vec![SHARED.say(lang).to_owned()];
     let mut say = |text: Text, values: &[String]| sentences.push(fill(text.say(lang), values));
     match row.requests() {

@@ -4,7 +4,7 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use super::{Moment, Sender};
-use crate::engine::rush::{Dial, Fault, Harm, RushHour};
+use crate::engine::rush::{Fault, FaultEffect, RushDial, RushHour};
 use crate::engine::script::Change;
 use crate::kernel::Span;
 use crate::page::rush::RushMessage;
@@ -32,27 +32,27 @@ const PAUSE_LASTS: Span = Span::s(40);
 const CRASH_LASTS: Span = Span::s(30);
 
 /// Each dial with its title, the words for its value, and the values at which its slider stops.
-const DIALS: [(Dial, Text, Text, &[u32]); 4] = [
+const DIALS: [(RushDial, Text, Text, &[u32]); 4] = [
     (
-        Dial::Rate,
+        RushDial::Rate,
         Text::new("Customers", "用户"),
         Text::new("{} a second", "每秒 {} 位"),
         &[1, 2, 5, 10, 20, 50, 100],
     ),
     (
-        Dial::Loss,
+        RushDial::Loss,
         Text::new("Lost messages", "消息丢失"),
         Text::new("{} %", "{}%"),
         &[0, 1, 2, 5, 10, 20, 30],
     ),
     (
-        Dial::Delay,
+        RushDial::Delay,
         Text::new("1 in 10 is late", "10% 的消息延迟"),
         Text::new("up to {} s", "最多 {} 秒"),
         &[0, 1, 2, 5, 10, 20, 40, 60],
     ),
     (
-        Dial::Pauses,
+        RushDial::Pauses,
         Text::new("Random pauses", "随机暂停"),
         Text::new("{}", "{} 次"),
         &[0, 1, 2, 3, 5, 7, 10],
@@ -96,12 +96,12 @@ pub(super) fn machines(Moment { rush, now, lang, send }: Moment, names: &[String
         let buttons = match outage {
             None => html! {
                 <>
-                    { strike(PAUSE, Harm::Pause(name.clone()), PAUSE_LASTS) }
-                    { strike(CRASH, Harm::Crash(name.clone()), CRASH_LASTS) }
+                    { strike(PAUSE, FaultEffect::Pause(name.clone()), PAUSE_LASTS) }
+                    { strike(CRASH, FaultEffect::Crash(name.clone()), CRASH_LASTS) }
                 </>
             },
             Some(outage) => {
-                let (state, end) = if matches!(outage.harm, Harm::Pause(_)) {
+                let (state, end) = if matches!(outage.harm, FaultEffect::Pause(_)) {
                     (PAUSED, WAKE)
                 } else {
                     (DOWN, RESTART)
@@ -118,7 +118,7 @@ pub(super) fn machines(Moment { rush, now, lang, send }: Moment, names: &[String
 }
 
 pub(super) fn dials(plan: &RushHour, lang: Lang, send: &Sender) -> Html {
-    let slider = |(dial, title, unit, stops): (Dial, Text, Text, &'static [u32])| {
+    let slider = |(dial, title, unit, stops): (RushDial, Text, Text, &'static [u32])| {
         let value = plan.dial(dial);
         let told = fill(if value == 0 { NONE } else { unit }.say(lang), &[value.to_string()]);
         let place = stops.partition_point(|stop| *stop < value);

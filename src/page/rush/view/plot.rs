@@ -5,7 +5,7 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::engine::rush::{Fault, Kind, Row};
+use crate::engine::rush::{DotKind, Fault, RushRow};
 use crate::kernel::Span;
 use crate::page::diagram::use_size;
 use crate::page::rush::CUSTOMER;
@@ -22,9 +22,9 @@ const KEYS: Text = Text::new(
 
 #[derive(Properties, PartialEq)]
 pub(super) struct PlotProps {
-    pub(super) row: Rc<Row>,
+    pub(super) row: Rc<RushRow>,
     /// Of those who have arrived.
-    pub(super) kinds: Rc<Vec<Kind>>,
+    pub(super) kinds: Rc<Vec<DotKind>>,
     pub(super) customers: usize,
     pub(super) length: Span,
     pub(super) now: Option<Span>,

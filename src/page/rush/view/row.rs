@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::Moment;
 use super::plot::Plot;
-use crate::engine::rush::{Counter, Counts, Kind};
+use crate::engine::rush::{Counter, Counts, DotKind};
 use crate::ledger::Cents;
 use crate::page::rush::RushMessage;
 use crate::page::rush::field::{CLASSES, class, legend};
@@ -23,8 +23,8 @@ pub(super) fn row(moment: Moment, nth: usize, counts: &Counts) -> Html {
     let Moment { rush, now, lang, send } = moment;
     let row = &rush.rows[nth].row;
     let (title, changes) = words::heading(lang, &rush.plan, nth);
-    let mut kinds: Vec<Kind> = rush.dots(nth, now).iter().map(|dot| dot.kind(now)).collect();
-    kinds.resize(rush.arrived(now), Kind::UnderWay);
+    let mut kinds: Vec<DotKind> = rush.dots(nth, now).iter().map(|dot| dot.kind(now)).collect();
+    kinds.resize(rush.arrived(now), DotKind::UnderWay);
     let is_unharmed = counts.harmed().next().is_none();
     let watched = rush.watched.filter(|(row, _)| *row == nth).map(|(_, customer)| customer);
     html! {
@@ -67,10 +67,11 @@ fn counters(Moment { rush, now, lang, send }: Moment, nth: usize, counts: &Count
         }
     };
     let empty = |kind| Counter { kind, customers: counts.customers(kind), cost: Cents(0) };
-    let answers = [Kind::AtOnce, Kind::Waited, Kind::Declined, Kind::Unanswered].map(empty);
+    let answers =
+        [DotKind::AtOnce, DotKind::Waited, DotKind::Declined, DotKind::Unanswered].map(empty);
     let answers = answers
         .into_iter()
-        .filter(|counter| counter.kind != Kind::Declined || counter.customers > 0);
+        .filter(|counter| counter.kind != DotKind::Declined || counter.customers > 0);
     let mut all: Vec<Html> = answers
         .chain(counts.harmed().copied())
         .map(|one| counter(one, words::kind(lang, &rush.rows[nth].row, one.kind)))
@@ -82,7 +83,7 @@ fn counters(Moment { rush, now, lang, send }: Moment, nth: usize, counts: &Count
             Some(kind) if kind.is_harm() => words::kind(lang, &rush.rows[0].row, kind),
             _ => HARMED.say(lang).into(),
         };
-        all.push(counter(empty(Kind::Broken(0)), text));
+        all.push(counter(empty(DotKind::Broken(0)), text));
     }
     all.into_iter().collect()
 }

@@ -5,7 +5,7 @@ use rand_pcg::Pcg32;
 
 use crate::catalog;
 use crate::engine::partition::Partition;
-use crate::engine::rush::Dial;
+use crate::engine::rush::RushDial;
 use crate::engine::script::View;
 use crate::engine::weak_spots::{Spot, SpotFault, SpotTarget};
 use crate::engine::{Instruction, Timeline, cures, interference};
@@ -188,7 +188,7 @@ fn rush(rng: &mut Pcg32) -> Option<RushMessage> {
     use RushMessage::{
         ClearFaults, Leave, Mend, OneOrder, Onward, Search, Skip, TogglePlay, Turn, Watch,
     };
-    let turn = Turn(one(rng, &Dial::ALL)?, 10);
+    let turn = Turn(one(rng, &RushDial::ALL)?, 10);
     one(
         rng,
         &[

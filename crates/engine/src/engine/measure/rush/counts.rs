@@ -1,6 +1,6 @@
 //! Adds up the outcomes of the customers in one row of a rush hour.
 
-use super::{Dot, Kind};
+use super::{Dot, DotKind};
 use crate::kernel::Span;
 use crate::ledger::Cents;
 use crate::sorted;
@@ -8,7 +8,7 @@ use crate::sorted;
 /// The totals for all customers with the same kind of outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Counter {
-    pub kind: Kind,
+    pub kind: DotKind,
     pub customers: usize,
     /// The amount of money that is affected by the harm to these customers.
     pub cost: Cents,
@@ -47,7 +47,7 @@ impl Counts {
             if kind.is_harm() {
                 counts.counters[place].cost.0 += dot.cost;
             }
-            if kind != Kind::UnderWay {
+            if kind != DotKind::UnderWay {
                 waits.extend(dot.wait);
                 counts.endless_waits += usize::from(dot.wait.is_none());
                 counts.near_misses += usize::from(dot.is_near_miss);
@@ -67,7 +67,7 @@ impl Counts {
         counts
     }
 
-    pub fn customers(&self, kind: Kind) -> usize {
+    pub fn customers(&self, kind: DotKind) -> usize {
         let counter = self.counters.iter().find(|counter| counter.kind == kind);
         counter.map_or(0, |counter| counter.customers)
     }

@@ -12,7 +12,7 @@ pub const AT_ONCE: Span = Span::s(10);
 
 /// The status of a customer's requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum Kind {
+pub enum DotKind {
     UnderWay,
     AtOnce,
     Waited,
@@ -21,14 +21,14 @@ pub enum Kind {
     Unanswered,
     /// A payment was made, and its customer never heard of it.
     Untold,
-    /// The law at this index in [`Row::laws`](super::Row::laws) is broken, and that costs money.
+    /// The law at this index in [`RushRow::laws`](super::RushRow::laws) is broken, and that costs money.
     Broken(u8),
 }
 
-impl Kind {
+impl DotKind {
     /// Returns whether the customer was harmed, which is shown as a red dot.
     pub fn is_harm(self) -> bool {
-        self >= Kind::Untold
+        self >= DotKind::Untold
     }
 }
 
@@ -36,7 +36,7 @@ impl Kind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Dot {
     /// The answer that the customer saw.
-    answer: Kind,
+    answer: DotKind,
     /// The time at which the last request was answered or given up, or `None` if a request stays open for ever.
     answered: Option<u64>,
     /// The index of the first law whose breach did harm, and the time of the breach.
@@ -66,11 +66,11 @@ impl Dot {
         let untold = || books.payments.iter().filter(|payment| is_untold(payment));
         Dot {
             answer: match wait {
-                None if untold().next().is_some() => Kind::Untold,
-                None => Kind::Unanswered,
-                Some(_) if !answers.payments.iter().any(is_paid) => Kind::Declined,
-                Some(wait) if wait > AT_ONCE => Kind::Waited,
-                Some(_) => Kind::AtOnce,
+                None if untold().next().is_some() => DotKind::Untold,
+                None => DotKind::Unanswered,
+                Some(_) if !answers.payments.iter().any(is_paid) => DotKind::Declined,
+                Some(wait) if wait > AT_ONCE => DotKind::Waited,
+                Some(_) => DotKind::AtOnce,
             },
             answered: answers.last().map(since_start),
             broken: damage.map(|(law, step)| {
@@ -90,13 +90,13 @@ impl Dot {
 
     /// Returns the customer's status at `now`, or the final status if it is `None`. `now` counts from the start of the
     /// rush hour, and should not be before the customer's arrival.
-    pub fn kind(&self, now: Option<Span>) -> Kind {
+    pub fn kind(&self, now: Option<Span>) -> DotKind {
         let is_past =
             |time: Option<u64>| now.is_none_or(|now| time.is_some_and(|time| time <= now.as_us()));
         match self.broken {
-            Some((law, time)) if is_past(Some(time)) => Kind::Broken(law),
+            Some((law, time)) if is_past(Some(time)) => DotKind::Broken(law),
             _ if is_past(self.answered) => self.answer,
-            _ => Kind::UnderWay,
+            _ => DotKind::UnderWay,
         }
     }
 
@@ -156,7 +156,7 @@ impl<'a> Answers<'a> {
             let settlement = match payment.settlement {
                 // A scheduled job sends no answer, so its charge counts as the answer.
                 Settlement::NotSubmitted if payment.times() > 0 => Settlement::Acknowledged,
-                answered => answered,
+                other => other,
             };
             match self.payments.iter_mut().find(|known| known.id == id) {
                 Some(known) if known.settlement != settlement => {

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::{Dial, Draw, Row, RushHour, draw};
+use super::{Draw, RushDial, RushHour, RushRow, draw};
 use crate::kernel::{Action, NodeId, Span};
 use crate::sorted;
 
@@ -13,7 +13,7 @@ const MOST_WATCHED: usize = 50;
 
 /// The effect of a fault. Nodes are identified by name, so that the fault also applies to the second row's protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Harm {
+pub enum FaultEffect {
     Pause(String),
     Crash(String),
     /// Cuts the link from one node to another.
@@ -22,7 +22,7 @@ pub enum Harm {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fault {
-    pub harm: Harm,
+    pub harm: FaultEffect,
     /// The fault's start, as the time since the rush hour began.
     pub at: Span,
     /// The fault's duration, or `None` if it is permanent.
@@ -32,12 +32,12 @@ pub struct Fault {
     pub when: Option<(String, String)>,
 }
 
-impl Harm {
+impl FaultEffect {
     /// Returns the name of the affected node, or the names of both ends of the affected link.
     pub fn nodes(&self) -> Vec<&str> {
         match self {
-            Harm::Pause(node) | Harm::Crash(node) => vec![node],
-            Harm::Cut(from, to) => vec![from, to],
+            FaultEffect::Pause(node) | FaultEffect::Crash(node) => vec![node],
+            FaultEffect::Cut(from, to) => vec![from, to],
         }
     }
 
@@ -46,9 +46,9 @@ impl Harm {
         let find =
             |name: &String| Some(NodeId(names.iter().position(|known| known == name)? as u8));
         Some(match self {
-            Harm::Pause(node) => Action::Pause(find(node)?),
-            Harm::Crash(node) => Action::Crash { node: find(node)?, keep: 0 },
-            Harm::Cut(from, to) => Action::Cut(find(from)?, find(to)?),
+            FaultEffect::Pause(node) => Action::Pause(find(node)?),
+            FaultEffect::Crash(node) => Action::Crash { node: find(node)?, keep: 0 },
+            FaultEffect::Cut(from, to) => Action::Cut(find(from)?, find(to)?),
         })
     }
 }
@@ -72,9 +72,9 @@ impl fmt::Display for Fault {
             write!(f, "when {node} {verb} ")?;
         }
         let word = match self.harm {
-            Harm::Pause(_) => "pause",
-            Harm::Crash(_) => "crash",
-            Harm::Cut(..) => "cut",
+            FaultEffect::Pause(_) => "pause",
+            FaultEffect::Crash(_) => "crash",
+            FaultEffect::Cut(..) => "cut",
         };
         write!(f, "{word} {}", self.harm.nodes().join(" "))?;
         self.lasts.map_or(Ok(()), |lasts| write!(f, " {lasts}"))
@@ -100,10 +100,10 @@ impl RushHour {
 
     fn random_pauses(&self) -> impl Iterator<Item = Fault> {
         let (machines, seed, length) = (self.machines(), self.seed(0), self.length());
-        (0..u64::from(self.dial(Dial::Pauses))).map(move |nth| {
+        (0..u64::from(self.dial(RushDial::Pauses))).map(move |nth| {
             let node = draw(seed, Draw::PausedNode(nth), machines.len() as u64);
             Fault {
-                harm: Harm::Pause(machines[node as usize].clone()),
+                harm: FaultEffect::Pause(machines[node as usize].clone()),
                 at: Span::ms(draw(seed, Draw::PauseStart(nth), length.as_ms())),
                 lasts: Some(Span::s(1 + draw(seed, Draw::PauseLength(nth), LONGEST_PAUSE))),
                 when: None,
@@ -119,7 +119,7 @@ impl RushHour {
         start: Span,
         schedule: &[Fault],
     ) -> Option<Span> {
-        let row = Row::new(self, schedule, &[]);
+        let row = RushRow::new(self, schedule, &[]);
         let node = self.setup.open().names().iter().position(|name| name == node)?;
         let later = (0..self.customers()).skip_while(|nth| self.arrival(*nth) < start);
         later.take(MOST_WATCHED).find_map(|nth| {

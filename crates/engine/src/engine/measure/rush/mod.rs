@@ -4,8 +4,8 @@
 //! arrival. A fault that began earlier is injected at 0 s for the rest of its duration. So customers share faults, but
 //! do not compete for capacity.
 //!
-//! A [`RushHour`] is the plan, a [`Row`] plays its customers under one setup, a [`Dot`] is one customer's outcome, and
-//! [`Counts`] adds the outcomes up. The same plan gives the same counts on every machine.
+//! A [`RushHour`] is the plan, a [`RushRow`] plays its customers under one setup, a [`Dot`] is one customer's outcome,
+//! and [`Counts`] adds the outcomes up. The same plan gives the same counts on every machine.
 
 mod counts;
 mod dot;
@@ -14,11 +14,11 @@ mod options;
 mod row;
 
 pub use counts::{Counter, Counts};
-pub use dot::{AT_ONCE, Dot, Kind};
-pub use fault::{Fault, Harm};
-pub use options::{Dial, OptionError};
+pub use dot::{AT_ONCE, Dot, DotKind};
+pub use fault::{Fault, FaultEffect};
+pub use options::{OptionError, RushDial};
 pub(crate) use row::LONGEST_GAP;
-pub use row::Row;
+pub use row::RushRow;
 
 use crate::catalog::{self, Entry, Setup};
 use crate::engine::script::{Change, changed};
@@ -37,8 +37,8 @@ const RESTART: Span = Span::s(12);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RushHour {
     setup: Setup,
-    /// The value of each parameter, in the order of [`Dial::ALL`].
-    dials: [u32; Dial::ALL.len()],
+    /// The value of each parameter, in the order of [`RushDial::ALL`].
+    dials: [u32; RushDial::ALL.len()],
     pub faults: Vec<Fault>,
     /// The changes that the second row applies to the setup. If this is empty, there is no second row.
     pub fix: Vec<Change>,
@@ -55,7 +55,7 @@ impl RushHour {
     pub fn of(setup: &Setup) -> Option<RushHour> {
         RushHour::is_offered(setup.entry).then(|| RushHour {
             setup: Setup { seed: Seed::Number(1), ..setup.clone() },
-            dials: Dial::ALL.map(Dial::default),
+            dials: RushDial::ALL.map(RushDial::default),
             faults: Vec::new(),
             fix: Vec::new(),
         })
@@ -70,19 +70,19 @@ impl RushHour {
         self.setup = changed(&self.setup, changes);
     }
 
-    pub fn dial(&self, dial: Dial) -> u32 {
+    pub fn dial(&self, dial: RushDial) -> u32 {
         self.dials[dial as usize]
     }
 
     /// Sets a parameter, clamped to its range. Removes the faults that would now start after customers stop arriving.
-    pub fn turn(&mut self, dial: Dial, value: u32) {
+    pub fn turn(&mut self, dial: RushDial, value: u32) {
         self.dials[dial as usize] = value.clamp(*dial.range().start(), *dial.range().end());
         let length = self.length();
         self.faults.retain(|fault| fault.at <= length);
     }
 
     fn expected(&self) -> usize {
-        (self.dial(Dial::Rate) * self.dial(Dial::Seconds)) as usize
+        (self.dial(RushDial::Rate) * self.dial(RushDial::Seconds)) as usize
     }
 
     pub fn customers(&self) -> usize {
@@ -101,7 +101,7 @@ impl RushHour {
 
     /// Returns the start of the time slot in which customer `nth` arrives.
     fn slot(&self, nth: usize) -> Span {
-        Span::ms(nth as u64 * 1000 / u64::from(self.dial(Dial::Rate)))
+        Span::ms(nth as u64 * 1000 / u64::from(self.dial(RushDial::Rate)))
     }
 
     /// Returns the arrival time of customer `nth`. Customers count from 0, in the order of arrival.
@@ -112,7 +112,7 @@ impl RushHour {
 
     /// Counts the customers who have arrived by a time.
     pub fn arrived_by(&self, time: Span) -> usize {
-        let surely = (time.as_ms() * u64::from(self.dial(Dial::Rate)) / 1000) as usize;
+        let surely = (time.as_ms() * u64::from(self.dial(RushDial::Rate)) / 1000) as usize;
         let mut next = surely.min(self.customers())..self.customers();
         next.find(|nth| self.arrival(*nth) > time).unwrap_or(self.customers())
     }
@@ -120,7 +120,7 @@ impl RushHour {
     /// Returns the seed of a customer, counted from 1. Number 0 gives the seed for the choices that all customers
     /// share.
     fn seed(&self, number: usize) -> Seed {
-        Seed::Number(u64::from(self.dial(Dial::Seed) - 1) * 100_000 + number as u64)
+        Seed::Number(u64::from(self.dial(RushDial::Seed) - 1) * 100_000 + number as u64)
     }
 
     /// Returns the names of the nodes that can pause or crash: all except gateways.
@@ -137,7 +137,8 @@ impl RushHour {
     pub fn fixes(&self) -> Vec<Change> {
         let Setup { entry, settings, .. } = &self.setup;
         let is_long_crash = |fault: &Fault| {
-            matches!(fault.harm, Harm::Crash(_)) && fault.lasts.is_none_or(|lasts| lasts > RESTART)
+            matches!(fault.harm, FaultEffect::Crash(_))
+                && fault.lasts.is_none_or(|lasts| lasts > RESTART)
         };
         let restart = self.faults.iter().any(is_long_crash).then_some(Change::Restart(RESTART));
         let switches = entry.knobs.switches.iter();
@@ -166,10 +167,10 @@ impl RushHour {
     }
 
     /// Creates the row for the unchanged setup, and a second row for the fix if there is one.
-    pub fn rows(&self) -> Vec<Row> {
+    pub fn rows(&self) -> Vec<RushRow> {
         let schedule = self.schedule();
-        let fixed = (!self.fix.is_empty()).then(|| Row::new(self, &schedule, &self.fix));
-        [Row::new(self, &schedule, &[])].into_iter().chain(fixed).collect()
+        let fixed = (!self.fix.is_empty()).then(|| RushRow::new(self, &schedule, &self.fix));
+        [RushRow::new(self, &schedule, &[])].into_iter().chain(fixed).collect()
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use super::{Fault, Harm, MOST_FAULTS, RushHour};
+use super::{Fault, FaultEffect, MOST_FAULTS, RushHour};
 use crate::catalog::{self, Setup};
 use crate::engine::script::{Change, changed};
 use crate::kernel::Span;
@@ -13,7 +13,7 @@ use crate::protocols::settings::SettingError;
 pub enum OptionError {
     NotOffered(String),
     NoOption(String, Vec<&'static str>),
-    OutOfRange(Dial, String),
+    OutOfRange(RushDial, String),
     Setting(SettingError),
     NoFault(String),
     /// The named node cannot have the fault. The list has the nodes that can.
@@ -31,7 +31,7 @@ const FIX: &str = "fix";
 
 /// A numeric parameter of a rush hour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Dial {
+pub enum RushDial {
     /// The number of customers per second.
     Rate,
     /// The time during which customers arrive, in seconds.
@@ -45,9 +45,15 @@ pub enum Dial {
     Seed,
 }
 
-impl Dial {
-    pub const ALL: [Dial; 6] =
-        [Dial::Rate, Dial::Seconds, Dial::Loss, Dial::Delay, Dial::Pauses, Dial::Seed];
+impl RushDial {
+    pub const ALL: [RushDial; 6] = [
+        RushDial::Rate,
+        RushDial::Seconds,
+        RushDial::Loss,
+        RushDial::Delay,
+        RushDial::Pauses,
+        RushDial::Seed,
+    ];
 
     pub const fn name(self) -> &'static str {
         ["rate", "seconds", "loss", "delay", "pauses", "seed"][self as usize]
@@ -55,30 +61,30 @@ impl Dial {
 
     pub(super) const fn default(self) -> u32 {
         match self {
-            Dial::Rate => 10,
-            Dial::Seconds => 100,
-            Dial::Loss | Dial::Delay | Dial::Pauses => 0,
-            Dial::Seed => 1,
+            RushDial::Rate => 10,
+            RushDial::Seconds => 100,
+            RushDial::Loss | RushDial::Delay | RushDial::Pauses => 0,
+            RushDial::Seed => 1,
         }
     }
 
     pub const fn range(self) -> RangeInclusive<u32> {
         match self {
-            Dial::Rate => 1..=100,
-            Dial::Seconds => 10..=600,
-            Dial::Loss => 0..=30,
-            Dial::Delay => 0..=60,
-            Dial::Pauses => 0..=10,
-            Dial::Seed => 1..=u32::MAX,
+            RushDial::Rate => 1..=100,
+            RushDial::Seconds => 10..=600,
+            RushDial::Loss => 0..=30,
+            RushDial::Delay => 0..=60,
+            RushDial::Pauses => 0..=10,
+            RushDial::Seed => 1..=u32::MAX,
         }
     }
 
     /// Reads a value, with or without its unit.
     fn read(self, text: &str) -> Option<u32> {
         let unit = match self {
-            Dial::Seconds | Dial::Delay => "s",
-            Dial::Loss => "%",
-            Dial::Rate | Dial::Pauses | Dial::Seed => "",
+            RushDial::Seconds | RushDial::Delay => "s",
+            RushDial::Loss => "%",
+            RushDial::Rate | RushDial::Pauses | RushDial::Seed => "",
         };
         let number = text.trim().strip_suffix(unit).unwrap_or(text).trim();
         number.parse().ok().filter(|value| self.range().contains(value))
@@ -120,7 +126,7 @@ impl RushHour {
     /// Lists the options that differ from their defaults.
     fn options(&self) -> Vec<(&'static str, String)> {
         let settings = self.setup.settings.changed().into_iter();
-        let dials = Dial::ALL.into_iter().filter(|dial| self.dial(*dial) != dial.default());
+        let dials = RushDial::ALL.into_iter().filter(|dial| self.dial(*dial) != dial.default());
         settings
             .map(|setting| (SET, format!("{}={}", setting.name, setting.value)))
             .chain(dials.map(|dial| (dial.name(), self.dial(dial).to_string())))
@@ -135,8 +141,11 @@ impl RushHour {
             RushHour::of(setup).ok_or_else(|| OptionError::NotOffered(protocol(setup)))?;
         // Apply the options in this order: a fault is checked against the nodes, which depend on the settings, and
         // against the duration, which depends on the dials.
-        let known: Vec<_> =
-            [SET].into_iter().chain(Dial::ALL.map(Dial::name)).chain([FAULT, FIX]).collect();
+        let known: Vec<_> = [SET]
+            .into_iter()
+            .chain(RushDial::ALL.map(RushDial::name))
+            .chain([FAULT, FIX])
+            .collect();
         if let Some((name, _)) = options.iter().find(|(name, _)| !known.contains(name)) {
             return Err(OptionError::NoOption((*name).into(), known));
         }
@@ -150,7 +159,7 @@ impl RushHour {
 
     fn take(&mut self, name: &str, value: &str) -> Result<(), OptionError> {
         let words: Vec<_> = words(value).collect();
-        if let Some(dial) = Dial::ALL.into_iter().find(|dial| dial.name() == name) {
+        if let Some(dial) = RushDial::ALL.into_iter().find(|dial| dial.name() == name) {
             let refusal = || OptionError::OutOfRange(dial, value.into());
             self.turn(dial, dial.read(value).ok_or_else(refusal)?);
         } else if name == FAULT {
@@ -243,9 +252,9 @@ fn read_fault(words: &[&str]) -> Option<Fault> {
         _ => (None, rest),
     };
     let (harm, rest) = match *rest {
-        ["pause", node, ref rest @ ..] => (Harm::Pause(node.into()), rest),
-        ["crash", node, ref rest @ ..] => (Harm::Crash(node.into()), rest),
-        ["cut", from, to, ref rest @ ..] => (Harm::Cut(from.into(), to.into()), rest),
+        ["pause", node, ref rest @ ..] => (FaultEffect::Pause(node.into()), rest),
+        ["crash", node, ref rest @ ..] => (FaultEffect::Crash(node.into()), rest),
+        ["cut", from, to, ref rest @ ..] => (FaultEffect::Cut(from.into(), to.into()), rest),
         _ => return None,
     };
     let lasts = match rest {

@@ -1,7 +1,7 @@
 //! Plays the customers of one row.
 
 use super::dot::Answers;
-use super::{Dial, Dot, Draw, Fault, Harm, RushHour, draw};
+use super::{Dot, Draw, Fault, FaultEffect, RushDial, RushHour, draw};
 use crate::catalog::Setup;
 use crate::engine::script::{Change, changed};
 use crate::engine::{Instruction, Rule, Timeline, Trigger};
@@ -20,7 +20,7 @@ const LATE_ONE_IN: u64 = 10;
 
 /// All customers under one setup.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Row {
+pub struct RushRow {
     plan: RushHour,
     pub setup: Setup,
     /// The faults that happen, in the order of time.
@@ -44,8 +44,8 @@ pub(super) struct Request {
     command: u16,
 }
 
-impl Row {
-    pub(super) fn new(plan: &RushHour, schedule: &[Fault], fix: &[Change]) -> Row {
+impl RushRow {
+    pub(super) fn new(plan: &RushHour, schedule: &[Fault], fix: &[Change]) -> RushRow {
         let setup = changed(&plan.setup, fix);
         let world = setup.open();
         let names = world.names();
@@ -55,7 +55,7 @@ impl Row {
         });
         let (mut faults, mut missing) = (Vec::<Fault>::new(), Vec::new());
         for mut fault in schedule.iter().cloned() {
-            if matches!(fault.harm, Harm::Crash(_)) {
+            if matches!(fault.harm, FaultEffect::Crash(_)) {
                 fault.lasts = fault.lasts.into_iter().chain(restart).min();
             }
             let nodes = fault.harm.nodes();
@@ -75,7 +75,7 @@ impl Row {
             .collect();
         let laws = world.laws().iter().map(|law| world.as_broken(*law)).collect();
         let plan = RushHour { faults: Vec::new(), fix: Vec::new(), ..plan.clone() };
-        Row { plan, setup, faults, missing, laws, names, requests }
+        RushRow { plan, setup, faults, missing, laws, names, requests }
     }
 
     /// Counts the requests of one customer.
@@ -95,11 +95,11 @@ impl Row {
 
     /// Returns how many leading `dots` of the `earlier` row can be reused in this row. Their runs ended before the
     /// first fault in which the rows differ.
-    pub fn keeps(&self, earlier: &Row, dots: &[Dot]) -> usize {
+    pub fn keeps(&self, earlier: &RushRow, dots: &[Dot]) -> usize {
         if (&self.plan, &self.setup) != (&earlier.plan, &earlier.setup) {
             return 0;
         }
-        let only_in = |one: &Row, other: &Row| {
+        let only_in = |one: &RushRow, other: &RushRow| {
             one.faults.iter().find(|fault| !other.faults.contains(fault)).map(|fault| fault.at)
         };
         let differs = only_in(self, earlier).into_iter().chain(only_in(earlier, self)).min();
@@ -156,7 +156,8 @@ impl Row {
 
     /// Loses or delays some of the messages that the last step has sent.
     fn disturb_messages(&self, run: &mut Timeline) {
-        let [loss, delay] = [Dial::Loss, Dial::Delay].map(|dial| u64::from(self.plan.dial(dial)));
+        let [loss, delay] =
+            [RushDial::Loss, RushDial::Delay].map(|dial| u64::from(self.plan.dial(dial)));
         if loss + delay == 0 || run.now() > UNRELIABLE_FOR {
             return;
         }
