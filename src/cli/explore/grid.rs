@@ -17,7 +17,7 @@ use crate::cli::transcript::TranscriptReport;
 use crate::cli::{Outcome, counted, interrupt, write_json};
 use crate::engine::explore::{self, SearchPlan, Way, at_the_start};
 use crate::engine::grid::{
-    Cell, Gap, Limit, Limits, Search, Verdict, answered_and_not, cells, engine_left_out,
+    Cell, CellSearch, Gap, Limit, Limits, Verdict, answered_and_not, cells, engine_left_out,
     why_one_engine,
 };
 use crate::engine::script::{Expectation, Lined};
@@ -83,7 +83,7 @@ struct AnomalyReport {
 impl AnomalyReport {
     /// Reports on the run without faults, or else on the cell's own `script`.
     fn of(cell: &Cell, script: &str) -> Option<AnomalyReport> {
-        let script = match cell.searches.iter().find_map(Search::anomalous_run) {
+        let script = match cell.searches.iter().find_map(CellSearch::anomalous_run) {
             Some(run) => breaking(&run, Some(Law::A_SERIAL_ORDER_GIVES_THE_RESULT)),
             None if cell.verdict().is_broken() => Script::parse(script).ok()?,
             None => return None,
@@ -231,7 +231,7 @@ impl Explore {
     }
 
     /// Corrects a safe verdict by a search with faults. Returns the script that this finds, and its number of faults.
-    fn add_faults(&self, search: &mut Search) -> Result<Option<(String, u8)>, String> {
+    fn add_faults(&self, search: &mut CellSearch) -> Result<Option<(String, u8)>, String> {
         let from = at_the_start(&search.setup, self.bounds().way);
         let mut question = self.question(&from)?;
         // That search takes a value to be as large as its encoding. Wide rows take about 15 % more.
@@ -284,14 +284,14 @@ impl Explore {
             text += &format!(" ({})", counted(faults.into(), "fault"));
         }
         let settings = &cell.worst().setup.settings;
-        let count = |search: &Search| {
+        let count = |search: &CellSearch| {
             (search.setup.settings.choice_of(&ROW_COUNT), name_of(cell, &search.verdict))
         };
         let both = if cell.searches.len() > 1 { &cell.searches[..] } else { &[] };
         let told = match cell.verdict() {
             _ if cell.beside().is_some() => cell
                 .beside()
-                .and_then(Search::anomalous_run)
+                .and_then(CellSearch::anomalous_run)
                 .and_then(|run| transcript::tell(Lang::En, &run)),
             Verdict::Safe | Verdict::Unfinished | Verdict::CannotTell(_) => None,
             _ => Script::parse(&script)
@@ -356,7 +356,7 @@ fn name_of(cell: &Cell, verdict: &Verdict) -> &'static str {
 }
 
 /// Writes the shortest run without faults that shows a verdict.
-fn script_of(search: &Search) -> Script {
+fn script_of(search: &CellSearch) -> Script {
     breaking(&search.run(), search.verdict.broken_law())
 }
 

@@ -1,6 +1,6 @@
 //! The grid of engines and isolation levels, in words.
 
-use crate::engine::grid::{Cell, Gap, Limit, Search, Verdict, answered_and_not};
+use crate::engine::grid::{Cell, CellSearch, Gap, Limit, Verdict, answered_and_not};
 use crate::ledger::Law;
 use crate::protocols::settings::Switch;
 use crate::protocols::wallet::coverage::Warning;
@@ -291,7 +291,7 @@ fn counts(lang: Lang, cell: &Cell) -> Option<String> {
     verdicts.iter().all(|one| one.is_safe()).then(|| SAME_COUNTS.say(lang).to_owned())
 }
 
-fn title(lang: Lang, search: &Search, switch: &Switch) -> &'static str {
+fn title(lang: Lang, search: &CellSearch, switch: &Switch) -> &'static str {
     let name = search.setup.settings.choice_of(switch);
     let value = switch.values.iter().find(|value| value.name == name);
     value.map_or(name, |value| value.title.say(lang))

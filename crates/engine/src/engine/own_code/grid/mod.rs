@@ -16,7 +16,7 @@ use crate::protocols::wallet::{self, ISOLATION, ROW_COUNT, Refusal, ids};
 
 pub use limits::{Limit, Limits};
 pub use refusals::{is_foreign, refusals};
-pub use search::Search;
+pub use search::CellSearch;
 
 /// The answer for one cell, from the best to the worst.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -174,7 +174,7 @@ pub fn all_at_once(setup: Setup) -> Timeline {
 /// A cell of the grid: one database engine at one isolation level.
 pub struct Cell {
     /// One search, or one for each way in which MySQL counts rows.
-    pub searches: Vec<Search>,
+    pub searches: Vec<CellSearch>,
     pub(crate) coverage: Coverage,
     /// Whether a transaction chooses its own isolation level.
     pub(crate) sets_level: bool,
@@ -196,7 +196,7 @@ impl Cell {
         Cell {
             searches: setups
                 .into_iter()
-                .map(|setup| Search::new(setup, limits, unobserved.clone()))
+                .map(|setup| CellSearch::new(setup, limits, unobserved.clone()))
                 .collect(),
             sets_level: recipe.as_ref().is_some_and(|recipe| recipe.sets_level()),
             assumption: recipe.as_ref().and_then(|recipe| recipe.assumption.clone()),
@@ -206,7 +206,7 @@ impl Cell {
     }
 
     /// Returns the first search with the worst verdict, which is that of the cell.
-    pub fn worst(&self) -> &Search {
+    pub fn worst(&self) -> &CellSearch {
         let worst = self.searches.iter().rev().max_by_key(|search| search.verdict.rank());
         worst.expect("a cell has a search")
     }
@@ -216,7 +216,7 @@ impl Cell {
     }
 
     /// Returns the search that found a non-serializable result, unless the cell's verdict is already “broken”.
-    pub fn beside(&self) -> Option<&Search> {
+    pub fn beside(&self) -> Option<&CellSearch> {
         let found = self.searches.iter().find(|search| search.has_anomaly());
         if self.verdict().is_broken() { None } else { found }
     }
@@ -225,7 +225,7 @@ impl Cell {
     /// the one that shows the verdict.
     pub fn run(&self) -> Timeline {
         let beside = if self.verdict().is_safe() { self.beside() } else { None };
-        beside.and_then(Search::anomalous_run).unwrap_or_else(|| self.worst().run())
+        beside.and_then(CellSearch::anomalous_run).unwrap_or_else(|| self.worst().run())
     }
 
     /// Tells whether MySQL's two ways to count rows are known to give different verdicts.
@@ -237,12 +237,12 @@ impl Cell {
 
     #[cfg(not(target_arch = "wasm32"))]
     pub fn states(&self) -> usize {
-        self.searches.iter().map(Search::states).sum()
+        self.searches.iter().map(CellSearch::states).sum()
     }
 
     /// Tells whether every order was followed to its end.
     pub fn is_exhaustive(&self) -> bool {
-        self.searches.iter().all(Search::is_exhaustive)
+        self.searches.iter().all(CellSearch::is_exhaustive)
     }
 
     pub fn warnings(&self) -> Vec<Warning> {
@@ -284,7 +284,7 @@ impl Cell {
     fn restart(&mut self, unobserved: &[ids::UnobservedIds]) {
         self.coverage.clear();
         for search in &mut self.searches {
-            *search = Search::new(search.setup.clone(), search.limits, unobserved.to_vec());
+            *search = CellSearch::new(search.setup.clone(), search.limits, unobserved.to_vec());
         }
     }
 
@@ -295,6 +295,6 @@ impl Cell {
 
     /// Ends the searches with what is known so far.
     pub fn stop(&mut self) {
-        self.searches.iter_mut().for_each(Search::stop);
+        self.searches.iter_mut().for_each(CellSearch::stop);
     }
 }

@@ -24,7 +24,7 @@ const STATE_BYTES: u64 = 96;
 /// The memory limit for cached worlds. Worlds beyond it are rebuilt by replay.
 const MOST_KEPT_BYTES: u64 = 128 << 20;
 
-pub struct Search {
+pub struct CellSearch {
     pub setup: Setup,
     pub verdict: Verdict,
     /// The laws that decide the verdict.
@@ -49,8 +49,8 @@ pub struct Search {
     pub reached: Option<Limit>,
 }
 
-impl Search {
-    pub(super) fn new(setup: Setup, limits: Limits, unobserved: Vec<UnobservedIds>) -> Search {
+impl CellSearch {
+    pub(super) fn new(setup: Setup, limits: Limits, unobserved: Vec<UnobservedIds>) -> CellSearch {
         let mut start = with_serial_check(setup.clone()).open().world().clone();
         let calls = start.protocol().commands.len() as u8;
         for nth in 0..calls.into() {
@@ -60,7 +60,7 @@ impl Search {
         if !unobserved.is_empty() {
             start = ids::numbered_by_call(&start, &unobserved);
         }
-        Search {
+        CellSearch {
             laws: setup.open().laws(),
             anomaly: None,
             setup,
