@@ -140,8 +140,8 @@ fn a_hundred_dots_open_as_scripts_and_each_run_has_the_outcome_of_its_dot() {
 /// Lists every protocol that has a rush hour, and whether it guarantees something.
 fn offered() -> impl Iterator<Item = (RushHour, bool)> {
     PLAYGROUNDS.iter().flat_map(|playground| {
-        playground.guarantees.iter().filter_map(|line| {
-            let entry = faultline::catalog::find(playground.arena.id, line.protocol)?;
+        playground.arena.protocols.iter().copied().flatten().filter_map(|entry| {
+            let line = entry.descriptor().guarantee.as_ref()?;
             Some((RushHour::of(&Setup::of(entry))?, !line.is_none))
         })
     })

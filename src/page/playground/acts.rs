@@ -91,7 +91,7 @@ impl State {
         let mut guide = Guide { is_challenged: true, ..self.guide() };
         let task = super::tasks(&self.run().look(), &guide).into_iter().next();
         if let Some(task @ Task::Closing(.., attack)) = &task {
-            guide.task = Some(task.id().into());
+            guide.task = Some(task.id());
             (self.playing, self.playback.is_paused) = (false, false);
             self.begin_with(attack.opening.clone(), guide);
         }
@@ -141,7 +141,7 @@ impl State {
                 self.revise((opening, Vec::new()));
             }
         }
-        self.runs[self.at].guide.task = Some(task.id().into());
+        self.runs[self.at].guide.task = Some(task.id());
         match moment {
             Some(step) => self.change(|run| run::go_to(run, step)),
             None => self.notice = Some(Notice::NoChance),

@@ -1,12 +1,11 @@
 //! The choice of protocols, and the runs that one can go on with.
 
-use super::playground;
 use crate::catalog::{self, Entry};
 use crate::page::find::Found;
 use crate::page::place::Place;
 use crate::page::run::Run;
 use crate::page::state::State;
-use crate::protocols::playground::Guarantee;
+use crate::protocols::descriptor::Guarantee;
 use crate::words::Text;
 
 /// The protocols that people come for, under the names that they know.
@@ -25,7 +24,7 @@ pub(super) const WELL_KNOWN: [(&str, Text); 11] = [
 ];
 
 pub(super) fn guarantee(entry: &Entry) -> Option<&'static Guarantee> {
-    playground(entry)?.guarantees.iter().find(|line| line.protocol == entry.id)
+    entry.descriptor().guarantee.as_ref()
 }
 
 /// Lists the protocols that a query names. If it names none, as a symptom does, lists those of its lessons.
@@ -70,17 +69,11 @@ mod tests {
     use crate::page::message::Message;
     use crate::page::playground::find;
     use crate::page::state::{Act, PlayAct};
-    use crate::protocols::PLAYGROUNDS;
     use crate::protocols::settings::Value;
     use crate::words::Lang;
 
     #[test]
     fn every_protocol_has_one_line_on_its_guarantee() {
-        for playground in PLAYGROUNDS {
-            let lines: Vec<_> = playground.guarantees.iter().map(|line| line.protocol).collect();
-            let protocols: Vec<_> = playground.arena.names.iter().map(|name| name.id).collect();
-            assert_eq!(lines, protocols);
-        }
         for entry in catalog::all() {
             let text = guarantee(entry).expect(entry.id).text;
             assert!(text.say(Lang::En).len() <= 90, "{} needs more than a line", entry.id);

@@ -44,7 +44,7 @@ impl Guide {
     }
 
     pub(crate) fn follows(&self, task: &Task) -> bool {
-        self.task.as_deref() == Some(task.id())
+        self.task.as_deref().is_some_and(|id| task.has_id(id))
     }
 
     fn closing(&self) -> Option<Closing> {

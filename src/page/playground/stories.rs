@@ -1,63 +1,45 @@
-//! Each protocol's own story: the run that it opens on, and its suggestions, the classic failure first.
+//! Reads a protocol's story: the run that it opens on, and its suggestions, the classic failure first.
 //!
-//! `stories.txt` has a paragraph for each protocol, in the lines of scripts. Those before its first `task` are the opening
-//! run. Those below a `task` add to it, but replace settings of the same name, and all requests if they have any. What a
-//! task promises stands in its `expect` lines, which a test holds it to.
+//! Each paragraph of a `.story` file is a whole script. A test checks that a suggestion meets its `expect` lines.
 
 use crate::catalog::Entry;
 use crate::engine::Script;
 
-const STORIES: &str = include_str!("stories.txt");
-
-/// Splits a protocol's paragraph into its opening and its tasks.
-fn parts(entry: &Entry) -> impl Iterator<Item = &'static str> + use<> {
-    let head = format!("run {}\n", super::id(entry));
-    STORIES
-        .split("\n\n")
-        .find(|story| story.starts_with(&head))
-        .into_iter()
-        .flat_map(|story| story.split("\ntask "))
+/// Lists the texts of the story's scripts, starting with the opening run.
+fn scripts(entry: &Entry) -> impl Iterator<Item = &'static str> + use<> {
+    entry.story().into_iter().flat_map(|story| story.split("\n\n"))
 }
 
 pub(super) fn opening(entry: &Entry) -> Option<Script> {
-    Script::parse(parts(entry).next()?).ok()
+    Script::parse(scripts(entry).next()?).ok()
 }
 
 pub(super) fn suggestions(entry: &Entry) -> impl Iterator<Item = Script> + use<> {
-    let mut parts = parts(entry);
-    let opening = parts.next().unwrap_or_default();
-    parts.filter_map(|task| {
-        let own = task.lines().map(str::trim);
-        let is_kept = |line: &&str| {
-            subject(line).is_none() || own.clone().all(|other| subject(other) != subject(line))
-        };
-        let (settings, rest): (Vec<_>, Vec<_>) =
-            opening.lines().filter(is_kept).chain(own.clone().skip(2)).partition(|line| {
-                ["run ", "set ", "seed "].iter().any(|word| line.starts_with(word))
-            });
-        Script::parse(&format!(
-            "task {}",
-            [own.take(2).collect(), settings, rest].concat().join("\n")
-        ))
-        .ok()
-    })
+    scripts(entry).skip(1).filter_map(|text| Script::parse(text).ok())
 }
 
-/// Lists the names of the settings that the classic failure has.
+/// Lists the names of the settings that the classic failure sets differently from the opening run.
 pub(super) fn mistakes(entry: &Entry) -> Vec<&'static str> {
-    parts(entry)
-        .nth(1)
-        .into_iter()
-        .flat_map(str::lines)
-        .filter_map(|line| subject(line.trim()))
-        .collect()
+    let mut scripts = scripts(entry);
+    let opening = scripts.next().unwrap_or_default();
+    let classic = scripts.next().unwrap_or_default();
+    let added = classic.lines().filter(|line| opening.lines().all(|other| other != *line));
+    added.filter_map(|line| line.strip_prefix("set ")?.split(' ').next()).collect()
 }
 
-/// Returns what a line decides, if another can replace it: a setting, or the requests.
-fn subject(line: &str) -> Option<&str> {
-    match line.split(' ').collect::<Vec<_>>()[..] {
-        ["set", name, ..] => Some(name),
-        ["at", _, "submit" | "show" | "join", ..] => Some(""),
-        _ => None,
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::catalog;
+
+    #[test]
+    fn every_script_of_a_story_parses_and_runs_its_own_protocol() {
+        for entry in catalog::all() {
+            for text in scripts(entry) {
+                let script = Script::parse(text).unwrap_or_else(|why| panic!("{text}\n{why}"));
+                let named = script.setup.entry;
+                assert_eq!((named.arena, named.id), (entry.arena, entry.id));
+            }
+        }
     }
 }

@@ -23,8 +23,8 @@ pub(crate) enum Task {
     Closing(Said, Law, Attack),
     /// The faults of the lesson that free play was opened from.
     Lesson(Attack),
-    /// A suggestion of the protocol's story, with its id.
-    Story(&'static str, Said, Attack),
+    /// A suggestion of the protocol's story, with its index among the suggestions.
+    Story(usize, Said, Attack),
     Try(&'static Try),
 }
 
@@ -51,13 +51,12 @@ pub(crate) fn tasks(run: &Timeline, guide: &Guide) -> Vec<Task> {
     let taught = guide.lesson().map(|lesson| Attack::of(&lesson.script, &flipped));
     let entry = guide.lesson().map_or(run.setup().entry, |lesson| lesson.script.setup.entry);
     // A story would replace somebody's own program.
-    let told = stories::suggestions(entry)
-        .zip(["classic", "delay"])
-        .filter(|_| run.setup().settings.program().is_none());
-    let own = told.filter_map(|(script, id)| {
-        let attack = Attack::of(&script, &flipped);
+    let has_program = run.setup().settings.program().is_some();
+    let suggestions = if has_program { Vec::new() } else { stories::suggestions(entry).collect() };
+    let own = suggestions.iter().enumerate().filter_map(|(nth, script)| {
+        let attack = Attack::of(script, &flipped);
         let is_taught = taught.as_ref().is_some_and(|taught| taught.is_like(&attack));
-        (!is_taught).then_some(Task::Story(id, script.task.text.first()?.clone(), attack))
+        (!is_taught).then_some(Task::Story(nth, script.task.text.first()?.clone(), attack))
     });
     let own: Vec<_> = own.collect();
     let deed = taught.as_ref().and_then(Attack::deed);
@@ -71,14 +70,22 @@ pub(crate) fn tasks(run: &Timeline, guide: &Guide) -> Vec<Task> {
 }
 
 impl Task {
-    /// Returns a name that stays the same while the list of tasks changes.
-    pub(crate) fn id(&self) -> &'static str {
+    /// Returns a name that stays the same while the list of tasks changes. Saved sessions store it.
+    pub(crate) fn id(&self) -> String {
         match self {
-            Task::Closing(..) => "closing",
-            Task::Lesson(_) => "lesson",
-            Task::Story(id, ..) => id,
-            Task::Try(to_try) => to_try.text.en,
+            Task::Closing(..) => "closing".into(),
+            Task::Lesson(_) => "lesson".into(),
+            Task::Story(0, ..) => "classic".into(),
+            // Released sessions use this name for the second suggestion, whatever its fault.
+            Task::Story(1, ..) => "delay".into(),
+            Task::Story(nth, ..) => format!("story-{nth}"),
+            Task::Try(to_try) => to_try.id.into(),
         }
+    }
+
+    /// Tells whether a stored id names this task. Older sessions name a thing to try by its English text.
+    pub(super) fn has_id(&self, id: &str) -> bool {
+        self.id() == id || matches!(self, Task::Try(to_try) if to_try.text.en == id)
     }
 
     pub(crate) fn attack(&self) -> Option<&Attack> {

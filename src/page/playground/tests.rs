@@ -153,6 +153,17 @@ fn every_suggestion_does_what_it_promises_in_both_languages() {
 }
 
 #[test]
+fn a_session_names_one_thing_to_try_by_its_id_or_its_english_text() {
+    for playground in crate::protocols::PLAYGROUNDS {
+        for name in playground.tries.iter().flat_map(|to_try| [to_try.id, to_try.text.en]) {
+            let guide = Guide { task: Some(name.into()), ..Guide::default() };
+            let all = playground.tries.iter().map(Task::Try);
+            assert_eq!(all.filter(|task| guide.follows(task)).count(), 1, "{name}");
+        }
+    }
+}
+
+#[test]
 fn each_thing_to_try_ticks_itself_off() {
     for entry in sweep(catalog::all()) {
         for (nth, task) in tasks(&opening(entry), &Guide::default()).iter().enumerate() {

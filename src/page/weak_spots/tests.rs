@@ -4,7 +4,7 @@ use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg32;
 
 use super::*;
-use crate::catalog::{self, ARENAS, Setup};
+use crate::catalog::{self, Setup};
 use crate::engine::link::End;
 use crate::engine::weak_spots::{MOST_MAPPED, SpotOutcome};
 use crate::engine::{Script, Timeline};
@@ -14,7 +14,6 @@ use crate::lab::weak_spots::words;
 use crate::page::message::Message;
 use crate::page::state::{Act, LabAct, OpenRun};
 use crate::page::{playground, scripts};
-use crate::protocols::playground::Playground;
 use crate::protocols::weakness::Weakness;
 
 /// The page and its worker.
@@ -154,10 +153,15 @@ fn every_protocol_has_a_classic_fault_whose_remedies_exist() {
             "{}",
             entry.id
         );
-    }
-    for arena in ARENAS {
-        for weakness in Playground::of(arena).unwrap().weaknesses {
-            let mut setup = Setup::of(catalog::find(arena.id, weakness.protocols[0]).unwrap());
+        let arena = entry.arena;
+        for weakness in Weakness::of(entry) {
+            // If this protocol is itself a remedy, the others apply to the protocol that it replaces.
+            let itself = weakness
+                .remedies
+                .iter()
+                .find(|remedy| remedy.setting.is_none() && remedy.with == entry.id);
+            let uncured = itself.map_or(entry.id, |remedy| remedy.without);
+            let mut setup = Setup::of(catalog::find(arena.id, uncured).unwrap());
             for (name, value) in weakness.remedies.iter().flat_map(|remedy| {
                 [remedy.without, remedy.with].map(|value| (remedy.setting, value))
             }) {

@@ -1,18 +1,23 @@
 //! The private part of a built-in protocol's definition. Other crates build [`Entry`]s, so `Entry` cannot gain fields.
 //!
-//! A protocol's module has its `DESCRIPTORS` beside its `ENTRIES`, and its arena lists them.
+//! A protocol's module has its `DESCRIPTORS` beside its `ENTRIES`, in the same order. `protocols!` collects them.
 
 use super::assumption::Assumption;
 use super::dialect::Dialect;
 use super::fault::Fault;
 use super::program::Language;
 use super::settings::{Setting, Settings};
-use super::{Arena, DESCRIPTORS, Entry};
+use super::weakness::Weakness;
+use super::{Arena, DESCRIPTORS, Entry, STORIES};
 use crate::ledger::Law;
+use crate::text::Text;
 
-/// A protocol's language, dialect and assumptions, and the workloads that expose its mistakes.
+/// A protocol's guarantee, weaknesses, language, dialect and assumptions, and the workloads that expose its mistakes.
 pub struct Descriptor {
     id: &'static str,
+    /// `None` only for another crate's protocol.
+    pub guarantee: Option<Guarantee>,
+    pub(super) weaknesses: &'static [Weakness],
     /// The language of the user's program, if the protocol runs one.
     pub(crate) language: Option<Language>,
     /// The workloads for mistakes that the usual search, with one fault and the default settings, does not expose.
@@ -28,6 +33,23 @@ pub struct Descriptor {
     pub needs_majority: bool,
 }
 
+/// One line on what a protocol guarantees with its default settings, and under which condition.
+pub struct Guarantee {
+    /// Whether the protocol guarantees nothing. The text then follows "No guarantee:", and says what goes wrong.
+    pub is_none: bool,
+    pub text: Text,
+}
+
+impl Guarantee {
+    pub(super) const fn of(en: &'static str, zh: &'static str) -> Self {
+        Guarantee { is_none: false, text: Text::new(en, zh) }
+    }
+
+    pub(super) const fn none(en: &'static str, zh: &'static str) -> Self {
+        Guarantee { is_none: true, ..Guarantee::of(en, zh) }
+    }
+}
+
 /// The topology of a protocol's servers, if their kind of machine does not imply it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Formation {
@@ -41,18 +63,27 @@ pub enum Formation {
 }
 
 impl Descriptor {
-    pub(super) const fn of(id: &'static str) -> Descriptor {
-        Descriptor {
-            id,
-            language: None,
-            workloads: &[],
-            only_costly: &[],
-            dialect: None,
-            assumptions: &[],
-            formation: Formation::Plain,
-            is_peer_lock: false,
-            needs_majority: false,
-        }
+    const EMPTY: Descriptor = Descriptor {
+        id: "",
+        guarantee: None,
+        weaknesses: &[],
+        language: None,
+        workloads: &[],
+        only_costly: &[],
+        dialect: None,
+        assumptions: &[],
+        formation: Formation::Plain,
+        is_peer_lock: false,
+        needs_majority: false,
+    };
+
+    pub(super) const fn of(id: &'static str, guarantee: Guarantee) -> Descriptor {
+        Descriptor { id, guarantee: Some(guarantee), ..Descriptor::EMPTY }
+    }
+
+    /// Sets the weaknesses. The first is the protocol's classic failure.
+    pub(super) const fn weaknesses(self, weaknesses: &'static [Weakness]) -> Descriptor {
+        Descriptor { weaknesses, ..self }
     }
 
     pub(super) const fn running(self, language: Language) -> Descriptor {
@@ -99,14 +130,27 @@ impl Descriptor {
 }
 
 impl Entry {
-    /// Returns the protocol's descriptor, or an empty one.
+    /// Returns the protocol's descriptor, or an empty one for another crate's protocol.
     #[doc(hidden)]
     pub fn descriptor(&self) -> &'static Descriptor {
-        const EMPTY: &Descriptor = &Descriptor::of("");
-        Descriptor::all()
-            .find(|(arena, descriptor)| *arena == self.arena && descriptor.id == self.id)
-            .map_or(EMPTY, |(_, descriptor)| descriptor)
+        DESCRIPTORS
+            .iter()
+            .filter(|(arena, _)| *arena == self.arena)
+            .flat_map(|(_, modules)| modules.iter().copied().flatten())
+            .find(|descriptor| descriptor.id == self.id)
+            .unwrap_or(&Descriptor::EMPTY)
     }
+
+    /// Returns the text of a built-in protocol's `.story` file. `docs/writing-a-protocol.md` has the format.
+    #[doc(hidden)]
+    pub fn story(&self) -> Option<&'static str> {
+        let first_line = format!("run {}/{}\n", self.arena.id, self.id);
+        stories().find(|story| story.starts_with(&first_line))
+    }
+}
+
+fn stories() -> impl Iterator<Item = &'static str> {
+    STORIES.iter().copied().flatten().copied().flatten().copied()
 }
 
 /// Pairs of a mistake and another setting that makes the mistake harmless.
@@ -169,6 +213,19 @@ mod tests {
     use super::*;
     use crate::protocols::settings::{Knobs, SHORTEST_SLEEP, Settings, Value};
     use crate::protocols::{ARENAS, cache};
+
+    #[test]
+    fn every_protocol_has_one_descriptor_and_one_story() {
+        let entries = || ARENAS.iter().flat_map(|arena| arena.protocols).copied().flatten();
+        let described: Vec<_> =
+            Descriptor::all().map(|(arena, descriptor)| (arena, descriptor.id)).collect();
+        assert_eq!(described, Vec::from_iter(entries().map(|entry| (entry.arena, entry.id))));
+        for entry in entries() {
+            assert!(!entry.descriptor().weaknesses.is_empty(), "{} needs a weakness", entry.id);
+            assert!(entry.story().is_some(), "{} needs a story", entry.id);
+        }
+        assert_eq!(stories().count(), entries().count());
+    }
 
     #[test]
     fn a_descriptor_names_one_protocol_and_its_mistakes() {

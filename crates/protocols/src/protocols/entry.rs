@@ -91,8 +91,8 @@ impl std::fmt::Debug for Arena {
 /// Declares the list of an arena's protocols.
 ///
 /// Each line names a module and its protocols, each with its name in scripts, its English title and its Chinese title.
-/// The module must define `ENTRIES` and `NOTES`. Declare the module outside this macro, because `cargo fmt` does not
-/// look into macros.
+/// The module must define `ENTRIES`, `DESCRIPTORS`, `STORIES` and `NOTES`. Declare the module outside this macro,
+/// because `cargo fmt` does not look into macros.
 macro_rules! protocols {
     ($($module:ident = $(($id:literal, $en:literal, $zh:literal)),+;)+) => {
         const NAMES: &[$crate::protocols::Name] = &[$($($crate::protocols::Name {
@@ -100,6 +100,9 @@ macro_rules! protocols {
             title: $crate::text::Text::new($en, $zh),
         },)+)+];
         static PROTOCOLS: &[&[$crate::protocols::Entry]] = &[$($module::ENTRIES,)+];
+        pub(super) static DESCRIPTORS: &[&[$crate::protocols::descriptor::Descriptor]] =
+            &[$($module::DESCRIPTORS,)+];
+        pub(super) const STORIES: &[&[&str]] = &[$($module::STORIES,)+];
         const NOTES: &[&$crate::protocols::Notes] = &[&words::NOTES, $(&$module::NOTES,)+];
     };
 }

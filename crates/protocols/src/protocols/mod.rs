@@ -45,7 +45,7 @@ use crate::ledger::Cents;
 use crate::text::Text;
 use wording::Phrase;
 
-/// All arenas. A new arena needs a folder, a line here, and a line each in `DESCRIPTORS` and `PLAYGROUNDS`.
+/// All arenas. A new arena needs a folder, a line here, and a line each in `DESCRIPTORS`, `STORIES` and `PLAYGROUNDS`.
 pub static ARENAS: &[&Arena] = &[
     &lock::ARENA,
     &commit::ARENA,
@@ -56,7 +56,7 @@ pub static ARENAS: &[&Arena] = &[
     &checkout::ARENA,
 ];
 
-/// The descriptors of the protocols that need one, by arena and module.
+/// The protocols' descriptors, by arena and module.
 static DESCRIPTORS: &[(&Arena, &[&[descriptor::Descriptor]])] = &[
     (&lock::ARENA, lock::DESCRIPTORS),
     (&commit::ARENA, commit::DESCRIPTORS),
@@ -65,6 +65,18 @@ static DESCRIPTORS: &[(&Arena, &[&[descriptor::Descriptor]])] = &[
     (&cache::ARENA, cache::DESCRIPTORS),
     (&wallet::ARENA, wallet::DESCRIPTORS),
     (&checkout::ARENA, checkout::DESCRIPTORS),
+];
+
+/// The protocols' stories, by arena and module. Only the page reads them. As a field of the descriptors, they would
+/// also be linked into the web worker.
+static STORIES: &[&[&[&str]]] = &[
+    lock::STORIES,
+    commit::STORIES,
+    queue::STORIES,
+    agree::STORIES,
+    cache::STORIES,
+    wallet::STORIES,
+    checkout::STORIES,
 ];
 
 /// The playground of each arena.

@@ -7,15 +7,12 @@ use super::Arena;
 use super::card::Machine;
 use super::settings::{Quantity, Settings};
 use super::simulation::{Health, Simulation};
-use super::weakness::Weakness;
 use crate::kernel::NodeId;
 use crate::ledger::{Claimed, Settlement};
 use crate::text::Text;
 
 pub struct Playground {
     pub arena: &'static Arena,
-    /// The guarantee of each protocol in the arena.
-    pub guarantees: &'static [Guarantee],
     /// The kinds of request that the user can make, starting with the customer's main request.
     pub requests: &'static [Request],
     /// The noun for the arena's requests, in the headline that counts them.
@@ -24,7 +21,6 @@ pub struct Playground {
     pub has_rush_hour: bool,
     /// Suggested experiments. The page offers the first three that are possible in the protocol's run.
     pub tries: &'static [Try],
-    pub weaknesses: &'static [Weakness],
 }
 
 /// The usual value of [`Playground::counted_as`].
@@ -34,24 +30,6 @@ impl Playground {
     /// Finds the playground of a built-in arena.
     pub fn of(arena: &Arena) -> Option<&'static Playground> {
         super::PLAYGROUNDS.iter().copied().find(|playground| playground.arena == arena)
-    }
-}
-
-/// One line on what a protocol guarantees with its default settings, and under which condition.
-pub struct Guarantee {
-    pub protocol: &'static str,
-    /// Whether the protocol guarantees nothing. The text then follows "No guarantee:", and says what goes wrong.
-    pub is_none: bool,
-    pub text: Text,
-}
-
-impl Guarantee {
-    pub(super) const fn of(protocol: &'static str, en: &'static str, zh: &'static str) -> Self {
-        Guarantee { protocol, is_none: false, text: Text::new(en, zh) }
-    }
-
-    pub(super) const fn none(protocol: &'static str, en: &'static str, zh: &'static str) -> Self {
-        Guarantee { is_none: true, ..Guarantee::of(protocol, en, zh) }
     }
 }
 
@@ -92,6 +70,8 @@ impl Further {
 }
 
 pub struct Try {
+    /// A name that is unique in the arena. Saved sessions store it.
+    pub id: &'static str,
     pub text: Text,
     pub deed: Deed,
     /// Lists the nodes to which the action can be applied now.

@@ -4,7 +4,7 @@ use std::fmt;
 
 use super::Entry;
 use super::card::Machine;
-use super::playground::Playground;
+use super::settings::{Quantity, Switch};
 use crate::kernel::Span;
 use crate::text::Text;
 
@@ -91,9 +91,8 @@ impl fmt::Display for SpotFault {
     }
 }
 
-/// A well-known weakness of some protocols: a fault on a kind of machine, and the fixes that people try.
+/// A well-known weakness of a protocol: a fault on a kind of machine, and the fixes that people try.
 pub struct Weakness {
-    pub protocols: &'static [&'static str],
     pub fault: SpotFault,
     pub role: Machine,
     pub remedies: &'static [Remedy],
@@ -102,18 +101,16 @@ pub struct Weakness {
 impl Weakness {
     /// Lists a protocol's weaknesses, starting with its classic failure.
     pub fn of(entry: &'static Entry) -> impl Iterator<Item = &'static Weakness> {
-        let all =
-            Playground::of(entry.arena).into_iter().flat_map(|playground| playground.weaknesses);
-        all.filter(|weakness| weakness.protocols.contains(&entry.id))
+        entry.descriptor().weaknesses.iter()
     }
 }
 
 pub(super) const fn weakness(
-    protocols: &'static [&'static str],
-    (fault, role): (SpotFault, Machine),
+    fault: SpotFault,
+    role: Machine,
     remedies: &'static [Remedy],
 ) -> Weakness {
-    Weakness { protocols, fault, role, remedies }
+    Weakness { fault, role, remedies }
 }
 
 /// An attempted fix, which may not work: a change of one setting's value, or a change to another protocol.
@@ -130,8 +127,16 @@ pub struct Remedy {
 }
 
 impl Remedy {
-    pub const fn set(setting: &'static str, without: &'static str, with: &'static str) -> Remedy {
-        Remedy { setting: Some(setting), ..Remedy::run(without, with) }
+    pub const fn set(switch: &Switch, without: &'static str, with: &'static str) -> Remedy {
+        Remedy { setting: Some(switch.name), ..Remedy::run(without, with) }
+    }
+
+    pub(super) const fn adjust(
+        quantity: &Quantity,
+        without: &'static str,
+        with: &'static str,
+    ) -> Remedy {
+        Remedy { setting: Some(quantity.name), ..Remedy::run(without, with) }
     }
 
     pub(super) const fn run(without: &'static str, with: &'static str) -> Remedy {

@@ -12,6 +12,7 @@ use crate::kernel::time::SpanError;
 use crate::kernel::{Fingerprint, NodeId, Refusal, Span};
 use crate::ledger::{Cents, Law, Verdict};
 use crate::protocols::ARENAS;
+use crate::protocols::lock::workload::{WATCHDOG, WORK};
 use crate::protocols::settings::SettingError;
 use crate::protocols::wording::Phrase;
 use crate::words::Lang;
@@ -26,8 +27,8 @@ fn setups() -> Vec<Setup> {
             for value in switch.values {
                 let mut setup = Setup::of(entry);
                 setup.settings.set(switch.name, value.name).unwrap();
-                if switch.name == "watchdog" {
-                    setup.settings.set("work", "60s").unwrap();
+                if switch.name == WATCHDOG.name {
+                    setup.settings.set(WORK.name, "60s").unwrap();
                 }
                 setups.push(setup);
             }

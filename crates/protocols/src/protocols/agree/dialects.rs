@@ -1,30 +1,22 @@
 //! The other protocols' names for Raft's term: view, ballot and epoch.
 
 use crate::ledger::Law;
-use crate::protocols::descriptor::{Descriptor, Formation};
 use crate::protocols::dialect::Dialect;
 use crate::protocols::event::{Verb, verbs};
 use crate::text::Text;
 
-pub(super) const DESCRIPTORS: &[Descriptor] = &[
-    Descriptor::of("primary-backup").speaking(&VIEWS).standing(Formation::Chain),
-    Descriptor::of("chain-replication").speaking(&CHAIN).standing(Formation::Chain),
-    Descriptor::of("multi-paxos").by_majority().speaking(&BALLOTS),
-    Descriptor::of("zab").by_majority().speaking(&EPOCHS),
-];
-
-static VIEWS: Dialect = Dialect {
+pub(super) static VIEWS: Dialect = Dialect {
     term: Text::new("view", "视图"),
     as_broken: |law, _| {
         two_leaders(law, Text::new("split brain: two primaries", "脑裂：两个主节点"))
     },
     ..Dialect::PLAIN
 };
-static CHAIN: Dialect = Dialect {
+pub(super) static CHAIN: Dialect = Dialect {
     as_broken: |law, _| two_leaders(law, Text::new("split brain: two heads", "脑裂：两个链头")),
     ..VIEWS
 };
-static BALLOTS: Dialect = Dialect {
+pub(super) static BALLOTS: Dialect = Dialect {
     term: Text::new("ballot", "提案编号"),
     verbs: &ballots::VERBS,
     as_broken: |law, _| {
@@ -32,7 +24,7 @@ static BALLOTS: Dialect = Dialect {
     },
     ..Dialect::PLAIN
 };
-static EPOCHS: Dialect = Dialect {
+pub(super) static EPOCHS: Dialect = Dialect {
     term: Text::new("epoch", "纪元"),
     verbs: &epochs::VERBS,
     as_broken: |law, _| {

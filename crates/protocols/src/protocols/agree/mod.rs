@@ -23,10 +23,10 @@ pub mod phone;
 pub(super) mod playground;
 pub mod propose_accept;
 pub mod raft;
+mod remedies;
 mod shared_gateway;
 mod trials;
 pub mod wal;
-mod weaknesses;
 pub mod wire;
 mod words;
 pub mod zab;
@@ -34,7 +34,6 @@ pub mod zab;
 use crate::kernel::{Delivery, Link, NodeId, Span};
 use crate::ledger::{Booked, Cents, Payment, PaymentId, Settlement};
 use crate::protocols::actor::{Actor, Member, Message, System};
-use crate::protocols::descriptor::Descriptor;
 use crate::protocols::entry::protocols;
 use crate::protocols::gateway::{Gateway, Submit};
 use crate::protocols::settings::Settings;
@@ -61,9 +60,6 @@ protocols! {
         ("chain-replication", "Chain replication", "链式复制");
     wal = ("write-ahead-log", "Checkpoint and write-ahead log", "检查点与预写日志");
 }
-
-pub(super) static DESCRIPTORS: &[&[Descriptor]] =
-    &[paxos::DESCRIPTORS, raft::DESCRIPTORS, dialects::DESCRIPTORS];
 
 pub static ARENA: Arena = Arena {
     id: "agree",

@@ -7,12 +7,14 @@
 
 use super::one_entry::Ledger;
 use super::wire::Request;
-use super::{ARENA, NEAR, QUANTITIES, Workload, event, items, open};
-use crate::kernel::{Dated, NodeId, Rule};
+use super::{ARENA, NEAR, QUANTITIES, Workload, event, items, open, remedies};
+use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Slip, Stamp};
+use crate::protocols::card::{Card, Machine, Slip, Stamp};
+use crate::protocols::descriptor::{Descriptor, Guarantee};
 use crate::protocols::settings::Knobs;
+use crate::protocols::weakness::{SpotFault, weakness};
 use crate::protocols::wording::{MessageWords, Phrase, Worded, says};
 use crate::protocols::{Entry, Glance, Never, Notes};
 use crate::rule;
@@ -30,6 +32,17 @@ pub static ENTRIES: &[Entry] = &[Entry {
     sources: &["propose_accept.rs", "one_entry.rs"],
     open: |settings| open(settings, NEAR, || Replica(Workload::of(settings))),
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "propose-accept",
+    Guarantee::none("replicas can disagree without any fault.", "即使没有故障，副本也可能不一致。"),
+)
+.weaknesses(&[
+    weakness(SpotFault::SecondRequest, Machine::Shop, remedies::CONSENSUS),
+    weakness(SpotFault::Pause(Span::s(1)), Machine::Replica, remedies::CONSENSUS),
+])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("propose-accept.story")];
 
 pub const NOTES: Notes = Notes::NONE;
 

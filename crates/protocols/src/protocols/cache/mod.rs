@@ -22,7 +22,6 @@ pub mod nodes;
 pub(super) mod playground;
 pub mod through;
 mod trials;
-mod weaknesses;
 pub mod wire;
 mod words;
 
@@ -35,7 +34,6 @@ use crate::kernel::{Delivery, Link, NodeId, Span};
 use crate::ledger::{Booked, Cents, Law, Payment, PaymentId, Settlement};
 use crate::protocols::actor::{Member, Message, System};
 use crate::protocols::assumption::Assumption;
-use crate::protocols::descriptor::Descriptor;
 use crate::protocols::dialect::Dialect;
 use crate::protocols::entry::protocols;
 use crate::protocols::gateway::{Gateway, Submit};
@@ -75,9 +73,6 @@ static COUNTING_READS: Dialect = Dialect {
     cost: Some((&event::READS, Text::new("Database reads: {}", "数据库读取 {} 次"))),
     ..Dialect::PLAIN
 };
-
-pub(super) static DESCRIPTORS: &[&[Descriptor]] =
-    &[aside::DESCRIPTORS, lease::DESCRIPTORS, nodes::DESCRIPTORS];
 
 pub static ARENA: Arena = Arena {
     id: "cache",

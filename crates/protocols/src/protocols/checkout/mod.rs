@@ -21,14 +21,12 @@ mod redis;
 mod server;
 mod shops;
 mod trials;
-mod weaknesses;
 mod wire;
 mod words;
 
 use crate::kernel::{Delivery, Link, NodeId, Span};
 use crate::ledger::{Booked, Cents, Payment, PaymentId};
 use crate::protocols::actor::{Member, Message, System};
-use crate::protocols::descriptor::Descriptor;
 use crate::protocols::entry::protocols;
 use crate::protocols::gateway::Submit;
 use crate::protocols::settings::Settings;
@@ -48,8 +46,6 @@ protocols! {
     shops = ("webhooks", "Notifications alone", "只靠支付回调"),
         ("ask-and-reconcile", "Notifications, queries and reconciliation", "回调、查单与对账");
 }
-
-pub(super) static DESCRIPTORS: &[&[Descriptor]] = &[shops::DESCRIPTORS];
 
 pub static ARENA: Arena = Arena {
     id: "checkout",

@@ -4,14 +4,12 @@ use super::SHOPS;
 use super::order::Trade;
 use super::wire::Http;
 use crate::kernel::NodeId;
-use crate::protocols::playground::{Deed, Further, Guarantee, Playground, REQUESTS, Request, Try};
+use crate::protocols::playground::{Deed, Further, Playground, REQUESTS, Request, Try};
 use crate::protocols::simulation::Simulation;
 use crate::text::Text;
 
 pub(crate) static PLAYGROUND: Playground = Playground {
     arena: &super::ARENA,
-    guarantees: GUARANTEES,
-    weaknesses: super::weaknesses::WEAKNESSES,
     requests: &[Request {
         label: Text::new("Order for 100.00", "下单 100.00"),
         command: "submit",
@@ -21,6 +19,7 @@ pub(crate) static PLAYGROUND: Playground = Playground {
     has_rush_hour: true,
     tries: &[
         Try {
+            id: "lose-acknowledgement",
             text: Text::new(
                 "Lose the shop’s 200 for “paid”.",
                 "丢弃商户对“已支付”回调的 200 应答。",
@@ -34,6 +33,7 @@ pub(crate) static PLAYGROUND: Playground = Playground {
             },
         },
         Try {
+            id: "lose-notification",
             text: Text::new("Lose the notification “processing”.", "丢弃“支付中”回调。"),
             deed: Deed::LoseFrom,
             targets: |world| {
@@ -44,6 +44,7 @@ pub(crate) static PLAYGROUND: Playground = Playground {
             },
         },
         Try {
+            id: "crash-shop",
             text: Text::new(
                 "Crash the server that handles “paid”.",
                 "让正在处理“已支付”回调的服务器崩溃。",
@@ -66,16 +67,3 @@ fn senders(world: &Simulation, is_of_kind: fn(&Http) -> bool) -> Vec<NodeId> {
         .map(|(at, _)| at.from)
         .collect()
 }
-
-const GUARANTEES: &[Guarantee] = &[
-    Guarantee::of(
-        "webhooks",
-        "A paid order ships once, but only if a notification gets through.",
-        "已支付的订单只发一次货；但回调一直不到就会掉单。",
-    ),
-    Guarantee::of(
-        "ask-and-reconcile",
-        "A paid order ships once even without a notification, if the shop can ask the provider.",
-        "只要能向支付平台查单，收不到回调也会发货，且只发一次。",
-    ),
-];

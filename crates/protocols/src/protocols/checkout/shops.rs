@@ -8,10 +8,13 @@ use super::words::{
     OLDER, ONE_EVENT_A_PAYMENT, PAID_ORDER, PAYMENT, PAYS_AFTER, RECOVERY, TWO_PAGES,
 };
 use super::{ARENA, open};
+use crate::kernel::Span;
 use crate::ledger::Law;
-use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
 use crate::protocols::fault::Fault;
 use crate::protocols::settings::{Knobs, Settings};
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::{Entry, Notes};
 use crate::text::Text;
 
@@ -66,7 +69,15 @@ pub(super) static ENTRIES: &[Entry] = &[
 ];
 
 pub(super) static DESCRIPTORS: &[Descriptor] = &[
-    Descriptor::of("webhooks").assuming(&[ONE_EVENT_A_PAYMENT]).workloads(&[
+Descriptor::of("webhooks", Guarantee::of("A paid order ships once, but only if a notification gets through.", "已支付的订单只发一次货；但回调一直不到就会掉单。"))
+.weaknesses(&[weakness(SpotFault::LostMessage, Machine::Worker, &[
+            Remedy::set(&DUPLICATES, "unchecked", "unique-id"),
+            Remedy::set(&DUPLICATES, "unchecked", "id-in-redis"),
+            Remedy::set(&PAID_ORDER, "shipped-again", "left-alone"),
+        ]), weakness(SpotFault::Crash(Span::s(1)), Machine::Worker, &[Remedy::set(&ANSWER, "first", "after-commit"), Remedy::set(&ANSWER, "first", "inbox")]), weakness(SpotFault::SecondRequest, Machine::Phone, &[
+            Remedy::set(&ATTEMPTS, "new-payment", "one-payment"),
+            Remedy::set(&ATTEMPTS, "new-payment", "close-old"),
+        ])]).assuming(&[ONE_EVENT_A_PAYMENT]).workloads(&[
         shows("cancel shop-only", Law::A_PAID_ORDER_IS_SHIPPED_OR_REFUNDED)
             .with(&["pays-after 30m"]),
         shows("attempts new-payment", Law::A_PURCHASE_IS_PAID_ONCE).after(TWO_CLICKS),
@@ -74,8 +85,12 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
             .with(&["attempts new-payment", "two-pages pays-the-later"])
             .after(TWO_CLICKS),
     ]),
-    // Its cures cover for each other, so a mistake shows only once the others are off.
-    Descriptor::of("ask-and-reconcile").workloads(&[
+// Its cures cover for each other, so a mistake shows only once the others are off.
+    Descriptor::of("ask-and-reconcile", Guarantee::of("A paid order ships once even without a notification, if the shop can ask the provider.", "只要能向支付平台查单，收不到回调也会发货，且只发一次。"))
+.weaknesses(&[weakness(SpotFault::LostMessage, Machine::Worker, &[
+            Remedy::set(&OLDER, "overwrites", "forward-only"),
+            Remedy::set(&OLDER, "overwrites", "ask-provider"),
+        ])]).workloads(&[
         shows("duplicates unchecked", Law::AN_ORDER_IS_SHIPPED_ONCE)
             .with(&["complete check-first", "customer closes-tab", "recovery none"])
             .under(&[Fault::Pause]),
@@ -97,8 +112,10 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
             .with(&["recovery none", "pays-after 30m"]),
         shows("recovery none", Law::A_PAID_ORDER_IS_SHIPPED_OR_REFUNDED)
             .under(&[Fault::Cut, Fault::Cut]),
-    ]),
-];
+    ])];
+
+pub(super) const STORIES: &[&str] =
+    &[include_str!("webhooks.story"), include_str!("ask-and-reconcile.story")];
 
 const TWO_CLICKS: &str = "at 0s submit order 42\nat 200ms submit order 42\nplay until 1s";
 

@@ -8,11 +8,13 @@
 use super::local::{Key, LocalBank, Request};
 use super::wire::Request as Customer;
 use super::{AMOUNT, ARENA, LAWS, Nodes, WORKLOAD, Workload, items};
-use crate::kernel::{NodeId, Rule};
+use crate::kernel::{NodeId, Rule, Span};
 use crate::ledger::{Booked, Booking, Cents, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::card::{Card, Machine};
+use crate::protocols::descriptor::{Descriptor, Guarantee};
 use crate::protocols::settings::Knobs;
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::{Entry, Never, Notes};
 use crate::rule;
 use crate::text::Text;
@@ -34,6 +36,25 @@ pub static ENTRIES: &[Entry] = &[Entry {
         Nodes::new(workload, service, bank).open(settings, &LAWS)
     },
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "debit-credit",
+    Guarantee::none(
+        "a crash can leave half a transfer, and a retry repeats it.",
+        "崩溃可能让转账只做一半，重试又会重复转账。",
+    ),
+)
+.weaknesses(&[weakness(
+    SpotFault::Crash(Span::s(1)),
+    Machine::Worker,
+    &[
+        Remedy::run("debit-credit", "two-phase"),
+        Remedy::run("debit-credit", "saga"),
+        Remedy::run("debit-credit", "outbox"),
+    ],
+)])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("debit-credit.story")];
 
 pub const NOTES: Notes = Notes::NONE;
 

@@ -27,6 +27,7 @@ pub mod outbox;
 pub mod paxos_commit;
 pub mod percolator;
 pub(super) mod playground;
+mod remedies;
 pub mod saga;
 pub mod seata_at;
 pub mod tcc;
@@ -34,7 +35,6 @@ pub mod three_phase;
 mod trials;
 pub mod two_phase;
 pub mod verify_update;
-mod weaknesses;
 pub mod wire;
 mod words;
 mod xa;
@@ -42,7 +42,6 @@ mod xa;
 use crate::kernel::{Delivery, Link, NodeId, Span};
 use crate::ledger::{Account, Booked, Cents, Law, Payment, PaymentId, Settlement};
 use crate::protocols::actor::{Actor, Member, Message, System};
-use crate::protocols::descriptor::Descriptor;
 use crate::protocols::entry::protocols;
 use crate::protocols::gateway::{Gateway, Submit};
 use crate::protocols::settings::Settings;
@@ -69,17 +68,6 @@ protocols! {
     percolator = ("percolator", "Percolator", "Percolator 事务");
     xa = ("xa", "2PC in databases (XA)", "数据库的两阶段提交（XA）");
 }
-
-pub(super) static DESCRIPTORS: &[&[Descriptor]] = &[
-    two_phase::DESCRIPTORS,
-    three_phase::DESCRIPTORS,
-    paxos_commit::DESCRIPTORS,
-    saga::DESCRIPTORS,
-    card::DESCRIPTORS,
-    outbox::DESCRIPTORS,
-    percolator::DESCRIPTORS,
-    xa::DESCRIPTORS,
-];
 
 pub static ARENA: Arena = Arena {
     id: "commit",

@@ -13,7 +13,9 @@ use crate::kernel::{NodeId, Rule};
 use crate::ledger::{Booked, Booking, Cents, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::card::{Card, Machine};
+use crate::protocols::descriptor::{Descriptor, Guarantee};
 use crate::protocols::settings::Knobs;
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::{Entry, Never, Notes};
 use crate::rule;
 use crate::text::Text;
@@ -35,6 +37,18 @@ pub static ENTRIES: &[Entry] = &[Entry {
         Nodes::new(workload, service, bank).open(settings, &LAWS)
     },
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "verify-update",
+    Guarantee::none("two transfers can spend the same money.", "两笔转账可能花掉同一笔钱。"),
+)
+.weaknesses(&[weakness(
+    SpotFault::SecondRequest,
+    Machine::Shop,
+    &[Remedy::run("verify-update", "two-phase"), Remedy::run("verify-update", "tcc")],
+)])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("verify-update.story")];
 
 pub const NOTES: Notes = Notes::NONE;
 

@@ -30,12 +30,12 @@ pub mod redis_failover;
 pub mod redis_server;
 pub mod redisson;
 pub mod redlock;
+mod remedies;
 mod scheduled;
 mod short;
 pub mod sql;
 mod timers;
 mod trials;
-mod weaknesses;
 pub mod wire;
 mod words;
 pub mod worker;
@@ -48,7 +48,6 @@ use std::sync::Arc;
 use crate::kernel::{Delivery, Link, NodeId, Span};
 use crate::ledger::{Cents, Payment, PaymentId, Settlement};
 use crate::protocols::actor::{AnyActor, Member, Message, System};
-use crate::protocols::descriptor::Descriptor;
 use crate::protocols::entry::protocols;
 use crate::protocols::gateway::{Gateway, Submit};
 use crate::protocols::settings::Settings;
@@ -86,20 +85,6 @@ protocols! {
     etcd = ("etcd", "etcd lease", "etcd 租约锁");
     scheduled = ("scheduled", "Scheduled job (ShedLock)", "定时任务（ShedLock）");
 }
-
-pub(super) static DESCRIPTORS: &[&[Descriptor]] = &[
-    none::DESCRIPTORS,
-    redis::DESCRIPTORS,
-    python::DESCRIPTORS,
-    redisson::DESCRIPTORS,
-    redis_failover::DESCRIPTORS,
-    redlock::DESCRIPTORS,
-    file::DESCRIPTORS,
-    sql::DESCRIPTORS,
-    peers::DESCRIPTORS,
-    etcd::DESCRIPTORS,
-    scheduled::DESCRIPTORS,
-];
 
 /// The arena in which several workers race to charge one order.
 pub static ARENA: Arena = Arena {

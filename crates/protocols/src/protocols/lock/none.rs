@@ -6,10 +6,12 @@
 use super::{Cx, Job, Lock, ORDER, Progress, WORKLOAD, open};
 use crate::kernel::Rule;
 use crate::ledger::Law;
-use crate::protocols::descriptor::Descriptor;
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee};
 use crate::protocols::dialect::Dialect;
 use crate::protocols::event::{Verb, verbs};
 use crate::protocols::settings::Knobs;
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::{Arena, Entry, Never, Notes};
 use crate::text::Text;
 
@@ -49,7 +51,21 @@ pub(super) const LAWS: [Law; 6] = {
     laws
 };
 
-pub(super) const DESCRIPTORS: &[Descriptor] = &[Descriptor::of("none").speaking(&DIALECT)];
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "none",
+    Guarantee::none(
+        "a repeated request can charge the order twice.",
+        "请求一重试，订单就可能重复扣款。",
+    ),
+)
+.weaknesses(&[weakness(
+    SpotFault::SecondRequest,
+    Machine::Shop,
+    &[Remedy::run("none", "redis"), Remedy::run("none", "pessimistic")],
+)])
+.speaking(&DIALECT)];
+
+pub(super) const STORIES: &[&str] = &[include_str!("none.story")];
 
 pub(super) static DIALECT: Dialect =
     Dialect { verbs: &VERBS, unguarded: Some(ORDER), ..Dialect::PLAIN };

@@ -76,7 +76,8 @@ pub(super) const WORKERS: Quantity = Quantity {
     range: Range::Count { default: 2, least: 2, most: 6 },
 };
 
-pub(super) const WORK: Quantity = Quantity {
+#[doc(hidden)]
+pub const WORK: Quantity = Quantity {
     name: "work",
     title: Text::new("Work", "处理时长"),
     gloss: Text::new(

@@ -23,7 +23,6 @@ pub mod polling;
 pub mod redis;
 mod short;
 mod trials;
-mod weaknesses;
 pub mod wire;
 mod words;
 pub mod worker;
@@ -33,7 +32,6 @@ use std::sync::Arc;
 use crate::kernel::{Delivery, Link, NodeId, Span};
 use crate::ledger::{Booked, Cents, Payment, PaymentId, Settlement};
 use crate::protocols::actor::{Member, Message, System};
-use crate::protocols::descriptor::Descriptor;
 use crate::protocols::entry::protocols;
 use crate::protocols::settings::Settings;
 use crate::protocols::simulation::Simulation;
@@ -57,14 +55,6 @@ protocols! {
     bullmq = ("bullmq", "Locked jobs, as in BullMQ", "BullMQ 式任务锁");
     kafka = ("kafka", "Kafka consumer group", "Kafka 消费组");
 }
-
-pub(super) static DESCRIPTORS: &[&[Descriptor]] = &[
-    redis::DESCRIPTORS,
-    claims::DESCRIPTORS,
-    broker::DESCRIPTORS,
-    bullmq::DESCRIPTORS,
-    kafka::DESCRIPTORS,
-];
 
 pub static ARENA: Arena = Arena {
     id: "queue",

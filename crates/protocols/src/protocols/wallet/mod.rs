@@ -39,7 +39,6 @@ pub mod transcript;
 mod trials;
 mod unread;
 mod view;
-mod weaknesses;
 mod wire;
 mod words;
 
@@ -48,7 +47,6 @@ use std::sync::Arc;
 use crate::kernel::{Delivery, Link, NodeId, Span};
 use crate::ledger::{Booked, Cents, Law, Payment, PaymentId, Settlement};
 use crate::protocols::actor::{Member, Message, System, World};
-use crate::protocols::descriptor::Descriptor;
 use crate::protocols::entry::protocols;
 use crate::protocols::gateway::Submit;
 use crate::protocols::settings::Settings;
@@ -93,8 +91,6 @@ protocols! {
         ("unlock-after-commit", "Commit, then unlock", "先提交，后解锁"),
         ("sql", "Your own SQL", "你自己的 SQL");
 }
-
-pub(super) static DESCRIPTORS: &[&[Descriptor]] = &[recipes::DESCRIPTORS, refunds::DESCRIPTORS];
 
 pub static ARENA: Arena = Arena {
     id: "wallet",

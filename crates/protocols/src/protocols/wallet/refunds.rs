@@ -1,7 +1,6 @@
 //! The words of the recipe whose calls are refunds.
 
 use crate::protocols::Arena;
-use crate::protocols::descriptor::Descriptor;
 use crate::protocols::dialect::Dialect;
 use crate::protocols::event::{Verb, verbs};
 use crate::text::Text;
@@ -9,9 +8,7 @@ use crate::text::Text;
 pub(super) static ARENA: Arena =
     Arena { payment: Text::new("Refund {id}", "退款 #{id}"), ..super::ARENA };
 
-pub(super) const DESCRIPTORS: &[Descriptor] = &[Descriptor::of("two-refunds").speaking(&DIALECT)];
-
-static DIALECT: Dialect =
+pub(super) static DIALECT: Dialect =
     Dialect { verbs: &VERBS, request: Some(Text::new("refund", "退款")), ..Dialect::PLAIN };
 
 verbs! {

@@ -203,7 +203,7 @@ fn fixes_of_protocol(
         let Some(Value::Choice(value)) = setup.settings.get(switch.name) else { return None };
         let is_known = known.iter().any(|remedy| remedy.setting == Some(switch.name));
         (value.is_mistake && !is_known)
-            .then(|| (setup, Remedy::set(switch.name, value.name, switch.values[0].name)))
+            .then(|| (setup, Remedy::set(switch, value.name, switch.values[0].name)))
     });
     let said =
         |text: Text| Said { own: text.en.into(), translated: vec![(Lang::Zh, text.zh.into())] };

@@ -32,10 +32,13 @@ pub mod wire;
 mod words;
 
 use super::{ARENA, FIRST_REPLICA, NEAR, QUANTITIES, Workload, open_with};
-use crate::kernel::NodeId;
+use crate::kernel::{NodeId, Span};
 use crate::protocols::actor::Member;
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Formation, Guarantee};
 use crate::protocols::settings::{Knobs, Quantity, Range, Settings};
 use crate::protocols::simulation::Simulation;
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::{Entry, Role};
 
 use master::Master;
@@ -91,6 +94,47 @@ pub static ENTRIES: &[Entry] = &[
         },
     },
 ];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[
+    Descriptor::of(
+        "primary-backup",
+        Guarantee::of(
+            "A failover loses no confirmed deposit. Reads are current if clocks keep pace.",
+            "主备切换不丢已确认的存款；时钟速率正常时，读到的是最新值。",
+        ),
+    )
+    .weaknesses(&[
+        weakness(
+            SpotFault::Pause(Span::s(1)),
+            Machine::Replica,
+            &[Remedy::set(&words::FAILOVER, "by-time-out", "by-witness")],
+        ),
+        weakness(
+            SpotFault::CrashForGood,
+            Machine::Replica,
+            &[Remedy::set(&words::REPLICATE, "after-answer", "before-answer")],
+        ),
+    ])
+    .speaking(&super::dialects::VIEWS)
+    .standing(Formation::Chain),
+    Descriptor::of(
+        "chain-replication",
+        Guarantee::of(
+            "The whole chain has each confirmed deposit. Reads are current if clocks keep pace.",
+            "已确认的存款在链上每个副本都有；时钟速率正常时，读到的是最新值。",
+        ),
+    )
+    .weaknesses(&[weakness(
+        SpotFault::Pause(Span::s(1)),
+        Machine::Replica,
+        &[Remedy::set(&words::READS, "any-node", "tail")],
+    )])
+    .speaking(&super::dialects::CHAIN)
+    .standing(Formation::Chain),
+];
+
+pub(super) const STORIES: &[&str] =
+    &[include_str!("primary-backup.story"), include_str!("chain-replication.story")];
 
 pub use words::NOTES;
 

@@ -31,9 +31,13 @@ pub mod state;
 pub mod wire;
 mod words;
 
-use super::{ARENA, NEAR, QUANTITIES, Workload, open};
+use super::{ARENA, NEAR, QUANTITIES, Workload, open, remedies};
+use crate::kernel::Span;
 use crate::protocols::Entry;
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee};
 use crate::protocols::settings::Knobs;
+use crate::protocols::weakness::{SpotFault, weakness};
 
 use replica::Replica;
 
@@ -49,5 +53,21 @@ pub static ENTRIES: &[Entry] = &[Entry {
         open(settings, NEAR, || replica)
     },
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "multi-paxos",
+    Guarantee::of(
+        "Replicas agree on every slot of the log. Progress needs a majority.",
+        "各副本对日志的每个槽位达成一致；多数副本可用才能推进。",
+    ),
+)
+.weaknesses(&[
+    weakness(SpotFault::SecondRequest, Machine::Shop, remedies::CONSENSUS),
+    weakness(SpotFault::Pause(Span::s(1)), Machine::Replica, remedies::CONSENSUS),
+])
+.by_majority()
+.speaking(&super::dialects::BALLOTS)];
+
+pub(super) const STORIES: &[&str] = &[include_str!("multi-paxos.story")];
 
 pub use words::NOTES;

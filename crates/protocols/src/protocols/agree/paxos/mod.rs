@@ -22,12 +22,15 @@ pub mod replica;
 pub mod wire;
 mod words;
 
-use super::{ARENA, FAR, QUANTITIES, Workload, open};
+use super::{ARENA, FAR, QUANTITIES, Workload, open, remedies};
+use crate::kernel::Span;
 use crate::ledger::Law;
 use crate::protocols::Entry;
-use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
 use crate::protocols::fault::Fault;
 use crate::protocols::settings::Knobs;
+use crate::protocols::weakness::{SpotFault, weakness};
 
 use replica::Replica;
 
@@ -47,10 +50,23 @@ pub static ENTRIES: &[Entry] = &[Entry {
     },
 }];
 
-pub(super) static DESCRIPTORS: &[Descriptor] =
-    &[Descriptor::of("paxos").by_majority().workloads(&[
-        shows("promise in-memory", Law::REPLICAS_NEVER_DISAGREE).under(&[Fault::Crash, Fault::Cut]),
-        shows("back-off off", Law::EVERY_DEPOSIT_IS_SETTLED).with(&["ask-again 100ms"]),
-    ])];
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "paxos",
+    Guarantee::of(
+        "At most one value is ever chosen. Choosing it needs a majority.",
+        "最多只会选定一个值；选定需要多数副本可用。",
+    ),
+)
+.weaknesses(&[
+    weakness(SpotFault::SecondRequest, Machine::Shop, remedies::CONSENSUS),
+    weakness(SpotFault::Pause(Span::s(1)), Machine::Replica, remedies::CONSENSUS),
+])
+.by_majority()
+.workloads(&[
+    shows("promise in-memory", Law::REPLICAS_NEVER_DISAGREE).under(&[Fault::Crash, Fault::Cut]),
+    shows("back-off off", Law::EVERY_DEPOSIT_IS_SETTLED).with(&["ask-again 100ms"]),
+])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("paxos.story")];
 
 pub use words::NOTES;

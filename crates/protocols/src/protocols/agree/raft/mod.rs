@@ -48,11 +48,14 @@ pub mod wire;
 mod words;
 
 use super::{ARENA, NEAR, Workload, open_with};
+use crate::kernel::Span;
 use crate::ledger::Law;
 use crate::protocols::Entry;
-use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
 use crate::protocols::fault::Fault;
 use crate::protocols::settings::{Knobs, Settings};
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 
 use membership::Membership;
 use server::Server;
@@ -82,27 +85,55 @@ pub static ENTRIES: &[Entry] = &[Entry {
     },
 }];
 
-pub(super) static DESCRIPTORS: &[Descriptor] =
-    &[Descriptor::of("raft").by_majority().only_costly(&["pre-vote off"]).workloads(&[
-        shows("vote in-memory", Law::ONE_LEADER_A_TERM)
-            .with(&["deposits 1"])
-            .under(&[Fault::Crash, Fault::Pause]),
-        shows("up-to-date-check off", Law::AN_ACKNOWLEDGED_DEPOSIT_SURVIVES)
-            .with(&["deposits 1"])
-            .under(&[Fault::Pause, Fault::Pause]),
-        shows("reads lease", Law::A_BALANCE_READ_IS_CURRENT)
-            .with(&["deposits 1"])
-            .under(&[Fault::Pause, Fault::Skew])
-            .of(&["replica-a"]),
-        shows("snapshots without-sessions", Law::A_DEPOSIT_IS_CREDITED_ONCE)
-            .with(&["deposits 1"])
-            .under(&[Fault::Crash, Fault::Drop])
-            .of(&["replica-a"]),
-        // Figure 8 of the paper.
-        shows("commit older-terms-by-count", Law::AN_ACKNOWLEDGED_DEPOSIT_SURVIVES)
-            .with(&["deposits 1"])
-            .after(
-                "at 0s submit deposit 1
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "raft",
+    Guarantee::of(
+        "No confirmed deposit is lost, and reads are current. Progress needs a majority.",
+        "已确认的存款不会丢，读到的总是最新值；多数副本可用才能推进。",
+    ),
+)
+.weaknesses(&[
+    weakness(
+        SpotFault::Pause(Span::s(1)),
+        Machine::Replica,
+        &[
+            Remedy::set(&words::READS, "leader-alone", "read-index"),
+            Remedy::set(&words::READS, "leader-alone", "lease"),
+        ],
+    ),
+    weakness(
+        SpotFault::CrashForGood,
+        Machine::Replica,
+        &[Remedy::set(&words::SESSIONS, "off", "on")],
+    ),
+    weakness(
+        SpotFault::LostMessage,
+        Machine::Replica,
+        &[Remedy::set(&words::SESSIONS, "off", "on")],
+    ),
+])
+.by_majority()
+.only_costly(&["pre-vote off"])
+.workloads(&[
+    shows("vote in-memory", Law::ONE_LEADER_A_TERM)
+        .with(&["deposits 1"])
+        .under(&[Fault::Crash, Fault::Pause]),
+    shows("up-to-date-check off", Law::AN_ACKNOWLEDGED_DEPOSIT_SURVIVES)
+        .with(&["deposits 1"])
+        .under(&[Fault::Pause, Fault::Pause]),
+    shows("reads lease", Law::A_BALANCE_READ_IS_CURRENT)
+        .with(&["deposits 1"])
+        .under(&[Fault::Pause, Fault::Skew])
+        .of(&["replica-a"]),
+    shows("snapshots without-sessions", Law::A_DEPOSIT_IS_CREDITED_ONCE)
+        .with(&["deposits 1"])
+        .under(&[Fault::Crash, Fault::Drop])
+        .of(&["replica-a"]),
+    // Figure 8 of the paper.
+    shows("commit older-terms-by-count", Law::AN_ACKNOWLEDGED_DEPOSIT_SURVIVES)
+        .with(&["deposits 1"])
+        .after(
+            "at 0s submit deposit 1
                 when replica-a appends drop replica-a -> replica-b
                 when replica-a appends drop replica-a -> replica-c
                 when replica-a appends crash replica-a 1s
@@ -110,30 +141,32 @@ pub(super) static DESCRIPTORS: &[Descriptor] =
                 when replica-b leads crash replica-b 1500ms
                 at 1620ms cut replica-a -> replica-c
                 play until 1621ms",
-            )
-            .under(&[Fault::Crash])
-            .of(&["replica-a"]),
-        shows("membership before-own-commit", Law::AN_ACKNOWLEDGED_DEPOSIT_SURVIVES)
-            .with(&["replicas 4"])
-            .after(
-                "when replica-a leads cut replica-b -> replica-a
+        )
+        .under(&[Fault::Crash])
+        .of(&["replica-a"]),
+    shows("membership before-own-commit", Law::AN_ACKNOWLEDGED_DEPOSIT_SURVIVES)
+        .with(&["replicas 4"])
+        .after(
+            "when replica-a leads cut replica-b -> replica-a
                 when replica-a leaves-out cut replica-a -> replica-c 900ms
                 when replica-a leaves-out cut replica-a -> replica-d 900ms
                 at 600ms submit deposit 2
                 play until 783ms",
-            )
-            .under(&[Fault::Cut])
-            .of(&["replica-a"]),
-        shows("join at-once", Law::EVERY_DEPOSIT_IS_SETTLED)
-            .with(&["joins 1", "replicas 4", "deposits 1"])
-            .after(
-                "at 0s crash replica-d
+        )
+        .under(&[Fault::Cut])
+        .of(&["replica-a"]),
+    shows("join at-once", Law::EVERY_DEPOSIT_IS_SETTLED)
+        .with(&["joins 1", "replicas 4", "deposits 1"])
+        .after(
+            "at 0s crash replica-d
                 at 50ms add replica-d
                 play until 360ms",
-            )
-            .under(&[Fault::Crash])
-            .of(&["replica-a", "replica-b", "replica-c"]),
-    ])];
+        )
+        .under(&[Fault::Crash])
+        .of(&["replica-a", "replica-b", "replica-c"]),
+])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("raft.story")];
 
 pub use words::NOTES;
 

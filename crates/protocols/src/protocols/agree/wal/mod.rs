@@ -31,8 +31,12 @@ pub mod server;
 mod words;
 
 use super::{ARENA, NEAR, QUANTITIES, open};
+use crate::kernel::Span;
 use crate::protocols::Entry;
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee};
 use crate::protocols::settings::{Knobs, Quantity};
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 
 use server::Server;
 
@@ -58,5 +62,20 @@ pub static ENTRIES: &[Entry] = &[Entry {
         open(settings, NEAR, || server)
     },
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "write-ahead-log",
+    Guarantee::of(
+        "A confirmed deposit survives a crash, but nothing works until the restart.",
+        "崩溃不会丢失已确认的存款；但重启之前无法服务。",
+    ),
+)
+.weaknesses(&[weakness(
+    SpotFault::Crash(Span::s(1)),
+    Machine::Database,
+    &[Remedy::set(&words::PAGES, "cached", "forced")],
+)])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("write-ahead-log.story")];
 
 pub use words::NOTES;

@@ -40,9 +40,12 @@ pub mod wire;
 mod words;
 
 use super::{ARENA, NEAR, QUANTITIES, Workload, open};
-use crate::kernel::{Delivery, Link};
+use crate::kernel::{Delivery, Link, Span};
 use crate::protocols::Entry;
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee};
 use crate::protocols::settings::Knobs;
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 
 use server::{Reads, Server};
 
@@ -74,5 +77,22 @@ pub static ENTRIES: &[Entry] = &[Entry {
         open(settings, Link { delivery: Delivery::Fifo, ..NEAR }, || server)
     },
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "zab",
+    Guarantee::of(
+        "Replicas apply deposits in one order, across leaders. Progress needs a majority.",
+        "即使更换领导者，各副本的执行顺序也一致；多数副本可用才能推进。",
+    ),
+)
+.weaknesses(&[weakness(
+    SpotFault::Pause(Span::s(1)),
+    Machine::Replica,
+    &[Remedy::set(&words::READS, "local", "sync"), Remedy::set(&words::READS, "local", "quorum")],
+)])
+.by_majority()
+.speaking(&super::dialects::EPOCHS)];
+
+pub(super) const STORIES: &[&str] = &[include_str!("zab.story")];
 
 pub use words::NOTES;

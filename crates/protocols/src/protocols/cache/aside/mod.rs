@@ -20,17 +20,57 @@ mod words;
 use super::memcached::{balance, cached};
 use super::words::{DECIDE_ON, EXPTIME, ON_WRITE};
 use super::{ARENA, Caching, Found, ON_RETRY, ORDER, PAYMENT_IS_RETRIED, WORKLOAD, open};
+use crate::kernel::Span;
 use crate::ledger::Cents;
-use crate::protocols::descriptor::Descriptor;
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee};
 use crate::protocols::settings::{Knobs, Settings};
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::{Entry, Notes};
 use crate::services::memcached::{Content, Key, Reply, Request};
 use words::{CACHE_ASIDE, DECISION, QUANTITIES};
 
 pub(super) static DESCRIPTORS: &[Descriptor] = &[
-    Descriptor::of("cached-decision").assuming(&[PAYMENT_IS_RETRIED]),
-    Descriptor::of("cache-aside").assuming(&[PAYMENT_IS_RETRIED]),
+    Descriptor::of(
+        "cached-decision",
+        Guarantee::of(
+            "No overdraft while the database decides. The cached balance can be old.",
+            "由数据库判断余额就不会透支；缓存里的余额仍可能是旧的。",
+        ),
+    )
+    .weaknesses(&[
+        weakness(
+            SpotFault::SecondRequest,
+            Machine::Shop,
+            &[Remedy::set(&DECIDE_ON, "cache", "database")],
+        ),
+        weakness(
+            SpotFault::Pause(Span::s(1)),
+            Machine::Worker,
+            &[Remedy::set(&DECIDE_ON, "cache", "database")],
+        ),
+    ])
+    .assuming(&[PAYMENT_IS_RETRIED]),
+    Descriptor::of(
+        "cache-aside",
+        Guarantee::of(
+            "The database stays right, but a slow reader can leave an old balance in the cache.",
+            "数据库不会错；但慢的读请求可能把旧余额留在缓存里。",
+        ),
+    )
+    .weaknesses(&[weakness(
+        SpotFault::Pause(Span::s(1)),
+        Machine::Worker,
+        &[
+            Remedy::run("cache-aside", "leases"),
+            Remedy::adjust(&super::words::DELETE_AGAIN, "0s", "2s"),
+        ],
+    )])
+    .assuming(&[PAYMENT_IS_RETRIED]),
 ];
+
+pub(super) const STORIES: &[&str] =
+    &[include_str!("cached-decision.story"), include_str!("cache-aside.story")];
 
 pub static ENTRIES: &[Entry] = &[
     Entry {

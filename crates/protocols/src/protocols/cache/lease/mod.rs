@@ -24,11 +24,14 @@ mod words;
 use super::memcached::{balance, cached};
 use super::words::EXPTIME;
 use super::{ARENA, Caching, Found, ON_RETRY, ORDER, PAYMENT_IS_RETRIED, WORKLOAD, open};
+use crate::kernel::Span;
 use crate::ledger::{Cents, Law};
 use crate::protocols::Entry;
-use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
 use crate::protocols::fault::Fault;
 use crate::protocols::settings::{Knobs, Settings};
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::services::memcached::{Flag, Key, Mark, Reply, Request};
 use words::{LEASES, ON_EXPIRY, STAMPEDE, STAMPEDE_WORKLOAD};
 
@@ -52,17 +55,43 @@ pub static ENTRIES: &[Entry] = &[
 ];
 
 pub(super) static DESCRIPTORS: &[Descriptor] = &[
-    Descriptor::of("leases").assuming(&[PAYMENT_IS_RETRIED]).workloads(&[shows(
-        "order cache-first",
-        Law::THE_CACHE_CATCHES_UP,
+    Descriptor::of(
+        "leases",
+        Guarantee::of(
+            "A slow reader cannot put an old balance back, unless memcached restarts.",
+            "慢的读请求无法回填旧余额，除非 memcached 重启。",
+        ),
     )
-    .with(&["payments 1"])
-    .under(&[Fault::Pause])]),
-    Descriptor::of("stampede")
-        .speaking(&super::COUNTING_READS)
-        .assuming(&[PAYMENT_IS_RETRIED])
-        .only_costly(&["on-expiry everybody-reads"]),
+    .weaknesses(&[weakness(
+        SpotFault::Pause(Span::s(1)),
+        Machine::Worker,
+        &[
+            Remedy::run("cache-aside", "leases"),
+            Remedy::adjust(&super::words::DELETE_AGAIN, "0s", "2s"),
+        ],
+    )])
+    .assuming(&[PAYMENT_IS_RETRIED])
+    .workloads(&[shows("order cache-first", Law::THE_CACHE_CATCHES_UP)
+        .with(&["payments 1"])
+        .under(&[Fault::Pause])]),
+    Descriptor::of(
+        "stampede",
+        Guarantee::of(
+            "While its lease lasts, one reader asks the database for all.",
+            "租约有效期内，只有一个读请求回源数据库。",
+        ),
+    )
+    .weaknesses(&[weakness(
+        SpotFault::Pause(Span::s(1)),
+        Machine::Worker,
+        &[Remedy::set(&ON_EXPIRY, "everybody-reads", "one-reads")],
+    )])
+    .speaking(&super::COUNTING_READS)
+    .assuming(&[PAYMENT_IS_RETRIED])
+    .only_costly(&["on-expiry everybody-reads"]),
 ];
+
+pub(super) const STORIES: &[&str] = &[include_str!("leases.story"), include_str!("stampede.story")];
 
 pub use words::NOTES;
 

@@ -28,8 +28,10 @@ use super::words::{PLACE, THIRD_NODE};
 use super::{ARENA, CACHES, Caching, Found, PAYMENT_IS_RETRIED, cache_name, open};
 use crate::ledger::Cents;
 use crate::protocols::cache::words::CACHED;
-use crate::protocols::descriptor::{Descriptor, Formation};
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Formation, Guarantee};
 use crate::protocols::settings::{Choice, Knobs, Settings};
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::{Entry, HashRing, HashedKey, Row};
 use crate::services::memcached::{Key, Reply, Request};
 use crate::text::Text;
@@ -45,11 +47,24 @@ pub static ENTRIES: &[Entry] = &[Entry {
     open: |settings| open(settings, Nodes::of(settings)),
 }];
 
-pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("several-nodes")
-    .standing(Formation::Shards)
-    .speaking(&super::COUNTING_READS)
-    .assuming(&[PAYMENT_IS_RETRIED])
-    .only_costly(&["place modulo"])];
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "several-nodes",
+    Guarantee::of(
+        "When a node joins, only the keys that it takes over move.",
+        "加入新节点时，只有归它负责的键会迁移。",
+    ),
+)
+.weaknesses(&[weakness(
+    SpotFault::LostMessage,
+    Machine::Cache,
+    &[Remedy::set(&DELETE_ON, "own-list", "both-lists")],
+)])
+.standing(Formation::Shards)
+.speaking(&super::COUNTING_READS)
+.assuming(&[PAYMENT_IS_RETRIED])
+.only_costly(&["place modulo"])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("several-nodes.story")];
 
 pub use words::NOTES;
 

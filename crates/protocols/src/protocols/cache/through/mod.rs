@@ -16,8 +16,12 @@ mod server;
 mod words;
 
 use super::{ARENA, WORKLOAD, Workload, run};
+use crate::kernel::Span;
 use crate::protocols::actor::Member;
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee};
 use crate::protocols::settings::{Knobs, Settings};
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::{Entry, Role};
 use server::{Server, Write};
 use words::{THROUGH, WRITE};
@@ -30,6 +34,21 @@ pub static ENTRIES: &[Entry] = &[Entry {
     sources: &["through/server.rs"],
     open: |settings| run(settings, vec![cache(settings)], None),
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "write-through",
+    Guarantee::of(
+        "With write-through, a confirmed payment survives a crash of the cache.",
+        "使用直写时，即使缓存崩溃，已确认的付款也不会丢。",
+    ),
+)
+.weaknesses(&[weakness(
+    SpotFault::Crash(Span::s(1)),
+    Machine::Cache,
+    &[Remedy::set(&WRITE, "behind", "through"), Remedy::set(&WRITE, "behind", "behind-with-log")],
+)])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("write-through.story")];
 
 pub use words::NOTES;
 

@@ -45,9 +45,11 @@ use super::{ARENA, LAWS, Nodes, Workload};
 use crate::kernel::Dated;
 use crate::ledger::{Cents, Law, PaymentId};
 use crate::protocols::Entry;
-use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
 use crate::protocols::fault::Fault;
 use crate::protocols::settings::Knobs;
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 
 use bank::Bank;
@@ -76,10 +78,26 @@ pub static ENTRIES: &[Entry] = &[Entry {
     },
 }];
 
-pub(super) static DESCRIPTORS: &[Descriptor] =
-    &[Descriptor::of("card")
-        .workloads(&[shows("event before-commit", Law::MONEY_IS_CONSERVED)
-            .under(&[Fault::Drop, Fault::Crash])])];
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "card",
+    Guarantee::of(
+        "No double charge while the bank keeps the key, and no event is lost.",
+        "只要银行还保留幂等键就不会重复扣款，事件也不会丢。",
+    ),
+)
+.weaknesses(&[weakness(
+    SpotFault::LostMessage,
+    Machine::Worker,
+    &[
+        Remedy::set(&words::KEY, "per-attempt", "per-order"),
+        Remedy::set(&words::ON_TIMEOUT, "retry", "decline"),
+    ],
+)])
+.workloads(&[
+    shows("event before-commit", Law::MONEY_IS_CONSERVED).under(&[Fault::Drop, Fault::Crash])
+])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("card.story")];
 
 pub use words::NOTES;
 

@@ -32,13 +32,14 @@ mod words;
 use super::local::LocalBank;
 use super::wire::Request;
 use super::{ARENA, CUSTOMERS, LAWS, Nodes, WORKLOAD, Workload};
-use crate::kernel::{Dated, NodeId, Rule};
+use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Account, Law, PaymentId};
 use crate::protocols::actor::{Actor, Cx, Member, Message, Seen};
 use crate::protocols::card::{Card, Machine};
-use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
 use crate::protocols::fault::Fault;
 use crate::protocols::settings::Knobs;
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 use crate::protocols::{Entry, Never, Role};
 use crate::rule;
@@ -68,10 +69,23 @@ pub static ENTRIES: &[Entry] = &[Entry {
     },
 }];
 
-pub(super) static DESCRIPTORS: &[Descriptor] =
-    &[Descriptor::of("outbox").workloads(&[shows("relay by-position", Law::MONEY_IS_CONSERVED)
-        .with(&["transfers 2"])
-        .under(&[Fault::Pause])])];
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "outbox",
+    Guarantee::of(
+        "Every debit gets its credit, later but only once, when the banks are up.",
+        "只要银行可用，每笔扣款最终都会入账，且只入账一次。",
+    ),
+)
+.weaknesses(&[weakness(
+    SpotFault::Crash(Span::s(1)),
+    Machine::Worker,
+    &[Remedy::run("debit-credit", "outbox")],
+)])
+.workloads(&[shows("relay by-position", Law::MONEY_IS_CONSERVED)
+    .with(&["transfers 2"])
+    .under(&[Fault::Pause])])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("outbox.story")];
 
 pub use words::NOTES;
 

@@ -36,13 +36,15 @@ mod wire;
 mod words;
 
 use super::database::Transaction;
-use super::{ARENA, ISOLATED, Nodes, SERVICE, TRANSFER, WORKLOAD, Workload};
+use super::{ARENA, ISOLATED, Nodes, SERVICE, TRANSFER, WORKLOAD, Workload, remedies};
 use crate::kernel::NodeId;
 use crate::ledger::{Law, PaymentId};
 use crate::protocols::actor::Member;
-use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
 use crate::protocols::fault::Fault;
 use crate::protocols::settings::{Knobs, Settings};
+use crate::protocols::weakness::{SpotFault, weakness};
 use crate::protocols::{Entry, Role};
 
 use acceptor::Ballot;
@@ -79,13 +81,19 @@ pub static ENTRIES: &[Entry] = &[Entry {
     },
 }];
 
-pub(super) static DESCRIPTORS: &[Descriptor] =
-    &[Descriptor::of("paxos-commit").workloads(&[shows(
-        "acceptors 1",
-        Law::EVERY_TRANSFER_IS_SETTLED,
-    )
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "paxos-commit",
+    Guarantee::of(
+        "All banks commit or none, and a majority of coordinators is enough to decide.",
+        "各银行要么都提交，要么都不提交；多数协调者可用就能作出决定。",
+    ),
+)
+.weaknesses(&[weakness(SpotFault::CrashForGood, Machine::Coordinator, remedies::NON_BLOCKING)])
+.workloads(&[shows("acceptors 1", Law::EVERY_TRANSFER_IS_SETTLED)
     .under(&[Fault::Crash])
     .of(&["transfers"])])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("paxos-commit.story")];
 
 pub use words::NOTES;
 

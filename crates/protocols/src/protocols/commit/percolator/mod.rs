@@ -52,8 +52,10 @@ use super::{ALL_LAWS, ARENA, Nodes, TRANSFER, WORKLOAD, Workload};
 use crate::kernel::{Dated, Span};
 use crate::ledger::Law;
 use crate::protocols::actor::Member;
-use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
 use crate::protocols::settings::Knobs;
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::{Entry, Role};
 
 use client::Client;
@@ -85,7 +87,19 @@ pub static ENTRIES: &[Entry] = &[Entry {
     },
 }];
 
-pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("percolator").workloads(&[
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "percolator",
+    Guarantee::of(
+        "All rows commit or none, and no reader sees half a transfer, even after a crash.",
+        "即使客户端崩溃，各行也是要么都提交、要么都不提交，读不到中间状态。",
+    ),
+)
+.weaknesses(&[weakness(
+    SpotFault::Crash(Span::s(1)),
+    Machine::Worker,
+    &[Remedy::set(&words::CLEANUP, "roll-back", "ask-primary")],
+)])
+.workloads(&[
     shows("lock-order payer-first", Law::EVERY_TRANSFER_IS_SETTLED)
         .with(&["payers each-other", "transfers 2"]),
     shows("reads plain", Law::A_SHARED_LIMIT_HOLDS).with(&[
@@ -94,6 +108,8 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("percolator").wo
         "transfers 2",
     ]),
 ])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("percolator.story")];
 
 pub use words::NOTES;
 

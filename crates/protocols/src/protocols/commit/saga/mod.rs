@@ -37,12 +37,14 @@ mod words;
 
 use super::local::LocalBank;
 use super::{ARENA, LAWS, Nodes, WORKLOAD, Workload};
-use crate::kernel::{Delivery, NodeId};
+use crate::kernel::{Delivery, NodeId, Span};
 use crate::ledger::{Account, Law};
 use crate::protocols::Entry;
-use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
 use crate::protocols::fault::Fault;
 use crate::protocols::settings::{Knobs, Quantity, Settings};
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 
 const WITH_DEADLINE: [Quantity; WORKLOAD.len() + 1] = {
     let mut all = [words::DEADLINE; WORKLOAD.len() + 1];
@@ -104,18 +106,43 @@ pub static ENTRIES: &[Entry] = &[
 ];
 
 pub(super) static DESCRIPTORS: &[Descriptor] = &[
-    Descriptor::of("saga").workloads(&[
+    Descriptor::of(
+        "saga",
+        Guarantee::of(
+            "Completed or compensated once all nodes are up, but without isolation.",
+            "节点恢复后，最终全部完成或全部补偿；中间状态对外可见。",
+        ),
+    )
+    .weaknesses(&[weakness(
+        SpotFault::Crash(Span::s(1)),
+        Machine::Coordinator,
+        &[Remedy::set(&words::SAGA_LOG, "in-memory", "durable")],
+    )])
+    .workloads(&[
         shows("order credit-first", Law::NO_ACCOUNT_IS_OVERDRAWN).with(&["bob spends", "funds 50"]),
         shows("barrier off", Law::A_DECLINED_PAYMENT_IS_NOT_CHARGED)
             .with(&["deadline 1s"])
             .under(&[Fault::Delay]),
     ]),
-    Descriptor::of("saga-choreographed").workloads(&[shows(
-        "order credit-first",
-        Law::NO_ACCOUNT_IS_OVERDRAWN,
+    Descriptor::of(
+        "saga-choreographed",
+        Guarantee::of(
+            "Completed or compensated once all banks are up, without a coordinator.",
+            "无需协调者；银行恢复后，最终全部完成或全部补偿。",
+        ),
     )
-    .with(&["bob spends", "funds 50"])]),
+    .weaknesses(&[weakness(
+        SpotFault::Crash(Span::s(1)),
+        Machine::Bank,
+        &[Remedy::set(&words::OUTBOX, "off", "on")],
+    )])
+    .workloads(&[
+        shows("order credit-first", Law::NO_ACCOUNT_IS_OVERDRAWN).with(&["bob spends", "funds 50"])
+    ]),
 ];
+
+pub(super) const STORIES: &[&str] =
+    &[include_str!("saga.story"), include_str!("saga-choreographed.story")];
 
 pub use words::NOTES;
 

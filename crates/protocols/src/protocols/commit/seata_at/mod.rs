@@ -42,7 +42,10 @@ use super::{ARENA, LAWS, Nodes, Workload, items};
 use crate::kernel::Dated;
 use crate::ledger::{Cents, PaymentId};
 use crate::protocols::Entry;
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee};
 use crate::protocols::settings::Knobs;
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 
 use branch::Branch;
@@ -63,6 +66,21 @@ pub static ENTRIES: &[Entry] = &[Entry {
         Nodes::new(workload, |_| Coordinator { workload, timeout }, bank).open(settings, &LAWS)
     },
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "seata-at",
+    Guarantee::of(
+        "All or nothing once all nodes are up, if every writer takes the global lock.",
+        "只要写入都走全局锁，节点恢复后最终全部提交或全部回滚。",
+    ),
+)
+.weaknesses(&[weakness(
+    SpotFault::LostMessage,
+    Machine::Coordinator,
+    &[Remedy::set(&words::OTHER_WRITES, "plain", "global-lock")],
+)])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("seata-at.story")];
 
 pub use words::NOTES;
 

@@ -34,7 +34,10 @@ use super::{ARENA, LAWS, Nodes, Workload};
 use crate::kernel::{Dated, Delivery};
 use crate::ledger::{Cents, PaymentId};
 use crate::protocols::Entry;
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee};
 use crate::protocols::settings::Knobs;
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 
 use bank::{Bank, EmptyRollback};
@@ -67,6 +70,21 @@ pub static ENTRIES: &[Entry] = &[Entry {
         Nodes { delivery: Delivery::Unordered, ..nodes }.open(settings, &LAWS)
     },
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "tcc",
+    Guarantee::of(
+        "Confirmed or cancelled everywhere once all nodes are up, but without isolation.",
+        "节点恢复后，最终全部确认或全部取消；中间状态对外可见。",
+    ),
+)
+.weaknesses(&[weakness(
+    SpotFault::LostMessage,
+    Machine::Coordinator,
+    &[Remedy::set(&words::CONFIRM, "not-idempotent", "idempotent")],
+)])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("tcc.story")];
 
 pub use words::NOTES;
 

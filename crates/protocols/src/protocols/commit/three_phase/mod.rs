@@ -40,13 +40,15 @@ mod wire;
 mod words;
 
 use super::database::Transaction;
-use super::{ARENA, ISOLATED, Nodes, WORKLOAD, Workload};
+use super::{ARENA, ISOLATED, Nodes, WORKLOAD, Workload, remedies};
 use crate::kernel::Span;
 use crate::ledger::{Law, PaymentId};
 use crate::protocols::Entry;
-use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
 use crate::protocols::fault::Fault;
 use crate::protocols::settings::Knobs;
+use crate::protocols::weakness::{SpotFault, weakness};
 use crate::protocols::wording::{Timed, TimerWords};
 use crate::text::Text;
 
@@ -68,8 +70,17 @@ pub static ENTRIES: &[Entry] = &[Entry {
     },
 }];
 
-pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("three-phase")
-    .workloads(&[shows("", Law::A_TRANSFER_IS_ATOMIC).under(&[Fault::Cut, Fault::Cut])])];
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "three-phase",
+    Guarantee::of(
+        "A dead coordinator alone blocks nobody, but a partition can split the transfer.",
+        "仅协调者宕机不会阻塞；但网络分区可能让转账只做一半。",
+    ),
+)
+.weaknesses(&[weakness(SpotFault::CrashForGood, Machine::Coordinator, remedies::NON_BLOCKING)])
+.workloads(&[shows("", Law::A_TRANSFER_IS_ATOMIC).under(&[Fault::Cut, Fault::Cut])])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("three-phase.story")];
 
 pub use words::NOTES;
 

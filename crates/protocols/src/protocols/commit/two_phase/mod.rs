@@ -54,15 +54,17 @@ pub mod subordinate;
 mod wire;
 mod words;
 
-use super::{Nodes, Workload};
+use super::{Nodes, Workload, remedies};
 use crate::kernel::Span;
 use crate::ledger::Law;
 use crate::protocols::Entry;
+use crate::protocols::card::Machine;
 use crate::protocols::commit::database::Decision;
 use crate::protocols::commit::{ARENA, ISOLATED, WORKLOAD};
-use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
 use crate::protocols::fault::Fault;
 use crate::protocols::settings::{Knobs, Settings};
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 
 use coordinator::Coordinator;
 use subordinate::Subordinate;
@@ -81,12 +83,26 @@ pub static ENTRIES: &[Entry] = &[Entry {
     },
 }];
 
-pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("two-phase").workloads(&[shows(
-    "refusal-log lazy",
-    Law::A_DECLINED_PAYMENT_IS_NOT_CHARGED,
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "two-phase",
+    Guarantee::of(
+        "All banks commit or none, but a dead coordinator can block them.",
+        "各银行要么都提交，要么都不提交；但协调者宕机可能造成阻塞。",
+    ),
 )
-.under(&[Fault::Crash, Fault::Drop, Fault::Delay])
-.of(&["transfers"])])];
+.weaknesses(&[
+    weakness(SpotFault::CrashForGood, Machine::Coordinator, remedies::NON_BLOCKING),
+    weakness(
+        SpotFault::Crash(Span::s(40)),
+        Machine::Bank,
+        &[Remedy::set(&words::PREPARE_LOG, "lazy", "forced")],
+    ),
+])
+.workloads(&[shows("refusal-log lazy", Law::A_DECLINED_PAYMENT_IS_NOT_CHARGED)
+    .under(&[Fault::Crash, Fault::Drop, Fault::Delay])
+    .of(&["transfers"])])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("two-phase.story")];
 
 pub use words::NOTES;
 

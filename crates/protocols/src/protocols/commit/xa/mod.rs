@@ -27,9 +27,11 @@ mod wire;
 use super::{ARENA, ISOLATED, Nodes, WORKLOAD, Workload};
 use crate::kernel::Span;
 use crate::protocols::assumption::Assumption;
-use crate::protocols::descriptor::Descriptor;
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee};
 use crate::protocols::entry::notes;
 use crate::protocols::settings::{Knobs, Quantity, Range, Switch, choice, mistake};
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::{Entry, Notes};
 use crate::text::Text;
 use bank::ResourceManager;
@@ -61,7 +63,28 @@ pub(super) static ENTRIES: &[Entry] = &[Entry {
     },
 }];
 
-pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("xa").assuming(&[NO_LATE_WORK])];
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "xa",
+    Guarantee::of(
+        "All banks commit or none. Locks stay until the coordinator’s recovery job runs.",
+        "各银行要么都提交，要么都不提交；遗留的锁要等协调者的恢复任务来释放。",
+    ),
+)
+.weaknesses(&[
+    weakness(
+        SpotFault::Crash(Span::s(1)),
+        Machine::Coordinator,
+        &[Remedy::set(&RECOVERY, "none", "skips-running")],
+    ),
+    weakness(
+        SpotFault::Pause(Span::s(6)),
+        Machine::Bank,
+        &[Remedy::set(&RECOVERY, "ends-all", "skips-running")],
+    ),
+])
+.assuming(&[NO_LATE_WORK])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("xa.story")];
 
 const NO_LATE_WORK: Assumption = Assumption {
     with: &["recovery skips-running"],

@@ -53,9 +53,11 @@ mod words;
 use super::{ARENA, Cx, IGNORED, Job, Lock, Progress, open, released};
 use crate::kernel::{NodeId, Rule, Span};
 use crate::protocols::actor::{Member, Message};
-use crate::protocols::card::Item;
+use crate::protocols::card::{Item, Machine};
+use crate::protocols::descriptor::{Descriptor, Guarantee};
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::simulation::Simulation;
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::{Entry, Role, Row};
 
 use auditor::Auditor;
@@ -76,6 +78,21 @@ pub static ENTRIES: &[Entry] = &[Entry {
     ],
     open: begin,
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "deadlock",
+    Guarantee::of(
+        "Wait-die prevents deadlocks, but a dead worker keeps its locks.",
+        "wait-die 不会死锁；但崩溃的 worker 会一直占着锁。",
+    ),
+)
+.weaknesses(&[weakness(
+    SpotFault::CrashForGood,
+    Machine::Worker,
+    &[Remedy::run("deadlock", "pessimistic")],
+)])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("deadlock.story")];
 
 pub use words::NOTES;
 

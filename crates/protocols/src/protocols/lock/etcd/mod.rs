@@ -36,14 +36,16 @@ pub mod client;
 pub mod serving;
 mod words;
 
-use super::{ARENA, FENCING, IGNORED, Job, Lock, Progress, open, released, short};
-use crate::kernel::{Dated, Rule};
+use super::{ARENA, FENCING, IGNORED, Job, Lock, Progress, open, released, remedies, short};
+use crate::kernel::{Dated, Rule, Span};
 use crate::ledger::{Law, PaymentId};
 use crate::protocols::actor::{self, Member};
+use crate::protocols::card::Machine;
 use crate::protocols::connection::Ticket;
-use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
 use crate::protocols::fault::Fault;
 use crate::protocols::settings::{Knobs, Settings};
+use crate::protocols::weakness::{SpotFault, weakness};
 use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, reply_timeout};
 use crate::protocols::{Entry, Role, Row};
 use crate::ran;
@@ -64,7 +66,19 @@ pub static ENTRIES: &[Entry] = &[Entry {
     },
 }];
 
-pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("etcd").workloads(&[
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "etcd",
+    Guarantee::of(
+        "A dead holder’s lock ends with its lease. With fencing, no double charge.",
+        "持锁者崩溃后，锁随租约到期释放；有栅栏令牌就不会重复扣款。",
+    ),
+)
+.weaknesses(&[weakness(
+    SpotFault::Pause(Span::s(40)),
+    Machine::Worker,
+    &[remedies::FENCE, remedies::KEY_PER_ORDER],
+)])
+.workloads(&[
     shows("watch-from now", Law::EVERY_ORDER_IS_SETTLED)
         .with(&["ask-again 9999ms"])
         .under(&[Fault::Drop]),
@@ -77,6 +91,8 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("etcd").workload
             play until 7s",
         ),
 ])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("etcd.story")];
 
 pub use words::NOTES;
 

@@ -46,13 +46,15 @@ mod words;
 use super::timers::Timer;
 use super::{
     ARENA, Cx, FENCING, IGNORED, Job, Lock, Progress, WATCHDOG, longest_hold, open, released,
-    third_of,
+    remedies, third_of,
 };
 use crate::kernel::{Rule, Span};
 use crate::ledger::{Law, PaymentId};
 use crate::protocols::actor::{self, Member};
-use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
 use crate::protocols::settings::{Knobs, Settings};
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::{Entry, Role, Row};
 use crate::ran;
 use crate::services::files::Path;
@@ -74,11 +76,26 @@ pub static ENTRIES: &[Entry] = &[Entry {
     },
 }];
 
-pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("file").workloads(&[shows(
-    "attributes cached",
-    Law::AN_ORDER_IS_CHARGED_ONCE,
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "file",
+    Guarantee::of(
+        "With fencing tokens, no double charge, even if a stale file is taken over.",
+        "有栅栏令牌，即使过期的锁文件被接管，也不会重复扣款。",
+    ),
 )
-.with(&[
+.weaknesses(&[
+    weakness(
+        SpotFault::Pause(Span::s(40)),
+        Machine::Worker,
+        &[remedies::RENEW, remedies::FENCE, remedies::KEY_PER_ORDER],
+    ),
+    weakness(
+        SpotFault::CrashForGood,
+        Machine::Worker,
+        &[Remedy::set(&words::STEAL, "off", "next-generation")],
+    ),
+])
+.workloads(&[shows("attributes cached", Law::AN_ORDER_IS_CHARGED_ONCE).with(&[
     "steal unlink",
     "fencing off",
     "watchdog on",
@@ -86,6 +103,8 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("file").workload
     "ask-again 25s",
     "bank-timeout 90s",
 ])])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("file.story")];
 
 pub use words::NOTES;
 

@@ -22,8 +22,9 @@ use std::fmt::Display;
 
 use super::{ARENA, Cx, Lock, cards, open, worker_letter};
 use crate::kernel::{NodeId, Span};
-use crate::protocols::card::{Item, Tally};
-use crate::protocols::descriptor::Descriptor;
+use crate::protocols::card::{Item, Machine, Tally};
+use crate::protocols::descriptor::{Descriptor, Guarantee};
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::wording::phrase;
 use crate::protocols::{Entry, Role, Row};
 use crate::text::Text;
@@ -61,9 +62,51 @@ pub static ENTRIES: &[Entry] = &[
 ];
 
 pub(super) static DESCRIPTORS: &[Descriptor] = &[
-    Descriptor::of("ricart-agrawala").among_peers(),
-    Descriptor::of("lamport").among_peers(),
-    Descriptor::of("maekawa").among_peers(),
+    Descriptor::of(
+        "ricart-agrawala",
+        Guarantee::of(
+            "One holder at a time, without a server. One dead worker can block all.",
+            "无需服务器，同一时刻只有一个持锁者；一个 worker 宕机就可能全部阻塞。",
+        ),
+    )
+    .weaknesses(&[weakness(
+        SpotFault::CrashForGood,
+        Machine::Worker,
+        &[Remedy::run("ricart-agrawala", "redis")],
+    )])
+    .among_peers(),
+    Descriptor::of(
+        "lamport",
+        Guarantee::of(
+            "One holder at a time, if nobody crashes and no message is lost.",
+            "只要没有崩溃、不丢消息，同一时刻就只有一个持锁者。",
+        ),
+    )
+    .weaknesses(&[weakness(
+        SpotFault::CrashForGood,
+        Machine::Worker,
+        &[Remedy::run("lamport", "redis")],
+    )])
+    .among_peers(),
+    Descriptor::of(
+        "maekawa",
+        Guarantee::of(
+            "One holder at a time by asking only a quorum, if nobody crashes.",
+            "只需询问部分节点；只要没有崩溃，同一时刻就只有一个持锁者。",
+        ),
+    )
+    .weaknesses(&[weakness(
+        SpotFault::CrashForGood,
+        Machine::Worker,
+        &[Remedy::run("maekawa", "redis")],
+    )])
+    .among_peers(),
+];
+
+pub(super) const STORIES: &[&str] = &[
+    include_str!("ricart-agrawala.story"),
+    include_str!("lamport.story"),
+    include_str!("maekawa.story"),
 ];
 
 pub use words::NOTES;

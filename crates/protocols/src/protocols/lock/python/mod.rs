@@ -31,7 +31,8 @@ use super::{ARENA, LAWS, ORDER, worker_letter};
 use crate::kernel::{Delivery, Link, NodeId, Span};
 use crate::ledger::{Law, PaymentId};
 use crate::protocols::actor::{Member, Message, System};
-use crate::protocols::descriptor::Descriptor;
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee};
 use crate::protocols::gateway::{Gateway, Submit};
 use crate::protocols::lock::PRICE;
 use crate::protocols::program::settings::{
@@ -41,6 +42,7 @@ use crate::protocols::program::settings::{
 use crate::protocols::program::{Language, Program, recipes};
 use crate::protocols::settings::{Knobs, Quantity, SHORTEST_SLEEP, Settings, Switch};
 use crate::protocols::simulation::Simulation;
+use crate::protocols::weakness::{SpotFault, weakness};
 use crate::protocols::{Entry, Role};
 use bank::Bank;
 use chance::{Chance, FAR_AHEAD};
@@ -70,8 +72,18 @@ pub static ENTRIES: &[Entry] = &[Entry {
     open,
 }];
 
-pub(super) static DESCRIPTORS: &[Descriptor] =
-    &[Descriptor::of("python").running(Language::Python).assuming(&[words::RESETS_TAKE_A_SECOND])];
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "python",
+    Guarantee::of(
+        "As safe as your Python. The example can charge twice after a pause.",
+        "是否安全取决于你的 Python；自带的示例遇到暂停可能重复扣款。",
+    ),
+)
+.weaknesses(&[weakness(SpotFault::Pause(Span::s(40)), Machine::Worker, &[])])
+.running(Language::Python)
+.assuming(&[words::RESETS_TAKE_A_SECOND])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("python.story")];
 
 /// The default program, used if the user supplies none.
 static EXAMPLE: LazyLock<Arc<Program>> = LazyLock::new(|| Program::of(recipes::ALL[0].text));

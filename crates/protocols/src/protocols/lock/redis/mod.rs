@@ -38,13 +38,15 @@ mod words;
 
 use super::redis_server::{Acquire, Client, KeyLock, Message, Persistence, Server, on_late_reply};
 use super::timers::Timer;
-use super::{ARENA, Cx, FENCING, IGNORED, Job, LEASE, Lock, Progress, WATCHDOG, open};
-use crate::kernel::{Clock, Rule};
+use super::{ARENA, Cx, FENCING, IGNORED, Job, LEASE, Lock, Progress, WATCHDOG, open, remedies};
+use crate::kernel::{Clock, Rule, Span};
 use crate::ledger::Law;
 use crate::protocols::actor::{self, Member};
-use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
 use crate::protocols::fault::Fault;
 use crate::protocols::settings::{Knobs, Settings};
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::{Entry, Role, Row};
 use crate::ran;
 
@@ -61,12 +63,36 @@ pub static ENTRIES: &[Entry] = &[Entry {
     },
 }];
 
-pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("redis").workloads(&[shows(
-    "release get-then-delete",
-    Law::AT_MOST_ONE_HOLDER,
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "redis",
+    Guarantee::of(
+        "With fencing tokens, no double charge unless Redis restarts.",
+        "有栅栏令牌就不会重复扣款，除非 Redis 重启。",
+    ),
 )
-.under(&[Fault::Pause, Fault::Drop])
-.of(&["worker-a"])])];
+.weaknesses(&[
+    weakness(
+        SpotFault::Pause(Span::s(40)),
+        Machine::Worker,
+        &[
+            remedies::RENEW,
+            Remedy::set(&words::RECHECK, "off", "on")
+                .called("Check the lock again first", "扣款前再查一次锁"),
+            remedies::FENCE,
+            remedies::KEY_PER_ORDER,
+        ],
+    ),
+    weakness(
+        SpotFault::CrashForGood,
+        Machine::Worker,
+        &[Remedy::set(&words::ACQUIRE, "setnx-then-expire", "set-nx-px")],
+    ),
+])
+.workloads(&[shows("release get-then-delete", Law::AT_MOST_ONE_HOLDER)
+    .under(&[Fault::Pause, Fault::Drop])
+    .of(&["worker-a"])])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("redis.story")];
 
 pub use words::NOTES;
 

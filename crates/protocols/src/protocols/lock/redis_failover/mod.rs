@@ -23,14 +23,16 @@ use super::redis_server::{
     self, Acquire, Ask, Client, KeyLock, Persistence, is_granted, on_late_reply,
 };
 use super::timers::Timer;
-use super::{ARENA, Cx, FENCING, IGNORED, Job, LEASE, Lock, Progress, WATCHDOG, open};
+use super::{ARENA, Cx, FENCING, IGNORED, Job, LEASE, Lock, Progress, WATCHDOG, open, remedies};
 use crate::kernel::{Rule, Span};
 use crate::ledger::Law;
 use crate::protocols::actor::{self, Member};
-use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
 use crate::protocols::fault::Fault;
 use crate::protocols::lock::ledger::Fence;
 use crate::protocols::settings::{Knobs, Settings};
+use crate::protocols::weakness::{SpotFault, weakness};
 use crate::protocols::{Entry, Role, Row};
 use crate::ran;
 use crate::services::redis::{Reply, Request};
@@ -65,17 +67,31 @@ pub static ENTRIES: &[Entry] = &[Entry {
     },
 }];
 
-pub(super) static DESCRIPTORS: &[Descriptor] =
-    &[Descriptor::of("redis-failover").assuming(&[words::MASTER_KEEPS_ALL]).workloads(&[
-        shows("wait off", Law::AN_ORDER_IS_CHARGED_ONCE)
-            .with(&["work 18s"])
-            .under(&[Fault::Crash, Fault::Drop])
-            .of(&["redis-1"]),
-        shows("persistence off", Law::AN_ORDER_IS_CHARGED_ONCE)
-            .with(&["work 18s"])
-            .under(&[Fault::Crash])
-            .of(&["redis-1"]),
-    ])];
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "redis-failover",
+    Guarantee::of(
+        "With WAIT and fencing, a failover charges nobody twice. No replica, no lock.",
+        "有 WAIT 和栅栏令牌，主从切换不会重复扣款；没有从节点就拿不到锁。",
+    ),
+)
+.weaknesses(&[weakness(
+    SpotFault::Pause(Span::s(40)),
+    Machine::Worker,
+    &[remedies::RENEW, remedies::FENCE, remedies::KEY_PER_ORDER],
+)])
+.assuming(&[words::MASTER_KEEPS_ALL])
+.workloads(&[
+    shows("wait off", Law::AN_ORDER_IS_CHARGED_ONCE)
+        .with(&["work 18s"])
+        .under(&[Fault::Crash, Fault::Drop])
+        .of(&["redis-1"]),
+    shows("persistence off", Law::AN_ORDER_IS_CHARGED_ONCE)
+        .with(&["work 18s"])
+        .under(&[Fault::Crash])
+        .of(&["redis-1"]),
+])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("redis-failover.story")];
 
 pub use words::NOTES;
 

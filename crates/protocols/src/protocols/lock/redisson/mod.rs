@@ -35,15 +35,16 @@ use super::redis_server::{
 };
 use super::timers::Timer;
 use super::{
-    ARENA, Cx, FENCING, IGNORED, Job, LEASE, Lock, ORDER, Progress, event, open, third_of,
+    ARENA, Cx, FENCING, IGNORED, Job, LEASE, Lock, ORDER, Progress, event, open, remedies, third_of,
 };
 use crate::kernel::{Clock, NodeId, Rule, Span};
 use crate::ledger::Law;
 use crate::protocols::actor::{self, Member};
-use crate::protocols::card::Item;
-use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::card::{Item, Machine};
+use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
 use crate::protocols::fault::Fault;
 use crate::protocols::settings::Knobs;
+use crate::protocols::weakness::{SpotFault, weakness};
 use crate::protocols::{Entry, Role, Row};
 use crate::ran;
 use crate::services::redis::{Bytes, Reply, Request, Script};
@@ -68,7 +69,19 @@ pub static ENTRIES: &[Entry] = &[Entry {
     },
 }];
 
-pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("redisson").workloads(&[
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "redisson",
+    Guarantee::of(
+        "Slow work keeps its lock. With fencing, no double charge unless Redis restarts.",
+        "任务再慢也会续期；有栅栏令牌就不会重复扣款，除非 Redis 重启。",
+    ),
+)
+.weaknesses(&[weakness(
+    SpotFault::Pause(Span::s(40)),
+    Machine::Worker,
+    &[remedies::FENCE, remedies::KEY_PER_ORDER],
+)])
+.workloads(&[
     shows("watchdog off", Law::AN_ORDER_IS_CHARGED_ONCE).with(&[
         "fencing off",
         "lease 10s",
@@ -76,6 +89,8 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("redisson").work
     ]),
     shows("renews-until count-0", Law::EVERY_ORDER_IS_SETTLED).under(&[Fault::Drop, Fault::Drop]),
 ])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("redisson.story")];
 
 pub use words::NOTES;
 

@@ -32,13 +32,14 @@ use super::redis_server::{
     Ask, Call, Message, Persistence, Server, WAITS_FOR_REDIS, delete_own, lock_key, on_late_reply,
 };
 use super::timers::Timer;
-use super::{ARENA, Cx, IGNORED, Job, LEASE, Lock, Progress, open};
+use super::{ARENA, Cx, IGNORED, Job, LEASE, Lock, Progress, open, remedies};
 use crate::kernel::{Clock, NodeId, Rule, Span};
 use crate::protocols::actor::{self, Member};
-use crate::protocols::card::Item;
-use crate::protocols::descriptor::{Descriptor, Formation};
+use crate::protocols::card::{Item, Machine};
+use crate::protocols::descriptor::{Descriptor, Formation, Guarantee};
 use crate::protocols::quorum::Count;
 use crate::protocols::settings::Knobs;
+use crate::protocols::weakness::{SpotFault, weakness};
 use crate::protocols::{Entry, Role, Row};
 use crate::ran;
 use crate::services::redis::{Reply, Request};
@@ -72,8 +73,17 @@ pub static ENTRIES: &[Entry] = &[Entry {
     },
 }];
 
-pub(super) static DESCRIPTORS: &[Descriptor] =
-    &[Descriptor::of("redlock").standing(Formation::Masters)];
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "redlock",
+    Guarantee::of(
+        "One valid lease while clocks are right, but a paused holder can charge twice.",
+        "时钟正常时只有一份有效租约；但持锁者暂停仍可能重复扣款。",
+    ),
+)
+.weaknesses(&[weakness(SpotFault::Pause(Span::s(40)), Machine::Worker, &[remedies::KEY_PER_ORDER])])
+.standing(Formation::Masters)];
+
+pub(super) const STORIES: &[&str] = &[include_str!("redlock.story")];
 
 pub use words::NOTES;
 

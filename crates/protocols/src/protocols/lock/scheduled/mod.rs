@@ -37,12 +37,14 @@ use super::{ORDER, event, worker_letter};
 use crate::kernel::{Delivery, Link, NodeId, Span};
 use crate::ledger::{Fact, Law, Payment, Verdict};
 use crate::protocols::actor::{Member, Message, System};
-use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
 use crate::protocols::event::{Verb, verbs};
 use crate::protocols::gateway::Submit;
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::simulation::Simulation;
 use crate::protocols::trial::Trials;
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::{Arena, Entry, Role};
 use crate::text::Text;
 use database::Database;
@@ -63,11 +65,25 @@ pub(super) static ENTRIES: &[Entry] = &[Entry {
     open,
 }];
 
-pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("scheduled").workloads(&[
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "scheduled",
+    Guarantee::of(
+        "A tick runs at most once, unless a server fires after the lock has ended.",
+        "每次调度最多执行一次，除非有服务器在锁到期之后才触发。",
+    ),
+)
+.weaknesses(&[weakness(
+    SpotFault::Pause(Span::s(40)),
+    Machine::Worker,
+    &[Remedy::set(&HOLD, "until-done", "at-least"), Remedy::set(&GUARD, "shedlock", "tick-key")],
+)])
+.workloads(&[
     shows("hold until-done", Law::AN_ORDER_IS_CHARGED_ONCE).with(&["behind 5s"]),
     shows("clock own", Law::AN_ORDER_IS_CHARGED_ONCE)
         .after("at 0s submit order 42\nat 1s jump worker-b +90s\nplay until 2s"),
 ])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("scheduled.story")];
 
 /// A variant of the arena without the gateway. It has no trials, since those of the locks need the gateway's requests.
 static ARENA: Arena = Arena {

@@ -21,13 +21,15 @@ mod serving;
 mod words;
 
 use super::timers::Timer;
-use super::{ARENA, IGNORED, Job, JobId, Lock, Progress, released, short, worker_of};
-use crate::kernel::{Dated, NodeId, Rule};
+use super::{ARENA, IGNORED, Job, JobId, Lock, Progress, released, remedies, short, worker_of};
+use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Law, PaymentId};
 use crate::protocols::actor::{self, Member};
-use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::simulation::Simulation;
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 use crate::protocols::{Entry, Role, Row};
 use crate::ran;
@@ -68,11 +70,51 @@ pub static ENTRIES: &[Entry] = &[
 ];
 
 pub(super) static DESCRIPTORS: &[Descriptor] = &[
-    Descriptor::of("row").workloads(&[shows("release-by timestamp", Law::EVERY_ORDER_IS_SETTLED)
+    Descriptor::of(
+        "row",
+        Guarantee::of(
+            "With fencing tokens, no double charge, even if the database restarts.",
+            "有栅栏令牌，即使数据库重启，也不会重复扣款。",
+        ),
+    )
+    .weaknesses(&[
+        weakness(
+            SpotFault::Pause(Span::s(90)),
+            Machine::Worker,
+            &[remedies::RENEW, remedies::FENCE, remedies::KEY_PER_ORDER],
+        ),
+        weakness(
+            SpotFault::CrashForGood,
+            Machine::Worker,
+            &[Remedy::set(&row::TAKE_OVER, "off", "conditional-update")],
+        ),
+    ])
+    .workloads(&[shows("release-by timestamp", Law::EVERY_ORDER_IS_SETTLED)
         .with(&["take-over off"])
         .after(LOST_REQUEST)]),
-    Descriptor::of("optimistic").speaking(&super::none::DIALECT),
-    Descriptor::of("pessimistic").workloads(&[
+    Descriptor::of(
+        "pessimistic",
+        Guarantee::of(
+            "With fencing tokens, no double charge, even if the holder loses its connection.",
+            "有栅栏令牌，即使持锁者的连接断开，也不会重复扣款。",
+        ),
+    )
+    .weaknesses(&[
+        weakness(
+            SpotFault::Pause(Span::s(40)),
+            Machine::Worker,
+            &[
+                Remedy::set(&pessimistic::TOKEN, "off", "row-version"),
+                Remedy::set(&pessimistic::TOKEN, "off", "sequence"),
+            ],
+        ),
+        weakness(
+            SpotFault::CrashForGood,
+            Machine::Worker,
+            &[Remedy::set(&pessimistic::IDLE, "kept", "closed")],
+        ),
+    ])
+    .workloads(&[
         shows("lock-order opposite", Law::EVERY_ORDER_IS_SETTLED)
             .with(&["detection off", "lock-timeout 600s", "ask-again 1s"])
             .after(CROSSING_LOCKS),
@@ -80,6 +122,25 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
             .with(&["lock-order opposite", "lock-timeout 600s", "ask-again 1s"])
             .after(CROSSING_LOCKS),
     ]),
+    Descriptor::of(
+        "optimistic",
+        Guarantee::of(
+            "No lock and no double charge, but slow workers can keep overtaking each other.",
+            "不加锁也不会重复扣款；但任务较慢时可能反复冲突，谁也完不成。",
+        ),
+    )
+    .weaknesses(&[weakness(
+        SpotFault::SecondRequest,
+        Machine::Shop,
+        &[Remedy::set(&optimistic::CHECK, "off", "on")],
+    )])
+    .speaking(&super::none::DIALECT),
+];
+
+pub(super) const STORIES: &[&str] = &[
+    include_str!("row.story"),
+    include_str!("pessimistic.story"),
+    include_str!("optimistic.story"),
 ];
 
 const LOST_REQUEST: &str = "at 0s submit order 42

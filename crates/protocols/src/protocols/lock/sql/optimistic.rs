@@ -138,7 +138,7 @@ fn holder(database: &Database) -> Option<NodeId> {
 
 pub const SWITCHES: [Switch; 1] = [CHECK];
 
-const CHECK: Switch = Switch {
+pub(super) const CHECK: Switch = Switch {
     name: "check",
     title: Text::new("Version check", "版本检查"),
     gloss: Text::new(

@@ -224,7 +224,7 @@ fn holder(database: &Database) -> Option<NodeId> {
 
 pub const SWITCHES: [Switch; 4] = [TOKEN, IDLE, LOCK_ORDER, DETECTION];
 
-const TOKEN: Switch = Switch {
+pub(super) const TOKEN: Switch = Switch {
     name: "token",
     title: Text::new("Fencing token", "栅栏令牌的来源"),
     gloss: Text::new(
@@ -258,7 +258,7 @@ const TOKEN: Switch = Switch {
     ],
 };
 
-const IDLE: Switch = Switch {
+pub(super) const IDLE: Switch = Switch {
     name: "idle",
     title: Text::new("Idle transactions", "空闲事务"),
     gloss: Text::new(

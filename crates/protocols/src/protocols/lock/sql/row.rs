@@ -321,7 +321,7 @@ const UNIQUE_KEY: Switch = Switch {
     ],
 };
 
-const TAKE_OVER: Switch = Switch {
+pub(super) const TAKE_OVER: Switch = Switch {
     name: "take-over",
     title: Text::new("Abandoned lock", "被遗弃的锁"),
     gloss: Text::new(

@@ -35,13 +35,16 @@ pub mod serving;
 pub mod session;
 mod words;
 
-use super::{ARENA, IGNORED, Job, Lock, ORDER, Progress, released, short};
+use super::{ARENA, IGNORED, Job, Lock, ORDER, Progress, released, remedies, short};
 use crate::kernel::{Dated, Rule, Span};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{self, Member};
+use crate::protocols::card::Machine;
 use crate::protocols::connection::{self, Ticket};
+use crate::protocols::descriptor::{Descriptor, Guarantee};
 use crate::protocols::settings::Settings;
 use crate::protocols::simulation::Simulation;
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, phrase, says};
 use crate::protocols::{Entry, Role, Row};
 use crate::ran;
@@ -74,6 +77,43 @@ pub static ENTRIES: &[Entry] = &[
         },
     },
 ];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[
+    Descriptor::of(
+        "zookeeper-ephemeral",
+        Guarantee::of(
+            "A dead holder’s lock ends with its session. With fencing, no double charge.",
+            "持锁者崩溃后，锁随会话过期释放；有栅栏令牌就不会重复扣款。",
+        ),
+    )
+    .weaknesses(&[weakness(
+        SpotFault::Pause(Span::s(40)),
+        Machine::Worker,
+        &[remedies::FENCE, remedies::KEY_PER_ORDER],
+    )]),
+    Descriptor::of(
+        "zookeeper-sequential",
+        Guarantee::of(
+            "Workers get the lock in turn. With fencing, no double charge.",
+            "worker 按排队顺序获得锁；有栅栏令牌就不会重复扣款。",
+        ),
+    )
+    .weaknesses(&[
+        weakness(
+            SpotFault::Pause(Span::s(40)),
+            Machine::Worker,
+            &[remedies::FENCE, remedies::KEY_PER_ORDER],
+        ),
+        weakness(
+            SpotFault::LostMessage,
+            Machine::Server,
+            &[Remedy::set(&sequential::GUID, "off", "on")],
+        ),
+    ]),
+];
+
+pub(super) const STORIES: &[&str] =
+    &[include_str!("zookeeper-ephemeral.story"), include_str!("zookeeper-sequential.story")];
 
 pub use words::NOTES;
 

@@ -224,7 +224,7 @@ fn in_folder(job: Job, name: &str) -> Path {
 
 const SWITCHES: [Switch; 4] = [FENCING, KEY, GUID, WATCH];
 
-const GUID: Switch = Switch {
+pub(super) const GUID: Switch = Switch {
     name: "guid",
     title: Text::new("GUID in the name", "名字里的 GUID"),
     gloss: Text::new(

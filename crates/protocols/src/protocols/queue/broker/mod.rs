@@ -40,9 +40,11 @@ use super::{ARENA, Errand, KEYED, Nodes, WORKLOAD, Workload, short};
 use crate::kernel::{Dated, Offset, Span};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{Member, Message};
-use crate::protocols::descriptor::Descriptor;
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee};
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::simulation::Simulation;
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 use crate::protocols::{Entry, Role};
 use crate::text::Text;
@@ -92,9 +94,39 @@ pub static ENTRIES: &[Entry] = &[
 ];
 
 pub(super) static DESCRIPTORS: &[Descriptor] = &[
-    Descriptor::of("celery").assuming(&[REDIS_KEEPS_ALL]),
-    Descriptor::of("sharing").assuming(&[REDIS_KEEPS_ALL]).only_costly(&["share round-robin"]),
+    Descriptor::of(
+        "celery",
+        Guarantee::of(
+            "With a key, no double credit. A crash just after the fetch can still lose the job.",
+            "有幂等键就不会重复入账；但刚取出任务就崩溃，任务仍可能丢失。",
+        ),
+    )
+    .weaknesses(&[weakness(
+        SpotFault::Crash(Span::s(1)),
+        Machine::Worker,
+        &[Remedy::set(&words::ACKNOWLEDGE, "early", "late")],
+    )])
+    .assuming(&[REDIS_KEEPS_ALL]),
+    Descriptor::of(
+        "sharing",
+        Guarantee::of(
+            "No job is lost, and a slow worker holds up only the job that it runs.",
+            "任务不会丢；慢的 worker 只耽误自己手上的那一个。",
+        ),
+    )
+    .weaknesses(&[weakness(
+        SpotFault::CrashForGood,
+        Machine::Worker,
+        &[
+            Remedy::set(&words::SHARE, "round-robin", "pull"),
+            Remedy::set(&words::SHARE, "round-robin", "steal"),
+        ],
+    )])
+    .assuming(&[REDIS_KEEPS_ALL])
+    .only_costly(&["share round-robin"]),
 ];
+
+pub(super) const STORIES: &[&str] = &[include_str!("celery.story"), include_str!("sharing.story")];
 
 pub use words::NOTES;
 

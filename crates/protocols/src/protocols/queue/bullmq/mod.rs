@@ -26,9 +26,11 @@ use super::{ARENA, Errand, KEYED, Nodes, QUEUE, Workload, short};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{Member, Message};
-use crate::protocols::descriptor::Descriptor;
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee};
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::simulation::Simulation;
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, phrase, says};
 use crate::protocols::{Entry, Role};
 use crate::text::Text;
@@ -36,8 +38,21 @@ use crate::{ran, rule};
 
 use server::Queue;
 
-pub(super) static DESCRIPTORS: &[Descriptor] =
-    &[Descriptor::of("bullmq").assuming(&[REDIS_KEEPS_ALL])];
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "bullmq",
+    Guarantee::of(
+        "With a key, no double credit. A job that stalls twice is given up.",
+        "有幂等键就不会重复入账；任务停滞两次就会被放弃。",
+    ),
+)
+.weaknesses(&[weakness(
+    SpotFault::Pause(Span::s(120)),
+    Machine::Worker,
+    &[Remedy::set(&KEYED, "unkeyed", "keyed")],
+)])
+.assuming(&[REDIS_KEEPS_ALL])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("bullmq.story")];
 
 pub static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,

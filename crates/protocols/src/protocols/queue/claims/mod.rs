@@ -31,11 +31,12 @@ use super::{ARENA, Errand, Nodes, QUEUE, Workload};
 use crate::kernel::{NodeId, Offset, Rule, Span};
 use crate::ledger::{Law, PaymentId};
 use crate::protocols::actor::{Member, Message};
-use crate::protocols::card::Item;
-use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::card::{Item, Machine};
+use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
 use crate::protocols::fault::Fault;
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::simulation::Simulation;
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::wording::{Timed, TimerWords};
 use crate::protocols::{Entry, Role};
 use crate::ran;
@@ -53,13 +54,27 @@ pub static ENTRIES: &[Entry] = &[Entry {
     open,
 }];
 
-pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("claimed-jobs").workloads(&[
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "claimed-jobs",
+    Guarantee::of(
+        "No job is lost or credited twice, even if its claim runs out.",
+        "即使认领过期，任务也不会丢失或重复入账。",
+    ),
+)
+.weaknesses(&[weakness(
+    SpotFault::Pause(Span::s(120)),
+    Machine::Worker,
+    &[Remedy::set(&words::END, "unconditional", "if-claimed")],
+)])
+.workloads(&[
     shows("clock worker", Law::A_TOP_UP_IS_CREDITED_ONCE)
         .with(&["end unconditional"])
         .under(&[Fault::Jump])
         .of(&["worker-a", "worker-b"]),
     shows("heartbeat off", Law::A_TOP_UP_IS_CREDITED_ONCE).with(&["end unconditional", "work 40s"]),
 ])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("claimed-jobs.story")];
 
 pub use words::NOTES;
 

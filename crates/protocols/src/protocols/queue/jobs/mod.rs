@@ -24,12 +24,15 @@ mod words;
 use super::polling::{Misses, PATIENCE, POLL, Wait};
 use super::worker::{Context, Feed, Heard, IGNORED};
 use super::{AMOUNT, ARENA, Errand, Nodes, QUEUE, Workload, bank, short};
-use crate::kernel::{Dated, NodeId, Rule};
+use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{Member, Message};
+use crate::protocols::card::Machine;
 use crate::protocols::connection::{self, Connection, Numbering, Starts};
+use crate::protocols::descriptor::{Descriptor, Guarantee};
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::simulation::Simulation;
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::wording::{MessageWords, Phrase, Worded, says};
 use crate::protocols::{Entry, Role};
 use crate::ran;
@@ -46,6 +49,21 @@ pub static ENTRIES: &[Entry] = &[Entry {
     sources: &["jobs/mod.rs", "jobs/server.rs"],
     open,
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "jobs-table",
+    Guarantee::of(
+        "No job is lost or credited twice, as job and money share a transaction.",
+        "任务和入账在同一个事务里，不会丢失，也不会重复入账。",
+    ),
+)
+.weaknesses(&[weakness(
+    SpotFault::Crash(Span::s(1)),
+    Machine::Worker,
+    &[Remedy::set(&words::EFFECT, "outside-transaction", "in-transaction")],
+)])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("jobs-table.story")];
 
 pub use words::NOTES;
 

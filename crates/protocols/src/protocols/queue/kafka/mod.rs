@@ -21,11 +21,14 @@ mod wire;
 mod words;
 
 use super::{Errand, KEYED, Nodes, WORKLOAD, Workload, event};
+use crate::kernel::Span;
 use crate::ledger::Law;
 use crate::protocols::actor::{Member, Message};
-use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
 use crate::protocols::fault::Fault;
 use crate::protocols::settings::Knobs;
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::{Arena, Entry, Role};
 use broker::KafkaBroker;
 use consumer::{CommitMode, KafkaConsumer};
@@ -80,11 +83,24 @@ pub(super) static ENTRIES: &[Entry] = &[Entry {
     },
 }];
 
-pub(super) static DESCRIPTORS: &[Descriptor] =
-    &[Descriptor::of("kafka").workloads(&[shows("commit auto", Law::NO_TOP_UP_IS_LOST)
-        .with(&["work 3s"])
-        .under(&[Fault::Crash])
-        .of(&["worker-a"])])];
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "kafka",
+    Guarantee::of(
+        "No record is lost. A batch may run twice, but its keys credit it once.",
+        "消息不会丢；一批消息可能重复处理，但幂等键保证只入账一次。",
+    ),
+)
+.weaknesses(&[weakness(
+    SpotFault::Crash(Span::s(1)),
+    Machine::Worker,
+    &[Remedy::set(&KEYED, "unkeyed", "keyed"), Remedy::adjust(&BATCH, "10", "1")],
+)])
+.workloads(&[shows("commit auto", Law::NO_TOP_UP_IS_LOST)
+    .with(&["work 3s"])
+    .under(&[Fault::Crash])
+    .of(&["worker-a"])])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("kafka.story")];
 
 /// The arena, with the events of a group.
 static ARENA: Arena = Arena {

@@ -22,9 +22,11 @@ use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{Member, Message};
 use crate::protocols::assumption::Assumption;
-use crate::protocols::descriptor::Descriptor;
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee};
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::simulation::Simulation;
+use crate::protocols::weakness::{Remedy, SpotFault, Weakness, weakness};
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase};
 use crate::protocols::{Entry, Role};
 use crate::ran;
@@ -43,9 +45,41 @@ pub(super) const REDIS_KEEPS_ALL: Assumption = Assumption {
 };
 
 pub(super) static DESCRIPTORS: &[Descriptor] = &[
-    Descriptor::of("redis-list").assuming(&[REDIS_KEEPS_ALL]),
-    Descriptor::of("redis-reliable").assuming(&[REDIS_KEEPS_ALL]),
+    Descriptor::of(
+        "redis-list",
+        Guarantee::of(
+            "A job is credited at most once, and can be lost if its worker dies.",
+            "任务最多入账一次；worker 崩溃时可能丢失。",
+        ),
+    )
+    .weaknesses(&[LOST_TASK])
+    .assuming(&[REDIS_KEEPS_ALL]),
+    Descriptor::of(
+        "redis-reliable",
+        Guarantee::of(
+            "No job is lost. One may run twice, but its key credits it once.",
+            "任务不会丢；可能重复执行，但幂等键保证只入账一次。",
+        ),
+    )
+    .weaknesses(&[
+        weakness(
+            SpotFault::Pause(Span::s(120)),
+            Machine::Worker,
+            &[Remedy::set(&KEYED, "unkeyed", "keyed")],
+        ),
+        LOST_TASK,
+    ])
+    .assuming(&[REDIS_KEEPS_ALL]),
 ];
+
+const LOST_TASK: Weakness = weakness(
+    SpotFault::Crash(Span::s(1)),
+    Machine::Worker,
+    &[Remedy::run("redis-list", "redis-reliable"), Remedy::run("redis-list", "jobs-table")],
+);
+
+pub(super) const STORIES: &[&str] =
+    &[include_str!("redis-list.story"), include_str!("redis-reliable.story")];
 
 pub static ENTRIES: &[Entry] = &[
     Entry {

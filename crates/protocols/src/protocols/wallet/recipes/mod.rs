@@ -8,9 +8,11 @@ use super::words::{KNOBS, LOCKING_KNOBS, OWN_KNOBS};
 use super::{ARENA, open, own, refunds};
 use crate::ledger::{Cents, Law};
 use crate::protocols::assumption::Assumption;
-use crate::protocols::descriptor::Descriptor;
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee};
 use crate::protocols::program::Language;
 use crate::protocols::settings::Settings;
+use crate::protocols::weakness::{Remedy, SpotFault, Weakness, weakness};
 use crate::protocols::{Entry, Notes};
 use crate::text::Text;
 
@@ -153,6 +155,202 @@ const CHECK_IS_ENFORCED: Assumption = Assumption {
 };
 
 pub(super) static DESCRIPTORS: &[Descriptor] = &[
-    Descriptor::of("check-constraint").assuming(&[CHECK_IS_ENFORCED]),
-    Descriptor::of("sql").running(Language::Sql).speaking(&own::DIALECT),
+    Descriptor::of(
+        "check-then-debit",
+        Guarantee::none(
+            "two payments at once can overdraw the wallet.",
+            "两笔并发付款就可能透支。",
+        ),
+    )
+    .weaknesses(&[STALE_CHECK]),
+    Descriptor::of(
+        "read-check-write",
+        Guarantee::none(
+            "one payment can overwrite the other’s debit.",
+            "一笔付款的扣款可能被另一笔覆盖。",
+        ),
+    )
+    .weaknesses(&[LOST_UPDATE]),
+    Descriptor::of(
+        "guarded-update",
+        Guarantee::of(
+            "No overdraft and no lost update, in any order of statements.",
+            "语句无论怎样交错，都不会透支，也不会丢失更新。",
+        ),
+    )
+    .weaknesses(&[STALE_CHECK]),
+    Descriptor::of(
+        "for-update",
+        Guarantee::of(
+            "No overdraft and no lost update; the second payment waits.",
+            "不会透支，也不会丢失更新；第二笔付款需要等待。",
+        ),
+    )
+    .weaknesses(&[STALE_CHECK]),
+    Descriptor::of(
+        "version-column",
+        Guarantee::of(
+            "No overdraft and no lost update; the loser of a race is declined.",
+            "不会透支，也不会丢失更新；竞争失败的付款被拒绝。",
+        ),
+    )
+    .weaknesses(&[LOST_UPDATE]),
+    Descriptor::of(
+        "check-constraint",
+        Guarantee::of(
+            "No overdraft; the payment that would cause it gets an error.",
+            "不会透支；会造成透支的付款直接报错。",
+        ),
+    )
+    .weaknesses(&[weakness(
+        SpotFault::SecondRequest,
+        Machine::Worker,
+        &[Remedy::run("check-then-debit", "check-constraint"), GUARD, ROW_LOCK],
+    )])
+    .assuming(&[CHECK_IS_ENFORCED]),
+    Descriptor::of(
+        "process-mutex",
+        Guarantee::none("two servers do not share a mutex.", "两台服务器并不共用一把互斥锁。"),
+    )
+    .weaknesses(&[STALE_CHECK]),
+    Descriptor::of(
+        "ledger-sum",
+        Guarantee::none(
+            "two payments can see the same sum and overdraw.",
+            "两笔付款可能算出同一个余额，导致透支。",
+        ),
+    )
+    .weaknesses(&[WRITE_SKEW]),
+    Descriptor::of(
+        "lock-then-sum",
+        Guarantee::of(
+            "No overdraft, as long as PostgreSQL runs at read committed.",
+            "PostgreSQL 使用读已提交时，不会透支。",
+        ),
+    )
+    .weaknesses(&[WRITE_SKEW]),
+    Descriptor::of(
+        "one-statement",
+        Guarantee::none(
+            "two such statements at once can still overdraw.",
+            "两条这样的语句并发执行，仍可能透支。",
+        ),
+    )
+    .weaknesses(&[WRITE_SKEW]),
+    Descriptor::of(
+        "check-then-insert",
+        Guarantee::none("a repeated request can be paid twice.", "重复的请求可能付款两次。"),
+    )
+    .weaknesses(&[DOUBLE_INSERT]),
+    Descriptor::of(
+        "unique-request",
+        Guarantee::of(
+            "A request is paid at most once, however often it comes.",
+            "同一个请求无论来几次，最多只付一次款。",
+        ),
+    )
+    .weaknesses(&[DOUBLE_INSERT]),
+    Descriptor::of(
+        "two-refunds",
+        Guarantee::none(
+            "together the refunds can exceed the payment.",
+            "两笔退款加起来可能超过付款金额。",
+        ),
+    )
+    .weaknesses(&[WEAK_ISOLATION])
+    .speaking(&refunds::DIALECT),
+    Descriptor::of(
+        "opposite-transfers",
+        Guarantee::of(
+            "No money is lost, but a deadlock can abort one transfer.",
+            "钱不会丢，但死锁可能让其中一笔转账失败。",
+        ),
+    )
+    .weaknesses(&[WEAK_ISOLATION]),
+    Descriptor::of(
+        "unlock-before-commit",
+        Guarantee::none(
+            "the next holder can read the old balance and overdraw.",
+            "下一个持锁者可能读到旧余额，导致透支。",
+        ),
+    )
+    .weaknesses(&[EARLY_UNLOCK]),
+    Descriptor::of(
+        "unlock-after-commit",
+        Guarantee::of(
+            "No overdraft, unless the lease runs out or Redis restarts.",
+            "不会透支，除非租约到期或 Redis 重启。",
+        ),
+    )
+    .weaknesses(&[EARLY_UNLOCK]),
+    Descriptor::of(
+        "sql",
+        Guarantee::of(
+            "As safe as your SQL. The example has a race.",
+            "是否安全取决于你的 SQL；自带的示例存在竞态。",
+        ),
+    )
+    .weaknesses(&[WEAK_ISOLATION])
+    .running(Language::Sql)
+    .speaking(&own::DIALECT),
+];
+
+const REPEATABLE: Remedy =
+    Remedy::set(&super::words::ISOLATION, "read-committed", "repeatable-read");
+const SERIALIZABLE: Remedy =
+    Remedy::set(&super::words::ISOLATION, "read-committed", "serializable");
+const GUARD: Remedy = Remedy::run("check-then-debit", "guarded-update");
+const ROW_LOCK: Remedy = Remedy::run("check-then-debit", "for-update");
+
+const STALE_CHECK: Weakness = weakness(
+    SpotFault::SecondRequest,
+    Machine::Worker,
+    &[Remedy::run("check-then-debit", "process-mutex"), GUARD, ROW_LOCK, SERIALIZABLE],
+);
+const LOST_UPDATE: Weakness = weakness(
+    SpotFault::SecondRequest,
+    Machine::Worker,
+    &[Remedy::run("read-check-write", "version-column"), REPEATABLE],
+);
+const WRITE_SKEW: Weakness = weakness(
+    SpotFault::SecondRequest,
+    Machine::Worker,
+    &[
+        Remedy::run("ledger-sum", "one-statement"),
+        REPEATABLE,
+        Remedy::run("ledger-sum", "lock-then-sum"),
+        SERIALIZABLE,
+    ],
+);
+const DOUBLE_INSERT: Weakness = weakness(
+    SpotFault::SecondRequest,
+    Machine::Worker,
+    &[Remedy::run("check-then-insert", "unique-request"), SERIALIZABLE],
+);
+const WEAK_ISOLATION: Weakness =
+    weakness(SpotFault::SecondRequest, Machine::Worker, &[REPEATABLE, SERIALIZABLE]);
+const EARLY_UNLOCK: Weakness = weakness(
+    SpotFault::SecondRequest,
+    Machine::Worker,
+    &[Remedy::run("unlock-before-commit", "unlock-after-commit"), REPEATABLE],
+);
+
+pub(super) const STORIES: &[&str] = &[
+    include_str!("check-then-debit.story"),
+    include_str!("read-check-write.story"),
+    include_str!("guarded-update.story"),
+    include_str!("for-update.story"),
+    include_str!("version-column.story"),
+    include_str!("check-constraint.story"),
+    include_str!("process-mutex.story"),
+    include_str!("ledger-sum.story"),
+    include_str!("lock-then-sum.story"),
+    include_str!("one-statement.story"),
+    include_str!("check-then-insert.story"),
+    include_str!("unique-request.story"),
+    include_str!("two-refunds.story"),
+    include_str!("opposite-transfers.story"),
+    include_str!("unlock-before-commit.story"),
+    include_str!("unlock-after-commit.story"),
+    include_str!("sql.story"),
 ];

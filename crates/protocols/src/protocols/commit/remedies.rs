@@ -1,0 +1,10 @@
+//! The remedies that several protocols of the arena share.
+
+use crate::protocols::weakness::Remedy;
+
+/// The protocols in which one dead coordinator does not block the banks.
+pub(super) const NON_BLOCKING: &[Remedy] = &[
+    Remedy::run("two-phase", "three-phase")
+        .but("but a partition splits it", "但网络分区会让结果不一致"),
+    Remedy::run("two-phase", "paxos-commit"),
+];
