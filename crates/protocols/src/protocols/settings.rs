@@ -242,7 +242,8 @@ impl Settings {
     /// Returns the program if it is in this language.
     #[doc(hidden)]
     pub fn program_in(&self, language: Language) -> Option<&Arc<Program>> {
-        self.program().filter(|_| self.knobs.language() == Some(language))
+        let program = self.program()?;
+        if self.knobs.language() == Some(language) { Some(program) } else { None }
     }
 
     pub fn bring(&mut self, program: Arc<Program>) {
@@ -292,8 +293,9 @@ impl Settings {
         for Setting { name, value, .. } in self.changed() {
             let _ = settings.set(name, &value.to_string());
         }
-        settings.program =
-            self.program.clone().filter(|_| knobs.language() == self.knobs.language());
+        if self.program.is_some() && knobs.language() == self.knobs.language() {
+            settings.program.clone_from(&self.program);
+        }
         settings
     }
 

@@ -154,8 +154,8 @@ impl Protocol for System {
     }
 
     fn may_repeat(&self, nth: u16) -> bool {
-        let command = self.commands.get(usize::from(nth)).filter(|_| self.repeats);
-        command.is_some_and(|(_, message)| message.get::<Submit>().is_some())
+        let command = self.commands.get(usize::from(nth));
+        self.repeats && command.is_some_and(|(_, message)| message.get::<Submit>().is_some())
     }
 
     fn most_further_commands(&self) -> usize {

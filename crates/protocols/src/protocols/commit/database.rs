@@ -188,7 +188,8 @@ impl Database {
         let done: Vec<_> = records().map(of).filter(|it| it.1 == Booked::Done).collect();
         let promised = self.in_doubt().filter(|txn| txn.transfer == transfer);
         let promised = promised.map(|txn| (self.promised(txn), Booked::Pending));
-        let last = promised.or_else(|| records().next_back().map(of)).filter(|_| done.is_empty());
+        let last =
+            if done.is_empty() { promised.or_else(|| records().next_back().map(of)) } else { None };
         done.into_iter().chain(last)
     }
 

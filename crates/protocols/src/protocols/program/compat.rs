@@ -106,7 +106,8 @@ impl Program {
 fn request(place: &Place) -> Option<&(u8, Start)> {
     let mut all =
         place.starts.iter().filter(|it| !matches!(it.1, Start::Timeout(_) | Start::Close));
-    all.next().filter(|_| all.next().is_none())
+    let first = all.next()?;
+    if all.next().is_none() { Some(first) } else { None }
 }
 
 fn call_at(place: &Place) -> Option<Call> {
@@ -147,9 +148,10 @@ fn with_call(place: &Arc<Place>, call: Call) -> Arc<Place> {
 
 /// Turns the result of a call into the event that the program waits for.
 fn translate(place: &Place, reply: Reply) -> Reply {
-    let Some((channel, start)) = request(place).filter(|_| place.need == Need::Wait) else {
+    if place.need != Need::Wait {
         return reply;
-    };
+    }
+    let Some((channel, start)) = request(place) else { return reply };
     let of_redis = |reply| {
         Reply::Value(Data::List(vec![
             Data::Int((*channel).into()),

@@ -154,7 +154,8 @@ pub(super) fn route(
         }
         "GET" if !is_stripe && noun.is_some() && !is_notice => {
             if order.is_none() {
-                (order, api) = (Some(after_noun(CHARGES).ok_or_else(unknown)?), Api::HttpPayment);
+                order = Some(after_noun(CHARGES).ok_or_else(unknown)?);
+                api = Api::HttpPayment;
             }
             None
         }

@@ -211,7 +211,8 @@ impl Actor for Bank {
         }
         // Leave room for a second charge on the card of the payer's bank.
         disk.resize(disk.len().max(2 + usize::from(is_payer)), Item::Space);
-        let unstored = node.memory.filter(|_| !self.stores_key_first).into_iter().flatten();
+        let memory = if self.stores_key_first { None } else { node.memory };
+        let unstored = memory.into_iter().flatten();
         Card::of(unstored.map(|(key, amount)| slip(*key, *amount, Stamp::Open)), disk)
     }
 }

@@ -116,7 +116,9 @@ impl Actor for Tablet {
                 State::Committed(_) => Booked::Done,
             };
             // Only a version that changes the balance counts as a booking, whatever its client believes.
-            if let Some(transfer) = after.transfer().filter(|_| amount != Cents(0)) {
+            if let Some(transfer) = after.transfer()
+                && amount != Cents(0)
+            {
                 let booking = Booking { at: node.id, amount, state };
                 score.books.payment(transfer, AMOUNT).bookings.push(booking);
             }

@@ -284,7 +284,7 @@ impl Actor for Bank {
         let event = |transfer: &PaymentId| items::event(*transfer, self.has_outbox);
         let mut disk = node.disk.ledger.items(&self.local.customer);
         disk.extend(node.disk.outbox.keys().map(event));
-        let publisher = node.memory.filter(|_| !self.has_outbox);
+        let publisher = if self.has_outbox { None } else { node.memory };
         Card::of(publisher.into_iter().flat_map(|it| it.events.keys()).map(event), disk)
     }
 }

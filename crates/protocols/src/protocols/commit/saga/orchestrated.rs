@@ -250,7 +250,10 @@ impl Saga {
     ) {
         let Some(saga) = service.saga else { return };
         let is_current = (saga.attempt, saga.undoes) == (key.attempt, key.undo);
-        let mut awaited = self.awaited(saga).filter(|_| is_current);
+        if !is_current {
+            return;
+        }
+        let mut awaited = self.awaited(saga);
         let Some(step) = awaited.find(|step| self.steps[usize::from(*step)] == from) else {
             return;
         };
@@ -295,7 +298,8 @@ impl Saga {
                 step < furthest && (step > saga.step || saga.outcome.is_some())
             };
             let running = self.awaited(saga).any(|awaited| awaited == step).then_some(Stamp::Open);
-            (Some(action), running.or(is_undone.then_some(Stamp::Done)).filter(|_| saga.undoes))
+            let compensation = running.or(is_undone.then_some(Stamp::Done));
+            (Some(action), if saga.undoes { compensation } else { None })
         };
         let step = |(step, bank): (u8, &NodeId)| {
             let (owner, (done, undone)) =
@@ -312,8 +316,10 @@ impl Saga {
     /// Lists the steps whose answers the saga waits for.
     fn awaited(&self, saga: Progress) -> impl Iterator<Item = u8> + use<> {
         let owed = if self.is_parallel { saga.owed.0 } else { 0 };
-        let is_awaited = move |step: &u8| *step == saga.step || owed & (1 << step) != 0;
-        (0..=saga.step).rev().filter(is_awaited).filter(move |_| saga.outcome.is_none())
+        let is_awaited = move |step: &u8| {
+            saga.outcome.is_none() && (*step == saga.step || owed & (1 << step) != 0)
+        };
+        (0..=saga.step).rev().filter(is_awaited)
     }
 
     /// Logs the saga's progress before acting on it. Then answers the customer or runs the next step.

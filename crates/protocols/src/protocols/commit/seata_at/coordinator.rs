@@ -160,7 +160,8 @@ impl Actor for Coordinator {
             Row::nth(Text::new("global transaction {}", "全局事务 {}"), xid, session.status.what())
         };
         let open = node.disk.0.values().find(|session| session.status.is_open());
-        let badge = open.filter(|_| node.memory.is_some()).map(|session| session.status.what());
+        let badge =
+            if node.memory.is_some() { open.map(|session| session.status.what()) } else { None };
         let memory = (missing > 0).then(|| Row::new(UNANSWERED, missing));
         Glance::of(memory, node.disk.0.iter().map(row)).busy_with(badge)
     }

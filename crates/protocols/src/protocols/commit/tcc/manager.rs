@@ -125,8 +125,11 @@ impl Actor for Manager {
         let busy = missing > 0;
         let phase = node.disk.map(Phase::what);
         let transaction = phase.map(|phase| Row::new(Text::new("transaction", "事务"), phase));
-        Glance::of(busy.then(|| Row::new(UNANSWERED, missing)), transaction)
-            .busy_with(phase.filter(|_| busy))
+        Glance::of(busy.then(|| Row::new(UNANSWERED, missing)), transaction).busy_with(if busy {
+            phase
+        } else {
+            None
+        })
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {

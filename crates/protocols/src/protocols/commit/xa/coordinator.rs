@@ -164,7 +164,8 @@ impl TransactionManager {
             cx.send(self.workload.gateway_of(transfer), decision.answer(transfer));
         } else if memory.running.is_none() {
             let txn = Transaction { transfer, epoch: cx.disk().epoch };
-            (memory.running, memory.missing) = (Some(txn), self.workload.banks().collect());
+            memory.running = Some(txn);
+            memory.missing = self.workload.banks().collect();
             for bank in self.workload.banks() {
                 cx.send(bank, XaMessage::Prepare(txn, self.workload.part(transfer, bank)));
             }

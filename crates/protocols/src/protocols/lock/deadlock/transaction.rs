@@ -63,7 +63,7 @@ pub(super) struct Wait {
 impl Client {
     /// Returns the running transaction, if any.
     pub(super) fn under_way(&self) -> Option<Txn> {
-        self.latest.filter(|_| self.step != Step::Over)
+        if self.step == Step::Over { None } else { self.latest }
     }
 
     /// Returns whether the client has begun no transaction since its node last started.

@@ -273,7 +273,8 @@ impl FileLock {
             _ => Call::Unlink(path),
         };
         let handle = client.handle(job, Ask::Release);
-        (client.waits_for, client.connection) = (None, 0);
+        client.waits_for = None;
+        client.connection = 0;
         cx.send(cx.server(0), Message::Request { handle, calls: vec![call] });
     }
 }

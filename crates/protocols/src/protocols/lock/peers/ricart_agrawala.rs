@@ -170,7 +170,7 @@ impl Lock for RicartAgrawala {
     }
 
     fn items(&self, client: &Client, peers: &[NodeId]) -> Vec<Item> {
-        let own = own_request(client.request.filter(|_| !client.awaited.is_empty()));
+        let own = own_request(if client.awaited.is_empty() { None } else { client.request });
         let deferred = requests(Text::new("owes a reply", "暂缓响应"), &client.deferred);
         [tally(peers, &client.awaited, &[]), own, deferred].into_iter().flatten().collect()
     }

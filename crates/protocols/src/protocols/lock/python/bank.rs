@@ -161,8 +161,9 @@ impl Bank {
         let mut answer = None;
         cx.write(|books| {
             answer = books.answer(&asked.ask);
-            let counts = matches!(answer, Some(Answer::Charged | Answer::Declined));
-            books.route = books.route.or(route.filter(|_| counts));
+            if matches!(answer, Some(Answer::Charged | Answer::Declined)) {
+                books.route = books.route.or(route);
+            }
         });
         cx.sync();
         let after = cx.disk().ledger.times_charged(order);

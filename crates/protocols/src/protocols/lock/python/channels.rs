@@ -99,7 +99,8 @@ impl Line {
         for connection in [&mut self.redis, &mut self.bank].into_iter().filter(|it| it.is_open()) {
             connection.abandon();
         }
-        (self.continues, self.alarm) = (false, None);
+        self.continues = false;
+        self.alarm = None;
         self.api.take()
     }
 }

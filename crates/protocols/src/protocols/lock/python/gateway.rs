@@ -77,7 +77,7 @@ impl Actor for Patient {
     }
 
     fn glance(&self, node: &Seen<'_, Self>) -> Glance {
-        let asked = node.memory.filter(|_| *node.disk == Settlement::Open);
+        let asked = if *node.disk == Settlement::Open { node.memory } else { None };
         let most = asked.map_or(0, |it| it.until).max(MOST_ASKS);
         self.0.glance_at(asked.map(|it| it.times), most, *node.disk)
     }

@@ -61,9 +61,9 @@ impl Actor for Redis {
     ) -> Rule {
         // Ignore commands after a gap: the run is meaningless, and each retry would use up a Lua script's whole budget
         // again.
-        match message.get::<Command>().filter(|_| !memory.has_gap) {
-            Some(command) => rule!(self.execute(memory, from, command, cx)),
-            None => Rule("ignore"),
+        match message.get::<Command>() {
+            Some(command) if !memory.has_gap => rule!(self.execute(memory, from, command, cx)),
+            _ => Rule("ignore"),
         }
     }
 

@@ -127,7 +127,8 @@ impl Actor for Worker {
                 }
                 return Rule("on_pay_while_busy");
             }
-            (memory.order, memory.had_trouble) = ((order, from), false);
+            memory.order = (order, from);
+            memory.had_trouble = false;
             memory.is_last_try = reminded.is_some();
             return self.go_on(memory, Reply::Value(Data::Int(order.0.into())), cx);
         }
@@ -246,7 +247,9 @@ impl Memory {
     /// Tells the gateway that `pay` has returned or raised.
     fn end(&mut self, ending: Ending, cx: &mut Context) {
         let ((order, gateway), had_trouble) = (self.order, std::mem::take(&mut self.had_trouble));
-        (self.has_lock, self.has_wait_ahead, self.is_last_try) = (false, [false; 2], false);
+        self.has_lock = false;
+        self.has_wait_ahead = [false; 2];
+        self.is_last_try = false;
         if let Ending::Raised { line, .. } = ending {
             cx.happens(event::RAISES.of([line.into()]));
         }
@@ -354,8 +357,11 @@ impl Worker {
         }
         let patience =
             timeout.map_or(PROXY_PATIENCE, |it| PROXY_PATIENCE.min(Span::us(it.as_us() / 2)));
-        let sooner = sooner.filter(|_| patience >= ROUND_TRIP).map(|alarm| (alarm, patience));
-        memory.channels.set(channel, sooner.or(timeout.map(|timeout| (own, timeout))), cx);
+        let alarm = match sooner {
+            Some(alarm) if patience >= ROUND_TRIP => Some((alarm, patience)),
+            _ => timeout.map(|timeout| (own, timeout)),
+        };
+        memory.channels.set(channel, alarm, cx);
     }
 
     fn ask_redis(

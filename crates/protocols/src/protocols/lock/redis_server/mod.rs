@@ -139,8 +139,10 @@ pub fn append<A: RedisNode>(
     stored: impl FnOnce(&Cx<A>) -> Stored,
     cx: &mut Cx<A>,
 ) {
-    let durability = persistence.durability().filter(|_| !effects.is_empty());
-    let Some(durability) = durability else { return };
+    if effects.is_empty() {
+        return;
+    }
+    let Some(durability) = persistence.durability() else { return };
     let stored = stored(cx);
     cx.write(|disk| *disk = stored);
     match durability {

@@ -197,8 +197,8 @@ impl Lock for Redlock {
         cx: &mut Cx<Self>,
     ) -> (Rule, Progress) {
         let Some(Message::Reply { call, reply }) = message.get() else { return IGNORED };
-        match job.filter(|_| client.is_asking) {
-            Some(job) if *call == client.call(job, Ask::Lock) => {
+        match job {
+            Some(job) if client.is_asking && *call == client.call(job, Ask::Lock) => {
                 ran!(self.on_instance_reply(client, job, reply, cx))
             }
             _ => on_late_reply(*call, reply, cx),

@@ -117,9 +117,9 @@ impl Actor for Database {
 impl Database {
     /// Returns the worker that has the lock, by the database's clock.
     fn holder(&self, disk: &Clocked<Tables>) -> Option<NodeId> {
-        disk.data
-            .locked_by
-            .filter(|_| self.guard == TickGuard::Key || disk.now() < disk.data.lock_until)
+        let holder = disk.data.locked_by?;
+        let is_valid = self.guard == TickGuard::Key || disk.now() < disk.data.lock_until;
+        is_valid.then_some(holder)
     }
 }
 

@@ -254,7 +254,8 @@ impl Server {
         for worker in cx.nodes(Role::Worker) {
             let session = Session(u32::from(worker.0));
             let is_idle = memory.database.is_idle_in_transaction(session);
-            match (self.limits.idle.filter(|_| is_idle), cx.is_set(Timer::Idle(session))) {
+            let limit = if is_idle { self.limits.idle } else { None };
+            match (limit, cx.is_set(Timer::Idle(session))) {
                 (Some(idle), false) => cx.set_timer(Timer::Idle(session), idle),
                 (None, true) => cx.cancel_timer(Timer::Idle(session)),
                 _ => {}

@@ -201,7 +201,10 @@ fn publish(
         cx.save(server.state().clone());
     }
     for (to, packet) in out {
-        let ticket = ticket.filter(|_| !matches!(packet, ToClient::Event(_) | ToClient::HangUp));
+        let ticket = match packet {
+            ToClient::Event(_) | ToClient::HangUp => None,
+            _ => ticket,
+        };
         connection::send(node(to), ticket, Message::ToClient(to.0 as u32, packet), cx);
     }
 }

@@ -42,7 +42,10 @@ impl Recording {
 fn drop_credentials(item: &mut Data) {
     let Data::List(item) = item else { return };
     let [Data::Str(kind), _, _, _, _, headers @ ..] = &mut item[..] else { return };
-    for header in headers.chunks_exact_mut(2).filter(|_| kind == "http") {
+    if kind != "http" {
+        return;
+    }
+    for header in headers.chunks_exact_mut(2) {
         let is_secret =
             |name: &str| ["auth", "api", "cookie", "secret"].iter().any(|it| name.contains(it));
         if matches!(&header[0], Data::Str(name) if is_secret(&name.to_ascii_lowercase())) {

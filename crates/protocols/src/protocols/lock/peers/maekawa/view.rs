@@ -9,7 +9,7 @@ use crate::protocols::wording::phrase;
 use crate::text::Text;
 
 pub(super) fn items(client: &Client, workers: u8) -> Vec<Item> {
-    let request = client.request.filter(|_| !client.has_lock());
+    let request = if client.has_lock() { None } else { client.request };
     let votes =
         request.and_then(|own| tally(&quorum(own.node, workers), &client.awaited, &client.refused));
     let waiting = client.waiting.iter().map(|it| it.node).collect();
