@@ -90,7 +90,7 @@ impl Descriptor {
         Descriptor { language: Some(language), ..self }
     }
 
-    pub(super) const fn speaking(self, dialect: &'static Dialect) -> Descriptor {
+    pub(super) const fn dialect(self, dialect: &'static Dialect) -> Descriptor {
         Descriptor { dialect: Some(dialect), ..self }
     }
 
@@ -106,7 +106,7 @@ impl Descriptor {
         Descriptor { only_costly, ..self }
     }
 
-    pub(super) const fn standing(self, formation: Formation) -> Descriptor {
+    pub(super) const fn formation(self, formation: Formation) -> Descriptor {
         Descriptor { formation, ..self }
     }
 

@@ -53,7 +53,7 @@ pub struct Errand {
 pub struct Submit(pub Text, pub PaymentId);
 
 /// The number of attempts so far, or `None` if the gateway is not waiting for an answer.
-type Asked = Option<u8>;
+type AttemptCount = Option<u8>;
 
 type Context<'a, 'w> = Cx<'a, 'w, Gateway>;
 
@@ -93,7 +93,7 @@ pub fn asks_again(timer: &str) -> bool {
 }
 
 impl Actor for Gateway {
-    type Memory = Asked;
+    type Memory = AttemptCount;
     type Disk = Settlement;
     type Timer = AskAgain;
 
@@ -102,13 +102,13 @@ impl Actor for Gateway {
     }
 
     /// Restarts the retry timer if the payment has no answer yet.
-    fn boot(&self, cx: &mut Context) -> Asked {
+    fn boot(&self, cx: &mut Context) -> AttemptCount {
         self.resume(*cx.disk(), cx)
     }
 
     fn on_message(
         &self,
-        asked: &mut Asked,
+        asked: &mut AttemptCount,
         _: NodeId,
         message: &Message,
         cx: &mut Context,
@@ -120,7 +120,7 @@ impl Actor for Gateway {
         }
     }
 
-    fn on_timer(&self, asked: &mut Asked, _: AskAgain, cx: &mut Context) -> Rule {
+    fn on_timer(&self, asked: &mut AttemptCount, _: AskAgain, cx: &mut Context) -> Rule {
         rule!(self.on_ask_again(self, asked, cx))
     }
 
@@ -139,7 +139,12 @@ impl Actor for Gateway {
 
 impl Gateway {
     /// Describes a gateway that has made `asked` of at most `most` attempts.
-    pub(crate) fn glance_at(&self, asked: Asked, most: u8, settlement: Settlement) -> Glance {
+    pub(crate) fn glance_at(
+        &self,
+        asked: AttemptCount,
+        most: u8,
+        settlement: Settlement,
+    ) -> Glance {
         let Errand { noun, .. } = self.errand;
         let asked = asked.map(|asked| {
             let times = Text::new("{}, at most {}", "{} 次，最多 {} 次");
@@ -180,7 +185,7 @@ impl Gateway {
     }
 
     /// Restarts the retry timer after a boot, if the payment has no answer yet.
-    pub(super) fn resume<A: Host>(&self, settlement: Settlement, cx: &mut Cx<A>) -> Asked {
+    pub(super) fn resume<A: Host>(&self, settlement: Settlement, cx: &mut Cx<A>) -> AttemptCount {
         (settlement == Settlement::Open).then(|| {
             cx.set_timer(AskAgain(self.payment), self.patience);
             0
@@ -191,7 +196,7 @@ impl Gateway {
     pub(super) fn receive<A: Host>(
         &self,
         host: &A,
-        asked: &mut Asked,
+        asked: &mut AttemptCount,
         message: &Message,
         cx: &mut Cx<A>,
     ) -> Rule {
@@ -205,7 +210,7 @@ impl Gateway {
     }
 
     /// Stores the customer's payment as open, and sends the first request.
-    fn on_submit<A: Host>(&self, host: &A, asked: &mut Asked, cx: &mut Cx<A>) {
+    fn on_submit<A: Host>(&self, host: &A, asked: &mut AttemptCount, cx: &mut Cx<A>) {
         host.settle(self.payment, Settlement::Open, cx);
         cx.happens(self.errand.submits.of([self.payment.into()]));
         if let Some((call, values)) = &self.call {
@@ -216,7 +221,7 @@ impl Gateway {
 
     /// Forwards a request that the customer has repeated. It goes to the next worker or, if there are no workers, to
     /// the same node as the first request. An answer that the customer already has does not change.
-    fn on_second_click(&self, asked: &mut Asked, cx: &mut Context) {
+    fn on_second_click(&self, asked: &mut AttemptCount, cx: &mut Context) {
         let has_workers = cx.nodes(Role::Worker).next().is_some();
         let times = if has_workers { asked.unwrap_or(1) } else { 0 };
         match cx.disk() {
@@ -230,7 +235,7 @@ impl Gateway {
     }
 
     /// Handles a time-out: retries with the next node, or gives up after too many attempts.
-    pub(super) fn on_ask_again<A: Host>(&self, host: &A, asked: &mut Asked, cx: &mut Cx<A>) {
+    pub(super) fn on_ask_again<A: Host>(&self, host: &A, asked: &mut AttemptCount, cx: &mut Cx<A>) {
         match *asked {
             Some(times) if times < MOST_ASKS => self.ask(asked, times, cx),
             _ => {
@@ -245,7 +250,7 @@ impl Gateway {
     fn on_answer<A: Host>(
         &self,
         host: &A,
-        asked: &mut Asked,
+        asked: &mut AttemptCount,
         settlement: Settlement,
         answer: &Message,
         cx: &mut Cx<A>,
@@ -263,7 +268,7 @@ impl Gateway {
         }
     }
 
-    fn ask<A: Host>(&self, asked: &mut Asked, times: u8, cx: &mut Cx<A>) {
+    fn ask<A: Host>(&self, asked: &mut AttemptCount, times: u8, cx: &mut Cx<A>) {
         *asked = Some(times + 1);
         self.request(times, cx);
         cx.set_timer(AskAgain(self.payment), self.patience);

@@ -68,11 +68,11 @@ impl Timed for GiveUp {
 }
 
 /// The balances received so far, each with whether its bank has confirmed that it kept the read lock.
-type Heard = LiteMap<NodeId, (Cents, bool)>;
+type ReadBalances = LiteMap<NodeId, (Cents, bool)>;
 type Context<'a, 'w> = Cx<'a, 'w, Auditor>;
 
 impl Actor for Auditor {
-    type Memory = Heard;
+    type Memory = ReadBalances;
     type Disk = Report;
     type Timer = GiveUp;
 
@@ -81,16 +81,16 @@ impl Actor for Auditor {
     }
 
     /// Abandons an audit that a crash has interrupted.
-    fn boot(&self, cx: &mut Context) -> Heard {
+    fn boot(&self, cx: &mut Context) -> ReadBalances {
         if matches!(cx.disk(), Report::Begun | Report::Unconfirmed) {
             self.let_go(Report::NotBegun, cx);
         }
-        Heard::new()
+        ReadBalances::new()
     }
 
     fn on_message(
         &self,
-        heard: &mut Heard,
+        heard: &mut ReadBalances,
         from: NodeId,
         message: &Message,
         cx: &mut Context,
@@ -103,7 +103,7 @@ impl Actor for Auditor {
         }
     }
 
-    fn on_timer(&self, heard: &mut Heard, _: GiveUp, cx: &mut Context) -> Rule {
+    fn on_timer(&self, heard: &mut ReadBalances, _: GiveUp, cx: &mut Context) -> Rule {
         heard.clear();
         rule!(self.let_go(Report::NotBegun, cx))
     }
@@ -149,7 +149,7 @@ impl Auditor {
         cx.set_timer(GiveUp, PATIENCE);
     }
 
-    fn on_balance(&self, heard: &mut Heard, from: NodeId, balance: Cents, cx: &mut Context) {
+    fn on_balance(&self, heard: &mut ReadBalances, from: NodeId, balance: Cents, cx: &mut Context) {
         if *cx.disk() != Report::Begun {
             return;
         }
@@ -159,7 +159,7 @@ impl Auditor {
         }
     }
 
-    fn on_kept(&self, heard: &mut Heard, from: NodeId, kept: bool, cx: &mut Context) {
+    fn on_kept(&self, heard: &mut ReadBalances, from: NodeId, kept: bool, cx: &mut Context) {
         if *cx.disk() != Report::Unconfirmed {
             return;
         }

@@ -36,11 +36,11 @@ pub enum Decision {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Database {
     pub balance: Cents,
-    records: Vec<Record>,
+    records: Vec<BankLogRecord>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum Record {
+enum BankLogRecord {
     Prepared(Transaction, Cents),
     Outcome(Transaction, Decision),
 }
@@ -82,10 +82,10 @@ impl fmt::Display for Transaction {
     }
 }
 
-impl Record {
+impl BankLogRecord {
     fn transaction(&self) -> Transaction {
         match *self {
-            Record::Prepared(txn, _) | Record::Outcome(txn, _) => txn,
+            BankLogRecord::Prepared(txn, _) | BankLogRecord::Outcome(txn, _) => txn,
         }
     }
 }
@@ -148,7 +148,7 @@ impl Database {
 
     pub fn outcome_of(&self, txn: Transaction) -> Option<Decision> {
         self.records.iter().find_map(|record| match record {
-            Record::Outcome(known, decision) if *known == txn => Some(*decision),
+            BankLogRecord::Outcome(known, decision) if *known == txn => Some(*decision),
             _ => None,
         })
     }
@@ -156,7 +156,7 @@ impl Database {
     /// Returns the transaction that is prepared and has no outcome yet.
     pub fn in_doubt(&self) -> Option<Transaction> {
         self.records.iter().find_map(|record| match record {
-            Record::Prepared(txn, _) if self.outcome_of(*txn).is_none() => Some(*txn),
+            BankLogRecord::Prepared(txn, _) if self.outcome_of(*txn).is_none() => Some(*txn),
             _ => None,
         })
     }
@@ -165,12 +165,12 @@ impl Database {
         if decision == Decision::Commit {
             self.balance.0 += self.promised(txn).0;
         }
-        self.records.push(Record::Outcome(txn, decision));
+        self.records.push(BankLogRecord::Outcome(txn, decision));
     }
 
     fn promised(&self, txn: Transaction) -> Cents {
         let promise = self.records.iter().find_map(|record| match record {
-            Record::Prepared(known, amount) if *known == txn => Some(*amount),
+            BankLogRecord::Prepared(known, amount) if *known == txn => Some(*amount),
             _ => None,
         });
         promise.unwrap_or_default()
@@ -179,10 +179,10 @@ impl Database {
     /// Lists a transfer's committed bookings. If there are none, yields the prepared booking, or else the outcome of
     /// the last attempt.
     fn bookings(&self, transfer: PaymentId) -> impl Iterator<Item = (Cents, Booked)> {
-        let of = |record: &Record| match *record {
-            Record::Prepared(_, amount) => (amount, Booked::Pending),
-            Record::Outcome(txn, Decision::Commit) => (self.promised(txn), Booked::Done),
-            Record::Outcome(txn, Decision::Abort) => (self.promised(txn), Booked::Refused),
+        let of = |record: &BankLogRecord| match *record {
+            BankLogRecord::Prepared(_, amount) => (amount, Booked::Pending),
+            BankLogRecord::Outcome(txn, Decision::Commit) => (self.promised(txn), Booked::Done),
+            BankLogRecord::Outcome(txn, Decision::Abort) => (self.promised(txn), Booked::Refused),
         };
         let records = || self.records.iter().filter(|it| it.transaction().transfer == transfer);
         let done: Vec<_> = records().map(of).filter(|it| it.1 == Booked::Done).collect();
@@ -194,12 +194,12 @@ impl Database {
     }
 
     pub fn rows(&self, customer: &Account) -> Vec<Row> {
-        let record = |(n, record): (usize, &Record)| {
+        let record = |(n, record): (usize, &BankLogRecord)| {
             let content = match record {
-                Record::Prepared(txn, amount) => {
+                BankLogRecord::Prepared(txn, amount) => {
                     Text::new("promised {}, {}", "已承诺 {}，{}").with([txn.into(), amount.into()])
                 }
-                Record::Outcome(txn, decision) => decision.logged(*txn),
+                BankLogRecord::Outcome(txn, decision) => decision.logged(*txn),
             };
             Row::nth(LOG, n, content)
         };
@@ -419,7 +419,7 @@ impl AccountLock {
     ) -> bool {
         let can = cx.disk().balance.0 + amount.0 >= 0 && cx.disk().outcome_of(txn).is_none();
         if can {
-            cx.write(|disk| disk.records.push(Record::Prepared(txn, amount)));
+            cx.write(|disk| disk.records.push(BankLogRecord::Prepared(txn, amount)));
             if forced {
                 cx.sync();
             }

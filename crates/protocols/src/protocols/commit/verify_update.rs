@@ -118,7 +118,7 @@ impl Service {
 
     /// Asks the next bank to check its balance. Once the last bank has said yes, starts the updates.
     fn on_yes(&self, updating: &mut u8, key: Key, from: NodeId, cx: &mut Context) {
-        let next = self.after(from);
+        let next = self.next_bank(from);
         if next.is_some() {
             self.ask(next, key, Request::Verify, cx);
         } else {
@@ -132,7 +132,7 @@ impl Service {
     }
 
     fn on_updated(&self, updating: &mut u8, key: Key, from: NodeId, cx: &mut Context) {
-        let next = self.after(from);
+        let next = self.next_bank(from);
         if next.is_none() {
             *updating = updating.saturating_sub(1);
             self.answer(Customer::Done(self.transfer), cx);
@@ -140,7 +140,7 @@ impl Service {
         self.ask(next, key, Request::Book, cx);
     }
 
-    fn after(&self, bank: NodeId) -> Option<NodeId> {
+    fn next_bank(&self, bank: NodeId) -> Option<NodeId> {
         self.workload.banks().find(|it| *it > bank)
     }
 

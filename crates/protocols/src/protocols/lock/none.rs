@@ -63,7 +63,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     Machine::Shop,
     &[Remedy::run("none", "redis"), Remedy::run("none", "pessimistic")],
 )])
-.speaking(&DIALECT)];
+.dialect(&DIALECT)];
 
 pub(super) const STORIES: &[&str] = &[include_str!("none.story")];
 

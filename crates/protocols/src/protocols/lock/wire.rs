@@ -1,6 +1,6 @@
 //! The messages between the gateway, the workers and the bank.
 
-use super::{JobId, PRICE, event, short};
+use super::{JobId, PRICE, event, labels};
 use crate::kernel::Dated;
 use crate::ledger::{PaymentId, Settlement};
 use crate::protocols::actor::Message;
@@ -93,9 +93,9 @@ impl Worded for Request {
     fn short(&self) -> Phrase {
         match self {
             Request::Pay(order) => phrase!("pay {}", "支付 {}", order),
-            Request::Paid(_) => short::PAID.into(),
-            Request::Read { .. } => short::IS_PAID.into(),
-            Request::Charge { fence, .. } => short::charge(*fence),
+            Request::Paid(_) => labels::PAID.into(),
+            Request::Read { .. } => labels::IS_PAID.into(),
+            Request::Charge { fence, .. } => labels::charge(*fence),
         }
     }
 }
@@ -128,6 +128,6 @@ impl Worded for Reply {
     }
 
     fn short(&self) -> Phrase {
-        short::answer(self.answer)
+        labels::answer(self.answer)
     }
 }

@@ -17,7 +17,7 @@ use crate::protocols::wording::{Timed, TimerWords, bank_timeout};
 use crate::protocols::{Glance, Role, Row};
 use crate::rule;
 use crate::text::Text;
-use release::Ending;
+use release::AfterRelease;
 
 /// The maximum number of tries for the lock in one attempt. The worker then gives up until the gateway asks again.
 const MOST_TRIES: u8 = 8;
@@ -30,7 +30,7 @@ pub struct Worker<L> {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Memory<C> {
-    task: Option<Task>,
+    task: Option<CurrentJob>,
     client: C,
 }
 
@@ -120,7 +120,7 @@ impl<L: Lock> Actor for Worker<L> {
         } else {
             let job = memory.task.map(|task| task.job);
             let (rule, progress) = self.lock.on_message(&mut memory.client, job, message, cx);
-            self.hear(memory, progress, cx);
+            self.handle_lock_answer(memory, progress, cx);
             rule
         }
     }
@@ -135,7 +135,7 @@ impl<L: Lock> Actor for Worker<L> {
             Timer::Lock(timer) => {
                 let job = memory.task.map(|task| task.job);
                 let (rule, progress) = self.lock.on_timer(&mut memory.client, job, timer, cx);
-                self.after(memory, progress, cx);
+                self.apply_progress(memory, progress, cx);
                 rule
             }
             Timer::Work => self.on_work_done(memory, cx),
@@ -160,8 +160,9 @@ impl<L: Lock> Actor for Worker<L> {
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
-        let Some(Memory { task: Some(Task { phase: Phase::Holding { hold, .. }, .. }), .. }) =
-            node.memory
+        let Some(Memory {
+            task: Some(CurrentJob { phase: Phase::Holding { hold, .. }, .. }), ..
+        }) = node.memory
         else {
             return;
         };
@@ -174,7 +175,7 @@ impl<L: Lock> Actor for Worker<L> {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Task {
+struct CurrentJob {
     job: Job,
     phase: Phase,
 }
@@ -186,13 +187,13 @@ enum Phase {
     /// Someone else has the lock; the worker will ask again.
     Waiting { tries: u8 },
     /// The worker believes that it holds the lock.
-    Holding { doing: Doing, hold: Hold },
+    Holding { doing: Activity, hold: Hold },
     /// The worker is done, and checks that it still holds the lock before releasing it.
-    Releasing(Ending),
+    Releasing(AfterRelease),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum Doing {
+enum Activity {
     Reading,
     Working,
     Charging,
@@ -234,17 +235,17 @@ impl<L: Lock> Worker<L> {
         tries: u8,
         cx: &mut Cx<'_, '_, L>,
     ) -> Rule {
-        memory.task = Some(Task { job, phase: Phase::Acquiring { tries } });
+        memory.task = Some(CurrentJob { job, phase: Phase::Acquiring { tries } });
         cx.happens(ACQUIRE.asked(nth_try(job, tries), vec![]));
         let (rule, progress) = self.lock.acquire(&mut memory.client, job, cx);
-        self.hear(memory, progress, cx);
+        self.handle_lock_answer(memory, progress, cx);
         rule
     }
 
     /// Requests the lock again after the retry delay.
     fn try_again(&self, memory: &mut Memory<L::Client>, cx: &mut Cx<'_, '_, L>) -> Rule {
         match memory.task {
-            Some(Task { job, phase: Phase::Waiting { tries } }) => {
+            Some(CurrentJob { job, phase: Phase::Waiting { tries } }) => {
                 self.acquire(memory, job, tries + 1, cx)
             }
             _ => Rule("ignore"),
@@ -253,17 +254,27 @@ impl<L: Lock> Worker<L> {
 
     /// Handles the lock's answer, and records a refusal in the history. Time-outs bypass this function:
     /// they are not refusals, since the worker may hold the lock without knowing.
-    fn hear(&self, memory: &mut Memory<L::Client>, progress: Progress, cx: &mut Cx<'_, '_, L>) {
-        if let (Progress::Busy, Some(Task { job, phase: Phase::Acquiring { tries } })) =
+    fn handle_lock_answer(
+        &self,
+        memory: &mut Memory<L::Client>,
+        progress: Progress,
+        cx: &mut Cx<'_, '_, L>,
+    ) {
+        if let (Progress::Busy, Some(CurrentJob { job, phase: Phase::Acquiring { tries } })) =
             (progress, memory.task)
         {
             cx.happens(ACQUIRE.refused(nth_try(job, tries)));
         }
-        self.after(memory, progress, cx);
+        self.apply_progress(memory, progress, cx);
     }
 
     /// Advances the current attempt according to the `progress` that the lock's client reported.
-    fn after(&self, memory: &mut Memory<L::Client>, progress: Progress, cx: &mut Cx<'_, '_, L>) {
+    fn apply_progress(
+        &self,
+        memory: &mut Memory<L::Client>,
+        progress: Progress,
+        cx: &mut Cx<'_, '_, L>,
+    ) {
         let Some(task) = &mut memory.task else { return };
         let Job { id, order } = task.job;
         match (progress, task.phase) {
@@ -271,7 +282,7 @@ impl<L: Lock> Worker<L> {
                 let token = fence.map(|fence| fence.0 as i64).into_iter().collect();
                 cx.happens(ACQUIRE.done(nth_try(task.job, tries), token));
                 let hold = Hold { fence, leased: lease.is_some() };
-                task.phase = Phase::Holding { doing: Doing::Reading, hold };
+                task.phase = Phase::Holding { doing: Activity::Reading, hold };
                 if let Some(lease) = lease {
                     cx.set_timer(Timer::LeaseEnds, lease);
                 }
@@ -298,10 +309,10 @@ impl<L: Lock> Worker<L> {
                 cx.set_timer(Timer::LeaseEnds, lease);
                 cx.happens(event::RENEWS.of([order.into()]));
             }
-            (Progress::Granted { .. }, Phase::Holding { doing: Doing::Checking, .. }) => {
+            (Progress::Granted { .. }, Phase::Holding { doing: Activity::Checking, .. }) => {
                 self.charge(memory, cx);
             }
-            (Progress::Lost | Progress::Busy, Phase::Holding { doing: Doing::Checking, .. }) => {
+            (Progress::Lost | Progress::Busy, Phase::Holding { doing: Activity::Checking, .. }) => {
                 self.abandon(memory, cx);
             }
             (Progress::Granted { .. }, Phase::Releasing(ending)) => {
@@ -311,7 +322,7 @@ impl<L: Lock> Worker<L> {
                 self.end(memory, ending, cx)
             }
             (Progress::Lost, Phase::Holding { .. }) => cx.happens(event::LOSES.of([order.into()])),
-            (Progress::Revoked, Phase::Holding { doing, .. }) if doing != Doing::Charging => {
+            (Progress::Revoked, Phase::Holding { doing, .. }) if doing != Activity::Charging => {
                 self.start_over(memory, cx);
             }
             _ => {}
@@ -326,16 +337,19 @@ impl<L: Lock> Worker<L> {
         cx: &mut Cx<'_, '_, L>,
     ) -> Rule {
         match memory.task {
-            Some(Task { job: mine, phase: Phase::Holding { doing, .. } }) if mine.id == job => {
+            Some(CurrentJob { job: mine, phase: Phase::Holding { doing, .. } })
+                if mine.id == job =>
+            {
                 cx.happens(match (answer, doing) {
                     (Answer::Paid(paid), _) => READ.done(job.number, vec![paid.into()]),
                     (Answer::Charged, _) => CHARGE.done(job.number, vec![]),
-                    (_, Doing::Charging) => CHARGE.refused(job.number),
+                    (_, Activity::Charging) => CHARGE.refused(job.number),
                     _ => READ.refused(job.number),
                 });
                 match (doing, answer) {
-                    (Doing::Reading, Answer::Paid(false)) => rule!(self.work(memory, cx)),
-                    (Doing::Reading, Answer::Paid(true)) | (Doing::Charging, Answer::Charged) => {
+                    (Activity::Reading, Answer::Paid(false)) => rule!(self.work(memory, cx)),
+                    (Activity::Reading, Answer::Paid(true))
+                    | (Activity::Charging, Answer::Charged) => {
                         rule!(self.finish(memory, cx))
                     }
                     (_, Answer::Stale { .. }) => rule!(self.start_over(memory, cx)),
@@ -349,7 +363,7 @@ impl<L: Lock> Worker<L> {
 
     /// Starts the work that comes before the charge, now that the bank has reported the order as unpaid.
     fn work(&self, memory: &mut Memory<L::Client>, cx: &mut Cx<'_, '_, L>) {
-        now_doing(memory, Doing::Working);
+        set_activity(memory, Activity::Working);
         cx.cancel_timer(Timer::BankTimeout);
         cx.set_timer(Timer::Work, self.workload.work);
     }
@@ -359,7 +373,7 @@ impl<L: Lock> Worker<L> {
         if let Some(task) = memory.task
             && self.lock.check_before_charge(&mut memory.client, task.job, cx)
         {
-            now_doing(memory, Doing::Checking);
+            set_activity(memory, Activity::Checking);
             return Rule("on_work_done");
         }
         rule!(self.charge(memory, cx))
@@ -367,8 +381,10 @@ impl<L: Lock> Worker<L> {
 
     /// Asks the bank to charge the order. The worker cannot be sure that it still holds the lock.
     fn charge(&self, memory: &mut Memory<L::Client>, cx: &mut Cx<'_, '_, L>) {
-        let Some(Task { job, phase: Phase::Holding { hold, .. } }) = memory.task else { return };
-        now_doing(memory, Doing::Charging);
+        let Some(CurrentJob { job, phase: Phase::Holding { hold, .. } }) = memory.task else {
+            return;
+        };
+        set_activity(memory, Activity::Charging);
         let Job { id, order } = job;
         cx.happens(CHARGE.asked(id.number, vec![1]));
         cx.send(bank(cx), Request::Charge { order, job: id, fence: hold.fence });
@@ -377,25 +393,27 @@ impl<L: Lock> Worker<L> {
 
     /// Releases the lock, and tells the gateway that the order is paid.
     fn finish(&self, memory: &mut Memory<L::Client>, cx: &mut Cx<'_, '_, L>) {
-        self.give_back(memory, Ending::Paid, cx);
+        self.give_back(memory, AfterRelease::Paid, cx);
     }
 
     /// Releases whatever the worker may still hold, and begins a new attempt. The lock is lost: the bank
     /// has seen a newer token, or another worker has priority.
     fn start_over(&self, memory: &mut Memory<L::Client>, cx: &mut Cx<'_, '_, L>) {
-        self.give_back(memory, Ending::StartOver, cx);
+        self.give_back(memory, AfterRelease::StartOver, cx);
     }
 
     /// Gives up this attempt. The gateway will ask again.
     fn abandon(&self, memory: &mut Memory<L::Client>, cx: &mut Cx<'_, '_, L>) {
-        self.give_back(memory, Ending::Abandon, cx);
+        self.give_back(memory, AfterRelease::Abandon, cx);
     }
 
     /// Handles a time-out of the bank. Repeats a charge with the same idempotency key. Gives up a read,
     /// and releases the lock as a `finally` block would.
     fn on_bank_timeout(&self, memory: &mut Memory<L::Client>, cx: &mut Cx<'_, '_, L>) {
         match memory.task {
-            Some(Task { phase: Phase::Holding { doing: Doing::Charging, .. }, .. }) => {
+            Some(CurrentJob {
+                phase: Phase::Holding { doing: Activity::Charging, .. }, ..
+            }) => {
                 self.charge(memory, cx);
             }
             _ => self.abandon(memory, cx),
@@ -405,7 +423,7 @@ impl<L: Lock> Worker<L> {
     /// Reports that the lease has expired. The worker continues, because it does not check the clock.
     /// Even if it did, it could be paused right after the check.
     fn on_lease_ends(&self, memory: &mut Memory<L::Client>, cx: &mut Cx<'_, '_, L>) {
-        if let Some(Task { job, phase: Phase::Holding { .. } }) = memory.task {
+        if let Some(CurrentJob { job, phase: Phase::Holding { .. } }) = memory.task {
             cx.happens(event::OUTLIVES.of([job.order.into()]));
         }
     }
@@ -420,8 +438,8 @@ fn bank(cx: &Cx<impl Lock>) -> NodeId {
     cx.nodes(Role::Bank).next().expect("there is a bank")
 }
 
-fn now_doing<C>(memory: &mut Memory<C>, now: Doing) {
-    if let Some(Task { phase: Phase::Holding { doing, .. }, .. }) = &mut memory.task {
+fn set_activity<C>(memory: &mut Memory<C>, now: Activity) {
+    if let Some(CurrentJob { phase: Phase::Holding { doing, .. }, .. }) = &mut memory.task {
         *doing = now;
     }
 }

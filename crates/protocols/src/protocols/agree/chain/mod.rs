@@ -115,8 +115,8 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
             &[Remedy::set(&words::REPLICATE, "after-answer", "before-answer")],
         ),
     ])
-    .speaking(&super::dialects::VIEWS)
-    .standing(Formation::Chain),
+    .dialect(&super::dialects::VIEWS)
+    .formation(Formation::Chain),
     Descriptor::of(
         "chain-replication",
         Guarantee::of(
@@ -129,8 +129,8 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
         Machine::Replica,
         &[Remedy::set(&words::READS, "any-node", "tail")],
     )])
-    .speaking(&super::dialects::CHAIN)
-    .standing(Formation::Chain),
+    .dialect(&super::dialects::CHAIN)
+    .formation(Formation::Chain),
 ];
 
 pub(super) const STORIES: &[&str] =

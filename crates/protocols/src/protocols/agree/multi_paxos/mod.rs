@@ -66,7 +66,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     weakness(SpotFault::Pause(Span::s(1)), Machine::Replica, remedies::CONSENSUS),
 ])
 .by_majority()
-.speaking(&super::dialects::BALLOTS)];
+.dialect(&super::dialects::BALLOTS)];
 
 pub(super) const STORIES: &[&str] = &[include_str!("multi-paxos.story")];
 

@@ -91,7 +91,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     &[Remedy::set(&words::READS, "local", "sync"), Remedy::set(&words::READS, "local", "quorum")],
 )])
 .by_majority()
-.speaking(&super::dialects::EPOCHS)];
+.dialect(&super::dialects::EPOCHS)];
 
 pub(super) const STORIES: &[&str] = &[include_str!("zab.story")];
 

@@ -86,7 +86,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
         Machine::Worker,
         &[Remedy::set(&ON_EXPIRY, "everybody-reads", "one-reads")],
     )])
-    .speaking(&super::COUNTING_READS)
+    .dialect(&super::COUNTING_READS)
     .assuming(&[PAYMENT_IS_RETRIED])
     .only_costly(&["on-expiry everybody-reads"]),
 ];

@@ -59,8 +59,8 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     Machine::Cache,
     &[Remedy::set(&DELETE_ON, "own-list", "both-lists")],
 )])
-.standing(Formation::Shards)
-.speaking(&super::COUNTING_READS)
+.formation(Formation::Shards)
+.dialect(&super::COUNTING_READS)
 .assuming(&[PAYMENT_IS_RETRIED])
 .only_costly(&["place modulo"])];
 

@@ -2,7 +2,7 @@
 
 use std::hash::{Hash, Hasher};
 
-use super::{Key, Packet};
+use super::{CardKey, Packet};
 use crate::kernel::{Countdown, Dated, NodeId, Rule, Span};
 use crate::ledger::{Account, Booked, Booking, Cents, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
@@ -29,7 +29,7 @@ pub(super) struct Bank {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Ledger {
+pub(super) struct CardLedger {
     balance: Cents,
     entries: Vec<KeyedBooking>,
 }
@@ -37,7 +37,7 @@ pub(super) struct Ledger {
 /// A requested booking with its idempotency key and its result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct KeyedBooking {
-    key: Key,
+    key: CardKey,
     amount: Cents,
     state: Booked,
     /// The time until the bank forgets the key, if it ever does.
@@ -53,7 +53,7 @@ impl Hash for KeyedBooking {
 }
 
 /// Charges that wait for the card network.
-type Charges = Vec<(Key, Cents)>;
+type Charges = Vec<(CardKey, Cents)>;
 
 /// The timer that fires when the card network answers.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -61,7 +61,7 @@ pub(super) struct NetworkAnswer;
 
 type Context<'a, 'w> = Cx<'a, 'w, Bank>;
 
-impl Dated for Ledger {
+impl Dated for CardLedger {
     fn is_dated(&self) -> bool {
         self.entries.iter().any(|it| it.expires.is_some())
     }
@@ -81,14 +81,14 @@ impl Timed for NetworkAnswer {
     }
 }
 
-impl Ledger {
-    fn find(&self, key: Key) -> Option<&KeyedBooking> {
+impl CardLedger {
+    fn find(&self, key: CardKey) -> Option<&KeyedBooking> {
         let is_known = |it: &&KeyedBooking| it.expires.is_none_or(|left| !left.local().is_zero());
         self.entries.iter().filter(is_known).find(|entry| entry.key == key)
     }
 
     /// Stores the result under `key`, and changes the balance if `can` is true.
-    fn book(&mut self, key: Key, amount: Cents, can: bool, lifetime: Option<Span>) {
+    fn book(&mut self, key: CardKey, amount: Cents, can: bool, lifetime: Option<Span>) {
         self.entries.retain(|it| it.key != key || it.state != Booked::Pending);
         let state = if can { Booked::Done } else { Booked::Refused };
         self.entries.push(KeyedBooking {
@@ -105,11 +105,11 @@ impl Ledger {
 
 impl Actor for Bank {
     type Memory = Charges;
-    type Disk = Ledger;
+    type Disk = CardLedger;
     type Timer = NetworkAnswer;
 
-    fn new_disk(&self) -> Ledger {
-        Ledger { balance: self.customer.balance, entries: Vec::new() }
+    fn new_disk(&self) -> CardLedger {
+        CardLedger { balance: self.customer.balance, entries: Vec::new() }
     }
 
     /// Resumes the charges whose keys are stored without a result.
@@ -187,9 +187,9 @@ impl Actor for Bank {
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
-        let Ledger { balance, entries } = node.disk;
+        let CardLedger { balance, entries } = node.disk;
         let is_payer = node.id.0 == FIRST_BANK;
-        let slip = |key: Key, amount: Cents, stamp| {
+        let slip = |key: CardKey, amount: Cents, stamp| {
             let label = if is_payer {
                 phrase!("key {}", "幂等键 {}", key)
             } else {
@@ -224,7 +224,7 @@ impl Bank {
         &self,
         charges: &mut Charges,
         from: NodeId,
-        key: Key,
+        key: CardKey,
         amount: Cents,
         cx: &mut Context,
     ) {
@@ -242,7 +242,7 @@ impl Bank {
         }
     }
 
-    fn ask_network(&self, charges: &mut Charges, key: Key, amount: Cents, cx: &mut Context) {
+    fn ask_network(&self, charges: &mut Charges, key: CardKey, amount: Cents, cx: &mut Context) {
         if charges.is_empty() {
             cx.set_timer(NetworkAnswer, NETWORK_TIME);
         }
@@ -264,7 +264,7 @@ impl Bank {
     }
 
     /// Credits the payee once for each event, and acknowledges every copy of the event.
-    fn on_paid(&self, from: NodeId, id: Key, amount: Cents, cx: &mut Context) {
+    fn on_paid(&self, from: NodeId, id: CardKey, amount: Cents, cx: &mut Context) {
         if cx.disk().find(id).is_none() {
             cx.write(|ledger| ledger.book(id, amount, true, None));
             cx.sync();

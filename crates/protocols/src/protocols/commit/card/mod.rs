@@ -103,7 +103,7 @@ pub use words::NOTES;
 
 /// An idempotency key, or the id of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Key {
+struct CardKey {
     order: PaymentId,
     /// The attempt's number, or 0 if all attempts share the key.
     attempt: u8,
@@ -111,20 +111,20 @@ struct Key {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Packet {
-    Charge(Key, Cents),
+    Charge(CardKey, Cents),
     /// Whether the card was charged.
-    Charged(Key, bool),
+    Charged(CardKey, bool),
     /// A charge with this key is under way.
-    Conflict(Key),
+    Conflict(CardKey),
     /// The event that the order is paid, with the amount to credit to the payee.
-    Paid(Key, Cents),
-    Consumed(Key),
+    Paid(CardKey, Cents),
+    Consumed(CardKey),
 }
 
 impl Dated for Packet {}
 
 /// Formats the key as `7`, or as `7-2` with an attempt number.
-impl fmt::Display for Key {
+impl fmt::Display for CardKey {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.attempt {
             0 => self.order.fmt(f),

@@ -1,6 +1,6 @@
 //! The merchant's payment service: it charges the card, and publishes that the order is paid.
 
-use super::{Key, Packet};
+use super::{CardKey, Packet};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Booked, Booking, Cents, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
@@ -33,14 +33,14 @@ pub(super) struct Service {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Database {
-    order: Option<Order>,
+    order: Option<OrderStatus>,
     /// The attempt number in the latest key. A real service generates random keys.
     attempt: u8,
-    outbox: Events,
+    outbox: UnconfirmedBanks,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum Order {
+enum OrderStatus {
     /// The service does not know yet whether the card was charged.
     Charging,
     Paid,
@@ -48,11 +48,11 @@ enum Order {
 }
 
 /// The banks that have not confirmed their event.
-type Events = Vec<NodeId>;
+type UnconfirmedBanks = Vec<NodeId>;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Memory {
-    unpublished: Events,
+    unpublished: UnconfirmedBanks,
     tries: u8,
 }
 
@@ -99,8 +99,8 @@ impl Actor for Service {
     fn boot(&self, cx: &mut Context) -> Memory {
         let mut memory = Memory { unpublished: cx.disk().outbox.clone(), tries: 0 };
         match cx.disk().order {
-            Some(Order::Charging) if self.retries => self.charge(&mut memory, cx),
-            Some(Order::Charging) => self.decline(cx),
+            Some(OrderStatus::Charging) if self.retries => self.charge(&mut memory, cx),
+            Some(OrderStatus::Charging) => self.decline(cx),
             _ => {}
         }
         if !memory.unpublished.is_empty() {
@@ -134,19 +134,19 @@ impl Actor for Service {
     }
 
     fn glance(&self, node: &Seen<'_, Self>) -> Glance {
-        let events = |label: Text, events: &Events| {
+        let events = |label: Text, events: &UnconfirmedBanks| {
             (!events.is_empty()).then(|| Row::new(label, events.len()))
         };
         let order = node.disk.order.map(|order| {
             let word = match order {
-                Order::Charging => Text::new("charging the card", "扣款中"),
-                Order::Paid => Text::new("paid", "已支付"),
-                Order::Declined => Text::new("declined", "已拒绝"),
+                OrderStatus::Charging => Text::new("charging the card", "扣款中"),
+                OrderStatus::Paid => Text::new("paid", "已支付"),
+                OrderStatus::Declined => Text::new("declined", "已拒绝"),
             };
             Row::nth(Text::new("transfer {}", "转账 #{}"), self.transfer, word)
         });
         let unpublished = node.memory.and_then(|it| events(TO_PUBLISH, &it.unpublished));
-        let charges = node.memory.is_some() && node.disk.order == Some(Order::Charging);
+        let charges = node.memory.is_some() && node.disk.order == Some(OrderStatus::Charging);
         let charges = charges.then(|| Text::new("charges the card", "扣款中"));
         let badge = charges.or(unpublished.as_ref().map(|_| PUBLISHES));
         let disk = order.into_iter().chain(events(OUTBOX, &node.disk.outbox));
@@ -155,7 +155,7 @@ impl Actor for Service {
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
         let unpublished = node.memory.map_or(&node.disk.outbox, |memory| &memory.unpublished);
-        if node.disk.order == Some(Order::Charging) || !unpublished.is_empty() {
+        if node.disk.order == Some(OrderStatus::Charging) || !unpublished.is_empty() {
             let rest = Booking { at: node.id, amount: Cents(0), state: Booked::Pending };
             score.books.payment(self.transfer, AMOUNT).bookings.push(rest);
         }
@@ -165,11 +165,11 @@ impl Actor for Service {
         let mut disk = Vec::new();
         if let Some(order) = node.disk.order {
             let (word, stamp) = match order {
-                Order::Charging => (phrase!("charging", "扣款中"), Stamp::Open),
-                Order::Paid => (phrase!("paid", "已支付"), Stamp::Done),
-                Order::Declined => (phrase!("declined", "已拒绝"), Stamp::Refused),
+                OrderStatus::Charging => (phrase!("charging", "扣款中"), Stamp::Open),
+                OrderStatus::Paid => (phrase!("paid", "已支付"), Stamp::Done),
+                OrderStatus::Declined => (phrase!("declined", "已拒绝"), Stamp::Refused),
             };
-            let key = Key { order: self.transfer, attempt: node.disk.attempt };
+            let key = CardKey { order: self.transfer, attempt: node.disk.attempt };
             disk.push(Slip::new(phrase!("order {}", "订单 {}", self.transfer), word, stamp).into());
             disk.push(Item::fact(phrase!("idempotency key", "幂等键"), key));
         }
@@ -190,13 +190,13 @@ impl Service {
     fn on_order(&self, memory: &mut Memory, cx: &mut Context) {
         match cx.disk().order {
             None => {
-                cx.write(|database| database.order = Some(Order::Charging));
+                cx.write(|database| database.order = Some(OrderStatus::Charging));
                 cx.sync();
                 self.charge(memory, cx);
             }
-            Some(Order::Charging) => {}
-            Some(Order::Paid) => self.answer(Request::Done(self.transfer), cx),
-            Some(Order::Declined) => self.answer(Request::Declined(self.transfer), cx),
+            Some(OrderStatus::Charging) => {}
+            Some(OrderStatus::Paid) => self.answer(Request::Done(self.transfer), cx),
+            Some(OrderStatus::Declined) => self.answer(Request::Declined(self.transfer), cx),
         }
     }
 
@@ -212,7 +212,7 @@ impl Service {
         }
         let card = NodeId(FIRST_BANK);
         let amount = Cents(-self.workload.part(self.transfer, card).0);
-        let key = Key { order: self.transfer, attempt: cx.disk().attempt };
+        let key = CardKey { order: self.transfer, attempt: cx.disk().attempt };
         cx.send(card, Packet::Charge(key, amount));
         cx.set_timer(Timer::ChargeLate, back_off(ANSWER_TIMEOUT, &mut memory.tries));
     }
@@ -220,20 +220,20 @@ impl Service {
     /// Handles the charge's result. On success, marks the order as paid and fills the outbox, if there is one, in one
     /// local transaction.
     fn on_charged(&self, memory: &mut Memory, charged: bool, cx: &mut Context) {
-        if cx.disk().order != Some(Order::Charging) {
+        if cx.disk().order != Some(OrderStatus::Charging) {
             return;
         }
         cx.cancel_timer(Timer::ChargeLate);
         if !charged {
             return self.decline(cx);
         }
-        let payees: Events = self.workload.banks().skip(1).collect();
+        let payees: UnconfirmedBanks = self.workload.banks().skip(1).collect();
         *memory = Memory { unpublished: payees.clone(), tries: 0 };
         if self.publishes_first {
             self.publish(memory, cx);
         }
         cx.write(|database| {
-            database.order = Some(Order::Paid);
+            database.order = Some(OrderStatus::Paid);
             if self.has_outbox {
                 database.outbox = payees;
             }
@@ -247,14 +247,14 @@ impl Service {
 
     /// Stores that the order has failed, and tells the customer.
     fn decline(&self, cx: &mut Context) {
-        cx.write(|database| database.order = Some(Order::Declined));
+        cx.write(|database| database.order = Some(OrderStatus::Declined));
         cx.sync();
         self.answer(Request::Declined(self.transfer), cx);
     }
 
     /// Runs the relay: sends every event that its bank has not confirmed.
     fn publish(&self, memory: &mut Memory, cx: &mut Context) {
-        let id = Key { order: self.transfer, attempt: 0 };
+        let id = CardKey { order: self.transfer, attempt: 0 };
         for bank in &memory.unpublished {
             cx.send(*bank, Packet::Paid(id, self.workload.part(self.transfer, *bank)));
         }

@@ -2,7 +2,7 @@
 
 use litemap::LiteMap;
 
-use super::{Number, Statement};
+use super::{EventNumber, Statement};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Account, Booked, Booking, Cents, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
@@ -48,12 +48,12 @@ pub(super) enum Relay {
 pub(super) struct Tables {
     balance: Cents,
     /// The events, sorted by number.
-    outbox: Vec<Event>,
+    outbox: Vec<OutboxRow>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Event {
-    number: Number,
+struct OutboxRow {
+    number: EventNumber,
     transfer: PaymentId,
     payee: NodeId,
     is_sent: bool,
@@ -62,16 +62,16 @@ struct Event {
 /// The state that a crash destroys, including the open transactions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Memory {
-    open: Vec<Transaction>,
+    open: Vec<OpenTransaction>,
     /// How often the relay has published the same event.
     tries: u8,
 }
 
 /// An open transaction. It has inserted one event for each payee, numbered from `first`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Transaction {
+struct OpenTransaction {
     transfer: PaymentId,
-    first: Number,
+    first: EventNumber,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -191,8 +191,8 @@ impl Actor for Database {
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
         let position = (self.relay != Relay::Unsent).then(|| node.disk.position());
-        let mut rows = LiteMap::<Number, Item>::new();
-        let mut add = |number: Number, transfer, (word, stamp): (Phrase, Stamp)| {
+        let mut rows = LiteMap::<EventNumber, Item>::new();
+        let mut add = |number: EventNumber, transfer, (word, stamp): (Phrase, Stamp)| {
             let slip = Slip::new(phrase!("event {}", "事件 {}", number), word, stamp);
             rows.insert(number, slip.by(self.workload.service_of(transfer)).into());
         };
@@ -228,7 +228,7 @@ impl Tables {
     }
 
     /// Returns the highest number of an event that is marked as sent, or 0 if there is none.
-    fn position(&self) -> Number {
+    fn position(&self) -> EventNumber {
         self.outbox.iter().rfind(|event| event.is_sent).map_or(0, |event| event.number)
     }
 }
@@ -247,7 +247,7 @@ impl Database {
         let open = memory.open.iter().map(|it| it.first + payees);
         let committed = cx.disk().outbox.iter().map(|event| event.number + 1);
         let first = open.chain(committed).max().unwrap_or(1);
-        memory.open.push(Transaction { transfer, first });
+        memory.open.push(OpenTransaction { transfer, first });
         cx.set_timer(Timer::Idle(transfer), IDLE_TIMEOUT);
         cx.happens(event::INSERTS.of([first.into(), transfer.into()]));
         cx.send(client, Statement::Inserted(first));
@@ -256,13 +256,13 @@ impl Database {
     /// Debits the payer and commits, if the balance is sufficient. The commit makes the events visible.
     fn debit(&self, memory: &mut Memory, client: NodeId, transfer: PaymentId, cx: &mut Context) {
         let open = memory.open.iter().find(|it| it.transfer == transfer);
-        let Some(&Transaction { first, .. }) = open else { return };
+        let Some(&OpenTransaction { first, .. }) = open else { return };
         let amount = self.workload.part(transfer, cx.me());
         let can = cx.disk().balance.0 + amount.0 >= 0;
         if can {
             let events = (first..).zip(self.workload.banks().skip(1));
             let events = events
-                .map(|(number, payee)| Event { number, transfer, payee, is_sent: false })
+                .map(|(number, payee)| OutboxRow { number, transfer, payee, is_sent: false })
                 .collect::<Vec<_>>();
             cx.write(|tables| {
                 tables.balance.0 += amount.0;
@@ -285,16 +285,16 @@ impl Database {
     }
 
     /// Lists the events that the relay will publish, now or later.
-    fn to_read<'a>(&self, tables: &'a Tables) -> impl Iterator<Item = &'a Event> + use<'a> {
+    fn to_read<'a>(&self, tables: &'a Tables) -> impl Iterator<Item = &'a OutboxRow> + use<'a> {
         let (marks, position) = (self.relay == Relay::Unsent, tables.position());
-        let is_new = move |it: &&Event| if marks { !it.is_sent } else { it.number > position };
+        let is_new = move |it: &&OutboxRow| if marks { !it.is_sent } else { it.number > position };
         tables.outbox.iter().filter(is_new)
     }
 
     /// Returns the next event that the relay may publish now.
-    fn next(&self, memory: &Memory, tables: &Tables) -> Option<Event> {
+    fn next(&self, memory: &Memory, tables: &Tables) -> Option<OutboxRow> {
         let event = *self.to_read(tables).next()?;
-        let is_after = |open: &Transaction| open.first < event.number;
+        let is_after = |open: &OpenTransaction| open.first < event.number;
         let waits = self.relay == Relay::UpToOpen && memory.open.iter().any(is_after);
         (!waits).then_some(event)
     }
@@ -308,7 +308,7 @@ impl Database {
 
     /// Publishes the next event. Events are sent one at a time, and each is retried until its bank confirms it.
     fn publish(&self, memory: &mut Memory, cx: &mut Context) {
-        if let Some(Event { number, transfer, payee, .. }) = self.next(memory, cx.disk()) {
+        if let Some(OutboxRow { number, transfer, payee, .. }) = self.next(memory, cx.disk()) {
             let id = Key { transfer, attempt: 0, undo: false };
             cx.happens(event::PUBLISHES.of([number.into(), transfer.into()]));
             cx.send(payee, Request::Book(id, self.workload.part(transfer, payee)));

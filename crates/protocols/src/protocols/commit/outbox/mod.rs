@@ -90,7 +90,7 @@ pub(super) const STORIES: &[&str] = &[include_str!("outbox.story")];
 pub use words::NOTES;
 
 /// An event's number.
-type Number = u8;
+type EventNumber = u8;
 
 /// A server's statement to the database, or the database's reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -98,7 +98,7 @@ enum Statement {
     /// Begins a transaction and inserts the transfer's events.
     Insert(PaymentId),
     /// The reply to `Insert`, with the number of the first event.
-    Inserted(Number),
+    Inserted(EventNumber),
     /// Debits the payer, and commits.
     Debit(PaymentId),
     /// The final reply: whether the transaction has committed.

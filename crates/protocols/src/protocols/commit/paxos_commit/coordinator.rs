@@ -2,7 +2,7 @@
 
 use litemap::LiteMap;
 
-use super::Cast;
+use super::Cluster;
 use super::acceptor::{Acceptor, Acceptors, Ballot, Value, Votes};
 use super::wire::{About, Packet};
 use crate::kernel::{NodeId, Rule};
@@ -21,7 +21,7 @@ use crate::text::Text;
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Coordinator {
-    pub(super) cast: Cast,
+    pub(super) cluster: Cluster,
 }
 
 /// A coordinator's in-memory state as the leader of a transfer. After a crash, the next leader recovers it from the
@@ -51,11 +51,13 @@ impl Actor for Coordinator {
     type Timer = Never;
 
     fn new_disk(&self) -> Acceptors {
-        sorted::map(self.cast.workload.transfers().map(|transfer| (transfer, Acceptor::default())))
+        sorted::map(
+            self.cluster.workload.transfers().map(|transfer| (transfer, Acceptor::default())),
+        )
     }
 
     fn boot(&self, _: &mut Context) -> Vec<Leader> {
-        self.cast
+        self.cluster
             .workload
             .transfers()
             .map(|transfer| Leader::new(transfer, 0, Phase::Two))
@@ -112,7 +114,7 @@ impl Actor for Coordinator {
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
-        let workload = self.cast.workload;
+        let workload = self.cluster.workload;
         let leads = |it: &Leader| {
             let label = match it.phase {
                 Phase::Decided(decision) => return Some(decision.slip(it.transfer)),
@@ -120,8 +122,12 @@ impl Actor for Coordinator {
                 Phase::One => phrase!("promises", "承诺"),
                 Phase::Two => phrase!("accepts", "接受票"),
             };
-            let votes = self.cast.coordinators().map(|id| (id, it.heard.get(&id).map(|_| true)));
-            Some(Item::Tally(Tally { label, votes: votes.collect(), needed: self.cast.majority() }))
+            let votes = self.cluster.coordinators().map(|id| (id, it.heard.get(&id).map(|_| true)));
+            Some(Item::Tally(Tally {
+                label,
+                votes: votes.collect(),
+                needed: self.cluster.majority(),
+            }))
         };
         let mut disk = Vec::new();
         for (transfer, Acceptor { accepted, .. }) in node.disk {
@@ -155,7 +161,7 @@ impl Actor for Coordinator {
                 0 => phrase!("transfer {}", "转账 #{}", transfer),
                 ballot => phrase!("#{}, ballot {}", "#{}，提案编号 {}", transfer, ballot),
             };
-            Backing { label, of: self.cast.leader_of(*transfer, accepted.ballot) }
+            Backing { label, of: self.cluster.leader_of(*transfer, accepted.ballot) }
         });
         Card { status, backs: Some(backs.collect()), ..Card::of(memory, disk) }
             .role(items::COORDINATOR)
@@ -207,13 +213,13 @@ impl Coordinator {
     fn tell_acceptors(&self, leader: &mut Leader, packet: &Packet, cx: &mut Context) {
         let me = cx.me();
         self.on_packet(leader, me, packet, cx);
-        for other in self.cast.coordinators().filter(|it| *it != me) {
+        for other in self.cluster.coordinators().filter(|it| *it != me) {
             cx.send(other, About(leader.transfer, packet.clone()));
         }
     }
 
     fn tell_leader(&self, leader: &mut Leader, ballot: Ballot, packet: Packet, cx: &mut Context) {
-        let to = self.cast.leader_of(leader.transfer, ballot);
+        let to = self.cluster.leader_of(leader.transfer, ballot);
         if to == cx.me() {
             self.on_packet(leader, to, &packet, cx);
         } else {
@@ -229,8 +235,8 @@ impl Coordinator {
         if let Phase::Decided(decision) = leader.phase {
             return self.answer(leader, decision, cx);
         }
-        for bank in self.cast.workload.banks() {
-            let prepare = Packet::Prepare(self.cast.workload.part(leader.transfer, bank));
+        for bank in self.cluster.workload.banks() {
+            let prepare = Packet::Prepare(self.cluster.workload.part(leader.transfer, bank));
             cx.send(bank, About(leader.transfer, prepare));
         }
     }
@@ -242,7 +248,7 @@ impl Coordinator {
             return cx.send(from, About(leader.transfer, Packet::Tell(decision)));
         }
         let mut higher = cx.disk()[&leader.transfer].promised + 1..;
-        let own = higher.find(|ballot| self.cast.leader_of(leader.transfer, *ballot) == cx.me());
+        let own = higher.find(|ballot| self.cluster.leader_of(leader.transfer, *ballot) == cx.me());
         let ballot = own.unwrap_or(Ballot::MAX);
         *leader = Leader::new(leader.transfer, ballot, Phase::One);
         cx.happens(event::TAKES_OVER.of([leader.transfer.into()]));
@@ -268,13 +274,13 @@ impl Coordinator {
     /// without an accepted value the leader is free to choose, and proposes that the bank aborts.
     fn phase2a(&self, leader: &mut Leader, from: NodeId, accepted: &Votes, cx: &mut Context) {
         leader.heard.insert(from, accepted.clone());
-        if leader.heard.len() < self.cast.majority() {
+        if leader.heard.len() < self.cluster.majority() {
             return;
         }
         let last = leader.heard.values().map(|votes| votes.ballot).max();
         let in_last = || leader.heard.values().filter(|votes| Some(votes.ballot) == last);
         let value = |bank| in_last().find_map(|votes| votes.values.get(&bank)).copied();
-        let banks = self.cast.workload.banks();
+        let banks = self.cluster.workload.banks();
         let values = sorted::map(banks.map(|bank| (bank, value(bank).unwrap_or(Value::Aborted))));
         leader.phase = Phase::Two;
         leader.heard.clear();
@@ -288,9 +294,9 @@ impl Coordinator {
         leader.heard.insert(from, accepted.clone());
         let has_chosen = |bank, value| {
             let votes = leader.heard.values().filter(|it| it.values.get(&bank) == Some(&value));
-            votes.count() >= self.cast.majority()
+            votes.count() >= self.cluster.majority()
         };
-        let mut banks = self.cast.workload.banks();
+        let mut banks = self.cluster.workload.banks();
         let decision = if banks.clone().all(|bank| has_chosen(bank, Value::Prepared)) {
             Decision::Commit
         } else if banks.any(|bank| has_chosen(bank, Value::Aborted)) {
@@ -299,7 +305,7 @@ impl Coordinator {
             return;
         };
         cx.happens(decision.event(leader.transfer));
-        for bank in self.cast.workload.banks() {
+        for bank in self.cluster.workload.banks() {
             cx.send(bank, About(leader.transfer, Packet::Tell(decision)));
         }
         self.answer(leader, decision, cx);
@@ -308,7 +314,7 @@ impl Coordinator {
     fn answer(&self, leader: &mut Leader, decision: Decision, cx: &mut Context) {
         leader.phase = Phase::Decided(decision);
         leader.heard.clear();
-        let gateway = self.cast.workload.gateway_of(leader.transfer);
+        let gateway = self.cluster.workload.gateway_of(leader.transfer);
         cx.send(gateway, decision.answer(leader.transfer));
     }
 }
@@ -326,7 +332,7 @@ impl Coordinator {
     fn phase2b(&self, leader: &mut Leader, proposed: &Votes, cx: &mut Context) {
         write(leader.transfer, |acceptor| acceptor.accept(proposed), cx);
         let accepted = cx.disk()[&leader.transfer].accepted.clone();
-        let all = accepted.values.len() == usize::from(self.cast.workload.banks);
+        let all = accepted.values.len() == usize::from(self.cluster.workload.banks);
         if all || accepted.values.values().any(|value| *value == Value::Aborted) {
             self.tell_leader(leader, accepted.ballot, Packet::Phase2b(accepted), cx);
         }

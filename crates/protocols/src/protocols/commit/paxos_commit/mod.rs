@@ -63,19 +63,19 @@ pub static ENTRIES: &[Entry] = &[Entry {
         "database.rs",
     ],
     open: |settings| {
-        let cast = Cast::of(settings);
-        let bank = |customer| ResourceManager { cast, customer };
-        let member = |name| Member::new(name, Role::Acceptor, Coordinator { cast });
-        let asks = |transfer| (0..).map(move |ballot| cast.leader_of(transfer, ballot));
+        let cluster = Cluster::of(settings);
+        let bank = |customer| ResourceManager { cluster, customer };
+        let member = |name| Member::new(name, Role::Acceptor, Coordinator { cluster });
+        let asks = |transfer| (0..).map(move |ballot| cluster.leader_of(transfer, ballot));
         let nodes = Nodes {
             services: vec![member("transfers")],
-            others: OTHERS.into_iter().take(cast.acceptors - 1).map(member).collect(),
-            asks: cast
+            others: OTHERS.into_iter().take(cluster.acceptors - 1).map(member).collect(),
+            asks: cluster
                 .workload
                 .transfers()
-                .map(|it| asks(it).take(cast.acceptors).collect())
+                .map(|it| asks(it).take(cluster.acceptors).collect())
                 .collect(),
-            ..Nodes::new(cast.workload, |_| Coordinator { cast }, bank)
+            ..Nodes::new(cluster.workload, |_| Coordinator { cluster }, bank)
         };
         nodes.open(settings, &ISOLATED)
     },
@@ -106,16 +106,16 @@ fn attempt(transfer: PaymentId) -> Transaction {
 
 /// The configuration of the nodes: the workload, and the number of acceptors.
 #[derive(Clone, Copy, Debug)]
-struct Cast {
+struct Cluster {
     workload: Workload,
     acceptors: usize,
 }
 
-impl Cast {
-    fn of(settings: &Settings) -> Cast {
+impl Cluster {
+    fn of(settings: &Settings) -> Cluster {
         let acceptors = settings.choice_of(&words::ACCEPTORS).parse().unwrap_or(3);
         let workload = Workload { services: 1, ..Workload::of(settings) };
-        Cast { workload, acceptors }
+        Cluster { workload, acceptors }
     }
 
     fn coordinators(self) -> impl Iterator<Item = NodeId> {

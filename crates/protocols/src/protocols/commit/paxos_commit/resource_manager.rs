@@ -2,7 +2,7 @@
 
 use super::acceptor::{Value, Votes};
 use super::wire::{About, Packet};
-use super::{Cast, attempt};
+use super::{Cluster, attempt};
 use crate::kernel::{NodeId, Rule, Span};
 use crate::ledger::{Account, Cents, Score};
 use crate::protocols::Glance;
@@ -17,7 +17,7 @@ use crate::sorted;
 
 #[derive(Clone, Debug)]
 pub(super) struct ResourceManager {
-    pub(super) cast: Cast,
+    pub(super) cluster: Cluster,
     pub(super) customer: Account,
 }
 
@@ -33,7 +33,7 @@ impl Actor for ResourceManager {
     }
 
     fn boot(&self, cx: &mut Context) -> Bank {
-        Bank::recover(patience(cx.me()), cx)
+        Bank::recover(inquiry_delay(cx.me()), cx)
     }
 
     fn on_message(
@@ -66,11 +66,11 @@ impl Actor for ResourceManager {
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
-        node.disk.report(node.id, self.cast.workload, &self.customer, score);
+        node.disk.report(node.id, self.cluster.workload, &self.customer, score);
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
-        node.disk.card(node.memory.map(|bank| &bank.account), self.cast.workload, &self.customer)
+        node.disk.card(node.memory.map(|bank| &bank.account), self.cluster.workload, &self.customer)
     }
 }
 
@@ -89,7 +89,7 @@ impl ResourceManager {
             return cx.send(from, About(txn.transfer, Packet::Ended(decision)));
         }
         let value = if bank.account.promise(txn, amount, true, cx) {
-            cx.set_timer(InDoubtFor, patience(cx.me()));
+            cx.set_timer(InDoubtFor, inquiry_delay(cx.me()));
             Value::Prepared
         } else {
             end(txn, Decision::Abort, true, cx);
@@ -97,7 +97,7 @@ impl ResourceManager {
             Value::Aborted
         };
         let votes = Votes { ballot: 0, values: sorted::map([(cx.me(), value)]) };
-        for acceptor in self.cast.coordinators() {
+        for acceptor in self.cluster.coordinators() {
             cx.send(acceptor, About(txn.transfer, Packet::Phase2a(votes.clone())));
         }
     }
@@ -116,15 +116,15 @@ impl ResourceManager {
     /// Asks the next coordinator for the overdue decision. That coordinator finds it out from the acceptors.
     fn on_doubt_timeout(&self, bank: &mut Bank, cx: &mut Context) {
         let Some(Transaction { transfer, .. }) = bank.account.in_doubt() else { return };
-        bank.inquiries = (bank.inquiries + 1) % self.cast.acceptors as u8;
-        let next = self.cast.leader_of(transfer, bank.inquiries.into());
+        bank.inquiries = (bank.inquiries + 1) % self.cluster.acceptors as u8;
+        let next = self.cluster.leader_of(transfer, bank.inquiries.into());
         cx.send(next, About(transfer, Packet::Inquire));
-        cx.set_timer(InDoubtFor, patience(cx.me()));
+        cx.set_timer(InDoubtFor, inquiry_delay(cx.me()));
     }
 }
 
 /// Returns how long a bank in doubt waits before each inquiry. Each bank waits longer than the previous bank, so that
 /// usually only one asks, and no two coordinators compete.
-fn patience(bank: NodeId) -> Span {
+fn inquiry_delay(bank: NodeId) -> Span {
     Span::s(5 + u64::from(bank.0 - FIRST_BANK))
 }

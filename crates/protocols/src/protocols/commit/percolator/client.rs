@@ -1,6 +1,6 @@
 //! A client: runs transactions, for the customer's transfer or for an audit.
 
-use super::wire::{Job, Lock, Packet, Purpose, Value};
+use super::wire::{Packet, PrewriteLock, Purpose, RowValue, TransactionKind};
 use super::{LOCK_TIMEOUT, TRANSACTION_TIMEOUT, Timestamp};
 use crate::kernel::{Dated, NodeId, Rule};
 use crate::ledger::{Cents, PaymentId, Score};
@@ -31,11 +31,11 @@ pub(super) struct Client {
 
 /// A running transaction. It waits for one reply at a time, and times out if that reply is lost.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Transaction {
-    job: Job,
+pub(super) struct SnapshotTransaction {
+    job: TransactionKind,
     start_ts: Timestamp,
     /// The values of the rows read so far, in order.
-    values: Vec<Value>,
+    values: Vec<RowValue>,
     /// The start timestamp of the last transaction whose lock blocked a read.
     met: Option<Timestamp>,
 }
@@ -45,7 +45,7 @@ pub(super) struct Transaction {
 pub(super) struct Total(Option<Cents>);
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) enum Wait {
+pub(super) enum ClientTimer {
     /// The back-off after finding another transaction's lock.
     Lock,
     /// The time-out of the whole transaction.
@@ -56,10 +56,10 @@ type Context<'a, 'w> = Cx<'a, 'w, Client>;
 
 impl Dated for Total {}
 
-impl wording::Timed for Wait {
+impl wording::Timed for ClientTimer {
     fn words(&self) -> wording::TimerWords {
         match self {
-            Wait::Lock => wording::TimerWords::new(
+            ClientTimer::Lock => wording::TimerWords::new(
                 "row-locked",
                 Text::new("row still locked", "行仍被锁定"),
                 Text::new(
@@ -67,7 +67,7 @@ impl wording::Timed for Wait {
                     "{it}等待别人的锁已到时限，再次读取",
                 ),
             ),
-            Wait::Transaction => wording::TimerWords::new(
+            ClientTimer::Transaction => wording::TimerWords::new(
                 "transaction-late",
                 Text::new("transaction given up", "事务超时"),
                 Text::new("{it} gives up its transaction", "{it}放弃当前事务"),
@@ -77,28 +77,28 @@ impl wording::Timed for Wait {
 }
 
 impl Actor for Client {
-    type Memory = Option<Transaction>;
+    type Memory = Option<SnapshotTransaction>;
     type Disk = Total;
-    type Timer = Wait;
+    type Timer = ClientTimer;
 
     fn new_disk(&self) -> Total {
         Total::default()
     }
 
-    fn boot(&self, _: &mut Context) -> Option<Transaction> {
+    fn boot(&self, _: &mut Context) -> Option<SnapshotTransaction> {
         None
     }
 
     fn on_message(
         &self,
-        running: &mut Option<Transaction>,
+        running: &mut Option<SnapshotTransaction>,
         from: NodeId,
         message: &Message,
         cx: &mut Context,
     ) -> Rule {
         let Some(packet) = message.get::<Packet>() else {
             let is_audit = message.get::<Begin>().is_some();
-            let job = if is_audit { Job::Audit } else { Job::Transfer };
+            let job = if is_audit { TransactionKind::Audit } else { TransactionKind::Transfer };
             return rule!(self.begin(running, job, cx));
         };
         match (running.as_mut(), packet.clone()) {
@@ -134,9 +134,14 @@ impl Actor for Client {
         }
     }
 
-    fn on_timer(&self, running: &mut Option<Transaction>, wait: Wait, cx: &mut Context) -> Rule {
+    fn on_timer(
+        &self,
+        running: &mut Option<SnapshotTransaction>,
+        wait: ClientTimer,
+        cx: &mut Context,
+    ) -> Rule {
         match (running.as_mut(), wait) {
-            (Some(it), Wait::Lock) => rule!(self.get_next(it, cx)),
+            (Some(it), ClientTimer::Lock) => rule!(self.get_next(it, cx)),
             _ => rule!(self.end(running, cx)),
         }
     }
@@ -177,8 +182,8 @@ impl Actor for Client {
 
 impl Client {
     /// Asks for a start timestamp.
-    fn begin(&self, running: &Option<Transaction>, job: Job, cx: &mut Context) {
-        if job == Job::Audit {
+    fn begin(&self, running: &Option<SnapshotTransaction>, job: TransactionKind, cx: &mut Context) {
+        if job == TransactionKind::Audit {
             cx.happens(AUDIT.asked(cx.me(), vec![]));
         }
         if running.is_none() {
@@ -188,22 +193,23 @@ impl Client {
 
     fn start(
         &self,
-        running: &mut Option<Transaction>,
-        job: Job,
+        running: &mut Option<SnapshotTransaction>,
+        job: TransactionKind,
         start_ts: Timestamp,
         cx: &mut Context,
     ) {
-        let it = running.insert(Transaction { job, start_ts, values: Vec::new(), met: None });
-        cx.set_timer(Wait::Transaction, TRANSACTION_TIMEOUT);
+        let it =
+            running.insert(SnapshotTransaction { job, start_ts, values: Vec::new(), met: None });
+        cx.set_timer(ClientTimer::Transaction, TRANSACTION_TIMEOUT);
         self.get_next(it, cx);
     }
 
     /// Lists the rows to read. An audit reads all rows. A transfer reads those that it changes or checks for funds.
-    fn rows(&self, job: Job) -> impl Iterator<Item = NodeId> + use<> {
+    fn rows(&self, job: TransactionKind) -> impl Iterator<Item = NodeId> + use<> {
         let Client { workload, transfer, .. } = *self;
         workload.banks().filter(move |row| {
             let decides = workload.spends_from(transfer, *row);
-            job == Job::Audit || decides || workload.part(transfer, *row) != Cents(0)
+            job == TransactionKind::Audit || decides || workload.part(transfer, *row) != Cents(0)
         })
     }
 
@@ -212,7 +218,8 @@ impl Client {
     fn rows_to_lock(&self) -> Vec<NodeId> {
         let payer = self.workload.payer(self.transfer);
         let changes = |row: &NodeId| self.workload.part(self.transfer, *row) != Cents(0);
-        let rows = self.rows(Job::Transfer).filter(|row| self.locks_reads || changes(row));
+        let rows =
+            self.rows(TransactionKind::Transfer).filter(|row| self.locks_reads || changes(row));
         let mut rows: Vec<NodeId> = rows.collect();
         sorted::sort_by_key(&mut rows, |row| self.locks_payer_first && *row != payer);
         rows
@@ -223,11 +230,11 @@ impl Client {
     }
 
     /// Returns the next row to read, or `None` if all are read.
-    fn next_row(&self, it: &Transaction) -> Option<NodeId> {
+    fn next_row(&self, it: &SnapshotTransaction) -> Option<NodeId> {
         self.rows(it.job).nth(it.values.len())
     }
 
-    fn get_next(&self, it: &Transaction, cx: &mut Context) {
+    fn get_next(&self, it: &SnapshotTransaction, cx: &mut Context) {
         if let Some(row) = self.next_row(it) {
             cx.send(row, Packet::Get(it.start_ts));
         }
@@ -237,23 +244,23 @@ impl Client {
     /// client is dead, and cleans up its locks without further waiting.
     fn back_off_and_maybe_clean_up_lock(
         &self,
-        it: &mut Transaction,
+        it: &mut SnapshotTransaction,
         row: NodeId,
-        lock: Lock,
+        lock: PrewriteLock,
         cx: &mut Context,
     ) {
         if it.met.replace(lock.start_ts) == Some(lock.start_ts) {
             let judge = if self.asks_primary { lock.primary } else { row };
             cx.send(judge, Packet::CleanUp(lock.start_ts));
         } else {
-            cx.set_timer(Wait::Lock, LOCK_TIMEOUT);
+            cx.set_timer(ClientTimer::Lock, LOCK_TIMEOUT);
         }
     }
 
     /// Rolls the locked row forward or back, according to the primary's outcome. Once the row replies, reads it again.
     fn roll_forward_or_back(
         &self,
-        it: &Transaction,
+        it: &SnapshotTransaction,
         from: NodeId,
         met: Timestamp,
         commit_ts: Option<Timestamp>,
@@ -268,19 +275,24 @@ impl Client {
     }
 
     /// Stores a row's value and reads the next row. After the last row, sums up the audit or starts the transfer.
-    fn on_value(&self, running: &mut Option<Transaction>, value: Value, cx: &mut Context) {
+    fn on_value(
+        &self,
+        running: &mut Option<SnapshotTransaction>,
+        value: RowValue,
+        cx: &mut Context,
+    ) {
         let Some(it) = running else { return };
         it.values.push(value);
         if self.next_row(it).is_some() {
             self.get_next(it, cx);
-        } else if it.job == Job::Audit {
+        } else if it.job == TransactionKind::Audit {
             self.add_up(running, cx);
         } else {
             self.transfer(running, cx);
         }
     }
 
-    fn add_up(&self, running: &mut Option<Transaction>, cx: &mut Context) {
+    fn add_up(&self, running: &mut Option<SnapshotTransaction>, cx: &mut Context) {
         let values = running.iter().flat_map(|it| &it.values);
         let balances: Vec<i64> = values.map(|value| value.balance.0).collect();
         let total = Cents(balances.iter().sum());
@@ -293,7 +305,7 @@ impl Client {
 
     /// Starts writing by locking the primary row. Answers at once instead if the payer's row shows that the transfer is
     /// already done, or if the funds are insufficient.
-    fn transfer(&self, running: &mut Option<Transaction>, cx: &mut Context) {
+    fn transfer(&self, running: &mut Option<SnapshotTransaction>, cx: &mut Context) {
         let Some(it) = running else { return };
         let Client { workload, transfer, .. } = *self;
         let payer = workload.payer(transfer);
@@ -314,17 +326,17 @@ impl Client {
     }
 
     /// Locks a row, with the value that it will have.
-    fn prewrite_row(&self, it: &Transaction, row: NodeId, cx: &mut Context) {
+    fn prewrite_row(&self, it: &SnapshotTransaction, row: NodeId, cx: &mut Context) {
         let read = self.rows(it.job).zip(&it.values).find(|(it, _)| *it == row);
         let Some(mut value) = read.map(|(_, value)| value.clone()) else { return };
         value.balance.0 += self.workload.part(self.transfer, row).0;
         value.transfers.push(self.transfer);
-        let lock = Lock { start_ts: it.start_ts, primary: self.primary() };
+        let lock = PrewriteLock { start_ts: it.start_ts, primary: self.primary() };
         cx.send(row, Packet::Prewrite(lock, value));
     }
 
     /// Locks the next row. Once all rows are locked, asks for a commit timestamp.
-    fn on_prewritten(&self, it: &Transaction, from: NodeId, cx: &mut Context) {
+    fn on_prewritten(&self, it: &SnapshotTransaction, from: NodeId, cx: &mut Context) {
         match self.row_after(from) {
             Some(row) => self.prewrite_row(it, row, cx),
             None => {
@@ -341,7 +353,7 @@ impl Client {
     /// Commits the next row, now that the primary is committed. After the last row, tells the customer.
     fn on_committed(
         &self,
-        running: &mut Option<Transaction>,
+        running: &mut Option<SnapshotTransaction>,
         from: NodeId,
         commit_ts: Timestamp,
         cx: &mut Context,
@@ -364,9 +376,9 @@ impl Client {
     }
 
     /// Ends the transaction. If it has failed, its locks stay until a reader cleans them up, and the customer retries.
-    fn end(&self, running: &mut Option<Transaction>, cx: &mut Context) {
+    fn end(&self, running: &mut Option<SnapshotTransaction>, cx: &mut Context) {
         *running = None;
-        cx.cancel_timer(Wait::Lock);
-        cx.cancel_timer(Wait::Transaction);
+        cx.cancel_timer(ClientTimer::Lock);
+        cx.cancel_timer(ClientTimer::Transaction);
     }
 }

@@ -1,7 +1,7 @@
 //! A tablet server: keeps the row of a bank's customer. Each rule is a transaction within this row.
 
 use super::Timestamp;
-use super::wire::{Lock, Packet, Value};
+use super::wire::{Packet, PrewriteLock, RowValue};
 use crate::kernel::{Dated, NodeId, Rule};
 use crate::ledger::{Account, Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
@@ -24,13 +24,13 @@ pub(super) struct Tablet {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Version {
     start_ts: Timestamp,
-    value: Value,
-    state: State,
+    value: RowValue,
+    state: VersionState,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum State {
-    Locked(Lock),
+enum VersionState {
+    Locked(PrewriteLock),
     Committed(Timestamp),
 }
 
@@ -49,8 +49,8 @@ impl Actor for Tablet {
 
     fn new_disk(&self) -> Versions {
         let start_ts = Timestamp::default();
-        let value = Value { balance: self.customer.balance, transfers: Vec::new() };
-        Versions(vec![Version { start_ts, value, state: State::Committed(start_ts) }])
+        let value = RowValue { balance: self.customer.balance, transfers: Vec::new() };
+        Versions(vec![Version { start_ts, value, state: VersionState::Committed(start_ts) }])
     }
 
     fn boot(&self, _: &mut Context) {}
@@ -83,12 +83,12 @@ impl Actor for Tablet {
             );
             let primary = Text::new("primary: {}", "主锁：{}");
             let other = match state {
-                State::Locked(lock) => Row::nth(
+                VersionState::Locked(lock) => Row::nth(
                     Text::new("lock at {}", "lock 列 @{}"),
                     start_ts,
                     primary.with([lock.customer().into()]),
                 ),
-                State::Committed(at) => Row::nth(
+                VersionState::Committed(at) => Row::nth(
                     Text::new("write at {}", "write 列 @{}"),
                     at,
                     column.with([start_ts.into()]),
@@ -102,7 +102,7 @@ impl Actor for Tablet {
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
         let Versions(versions) = node.disk;
-        let committed = versions.iter().rfind(|it| matches!(it.state, State::Committed(_)));
+        let committed = versions.iter().rfind(|it| matches!(it.state, VersionState::Committed(_)));
         let balance = committed.map_or(Cents(0), |it| it.value.balance);
         score.books.accounts.push(Account { balance, ..self.customer });
         if self.workload.shares_limit(node.id) {
@@ -112,8 +112,8 @@ impl Actor for Tablet {
         for (before, after) in versions.iter().zip(&versions[1..]) {
             let amount = Cents(after.value.balance.0 - before.value.balance.0);
             let state = match after.state {
-                State::Locked(_) => Booked::Pending,
-                State::Committed(_) => Booked::Done,
+                VersionState::Locked(_) => Booked::Pending,
+                VersionState::Committed(_) => Booked::Done,
             };
             // Only a version that changes the balance counts as a booking, whatever its client believes.
             if let Some(transfer) = after.transfer()
@@ -123,7 +123,7 @@ impl Actor for Tablet {
                 score.books.payment(transfer, AMOUNT).bookings.push(booking);
             }
         }
-        let locked = versions.last().filter(|it| matches!(it.state, State::Locked(_)));
+        let locked = versions.last().filter(|it| matches!(it.state, VersionState::Locked(_)));
         if let Some(transfer) = locked.and_then(Version::transfer) {
             let whose = self.workload.service_of(transfer);
             score.claims.push(Claim { lane: node.id, kind: Claimed::InDoubt, whose });
@@ -132,7 +132,7 @@ impl Actor for Tablet {
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
         let Versions(versions) = node.disk;
-        let committed = versions.iter().rfind(|it| matches!(it.state, State::Committed(_)));
+        let committed = versions.iter().rfind(|it| matches!(it.state, VersionState::Committed(_)));
         let balance = committed.map(|it| Item::amount(self.customer.owner, it.value.balance));
         let locked = node.disk.lock().zip(versions.last()).map(|(lock, version)| {
             let label = if lock.primary == node.id {
@@ -167,10 +167,10 @@ impl Tablet {
     /// with that lock instead, because its commit timestamp may also be before `start_ts`.
     fn get(&self, from: NodeId, start_ts: Timestamp, cx: &mut Context) {
         let answer = cx.disk().0.iter().rev().find_map(|version| match version.state {
-            State::Locked(lock) if version.start_ts <= start_ts => {
+            VersionState::Locked(lock) if version.start_ts <= start_ts => {
                 Some(Packet::Locked(start_ts, lock))
             }
-            State::Committed(at) if at <= start_ts => {
+            VersionState::Committed(at) if at <= start_ts => {
                 Some(Packet::Value(start_ts, version.value.clone()))
             }
             _ => None,
@@ -179,12 +179,14 @@ impl Tablet {
     }
 
     /// Locks the row, unless it is already locked or was written after the transaction began.
-    fn prewrite(&self, from: NodeId, lock: Lock, value: &Value, cx: &mut Context) {
+    fn prewrite(&self, from: NodeId, lock: PrewriteLock, value: &RowValue, cx: &mut Context) {
         let start_ts = lock.start_ts;
         let last = cx.disk().0.last();
-        let can = last.is_some_and(|it| matches!(it.state, State::Committed(at) if at < start_ts));
+        let can =
+            last.is_some_and(|it| matches!(it.state, VersionState::Committed(at) if at < start_ts));
         if can {
-            let version = Version { start_ts, value: value.clone(), state: State::Locked(lock) };
+            let version =
+                Version { start_ts, value: value.clone(), state: VersionState::Locked(lock) };
             let transfer = version.transfer();
             write(|versions| versions.push(version), cx);
             tell(&event::PROMISES, transfer, cx);
@@ -196,7 +198,7 @@ impl Tablet {
     fn commit(&self, from: NodeId, start_ts: Timestamp, commit_ts: Timestamp, cx: &mut Context) {
         if let Some(lock) = cx.disk().lock().filter(|lock| lock.start_ts == start_ts) {
             let transfer = cx.disk().0.last().and_then(Version::transfer);
-            let state = State::Committed(commit_ts);
+            let state = VersionState::Committed(commit_ts);
             write(|versions| versions.last_mut().into_iter().for_each(|it| it.state = state), cx);
             if lock.primary == cx.me() {
                 tell(&event::COMMITS, transfer, cx);
@@ -220,7 +222,7 @@ impl Tablet {
 
     fn tell_outcome(&self, from: NodeId, start_ts: Timestamp, cx: &mut Context) {
         let commit_ts = cx.disk().0.iter().find_map(|version| match version.state {
-            State::Committed(at) if version.start_ts == start_ts => Some(at),
+            VersionState::Committed(at) if version.start_ts == start_ts => Some(at),
             _ => None,
         });
         cx.send(from, Packet::Outcome(start_ts, commit_ts));
@@ -236,10 +238,10 @@ impl Versions {
         }
     }
 
-    fn lock(&self) -> Option<Lock> {
+    fn lock(&self) -> Option<PrewriteLock> {
         match self.0.last()?.state {
-            State::Locked(lock) => Some(lock),
-            State::Committed(_) => None,
+            VersionState::Locked(lock) => Some(lock),
+            VersionState::Committed(_) => None,
         }
     }
 }

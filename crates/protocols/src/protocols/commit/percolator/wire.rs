@@ -9,7 +9,7 @@ use crate::protocols::commit::{CUSTOMERS, FIRST_BANK};
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Job {
+pub(super) enum TransactionKind {
     Transfer,
     Audit,
 }
@@ -17,21 +17,21 @@ pub(super) enum Job {
 /// The purpose of a requested timestamp. The oracle echoes it, so that a late reply is not used for another purpose.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Purpose {
-    Start(Job),
+    Start(TransactionKind),
     /// The commit of the transaction with this start timestamp.
     Commit(Timestamp),
 }
 
 /// The content of a row.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Value {
+pub(super) struct RowValue {
     pub balance: Cents,
     /// The transfers that have written the row.
     pub transfers: Vec<PaymentId>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Lock {
+pub(super) struct PrewriteLock {
     /// The start timestamp of the transaction that holds the lock.
     pub start_ts: Timestamp,
     /// The tablet that has the transaction's primary lock.
@@ -44,9 +44,9 @@ pub(super) enum Packet {
     GetTimestamp(Purpose),
     Timestamp(Purpose, Timestamp),
     Get(Timestamp),
-    Value(Timestamp, Value),
-    Locked(Timestamp, Lock),
-    Prewrite(Lock, Value),
+    Value(Timestamp, RowValue),
+    Locked(Timestamp, PrewriteLock),
+    Prewrite(PrewriteLock, RowValue),
     Prewritten(Timestamp, bool),
     /// Replace the lock with a write record at this commit timestamp.
     Commit(Timestamp, Timestamp),
@@ -67,7 +67,7 @@ impl fmt::Display for Purpose {
     }
 }
 
-impl fmt::Display for Value {
+impl fmt::Display for RowValue {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.balance.fmt(f)?;
         self.transfers.iter().try_for_each(|transfer| write!(f, " transfer={transfer}"))
@@ -75,13 +75,13 @@ impl fmt::Display for Value {
 }
 
 /// Formats the lock by its primary row, such as `primary=alice`.
-impl fmt::Display for Lock {
+impl fmt::Display for PrewriteLock {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "primary={}", self.customer())
     }
 }
 
-impl Lock {
+impl PrewriteLock {
     /// Returns the customer whose row has the primary lock.
     pub(super) fn customer(self) -> &'static str {
         CUSTOMERS[usize::from(self.primary.0 - FIRST_BANK)]
@@ -101,12 +101,12 @@ impl Worded for Packet {
             Packet::Value(ts, value) => {
                 says!("Value {ts} {value}", "tells {} the balance", "把余额告诉 {}")
             }
-            Packet::Locked(ts, lock @ Lock { start_ts, .. }) => says!(
+            Packet::Locked(ts, lock @ PrewriteLock { start_ts, .. }) => says!(
                 "Locked {ts} by={start_ts} {lock}",
                 "tells {} that the row is locked",
                 "告诉 {} 该行已被锁定"
             ),
-            Packet::Prewrite(lock @ Lock { start_ts, .. }, value) => says!(
+            Packet::Prewrite(lock @ PrewriteLock { start_ts, .. }, value) => says!(
                 "Prewrite {start_ts} {value} {lock}",
                 "asks {} to lock its row",
                 "请 {} 锁定自己的行"

@@ -26,7 +26,7 @@ const COMMIT: Span = Span::ms(1);
 const ACK_TIMEOUT: Span = Span::s(2);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Event {
+pub(super) enum SagaEvent {
     /// A customer has requested the transfer. This event needs no acknowledgement, because the customer retries.
     Requested,
     /// A bank has done its step, so the next bank must do its own.
@@ -37,8 +37,8 @@ pub(super) enum Event {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Packet {
-    Publish(PaymentId, Event),
-    Acknowledge(PaymentId, Event),
+    Publish(PaymentId, SagaEvent),
+    Acknowledge(PaymentId, SagaEvent),
 }
 
 impl Dated for Packet {}
@@ -46,17 +46,17 @@ impl Dated for Packet {}
 impl Worded for Packet {
     fn words(&self) -> MessageWords {
         match self {
-            Packet::Publish(transfer, Event::Requested) => says!(
+            Packet::Publish(transfer, SagaEvent::Requested) => says!(
                 "EVENT requested transfer={transfer}",
                 "tells {} that the transfer is wanted",
                 "告诉 {}：有一笔转账请求"
             ),
-            Packet::Publish(transfer, Event::Booked) => says!(
+            Packet::Publish(transfer, SagaEvent::Booked) => says!(
                 "EVENT booked transfer={transfer}",
                 "tells {} that its part is done",
                 "告诉 {}：自己的部分已完成"
             ),
-            Packet::Publish(transfer, Event::Cancelled) => says!(
+            Packet::Publish(transfer, SagaEvent::Cancelled) => says!(
                 "EVENT cancelled transfer={transfer}",
                 "tells {} that the transfer is cancelled",
                 "告诉 {}：转账已取消"
@@ -80,12 +80,12 @@ impl Worded for Packet {
     }
 }
 
-impl Event {
+impl SagaEvent {
     fn what(self) -> Text {
         match self {
-            Event::Requested => Text::new("requested", "已请求"),
-            Event::Booked => Text::new("booked", "已记账"),
-            Event::Cancelled => Text::new("cancelled", "已取消"),
+            SagaEvent::Requested => Text::new("requested", "已请求"),
+            SagaEvent::Booked => Text::new("booked", "已记账"),
+            SagaEvent::Cancelled => Text::new("cancelled", "已取消"),
         }
     }
 }
@@ -101,7 +101,7 @@ pub(super) struct Service {
 
 /// The saga's final event, once the service has received it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) struct End(Option<Event>);
+pub(super) struct End(Option<SagaEvent>);
 
 impl Dated for End {}
 
@@ -131,7 +131,7 @@ impl Actor for Service {
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
         let end = node.disk.0.map(|event| {
-            let stamp = if event == Event::Booked { Stamp::Done } else { Stamp::Refused };
+            let stamp = if event == SagaEvent::Booked { Stamp::Done } else { Stamp::Refused };
             items::transfer(self.transfer, event.what(), stamp)
         });
         Card::of([], end)
@@ -146,20 +146,20 @@ impl Service {
     fn on_transfer(&self, cx: &mut Cx<Self>) {
         match cx.disk().0 {
             Some(event) => self.answer(event, cx),
-            None => cx.send(self.first, Packet::Publish(self.transfer, Event::Requested)),
+            None => cx.send(self.first, Packet::Publish(self.transfer, SagaEvent::Requested)),
         }
     }
 
-    fn on_end(&self, event: Event, from: NodeId, cx: &mut Cx<Self>) {
+    fn on_end(&self, event: SagaEvent, from: NodeId, cx: &mut Cx<Self>) {
         cx.write(|end| end.0 = Some(event));
         cx.sync();
         cx.send(from, Packet::Acknowledge(self.transfer, event));
         self.answer(event, cx);
     }
 
-    fn answer(&self, event: Event, cx: &mut Cx<Self>) {
+    fn answer(&self, event: SagaEvent, cx: &mut Cx<Self>) {
         let answer = match event {
-            Event::Booked => Request::Done(self.transfer),
+            SagaEvent::Booked => Request::Done(self.transfer),
             _ => Request::Declined(self.transfer),
         };
         cx.send(self.workload.gateway_of(self.transfer), answer);
@@ -176,17 +176,17 @@ pub(super) struct Bank {
 }
 
 /// The events that are not acknowledged yet, by transfer.
-type Events = LiteMap<PaymentId, Event>;
+type PendingEvents = LiteMap<PaymentId, SagaEvent>;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Database {
     ledger: Ledger,
-    outbox: Events,
+    outbox: PendingEvents,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Publisher {
-    events: Events,
+    events: PendingEvents,
     tries: u8,
 }
 
@@ -214,7 +214,7 @@ impl Actor for Bank {
     type Timer = Publish;
 
     fn new_disk(&self) -> Database {
-        Database { ledger: Ledger::new(&self.local.customer), outbox: Events::new() }
+        Database { ledger: Ledger::new(&self.local.customer), outbox: PendingEvents::new() }
     }
 
     fn boot(&self, cx: &mut Context) -> Publisher {
@@ -250,9 +250,10 @@ impl Actor for Bank {
 
     fn glance(&self, node: &Seen<'_, Self>) -> Glance {
         let events = node.memory.map(|publisher| &publisher.events).filter(|it| !it.is_empty());
-        let rows = |label: Text, events: &Events| {
-            let row =
-                |(transfer, event): (&PaymentId, &Event)| Row::nth(label, transfer, event.what());
+        let rows = |label: Text, events: &PendingEvents| {
+            let row = |(transfer, event): (&PaymentId, &SagaEvent)| {
+                Row::nth(label, transfer, event.what())
+            };
             events.iter().map(row).collect::<Vec<_>>()
         };
         let mut disk = node.disk.ledger.rows(&self.local.customer);
@@ -290,8 +291,8 @@ impl Actor for Bank {
 }
 
 /// Returns the key of the booking that an event asks for.
-fn key_of(transfer: PaymentId, event: Event) -> Key {
-    Key { transfer, attempt: 1, undo: event == Event::Cancelled }
+fn key_of(transfer: PaymentId, event: SagaEvent) -> Key {
+    Key { transfer, attempt: 1, undo: event == SagaEvent::Cancelled }
 }
 
 impl Bank {
@@ -299,7 +300,7 @@ impl Bank {
         &self,
         publisher: &mut Publisher,
         transfer: PaymentId,
-        event: Event,
+        event: SagaEvent,
         from: NodeId,
         cx: &mut Context,
     ) {
@@ -307,7 +308,7 @@ impl Bank {
         if !cx.disk().ledger.knows(key) {
             self.step(publisher, key, cx);
         }
-        if event != Event::Requested {
+        if event != SagaEvent::Requested {
             cx.send(from, Packet::Acknowledge(transfer, event));
         }
     }
@@ -318,7 +319,7 @@ impl Bank {
         let amount = if key.undo { Cents(-part.0) } else { part };
         let mut database = cx.disk().clone();
         let is_booked = self.local.book(&mut database.ledger, key, amount, cx);
-        let event = if is_booked && !key.undo { Event::Booked } else { Event::Cancelled };
+        let event = if is_booked && !key.undo { SagaEvent::Booked } else { SagaEvent::Cancelled };
         if self.has_outbox {
             database.outbox.insert(key.transfer, event);
         }
@@ -342,7 +343,7 @@ impl Bank {
         &self,
         publisher: &mut Publisher,
         transfer: PaymentId,
-        event: Event,
+        event: SagaEvent,
         cx: &mut Context,
     ) {
         if publisher.events.get(&transfer) != Some(&event) {
@@ -360,10 +361,10 @@ impl Bank {
 
     /// Returns the event's recipient: the next bank, or the previous bank if the transfer is cancelled. At either end
     /// of the chain, returns the service.
-    fn subscriber(&self, me: NodeId, transfer: PaymentId, event: Event) -> NodeId {
+    fn subscriber(&self, me: NodeId, transfer: PaymentId, event: SagaEvent) -> NodeId {
         let steps = self.steps.iter().copied();
         let bank = match event {
-            Event::Cancelled => steps.take_while(|bank| *bank != me).last(),
+            SagaEvent::Cancelled => steps.take_while(|bank| *bank != me).last(),
             _ => steps.skip_while(|bank| *bank != me).nth(1),
         };
         bank.unwrap_or(self.workload.service_of(transfer))

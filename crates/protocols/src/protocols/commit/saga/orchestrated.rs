@@ -35,7 +35,7 @@ pub(super) struct Saga {
 
 /// A saga's progress, which corresponds to the last record of a real saga log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Progress {
+struct SagaState {
     attempt: u8,
     /// The index of the current step.
     step: u8,
@@ -68,15 +68,15 @@ impl Hash for FurthestStep {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Service {
-    saga: Option<Progress>,
+    saga: Option<SagaState>,
     tries: u8,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Log {
+pub(super) struct SagaLog {
     /// The number of times that the service has started. It gives each new attempt its own idempotency keys.
     starts: u8,
-    saga: Option<Progress>,
+    saga: Option<SagaState>,
     /// The deadline of a saga that is still going forward.
     deadline: Rare<Option<Countdown>>,
 }
@@ -97,7 +97,7 @@ impl Hash for Timer {
 
 type Context<'a, 'w> = Cx<'a, 'w, Saga>;
 
-impl Dated for Log {
+impl Dated for SagaLog {
     fn is_dated(&self) -> bool {
         self.deadline.0.is_some()
     }
@@ -126,11 +126,11 @@ impl Timed for Timer {
 
 impl Actor for Saga {
     type Memory = Service;
-    type Disk = Log;
+    type Disk = SagaLog;
     type Timer = Timer;
 
-    fn new_disk(&self) -> Log {
-        Log::default()
+    fn new_disk(&self) -> SagaLog {
+        SagaLog::default()
     }
 
     /// Resumes the saga that the log records.
@@ -173,7 +173,7 @@ impl Actor for Saga {
     }
 
     fn glance(&self, node: &Seen<'_, Self>) -> Glance {
-        let row = |saga: Progress| Row::new(SAGA, saga.what());
+        let row = |saga: SagaState| Row::new(SAGA, saga.what());
         let running =
             node.memory.and_then(|service| service.saga).filter(|it| it.outcome.is_none());
         let badge = running.map(|it| match it.undoes {
@@ -223,7 +223,7 @@ impl Saga {
             Some(saga) => self.answer(saga, cx),
             None => {
                 let attempt = cx.disk().starts;
-                let first = Progress {
+                let first = SagaState {
                     attempt,
                     step: 0,
                     undoes: false,
@@ -234,7 +234,7 @@ impl Saga {
                 if !self.deadline.is_zero() {
                     cx.set_timer(Timer::Deadline, self.deadline);
                 }
-                self.go_on(service, first, cx);
+                self.advance(service, first, cx);
             }
         }
     }
@@ -260,16 +260,16 @@ impl Saga {
         let next = match (saga.undoes, booked) {
             _ if saga.owed.0 != 0 => saga.owing(saga.owed.0 & !(1 << step)),
             (false, true) if usize::from(saga.step) + 1 == self.steps.len() => {
-                Progress { outcome: Some(true), ..saga }
+                SagaState { outcome: Some(true), ..saga }
             }
             (false, true) => {
                 let step = saga.step + 1;
-                Progress { step, furthest: FurthestStep { step, is_late: false }, ..saga }
+                SagaState { step, furthest: FurthestStep { step, is_late: false }, ..saga }
             }
-            _ if saga.step == 0 => Progress { outcome: Some(false), ..saga },
-            _ => Progress { step: saga.step - 1, undoes: true, ..saga },
+            _ if saga.step == 0 => SagaState { outcome: Some(false), ..saga },
+            _ => SagaState { step: saga.step - 1, undoes: true, ..saga },
         };
-        self.go_on(service, next, cx);
+        self.advance(service, next, cx);
     }
 
     /// Handles the deadline: compensates every step that has started, including the one that has not answered.
@@ -277,13 +277,13 @@ impl Saga {
         let Some(mut saga) = service.saga else { return };
         saga.furthest.is_late = true;
         cx.happens(event::ABORTS.of([self.transfer.into()]));
-        self.go_on(service, saga.owing(u8::MAX >> (7 - saga.step)), cx);
+        self.advance(service, saga.owing(u8::MAX >> (7 - saga.step)), cx);
     }
 
     /// Returns the card item that shows the state of each step and its compensation.
-    fn plan(&self, saga: Option<Progress>) -> Item {
+    fn plan(&self, saga: Option<SagaState>) -> Item {
         let is_debit = |bank: &NodeId| self.workload.part(self.transfer, *bank).0 < 0;
-        let stamps = |step: u8, saga: Progress| {
+        let stamps = |step: u8, saga: SagaState| {
             let FurthestStep { step: furthest, is_late } = saga.furthest;
             let action = match saga.outcome {
                 _ if step > furthest => return (None, None),
@@ -314,7 +314,7 @@ impl Saga {
     }
 
     /// Lists the steps whose answers the saga waits for.
-    fn awaited(&self, saga: Progress) -> impl Iterator<Item = u8> + use<> {
+    fn awaited(&self, saga: SagaState) -> impl Iterator<Item = u8> + use<> {
         let owed = if self.is_parallel { saga.owed.0 } else { 0 };
         let is_awaited = move |step: &u8| {
             saga.outcome.is_none() && (*step == saga.step || owed & (1 << step) != 0)
@@ -323,7 +323,7 @@ impl Saga {
     }
 
     /// Logs the saga's progress before acting on it. Then answers the customer or runs the next step.
-    fn go_on(&self, service: &mut Service, saga: Progress, cx: &mut Context) {
+    fn advance(&self, service: &mut Service, saga: SagaState, cx: &mut Context) {
         *service = Service { saga: Some(saga), tries: 0 };
         let left = match self.deadline {
             Span::ZERO => None,
@@ -354,7 +354,7 @@ impl Saga {
         cx.set_timer(Timer::Late, back_off(STEP_TIMEOUT, &mut service.tries));
     }
 
-    fn answer(&self, saga: Progress, cx: &mut Context) {
+    fn answer(&self, saga: SagaState, cx: &mut Context) {
         let answer = match saga.outcome {
             None => return,
             Some(true) => Customer::Done(self.transfer),
@@ -364,12 +364,12 @@ impl Saga {
     }
 }
 
-impl Progress {
+impl SagaState {
     /// Returns the state in which the steps in the bit set `owed` still need compensation. The last of them runs next.
-    fn owing(self, owed: u8) -> Progress {
+    fn owing(self, owed: u8) -> SagaState {
         let (step, outcome) =
             (owed.checked_ilog2().unwrap_or(0) as u8, (owed == 0).then_some(false));
-        Progress { step, undoes: true, outcome, owed: Rare(owed), ..self }
+        SagaState { step, undoes: true, outcome, owed: Rare(owed), ..self }
     }
 
     fn what(self) -> Phrase {

@@ -54,14 +54,14 @@ pub(super) struct Open {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Connection {
+pub(super) struct LocalSession {
     open: Option<Open>,
     /// The requests that wait for the local row lock.
     waiting: Vec<(NodeId, Message)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) enum Wait {
+pub(super) enum BranchTimer {
     Answer,
     Retry,
 }
@@ -70,9 +70,9 @@ type Context<'a, 'w> = Cx<'a, 'w, Branch>;
 
 impl Dated for Database {}
 
-impl Timed for Wait {
+impl Timed for BranchTimer {
     fn words(&self) -> TimerWords {
-        if *self == Wait::Answer {
+        if *self == BranchTimer::Answer {
             return reply_timeout();
         }
         TimerWords::new(
@@ -84,9 +84,9 @@ impl Timed for Wait {
 }
 
 impl Actor for Branch {
-    type Memory = Connection;
+    type Memory = LocalSession;
     type Disk = Database;
-    type Timer = Wait;
+    type Timer = BranchTimer;
 
     fn new_disk(&self) -> Database {
         Database {
@@ -98,13 +98,13 @@ impl Actor for Branch {
         }
     }
 
-    fn boot(&self, _: &mut Context) -> Connection {
-        Connection::default()
+    fn boot(&self, _: &mut Context) -> LocalSession {
+        LocalSession::default()
     }
 
     fn on_message(
         &self,
-        connection: &mut Connection,
+        connection: &mut LocalSession,
         from: NodeId,
         message: &Message,
         cx: &mut Context,
@@ -128,10 +128,10 @@ impl Actor for Branch {
         }
     }
 
-    fn on_timer(&self, connection: &mut Connection, wait: Wait, cx: &mut Context) -> Rule {
+    fn on_timer(&self, connection: &mut LocalSession, wait: BranchTimer, cx: &mut Context) -> Rule {
         match wait {
-            Wait::Answer => rule!(self.refuse(connection, cx)),
-            Wait::Retry => rule!(self.register(connection, cx)),
+            BranchTimer::Answer => rule!(self.refuse(connection, cx)),
+            BranchTimer::Retry => rule!(self.register(connection, cx)),
         }
     }
 
@@ -190,7 +190,13 @@ impl Actor for Branch {
 
 impl Branch {
     /// Changes the row in a local transaction, if there is enough money, and asks for the global lock.
-    fn update(&self, connection: &mut Connection, xid: PaymentId, amount: Cents, cx: &mut Context) {
+    fn update(
+        &self,
+        connection: &mut LocalSession,
+        xid: PaymentId,
+        amount: Cents,
+        cx: &mut Context,
+    ) {
         if cx.disk().balance.0 + amount.0 < 0 {
             cx.happens(event::REFUSES.of([xid.into()]));
             return cx.send(SERVICE, About(xid, Packet::Updated(false)));
@@ -199,45 +205,45 @@ impl Branch {
         self.register(connection, cx);
     }
 
-    fn wait_for_row(&self, connection: &mut Connection, from: NodeId, message: &Message) {
+    fn wait_for_row(&self, connection: &mut LocalSession, from: NodeId, message: &Message) {
         let waiter = (from, message.clone());
         if !connection.waiting.contains(&waiter) {
             connection.waiting.push(waiter);
         }
     }
 
-    fn register(&self, connection: &mut Connection, cx: &mut Context) {
+    fn register(&self, connection: &mut LocalSession, cx: &mut Context) {
         let Some(Open { xid, tries, .. }) = &mut connection.open else { return };
         *tries += 1;
         cx.send(SERVICE, About(*xid, Packet::Register));
-        cx.set_timer(Wait::Answer, RPC_TIMEOUT);
+        cx.set_timer(BranchTimer::Answer, RPC_TIMEOUT);
     }
 
     /// Schedules another request for the global lock, or rolls back if no tries are left. Only conflicts are retried.
-    fn on_conflict(&self, connection: &mut Connection, cx: &mut Context) {
+    fn on_conflict(&self, connection: &mut LocalSession, cx: &mut Context) {
         if connection.open.as_ref().is_some_and(|open| open.tries < MOST_TRIES) {
-            cx.cancel_timer(Wait::Answer);
-            cx.set_timer(Wait::Retry, LOCK_RETRY);
+            cx.cancel_timer(BranchTimer::Answer);
+            cx.set_timer(BranchTimer::Retry, LOCK_RETRY);
         } else {
             self.refuse(connection, cx);
         }
     }
 
     /// Rolls the local transaction back, as it has no global lock.
-    fn refuse(&self, connection: &mut Connection, cx: &mut Context) {
+    fn refuse(&self, connection: &mut LocalSession, cx: &mut Context) {
         let Some(Open { xid, .. }) = connection.open else { return };
-        cx.cancel_timer(Wait::Answer);
+        cx.cancel_timer(BranchTimer::Answer);
         cx.happens(event::REFUSES.of([xid.into()]));
         cx.send(SERVICE, About(xid, Packet::Updated(false)));
         self.close(connection, cx);
     }
 
     /// Commits the change and its undo log in one local transaction.
-    fn commit_locally(&self, connection: &mut Connection, xid: PaymentId, cx: &mut Context) {
+    fn commit_locally(&self, connection: &mut LocalSession, xid: PaymentId, cx: &mut Context) {
         let Some(Open { amount, .. }) = connection.open.clone().filter(|it| it.xid == xid) else {
             return;
         };
-        cx.cancel_timer(Wait::Answer);
+        cx.cancel_timer(BranchTimer::Answer);
         let mut database = cx.disk().clone();
         let before = database.balance;
         let after = Cents(before.0 + amount.0);
@@ -254,7 +260,7 @@ impl Branch {
     }
 
     /// Releases the local row lock, and handles the requests that waited for it.
-    fn close(&self, connection: &mut Connection, cx: &mut Context) {
+    fn close(&self, connection: &mut LocalSession, cx: &mut Context) {
         connection.open = None;
         for (from, message) in std::mem::take(&mut connection.waiting) {
             self.on_message(connection, from, &message, cx);

@@ -27,7 +27,7 @@ pub(super) struct Coordinator {
 
 /// The status of a global transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Status {
+pub(super) enum GlobalStatus {
     Begin,
     Committing,
     Committed,
@@ -37,7 +37,7 @@ pub(super) enum Status {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Session {
-    status: Status,
+    status: GlobalStatus,
     /// The banks that have registered. Their rows are locked until the transfer is committed, or their part undone.
     branches: Vec<NodeId>,
     /// The wall-clock deadline of the global time-out, or `None` once the transfer is decided.
@@ -53,7 +53,7 @@ type Missing = LiteMap<PaymentId, (Vec<NodeId>, u8)>;
 
 /// The timer that fires when a bank has not answered in time.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) struct Late(PaymentId);
+pub(super) struct BranchTimeout(PaymentId);
 
 type Context<'a, 'w> = Cx<'a, 'w, Coordinator>;
 
@@ -67,23 +67,23 @@ impl Dated for Sessions {
     }
 }
 
-impl Status {
+impl GlobalStatus {
     fn is_open(self) -> bool {
-        !matches!(self, Status::Committed | Status::Rollbacked)
+        !matches!(self, GlobalStatus::Committed | GlobalStatus::Rollbacked)
     }
 
     fn what(self) -> Text {
         match self {
-            Status::Begin => Text::new("begun", "已开始"),
-            Status::Committing => Text::new("committing", "提交中"),
-            Status::Committed => Text::new("committed", "已提交"),
-            Status::Rollbacking => Text::new("undoing", "回滚中"),
-            Status::Rollbacked => Text::new("undone", "已回滚"),
+            GlobalStatus::Begin => Text::new("begun", "已开始"),
+            GlobalStatus::Committing => Text::new("committing", "提交中"),
+            GlobalStatus::Committed => Text::new("committed", "已提交"),
+            GlobalStatus::Rollbacking => Text::new("undoing", "回滚中"),
+            GlobalStatus::Rollbacked => Text::new("undone", "已回滚"),
         }
     }
 }
 
-impl Timed for Late {
+impl Timed for BranchTimeout {
     fn words(&self) -> TimerWords {
         let words = banks_late();
         TimerWords { name: format!("{}-{}", words.name, self.0), ..words }
@@ -93,7 +93,7 @@ impl Timed for Late {
 impl Actor for Coordinator {
     type Memory = Missing;
     type Disk = Sessions;
-    type Timer = Late;
+    type Timer = BranchTimeout;
 
     fn new_disk(&self) -> Sessions {
         Sessions::default()
@@ -104,13 +104,13 @@ impl Actor for Coordinator {
         let mut missing = Missing::new();
         for (xid, Session { status, deadline, .. }) in cx.disk().0.clone() {
             match status {
-                Status::Begin => {
-                    cx.set_timer(Late(xid), deadline.map_or(Span::ZERO, Countdown::local))
+                GlobalStatus::Begin => {
+                    cx.set_timer(BranchTimeout(xid), deadline.map_or(Span::ZERO, Countdown::local))
                 }
-                Status::Committing | Status::Rollbacking => {
+                GlobalStatus::Committing | GlobalStatus::Rollbacking => {
                     self.tell_branches(&mut missing, xid, cx)
                 }
-                Status::Committed | Status::Rollbacked => {}
+                GlobalStatus::Committed | GlobalStatus::Rollbacked => {}
             }
         }
         missing
@@ -129,27 +129,34 @@ impl Actor for Coordinator {
         let Some(About(xid, packet)) = message.get() else { return Rule("ignore") };
         match (packet, cx.disk().status(*xid)) {
             (Packet::Register, _) => rule!(self.on_register(from, *xid, cx)),
-            (Packet::Updated(true), Some(Status::Begin)) => {
+            (Packet::Updated(true), Some(GlobalStatus::Begin)) => {
                 rule!(self.on_updated(missing, from, *xid, cx))
             }
-            (Packet::Updated(false), Some(Status::Begin)) => {
-                rule!(self.end(missing, *xid, Status::Rollbacking, cx))
+            (Packet::Updated(false), Some(GlobalStatus::Begin)) => {
+                rule!(self.end(missing, *xid, GlobalStatus::Rollbacking, cx))
             }
-            (Packet::Ended, Some(Status::Committing | Status::Rollbacking)) => {
+            (Packet::Ended, Some(GlobalStatus::Committing | GlobalStatus::Rollbacking)) => {
                 rule!(self.on_ended(missing, from, *xid, cx))
             }
             _ => Rule("ignore"),
         }
     }
 
-    fn on_timer(&self, missing: &mut Missing, Late(xid): Late, cx: &mut Context) -> Rule {
+    fn on_timer(
+        &self,
+        missing: &mut Missing,
+        BranchTimeout(xid): BranchTimeout,
+        cx: &mut Context,
+    ) -> Rule {
         match cx.disk().status(xid) {
-            Some(Status::Begin) => rule!(self.end(missing, xid, Status::Rollbacking, cx)),
+            Some(GlobalStatus::Begin) => {
+                rule!(self.end(missing, xid, GlobalStatus::Rollbacking, cx))
+            }
             _ => rule!(self.remind(missing, xid, cx)),
         }
     }
 
-    fn clock(&self, _: &Late) -> Clock {
+    fn clock(&self, _: &BranchTimeout) -> Clock {
         Clock::Wall
     }
 
@@ -177,8 +184,8 @@ impl Actor for Coordinator {
         let mut disk = Vec::new();
         for (xid, session) in &node.disk.0 {
             let stamp = match session.status {
-                Status::Committed => Stamp::Done,
-                Status::Rollbacked => Stamp::Refused,
+                GlobalStatus::Committed => Stamp::Done,
+                GlobalStatus::Rollbacked => Stamp::Refused,
                 _ => Stamp::Open,
             };
             disk.push(items::transfer(*xid, session.status.what(), stamp));
@@ -202,19 +209,19 @@ impl Coordinator {
             return self.answer(xid, cx);
         }
         let deadline = Some(Countdown::of(self.timeout));
-        let session = Session { status: Status::Begin, branches: Vec::new(), deadline };
+        let session = Session { status: GlobalStatus::Begin, branches: Vec::new(), deadline };
         write(|sessions| sessions.0.insert(xid, session), cx);
         let banks = self.workload.banks();
         for bank in banks.clone() {
             cx.send(bank, About(xid, Packet::Update(self.workload.part(xid, bank))));
         }
         missing.insert(xid, (banks.collect(), 0));
-        cx.set_timer(Late(xid), self.timeout);
+        cx.set_timer(BranchTimeout(xid), self.timeout);
     }
 
     /// Registers a bank's branch and grants the global lock on its row, unless another transfer holds that lock.
     fn on_register(&self, from: NodeId, xid: PaymentId, cx: &mut Context) {
-        if cx.disk().status(xid) != Some(Status::Begin) {
+        if cx.disk().status(xid) != Some(GlobalStatus::Begin) {
             return cx.send(from, About(xid, Packet::TooLate));
         }
         let is_free = !cx.disk().0.iter().any(|(other, it)| *other != xid && it.locks(from));
@@ -226,23 +233,25 @@ impl Coordinator {
     }
 
     fn on_updated(&self, missing: &mut Missing, from: NodeId, xid: PaymentId, cx: &mut Context) {
-        if is_last(missing, from, xid) {
+        let have_all_answered = record_answer(missing, from, xid);
+        if have_all_answered {
             let deadline = cx.disk().0.get(&xid).and_then(|session| session.deadline);
             let is_late = deadline.is_some_and(|left| left.local().is_zero());
             self.end(
                 missing,
                 xid,
-                if is_late { Status::Rollbacking } else { Status::Committing },
+                if is_late { GlobalStatus::Rollbacking } else { GlobalStatus::Committing },
                 cx,
             );
         }
     }
 
     /// Decides, and tells the banks.
-    fn end(&self, missing: &mut Missing, xid: PaymentId, status: Status, cx: &mut Context) {
+    fn end(&self, missing: &mut Missing, xid: PaymentId, status: GlobalStatus, cx: &mut Context) {
         let decide = |it: &mut Session| (it.status, it.deadline) = (status, None);
         write(|sessions| sessions.0.get_mut(&xid).map(decide), cx);
-        let verb = if status == Status::Committing { &event::COMMITS } else { &event::ABORTS };
+        let verb =
+            if status == GlobalStatus::Committing { &event::COMMITS } else { &event::ABORTS };
         cx.happens(verb.of([xid.into()]));
         self.answer(xid, cx);
         self.tell_branches(missing, xid, cx);
@@ -260,17 +269,18 @@ impl Coordinator {
     /// Sends the decision to the banks that have not answered. Branches are rolled back one by one, in reverse order.
     fn remind(&self, missing: &mut Missing, xid: PaymentId, cx: &mut Context) {
         let Some((banks, tries)) = missing.get_mut(&xid) else { return };
-        let commits = cx.disk().status(xid) == Some(Status::Committing);
+        let commits = cx.disk().status(xid) == Some(GlobalStatus::Committing);
         let packet = if commits { Packet::Commit } else { Packet::Rollback };
         for bank in &banks[if commits { 0 } else { banks.len().saturating_sub(1) }..] {
             cx.send(*bank, About(xid, packet));
         }
-        cx.set_timer(Late(xid), back_off(REMINDER, tries));
+        cx.set_timer(BranchTimeout(xid), back_off(REMINDER, tries));
     }
 
     fn on_ended(&self, missing: &mut Missing, from: NodeId, xid: PaymentId, cx: &mut Context) {
-        if cx.disk().status(xid) == Some(Status::Committing) {
-            if is_last(missing, from, xid) {
+        if cx.disk().status(xid) == Some(GlobalStatus::Committing) {
+            let have_all_answered = record_answer(missing, from, xid);
+            if have_all_answered {
                 self.finish(missing, xid, cx);
             }
         } else if cx.disk().0.get(&xid).is_some_and(|it| it.branches.last() == Some(&from)) {
@@ -280,11 +290,11 @@ impl Coordinator {
     }
 
     fn finish(&self, missing: &mut Missing, xid: PaymentId, cx: &mut Context) {
-        let commits = cx.disk().status(xid) == Some(Status::Committing);
-        let status = if commits { Status::Committed } else { Status::Rollbacked };
+        let commits = cx.disk().status(xid) == Some(GlobalStatus::Committing);
+        let status = if commits { GlobalStatus::Committed } else { GlobalStatus::Rollbacked };
         write(|sessions| sessions.0.get_mut(&xid).map(|it| it.status = status), cx);
         missing.remove(&xid);
-        cx.cancel_timer(Late(xid));
+        cx.cancel_timer(BranchTimeout(xid));
         if !commits {
             self.answer(xid, cx);
         }
@@ -293,16 +303,16 @@ impl Coordinator {
     /// Answers the customer if the commit is decided or the rollback is complete.
     fn answer(&self, xid: PaymentId, cx: &mut Context) {
         let answer = match cx.disk().status(xid) {
-            None | Some(Status::Begin | Status::Rollbacking) => return,
-            Some(Status::Committing | Status::Committed) => Request::Done(xid),
-            Some(Status::Rollbacked) => Request::Declined(xid),
+            None | Some(GlobalStatus::Begin | GlobalStatus::Rollbacking) => return,
+            Some(GlobalStatus::Committing | GlobalStatus::Committed) => Request::Done(xid),
+            Some(GlobalStatus::Rollbacked) => Request::Declined(xid),
         };
         cx.send(self.workload.gateway_of(xid), answer);
     }
 }
 
 impl Sessions {
-    fn status(&self, xid: PaymentId) -> Option<Status> {
+    fn status(&self, xid: PaymentId) -> Option<GlobalStatus> {
         self.0.get(&xid).map(|session| session.status)
     }
 }
@@ -310,12 +320,13 @@ impl Sessions {
 impl Session {
     /// Tells whether this transfer holds the global lock on the bank's row. The decision to commit releases all locks.
     fn locks(&self, bank: NodeId) -> bool {
-        matches!(self.status, Status::Begin | Status::Rollbacking) && self.branches.contains(&bank)
+        matches!(self.status, GlobalStatus::Begin | GlobalStatus::Rollbacking)
+            && self.branches.contains(&bank)
     }
 }
 
 /// Removes `bank` from the banks that have not answered, and returns whether none are left.
-fn is_last(missing: &mut Missing, bank: NodeId, xid: PaymentId) -> bool {
+fn record_answer(missing: &mut Missing, bank: NodeId, xid: PaymentId) -> bool {
     let Some((banks, _)) = missing.get_mut(&xid) else { return false };
     banks.retain(|it| *it != bank);
     banks.is_empty()

@@ -33,17 +33,17 @@ pub(super) enum EmptyRollback {
 
 /// A bank's disk. Each request changes it in one local transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Ledger {
+pub(super) struct TccLedger {
     /// The balance. It includes frozen money until that is booked, and excludes incoming money that is only reserved.
     balance: Cents,
     bookings: Vec<(PaymentId, Cents)>,
     /// The rows in `tcc_fence_log`.
-    fence: LiteMap<PaymentId, Status>,
+    fence: LiteMap<PaymentId, FenceStatus>,
 }
 
 /// The status of a row in the fence log. The names follow Seata's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum Status {
+enum FenceStatus {
     /// This change of the account is reserved.
     Tried(Cents),
     Committed,
@@ -56,21 +56,21 @@ enum Status {
 
 type Context<'a, 'w> = Cx<'a, 'w, Bank>;
 
-impl Dated for Ledger {}
+impl Dated for TccLedger {}
 
-impl Status {
+impl FenceStatus {
     fn what(self) -> Phrase {
         match self {
-            Status::Tried(amount) => {
+            FenceStatus::Tried(amount) => {
                 Text::new("TRIED, {} reserved", "TRIED，已冻结 {}").with([amount.into()])
             }
-            Status::Committed => Text::new("COMMITTED", "COMMITTED，已入账").into(),
-            Status::Rollbacked => Text::new("ROLLBACKED", "ROLLBACKED，已释放").into(),
-            Status::Refunded(amount) => {
+            FenceStatus::Committed => Text::new("COMMITTED", "COMMITTED，已入账").into(),
+            FenceStatus::Rollbacked => Text::new("ROLLBACKED", "ROLLBACKED，已释放").into(),
+            FenceStatus::Refunded(amount) => {
                 Text::new("ROLLBACKED, {} given back", "ROLLBACKED，已退回 {}")
                     .with([amount.into()])
             }
-            Status::Suspended => {
+            FenceStatus::Suspended => {
                 Text::new("SUSPENDED: no Try will be accepted", "SUSPENDED：不再接受 Try").into()
             }
         }
@@ -79,11 +79,11 @@ impl Status {
 
 impl Actor for Bank {
     type Memory = ();
-    type Disk = Ledger;
+    type Disk = TccLedger;
     type Timer = Never;
 
-    fn new_disk(&self) -> Ledger {
-        Ledger { balance: self.customer.balance, bookings: Vec::new(), fence: LiteMap::new() }
+    fn new_disk(&self) -> TccLedger {
+        TccLedger { balance: self.customer.balance, bookings: Vec::new(), fence: LiteMap::new() }
     }
 
     fn boot(&self, _: &mut Context) {}
@@ -103,7 +103,7 @@ impl Actor for Bank {
     }
 
     fn glance(&self, node: &Seen<'_, Self>) -> Glance {
-        let Ledger { balance, bookings, fence } = node.disk;
+        let TccLedger { balance, bookings, fence } = node.disk;
         let mut disk = vec![Row::account(self.customer.owner, *balance)];
         disk.extend((1..).zip(bookings).map(|(n, (_, amount))| Row::nth(BOOKING, n, amount)));
         let fence_log = Text::new("fence log, transfer {}", "fence 表，转账 #{}");
@@ -113,16 +113,16 @@ impl Actor for Bank {
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
-        let Ledger { balance, bookings, fence } = node.disk;
+        let TccLedger { balance, bookings, fence } = node.disk;
         score.books.accounts.push(Account { balance: *balance, ..self.customer });
         score.books.opening.0 += self.customer.balance.0;
         let done = bookings.iter().map(|(transfer, amount)| (transfer, *amount, Booked::Done));
         let rest = fence.iter().filter_map(|(transfer, status)| match status {
-            Status::Tried(amount) => Some((transfer, *amount, Booked::Pending)),
-            Status::Rollbacked | Status::Suspended | Status::Refunded(_) => {
+            FenceStatus::Tried(amount) => Some((transfer, *amount, Booked::Pending)),
+            FenceStatus::Rollbacked | FenceStatus::Suspended | FenceStatus::Refunded(_) => {
                 Some((transfer, Cents(0), Booked::Refused))
             }
-            Status::Committed => None,
+            FenceStatus::Committed => None,
         });
         for (transfer, amount, state) in done.chain(rest) {
             let booking = Booking { at: node.id, amount, state };
@@ -135,7 +135,7 @@ impl Actor for Bank {
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
-        let Ledger { balance, bookings, fence } = node.disk;
+        let TccLedger { balance, bookings, fence } = node.disk;
         let mut disk = vec![Item::amount(self.customer.owner, *balance)];
         if node.disk.free() != *balance {
             disk.push(Item::fact(phrase!("usable", "可用"), node.disk.free()));
@@ -146,7 +146,7 @@ impl Actor for Bank {
                 Some(Slip::new(label, effect, Stamp::Refused).about(id).into())
             };
             disk.extend(match *status {
-                Status::Tried(amount) => {
+                FenceStatus::Tried(amount) => {
                     let label = if amount.0 < 0 {
                         phrase!("reserved", "冻结")
                     } else {
@@ -155,12 +155,12 @@ impl Actor for Bank {
                     let slip = Slip::new(label, Cents(amount.0.abs()), Stamp::Tentative);
                     Some(slip.by(self.workload.service_of(id)).into())
                 }
-                Status::Rollbacked => cancel(phrase!("released", "已释放")),
-                Status::Suspended => cancel(phrase!("before Try", "空回滚")),
-                Status::Refunded(amount) => {
+                FenceStatus::Rollbacked => cancel(phrase!("released", "已释放")),
+                FenceStatus::Suspended => cancel(phrase!("before Try", "空回滚")),
+                FenceStatus::Refunded(amount) => {
                     Some(Slip::new(phrase!("given back", "已退回"), amount, Stamp::Wrong).into())
                 }
-                Status::Committed => None,
+                FenceStatus::Committed => None,
             });
             for (nth, (_, amount)) in bookings.iter().filter(|(it, _)| *it == id).enumerate() {
                 let stamp = if nth == 0 { Stamp::Done } else { Stamp::Wrong };
@@ -171,10 +171,10 @@ impl Actor for Bank {
     }
 }
 
-impl Ledger {
+impl TccLedger {
     fn reserved(&self) -> impl Iterator<Item = (PaymentId, Cents)> {
         self.fence.iter().filter_map(|(transfer, status)| match status {
-            Status::Tried(amount) => Some((*transfer, *amount)),
+            FenceStatus::Tried(amount) => Some((*transfer, *amount)),
             _ => None,
         })
     }
@@ -193,7 +193,7 @@ impl Bank {
         let ledger = cx.disk();
         let can = !ledger.fence.contains_key(&transfer) && ledger.free().0 + amount.0 >= 0;
         if can {
-            write(transfer, Status::Tried(amount), cx);
+            write(transfer, FenceStatus::Tried(amount), cx);
             cx.happens(event::RESERVES.of([transfer.into()]));
         } else {
             cx.happens(event::REFUSES.of([transfer.into()]));
@@ -203,12 +203,12 @@ impl Bank {
 
     /// Books the reserved amount, and marks the transfer as committed in the fence log.
     fn on_confirm(&self, from: NodeId, transfer: PaymentId, amount: Cents, cx: &mut Context) {
-        let is_tried = matches!(cx.disk().fence.get(&transfer), Some(Status::Tried(_)));
+        let is_tried = matches!(cx.disk().fence.get(&transfer), Some(FenceStatus::Tried(_)));
         if is_tried || !self.confirms_once {
             cx.write(|ledger| {
                 ledger.balance.0 += amount.0;
                 ledger.bookings.push((transfer, amount));
-                ledger.fence.insert(transfer, Status::Committed);
+                ledger.fence.insert(transfer, FenceStatus::Committed);
             });
             cx.sync();
             cx.happens(event::APPLIES.of([transfer.into()]));
@@ -219,13 +219,13 @@ impl Bank {
     /// Releases the reservation. If there is none, this is an empty rollback, and the Try may still arrive.
     fn on_cancel(&self, from: NodeId, transfer: PaymentId, cx: &mut Context) {
         match cx.disk().fence.get(&transfer) {
-            Some(Status::Tried(_)) => {
-                write(transfer, Status::Rollbacked, cx);
+            Some(FenceStatus::Tried(_)) => {
+                write(transfer, FenceStatus::Rollbacked, cx);
                 cx.happens(event::RELEASES.of([transfer.into()]));
             }
             None if self.empty_rollback == EmptyRollback::Refunded => self.give_back(transfer, cx),
             None if self.empty_rollback == EmptyRollback::Recorded => {
-                write(transfer, Status::Suspended, cx);
+                write(transfer, FenceStatus::Suspended, cx);
                 cx.happens(event::FENCES.of([transfer.into()]));
             }
             _ => {}
@@ -240,18 +240,18 @@ impl Bank {
         if frozen > 0 {
             cx.write(|ledger| {
                 ledger.balance.0 += frozen;
-                ledger.fence.insert(transfer, Status::Refunded(Cents(frozen)));
+                ledger.fence.insert(transfer, FenceStatus::Refunded(Cents(frozen)));
             });
             cx.sync();
             cx.happens(event::UNDOES.of([transfer.into(), 0]));
         } else {
-            write(transfer, Status::Rollbacked, cx);
+            write(transfer, FenceStatus::Rollbacked, cx);
             cx.happens(event::FENCES.of([transfer.into()]));
         }
     }
 }
 
-fn write(transfer: PaymentId, status: Status, cx: &mut Context) {
+fn write(transfer: PaymentId, status: FenceStatus, cx: &mut Context) {
     cx.write(|ledger| {
         ledger.fence.insert(transfer, status);
     });

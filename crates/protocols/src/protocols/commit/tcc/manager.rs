@@ -17,7 +17,7 @@ use crate::text::Text;
 const TIMEOUT: Span = Span::s(3);
 
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Manager {
+pub(super) struct TccManager {
     pub(super) workload: Workload,
     pub(super) transfer: PaymentId,
     pub(super) try_timeout: Span,
@@ -42,9 +42,9 @@ pub(super) struct Calls {
 
 /// The timer that fires when a bank has not answered in time.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) struct Late;
+pub(super) struct PhaseTimeout;
 
-type Context<'a, 'w> = Cx<'a, 'w, Manager>;
+type Context<'a, 'w> = Cx<'a, 'w, TccManager>;
 
 impl Undated for Phase {}
 
@@ -60,16 +60,16 @@ impl Phase {
     }
 }
 
-impl Timed for Late {
+impl Timed for PhaseTimeout {
     fn words(&self) -> TimerWords {
         banks_late()
     }
 }
 
-impl Actor for Manager {
+impl Actor for TccManager {
     type Memory = Calls;
     type Disk = Option<Phase>;
-    type Timer = Late;
+    type Timer = PhaseTimeout;
 
     fn new_disk(&self) -> Option<Phase> {
         None
@@ -113,7 +113,7 @@ impl Actor for Manager {
         }
     }
 
-    fn on_timer(&self, calls: &mut Calls, _: Late, cx: &mut Context) -> Rule {
+    fn on_timer(&self, calls: &mut Calls, _: PhaseTimeout, cx: &mut Context) -> Rule {
         match cx.disk() {
             Some(Phase::Trying) => rule!(self.decide(calls, Phase::Cancelling, cx)),
             _ => rule!(self.retry(calls, cx)),
@@ -149,7 +149,7 @@ impl Actor for Manager {
     }
 }
 
-impl Manager {
+impl TccManager {
     /// Starts the Try phase for a new transfer. If the transfer is already decided, repeats the answer.
     fn on_transfer(&self, calls: &mut Calls, cx: &mut Context) {
         if cx.disk().is_some() {
@@ -179,7 +179,7 @@ impl Manager {
     fn on_ended(&self, calls: &mut Calls, from: NodeId, end: Phase, cx: &mut Context) {
         calls.missing.retain(|bank| *bank != from);
         if calls.missing.is_empty() {
-            cx.cancel_timer(Late);
+            cx.cancel_timer(PhaseTimeout);
             log(end, cx);
         }
     }
@@ -218,7 +218,7 @@ impl Manager {
             );
         }
         let timeout = if phase == Some(Phase::Trying) { self.try_timeout } else { TIMEOUT };
-        cx.set_timer(Late, back_off(timeout, &mut calls.retries));
+        cx.set_timer(PhaseTimeout, back_off(timeout, &mut calls.retries));
     }
 }
 

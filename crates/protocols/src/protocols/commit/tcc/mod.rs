@@ -41,7 +41,7 @@ use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 
 use bank::{Bank, EmptyRollback};
-use manager::Manager;
+use manager::TccManager;
 
 pub static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
@@ -52,7 +52,7 @@ pub static ENTRIES: &[Entry] = &[Entry {
     open: |settings| {
         let workload = Workload::of(settings);
         let try_timeout = settings.time_of(&words::TRY_TIMEOUT);
-        let manager = |transfer| Manager { workload, transfer, try_timeout };
+        let manager = |transfer| TccManager { workload, transfer, try_timeout };
         let empty_rollback = if settings.is_at(&words::EMPTY_ROLLBACK, "recorded") {
             EmptyRollback::Recorded
         } else if settings.is_at(&words::EMPTY_ROLLBACK, "ignored") {

@@ -1,7 +1,7 @@
 //! The coordinator: the transfer service.
 
 use super::wire::Packet;
-use super::{ANSWER_TIMEOUT, Silence, attempt};
+use super::{ANSWER_TIMEOUT, PeerTimeout, attempt};
 use crate::kernel::{Dated, NodeId, Rule};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
@@ -29,7 +29,7 @@ pub(super) enum Phase {
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) enum Log {
+pub(super) enum LoggedState {
     #[default]
     Empty,
     Begun(Transaction),
@@ -38,20 +38,20 @@ pub(super) enum Log {
 
 type Context<'a, 'w> = Cx<'a, 'w, Coordinator>;
 
-impl Dated for Log {}
+impl Dated for LoggedState {}
 
 impl Actor for Coordinator {
     type Memory = Phase;
-    type Disk = Log;
-    type Timer = Silence;
+    type Disk = LoggedState;
+    type Timer = PeerTimeout;
 
-    fn new_disk(&self) -> Log {
-        Log::default()
+    fn new_disk(&self) -> LoggedState {
+        LoggedState::default()
     }
 
     /// Asks the banks for the outcome of an unfinished transaction, which they may have decided in the meantime.
     fn boot(&self, cx: &mut Context) -> Phase {
-        if let Log::Begun(txn) = *cx.disk() {
+        if let LoggedState::Begun(txn) = *cx.disk() {
             self.send_all(Packet::Inquire(txn), cx);
         }
         Phase::Idle
@@ -79,7 +79,7 @@ impl Actor for Coordinator {
         }
     }
 
-    fn on_timer(&self, phase: &mut Phase, _: Silence, cx: &mut Context) -> Rule {
+    fn on_timer(&self, phase: &mut Phase, _: PeerTimeout, cx: &mut Context) -> Rule {
         rule!(self.on_silence(phase, cx))
     }
 
@@ -92,9 +92,9 @@ impl Actor for Coordinator {
             }
         };
         let record = match node.disk {
-            Log::Empty => None,
-            Log::Begun(txn) => Some(COLLECTING.with([txn.into()])),
-            Log::Decided(txn, decision) => Some(decision.logged(*txn)),
+            LoggedState::Empty => None,
+            LoggedState::Begun(txn) => Some(COLLECTING.with([txn.into()])),
+            LoggedState::Decided(txn, decision) => Some(decision.logged(*txn)),
         };
         let missing = missing.map(|it| Row::new(UNANSWERED, it.len()));
         Glance::of(missing, record.map(|record| Row::nth(LOG, 1, record))).busy_with(badge)
@@ -112,9 +112,9 @@ impl Actor for Coordinator {
             }
         };
         let record = match node.disk {
-            Log::Empty => None,
-            Log::Begun(txn) => Some(items::under_way(txn.transfer)),
-            Log::Decided(txn, decision) => Some(decision.slip(txn.transfer)),
+            LoggedState::Empty => None,
+            LoggedState::Begun(txn) => Some(items::under_way(txn.transfer)),
+            LoggedState::Decided(txn, decision) => Some(decision.slip(txn.transfer)),
         };
         Card::of(memory, record).role(items::COORDINATOR)
     }
@@ -128,16 +128,16 @@ impl Coordinator {
     /// Starts the first phase: asks every bank for its vote. If the transfer is already decided, repeats the answer.
     fn on_transfer(&self, phase: &mut Phase, transfer: PaymentId, cx: &mut Context) {
         match *cx.disk() {
-            Log::Decided(_, decision) => self.answer(transfer, decision, cx),
-            Log::Begun(_) => {}
-            Log::Empty => {
+            LoggedState::Decided(_, decision) => self.answer(transfer, decision, cx),
+            LoggedState::Begun(_) => {}
+            LoggedState::Empty => {
                 let txn = attempt(transfer);
-                log(Log::Begun(txn), cx);
+                log(LoggedState::Begun(txn), cx);
                 for bank in self.workload.banks() {
                     cx.send(bank, Packet::CanCommit(txn, self.workload.part(transfer, bank)));
                 }
                 *phase = Phase::Voting(self.workload.banks().collect());
-                cx.set_timer(Silence, ANSWER_TIMEOUT);
+                cx.set_timer(PeerTimeout, ANSWER_TIMEOUT);
             }
         }
     }
@@ -149,7 +149,7 @@ impl Coordinator {
         if missing.is_empty() {
             self.send_all(Packet::PreCommit(txn), cx);
             *phase = Phase::PreCommitting(self.workload.banks().collect());
-            cx.set_timer(Silence, ANSWER_TIMEOUT);
+            cx.set_timer(PeerTimeout, ANSWER_TIMEOUT);
         }
     }
 
@@ -171,7 +171,7 @@ impl Coordinator {
     /// Handles a time-out: commits if all banks have voted YES, and otherwise aborts. A silent bank is assumed to have
     /// crashed. If it has voted YES, it will ask for the decision when it restarts.
     fn on_silence(&self, phase: &mut Phase, cx: &mut Context) {
-        let Log::Begun(txn) = *cx.disk() else { return };
+        let LoggedState::Begun(txn) = *cx.disk() else { return };
         let has_all_votes = matches!(phase, Phase::PreCommitting(_));
         let decision = if has_all_votes { Decision::Commit } else { Decision::Abort };
         self.decide(phase, txn, decision, cx);
@@ -192,18 +192,18 @@ impl Coordinator {
         cx: &mut Context,
     ) {
         match *cx.disk() {
-            Log::Decided(_, known) if known != decision => {
+            LoggedState::Decided(_, known) if known != decision => {
                 cx.happens(event::CONTRADICTS.of([txn.transfer.into()]));
             }
-            Log::Decided(..) => {}
+            LoggedState::Decided(..) => {}
             _ => self.end(phase, txn, decision, cx),
         }
     }
 
     fn end(&self, phase: &mut Phase, txn: Transaction, decision: Decision, cx: &mut Context) {
         *phase = Phase::Idle;
-        cx.cancel_timer(Silence);
-        log(Log::Decided(txn, decision), cx);
+        cx.cancel_timer(PeerTimeout);
+        log(LoggedState::Decided(txn, decision), cx);
         self.answer(txn.transfer, decision, cx);
     }
 
@@ -213,7 +213,7 @@ impl Coordinator {
 
     /// Sends the decision, if there is one, to a bank that asks after a restart.
     fn on_inquiry(&self, from: NodeId, cx: &mut Context) {
-        if let Log::Decided(txn, decision) = *cx.disk() {
+        if let LoggedState::Decided(txn, decision) = *cx.disk() {
             cx.send(from, Packet::Tell(txn, decision));
         }
     }
@@ -225,7 +225,7 @@ impl Coordinator {
     }
 }
 
-fn log(record: Log, cx: &mut Context) {
+fn log(record: LoggedState, cx: &mut Context) {
     cx.write(|log| *log = record);
     cx.sync();
 }

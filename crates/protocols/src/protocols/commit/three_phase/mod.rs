@@ -91,9 +91,9 @@ const COORDINATOR_TIMEOUT: Span = Span::s(5);
 
 /// The timer that fires when another node has been silent for too long.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) struct Silence;
+pub(super) struct PeerTimeout;
 
-impl Timed for Silence {
+impl Timed for PeerTimeout {
     fn words(&self) -> TimerWords {
         TimerWords::new(
             "silence",

@@ -1,7 +1,7 @@
 //! A participant: a bank. If the coordinator is silent, it becomes the backup coordinator.
 
-use super::wire::{Packet, State};
-use super::{ANSWER_TIMEOUT, COORDINATOR_TIMEOUT, Silence, attempt};
+use super::wire::{Packet, ParticipantState};
+use super::{ANSWER_TIMEOUT, COORDINATOR_TIMEOUT, PeerTimeout, attempt};
 use crate::kernel::{NodeId, Rule};
 use crate::ledger::{Account, Cents, Score};
 use crate::protocols::Glance;
@@ -26,18 +26,18 @@ pub(super) struct Participant {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Bank {
     account: AccountLock,
-    duty: Duty,
+    duty: InDoubtActivity,
     /// Whether the bank knows that all banks have voted YES.
     is_pre_committed: bool,
 }
 
 /// A bank's activity while it is in doubt.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-enum Duty {
+enum InDoubtActivity {
     /// The bank waits for a message from this coordinator.
     Follow(NodeId),
     /// As the backup coordinator, the bank collects the states of the other banks.
-    CollectStates { missing: Vec<NodeId>, waiting: Vec<NodeId>, furthest: State },
+    CollectStates { missing: Vec<NodeId>, waiting: Vec<NodeId>, furthest: ParticipantState },
     /// As the backup coordinator, the bank waits for the `missing` banks to acknowledge PRE-COMMIT.
     PreCommit { missing: Vec<NodeId> },
     /// The bank has restarted after a crash, and asks for the decision.
@@ -55,7 +55,7 @@ type Context<'a, 'w> = Cx<'a, 'w, Participant>;
 impl Actor for Participant {
     type Memory = Bank;
     type Disk = Database;
-    type Timer = Silence;
+    type Timer = PeerTimeout;
 
     fn new_disk(&self) -> Database {
         Database::new(&self.customer)
@@ -63,7 +63,8 @@ impl Actor for Participant {
 
     fn boot(&self, cx: &mut Context) -> Bank {
         let account = AccountLock::recover(cx.disk());
-        let mut bank = Bank { account, duty: Duty::Follow(SERVICE), is_pre_committed: false };
+        let mut bank =
+            Bank { account, duty: InDoubtActivity::Follow(SERVICE), is_pre_committed: false };
         if let Some(txn) = bank.account.in_doubt() {
             self.inquire(&mut bank, txn, 0, cx);
         }
@@ -103,14 +104,16 @@ impl Actor for Participant {
         }
     }
 
-    fn on_timer(&self, bank: &mut Bank, _: Silence, cx: &mut Context) -> Rule {
+    fn on_timer(&self, bank: &mut Bank, _: PeerTimeout, cx: &mut Context) -> Rule {
         rule!(self.on_silence(bank, cx))
     }
 
     fn glance(&self, node: &Seen<'_, Self>) -> Glance {
         let account = node.memory.map(|bank| &bank.account);
         let badge = node.memory.and_then(|bank| match bank.duty {
-            Duty::CollectStates { .. } | Duty::PreCommit { .. } => Some(TAKES_OVER),
+            InDoubtActivity::CollectStates { .. } | InDoubtActivity::PreCommit { .. } => {
+                Some(TAKES_OVER)
+            }
             _ if bank.is_pre_committed => Some(Text::new("pre-committed", "已预提交")),
             _ => bank.account.badge(),
         });
@@ -169,13 +172,13 @@ impl Participant {
     fn on_silence(&self, bank: &mut Bank, cx: &mut Context) {
         let Some(txn) = bank.account.in_doubt() else { return };
         match &bank.duty {
-            Duty::Follow(dead) => match self.next(*dead) {
+            InDoubtActivity::Follow(dead) => match self.next(*dead) {
                 next if next == cx.me() => self.take_over(bank, txn, cx),
                 next => self.follow(bank, next, cx),
             },
-            Duty::CollectStates { .. } => self.terminate(bank, txn, cx),
-            Duty::PreCommit { .. } => self.decide(bank, txn, Decision::Commit, cx),
-            Duty::Recover { inquiries } => self.inquire(bank, txn, *inquiries, cx),
+            InDoubtActivity::CollectStates { .. } => self.terminate(bank, txn, cx),
+            InDoubtActivity::PreCommit { .. } => self.decide(bank, txn, Decision::Commit, cx),
+            InDoubtActivity::Recover { inquiries } => self.inquire(bank, txn, *inquiries, cx),
         }
     }
 
@@ -186,14 +189,15 @@ impl Participant {
         for other in &missing {
             cx.send(*other, Packet::StateRequest(txn));
         }
-        bank.duty = Duty::CollectStates { missing, waiting: vec![], furthest: bank.state() };
-        cx.set_timer(Silence, ANSWER_TIMEOUT);
+        bank.duty =
+            InDoubtActivity::CollectStates { missing, waiting: vec![], furthest: bank.state() };
+        cx.set_timer(PeerTimeout, ANSWER_TIMEOUT);
     }
 
     /// Reports this bank's state to a backup coordinator, and follows that coordinator if still in doubt.
     fn on_state_request(&self, bank: &mut Bank, from: NodeId, txn: Transaction, cx: &mut Context) {
         if let Some(decision) = self.outcome_or_abort(bank, txn, cx) {
-            cx.send(from, Packet::State(txn, State::Decided(decision)));
+            cx.send(from, Packet::State(txn, ParticipantState::Decided(decision)));
         } else if bank.takes_part_in(txn) {
             cx.send(from, Packet::State(txn, bank.state()));
             self.follow(bank, from, cx);
@@ -205,15 +209,17 @@ impl Participant {
         bank: &mut Bank,
         from: NodeId,
         txn: Transaction,
-        state: State,
+        state: ParticipantState,
         cx: &mut Context,
     ) {
         if !bank.takes_part_in(txn) {
             return;
         }
-        let Duty::CollectStates { missing, waiting, furthest } = &mut bank.duty else { return };
+        let InDoubtActivity::CollectStates { missing, waiting, furthest } = &mut bank.duty else {
+            return;
+        };
         missing.retain(|other| *other != from);
-        if state == State::Timed {
+        if state == ParticipantState::Uncertain {
             waiting.push(from);
         }
         *furthest = state.max(*furthest);
@@ -225,20 +231,20 @@ impl Participant {
     /// Applies the termination rules. Adopts a known decision, aborts if no bank has pre-committed, and otherwise
     /// commits once the waiting banks have pre-committed too.
     fn terminate(&self, bank: &mut Bank, txn: Transaction, cx: &mut Context) {
-        let Duty::CollectStates { waiting, furthest, .. } = &bank.duty else { return };
+        let InDoubtActivity::CollectStates { waiting, furthest, .. } = &bank.duty else { return };
         match furthest {
-            State::Decided(decision) => self.decide(bank, txn, *decision, cx),
-            State::Timed => self.decide(bank, txn, Decision::Abort, cx),
-            State::PreCommitted if waiting.is_empty() => {
+            ParticipantState::Decided(decision) => self.decide(bank, txn, *decision, cx),
+            ParticipantState::Uncertain => self.decide(bank, txn, Decision::Abort, cx),
+            ParticipantState::PreCommitted if waiting.is_empty() => {
                 self.decide(bank, txn, Decision::Commit, cx);
             }
-            State::PreCommitted => {
+            ParticipantState::PreCommitted => {
                 for other in waiting {
                     cx.send(*other, Packet::PreCommit(txn));
                 }
-                bank.duty = Duty::PreCommit { missing: waiting.clone() };
+                bank.duty = InDoubtActivity::PreCommit { missing: waiting.clone() };
                 bank.is_pre_committed = true;
-                cx.set_timer(Silence, ANSWER_TIMEOUT);
+                cx.set_timer(PeerTimeout, ANSWER_TIMEOUT);
             }
         }
     }
@@ -247,7 +253,7 @@ impl Participant {
         if !bank.takes_part_in(txn) {
             return;
         }
-        let Duty::PreCommit { missing } = &mut bank.duty else { return };
+        let InDoubtActivity::PreCommit { missing } = &mut bank.duty else { return };
         missing.retain(|other| *other != from);
         if missing.is_empty() {
             self.decide(bank, txn, Decision::Commit, cx);
@@ -268,8 +274,8 @@ impl Participant {
         for other in self.others(cx).chain([self.workload.service_of(txn.transfer)]) {
             cx.send(other, Packet::Inquire(txn));
         }
-        cx.set_timer(Silence, back_off(COORDINATOR_TIMEOUT, &mut inquiries));
-        bank.duty = Duty::Recover { inquiries };
+        cx.set_timer(PeerTimeout, back_off(COORDINATOR_TIMEOUT, &mut inquiries));
+        bank.duty = InDoubtActivity::Recover { inquiries };
     }
 
     /// Sends the outcome to a node that asks after a restart, unless this bank is in doubt.
@@ -304,16 +310,16 @@ impl Participant {
     }
 
     fn finish(&self, bank: &mut Bank, txn: Transaction, decision: Decision, cx: &mut Context) {
-        cx.cancel_timer(Silence);
-        bank.duty = Duty::Follow(SERVICE);
+        cx.cancel_timer(PeerTimeout);
+        bank.duty = InDoubtActivity::Follow(SERVICE);
         bank.is_pre_committed = false;
         let waiting = bank.account.finish(txn, decision, true, cx);
         let_in(self, bank, waiting, cx);
     }
 
     fn follow(&self, bank: &mut Bank, coordinator: NodeId, cx: &mut Context) {
-        bank.duty = Duty::Follow(coordinator);
-        cx.set_timer(Silence, COORDINATOR_TIMEOUT);
+        bank.duty = InDoubtActivity::Follow(coordinator);
+        cx.set_timer(PeerTimeout, COORDINATOR_TIMEOUT);
     }
 
     /// Returns the bank that takes over from the coordinator `dead`.
@@ -329,12 +335,17 @@ impl Participant {
 }
 
 impl Bank {
-    fn state(&self) -> State {
-        if self.is_pre_committed { State::PreCommitted } else { State::Timed }
+    fn state(&self) -> ParticipantState {
+        if self.is_pre_committed {
+            ParticipantState::PreCommitted
+        } else {
+            ParticipantState::Uncertain
+        }
     }
 
     /// Tells whether the bank is in doubt about `txn`, and has not crashed since it voted.
     fn takes_part_in(&self, txn: Transaction) -> bool {
-        self.account.in_doubt() == Some(txn) && !matches!(self.duty, Duty::Recover { .. })
+        self.account.in_doubt() == Some(txn)
+            && !matches!(self.duty, InDoubtActivity::Recover { .. })
     }
 }

@@ -17,16 +17,16 @@ pub(super) enum Packet {
     Tell(Transaction, Decision),
     /// A backup coordinator asks a bank for its state.
     StateRequest(Transaction),
-    State(Transaction, State),
+    State(Transaction, ParticipantState),
     /// A node that was down asks what was decided.
     Inquire(Transaction),
 }
 
 /// A bank's state in a transaction. The most advanced state among the banks decides the outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) enum State {
+pub(super) enum ParticipantState {
     /// The bank has voted YES, and does not know how the others voted.
-    Timed,
+    Uncertain,
     /// The bank knows that all banks have voted YES.
     PreCommitted,
     Decided(Decision),
@@ -73,9 +73,9 @@ impl Worded for Packet {
             Packet::Acknowledge(_) => "ACK".into(),
             Packet::Inquire(_) => phrase!("decided?", "决定了吗？"),
             Packet::StateRequest(_) => phrase!("how far?", "到哪步了？"),
-            Packet::State(_, State::Timed) => phrase!("I voted yes", "我已赞成"),
-            Packet::State(_, State::PreCommitted) => phrase!("all said yes", "已预提交"),
-            Packet::State(_, State::Decided(decision)) => decision.into(),
+            Packet::State(_, ParticipantState::Uncertain) => phrase!("I voted yes", "我已赞成"),
+            Packet::State(_, ParticipantState::PreCommitted) => phrase!("all said yes", "已预提交"),
+            Packet::State(_, ParticipantState::Decided(decision)) => decision.into(),
         }
     }
 
@@ -84,12 +84,12 @@ impl Worded for Packet {
     }
 }
 
-impl fmt::Display for State {
+impl fmt::Display for ParticipantState {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            State::Timed => f.write_str("WAIT"),
-            State::PreCommitted => f.write_str("PRE-COMMITTED"),
-            State::Decided(decision) => decision.fmt(f),
+            ParticipantState::Uncertain => f.write_str("WAIT"),
+            ParticipantState::PreCommitted => f.write_str("PRE-COMMITTED"),
+            ParticipantState::Decided(decision) => decision.fmt(f),
         }
     }
 }

@@ -22,7 +22,7 @@ pub(super) struct Coordinator {
 
 /// The transaction that the coordinator is running.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Running {
+pub(super) struct ActiveTransaction {
     txn: Transaction,
     phase: Phase,
     /// The banks that have not voted, or not acknowledged.
@@ -37,13 +37,13 @@ enum Phase {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Log {
+pub(super) struct DecisionLog {
     epoch: u8,
-    records: Vec<Record>,
+    records: Vec<DecisionRecord>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum Record {
+enum DecisionRecord {
     /// The coordinator is collecting votes. Only presumed commit logs this record.
     Collecting(Transaction),
     Decided(Transaction, Decision),
@@ -53,28 +53,28 @@ enum Record {
 
 /// The timer that fires when votes or acknowledgements are late.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) struct Late;
+pub(super) struct SubordinateTimeout;
 
 type Context<'a, 'w> = Cx<'a, 'w, Coordinator>;
 
-impl Dated for Log {}
+impl Dated for DecisionLog {}
 
-impl Timed for Late {
+impl Timed for SubordinateTimeout {
     fn words(&self) -> TimerWords {
         banks_late()
     }
 }
 
 impl Actor for Coordinator {
-    type Memory = Option<Running>;
-    type Disk = Log;
-    type Timer = Late;
+    type Memory = Option<ActiveTransaction>;
+    type Disk = DecisionLog;
+    type Timer = SubordinateTimeout;
 
-    fn new_disk(&self) -> Log {
-        Log::default()
+    fn new_disk(&self) -> DecisionLog {
+        DecisionLog::default()
     }
 
-    fn boot(&self, cx: &mut Context) -> Option<Running> {
+    fn boot(&self, cx: &mut Context) -> Option<ActiveTransaction> {
         cx.write(|log| log.epoch = log.epoch.wrapping_add(1));
         cx.sync();
         self.recover(cx)
@@ -82,7 +82,7 @@ impl Actor for Coordinator {
 
     fn on_message(
         &self,
-        running: &mut Option<Running>,
+        running: &mut Option<ActiveTransaction>,
         from: NodeId,
         message: &Message,
         cx: &mut Context,
@@ -99,9 +99,14 @@ impl Actor for Coordinator {
         }
     }
 
-    fn on_timer(&self, running: &mut Option<Running>, _: Late, cx: &mut Context) -> Rule {
+    fn on_timer(
+        &self,
+        running: &mut Option<ActiveTransaction>,
+        _: SubordinateTimeout,
+        cx: &mut Context,
+    ) -> Rule {
         match running {
-            Some(Running { txn, phase: Phase::Preparing, .. }) => {
+            Some(ActiveTransaction { txn, phase: Phase::Preparing, .. }) => {
                 let txn = *txn;
                 rule!(self.decide(running, txn, Decision::Abort, None, cx))
             }
@@ -120,11 +125,11 @@ impl Actor for Coordinator {
             let transaction = Row::new(Text::new("transaction", "事务"), running.txn);
             [transaction, Row::new(UNANSWERED, running.missing.len())]
         });
-        let record = |(n, record): (usize, &Record)| {
+        let record = |(n, record): (usize, &DecisionRecord)| {
             let content = match record {
-                Record::Collecting(txn) => COLLECTING.with([txn.into()]),
-                Record::Decided(txn, decision) => decision.logged(*txn),
-                Record::End(txn) => {
+                DecisionRecord::Collecting(txn) => COLLECTING.with([txn.into()]),
+                DecisionRecord::Decided(txn, decision) => decision.logged(*txn),
+                DecisionRecord::End(txn) => {
                     Text::new("all acknowledged {}", "全部确认 {}").with([txn.into()])
                 }
             };
@@ -136,16 +141,17 @@ impl Actor for Coordinator {
     fn card(&self, node: &Seen<'_, Self>) -> Card {
         let tally = |label, missing| items::answers(label, self.variant.workload, missing);
         let running = node.memory.and_then(Option::as_ref);
-        let memory = running.map_or_else(Vec::new, |Running { phase, missing, .. }| match phase {
-            Phase::Preparing => vec![items::phase(1, "PREPARE"), tally(items::VOTES, missing)],
-            Phase::Telling(decision) => {
-                vec![items::phase(2, decision), tally(items::ACKS, missing)]
-            }
-        });
+        let memory =
+            running.map_or_else(Vec::new, |ActiveTransaction { phase, missing, .. }| match phase {
+                Phase::Preparing => vec![items::phase(1, "PREPARE"), tally(items::VOTES, missing)],
+                Phase::Telling(decision) => {
+                    vec![items::phase(2, decision), tally(items::ACKS, missing)]
+                }
+            });
         let record = node.disk.records.iter().rev().find_map(|record| match record {
-            Record::Collecting(txn) => Some(items::under_way(txn.transfer)),
-            Record::Decided(txn, decision) => Some(decision.slip(txn.transfer)),
-            Record::End(_) => None,
+            DecisionRecord::Collecting(txn) => Some(items::under_way(txn.transfer)),
+            DecisionRecord::Decided(txn, decision) => Some(decision.slip(txn.transfer)),
+            DecisionRecord::End(_) => None,
         });
         Card::of(memory, record).role(items::COORDINATOR)
     }
@@ -157,7 +163,12 @@ impl Actor for Coordinator {
 
 impl Coordinator {
     /// Starts a transaction for the transfer, unless one is running. If it is already decided, repeats the answer.
-    fn on_transfer(&self, running: &mut Option<Running>, transfer: PaymentId, cx: &mut Context) {
+    fn on_transfer(
+        &self,
+        running: &mut Option<ActiveTransaction>,
+        transfer: PaymentId,
+        cx: &mut Context,
+    ) {
         if let Some(decision) = cx.disk().decision_on(transfer) {
             self.answer(transfer, decision, cx);
         } else if running.is_none() {
@@ -170,23 +181,28 @@ impl Coordinator {
     }
 
     /// Starts the first phase: asks every bank for its vote.
-    fn prepare(&self, running: &mut Option<Running>, transfer: PaymentId, cx: &mut Context) {
+    fn prepare(
+        &self,
+        running: &mut Option<ActiveTransaction>,
+        transfer: PaymentId,
+        cx: &mut Context,
+    ) {
         let txn = Transaction { transfer, epoch: cx.disk().epoch };
         let workload = self.variant.workload;
         if self.variant.presume == Presume::Commit {
-            log(Record::Collecting(txn), true, cx);
+            log(DecisionRecord::Collecting(txn), true, cx);
         }
         for bank in workload.banks() {
             cx.send(bank, Packet::Prepare(txn, workload.part(transfer, bank)));
         }
         let missing = workload.banks().collect();
-        *running = Some(Running { txn, phase: Phase::Preparing, missing, reminders: 0 });
-        cx.set_timer(Late, VOTE_TIMEOUT);
+        *running = Some(ActiveTransaction { txn, phase: Phase::Preparing, missing, reminders: 0 });
+        cx.set_timer(SubordinateTimeout, VOTE_TIMEOUT);
     }
 
     fn on_yes_vote(
         &self,
-        running: &mut Option<Running>,
+        running: &mut Option<ActiveTransaction>,
         from: NodeId,
         txn: Transaction,
         cx: &mut Context,
@@ -203,7 +219,7 @@ impl Coordinator {
 
     fn on_no_vote(
         &self,
-        running: &mut Option<Running>,
+        running: &mut Option<ActiveTransaction>,
         from: NodeId,
         txn: Transaction,
         cx: &mut Context,
@@ -216,7 +232,7 @@ impl Coordinator {
     /// Starts the second phase: logs the decision and announces it. The decision is final once it is on disk.
     fn decide(
         &self,
-        running: &mut Option<Running>,
+        running: &mut Option<ActiveTransaction>,
         txn: Transaction,
         decision: Decision,
         refuser: Option<NodeId>,
@@ -224,7 +240,7 @@ impl Coordinator {
     ) {
         let Variant { presume, forces_decision, forces_refusal, .. } = self.variant;
         let forced = decision == Decision::Commit || presume != Presume::Abort || forces_refusal;
-        log(Record::Decided(txn, decision), forced && forces_decision, cx);
+        log(DecisionRecord::Decided(txn, decision), forced && forces_decision, cx);
         cx.happens(decision.event(txn.transfer));
         self.answer(txn.transfer, decision, cx);
         *running = self.tell(txn, decision, refuser, cx);
@@ -238,23 +254,23 @@ impl Coordinator {
         decision: Decision,
         refuser: Option<NodeId>,
         cx: &mut Context,
-    ) -> Option<Running> {
+    ) -> Option<ActiveTransaction> {
         let banks = self.variant.workload.banks().filter(|bank| Some(*bank) != refuser);
         for bank in banks.clone() {
             cx.send(bank, Packet::Tell(txn, decision));
         }
         if !self.variant.is_acknowledged(decision) {
-            cx.cancel_timer(Late);
+            cx.cancel_timer(SubordinateTimeout);
             return None;
         }
-        cx.set_timer(Late, VOTE_TIMEOUT);
+        cx.set_timer(SubordinateTimeout, VOTE_TIMEOUT);
         let missing = banks.collect();
-        Some(Running { txn, phase: Phase::Telling(decision), missing, reminders: 0 })
+        Some(ActiveTransaction { txn, phase: Phase::Telling(decision), missing, reminders: 0 })
     }
 
     fn on_ack(
         &self,
-        running: &mut Option<Running>,
+        running: &mut Option<ActiveTransaction>,
         from: NodeId,
         txn: Transaction,
         cx: &mut Context,
@@ -266,27 +282,28 @@ impl Coordinator {
         it.missing.retain(|bank| *bank != from);
         if it.missing.is_empty() {
             *running = None;
-            cx.cancel_timer(Late);
-            log(Record::End(txn), false, cx);
+            cx.cancel_timer(SubordinateTimeout);
+            log(DecisionRecord::End(txn), false, cx);
         }
     }
 
     /// Resends the decision to the banks that have not acknowledged it.
-    fn remind(&self, running: &mut Option<Running>, cx: &mut Context) {
-        let Some(Running { txn, phase: Phase::Telling(decision), missing, reminders }) = running
+    fn remind(&self, running: &mut Option<ActiveTransaction>, cx: &mut Context) {
+        let Some(ActiveTransaction { txn, phase: Phase::Telling(decision), missing, reminders }) =
+            running
         else {
             return;
         };
         for bank in missing {
             cx.send(*bank, Packet::Tell(*txn, *decision));
         }
-        cx.set_timer(Late, back_off(VOTE_TIMEOUT, reminders));
+        cx.set_timer(SubordinateTimeout, back_off(VOTE_TIMEOUT, reminders));
     }
 
     /// Answers a bank in doubt. For a transaction that is not in memory, answers with the presumed outcome.
     fn on_inquiry(
         &self,
-        running: &mut Option<Running>,
+        running: &mut Option<ActiveTransaction>,
         from: NodeId,
         txn: Transaction,
         cx: &mut Context,
@@ -303,14 +320,14 @@ impl Coordinator {
     }
 
     /// Finishes the last logged transaction after a crash. Aborts it if the log has no decision.
-    fn recover(&self, cx: &mut Context) -> Option<Running> {
+    fn recover(&self, cx: &mut Context) -> Option<ActiveTransaction> {
         let records = &cx.disk().records;
         match *records.last()? {
-            Record::Collecting(txn) => {
-                log(Record::Decided(txn, Decision::Abort), true, cx);
+            DecisionRecord::Collecting(txn) => {
+                log(DecisionRecord::Decided(txn, Decision::Abort), true, cx);
                 self.tell(txn, Decision::Abort, None, cx)
             }
-            Record::Decided(txn, decision) if self.variant.is_acknowledged(decision) => {
+            DecisionRecord::Decided(txn, decision) if self.variant.is_acknowledged(decision) => {
                 self.tell(txn, decision, None, cx)
             }
             _ => None,
@@ -318,16 +335,16 @@ impl Coordinator {
     }
 }
 
-impl Log {
+impl DecisionLog {
     fn decision_on(&self, transfer: PaymentId) -> Option<Decision> {
         self.records.iter().find_map(|record| match record {
-            Record::Decided(txn, decision) if txn.transfer == transfer => Some(*decision),
+            DecisionRecord::Decided(txn, decision) if txn.transfer == transfer => Some(*decision),
             _ => None,
         })
     }
 }
 
-fn log(record: Record, forced: bool, cx: &mut Context) {
+fn log(record: DecisionRecord, forced: bool, cx: &mut Context) {
     cx.write(|log| log.records.push(record));
     if forced {
         cx.sync();

@@ -2,7 +2,7 @@
 //! worker that wants to pay always meets a younger transaction.
 
 use super::TwoLocks;
-use super::transaction::{Client, Step, give_back};
+use super::transaction::{Client, TransactionStep, give_back};
 use super::wire::{Account, Timer};
 use crate::kernel::{NodeId, Rule, Span};
 use crate::protocols::actor::{self, Actor, Message, Seen};
@@ -40,18 +40,20 @@ impl Actor for Auditor {
     fn on_message(&self, client: &mut Client, _: NodeId, message: &Message, cx: &mut Cx) -> Rule {
         let Some(message) = message.get() else { return Rule("ignore") };
         let (rule, progress) = self.locks.on_packet(client, ORDER, message, cx);
-        self.after(client, progress, cx);
+        self.apply_progress(client, progress, cx);
         rule
     }
 
     fn on_timer(&self, client: &mut Client, timer: Timer, cx: &mut Cx) -> Rule {
         match (timer, &client.step) {
-            (Timer::Audit, Step::Holding) => rule!(self.close_audit(client, cx)),
-            (Timer::Audit, Step::Over) if client.is_fresh() => rule!(self.open_audit(client, cx)),
-            (Timer::Audit, Step::Over) => rule!(self.go_on(client, cx)),
+            (Timer::Audit, TransactionStep::Holding) => rule!(self.close_audit(client, cx)),
+            (Timer::Audit, TransactionStep::Over) if client.is_fresh() => {
+                rule!(self.open_audit(client, cx))
+            }
+            (Timer::Audit, TransactionStep::Over) => rule!(self.go_on(client, cx)),
             _ => {
                 let (rule, progress) = self.locks.on_client_timer(client, timer, cx);
-                self.after(client, progress, cx);
+                self.apply_progress(client, progress, cx);
                 rule
             }
         }
@@ -95,7 +97,7 @@ impl Auditor {
         self.open_audit(client, cx);
     }
 
-    fn after(&self, client: &mut Client, progress: Progress, cx: &mut Cx) {
+    fn apply_progress(&self, client: &mut Client, progress: Progress, cx: &mut Cx) {
         match progress {
             Progress::Granted { .. } | Progress::Busy => {
                 cx.set_timer(Timer::Audit, self.locks.visit);

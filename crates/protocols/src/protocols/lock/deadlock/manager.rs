@@ -18,7 +18,7 @@ use crate::rule;
 use crate::text::Text;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Claim {
+struct LockRequest {
     txn: Txn,
     stamp: Stamp,
 }
@@ -48,7 +48,7 @@ impl Actor for Vault {
         let rule = match message.get() {
             Some(Message::Begin(txn)) => rule!(manager.on_begin(*txn, cx)),
             Some(&Message::Lock(_, txn, stamp)) => {
-                manager.on_lock(self.policy, Claim { txn, stamp }, cx)
+                manager.on_lock(self.policy, LockRequest { txn, stamp }, cx)
             }
             Some(Message::Unlock(_, txn)) => rule!(manager.unlock(*txn, cx)),
             _ => Rule("ignore"),
@@ -58,7 +58,7 @@ impl Actor for Vault {
     }
 
     fn glance(&self, node: &Seen<'_, Self>) -> Glance {
-        let row = |(place, claim): (usize, &Claim)| {
+        let row = |(place, claim): (usize, &LockRequest)| {
             let place = match place {
                 0 => Text::new("locked by", "锁的持有者").into(),
                 _ => Text::new("number {} in the queue", "排在第 {} 位").with([place.into()]),
@@ -91,7 +91,7 @@ pub struct Manager {
     /// The latest timestamp that this manager has issued.
     latest: Stamp,
     /// The lock's queue. The first entry holds the lock, and the others wait in order.
-    line: Vec<Claim>,
+    line: Vec<LockRequest>,
     /// The latest finished transaction of each node.
     over: LiteMap<NodeId, Txn>,
 }
@@ -110,7 +110,7 @@ impl Manager {
     }
 
     /// Handles a request for the lock, after removing the same node's earlier transactions from the queue.
-    fn on_lock(&mut self, policy: Policy, claim: Claim, cx: &mut Cx) -> Rule {
+    fn on_lock(&mut self, policy: Policy, claim: LockRequest, cx: &mut Cx) -> Rule {
         if self.over.get(&claim.txn.node()).is_some_and(|over| claim.txn <= *over) {
             return Rule("ignore");
         }
@@ -123,35 +123,35 @@ impl Manager {
         }
     }
 
-    fn is_younger_than_any(&self, claim: Claim) -> bool {
+    fn is_younger_than_any(&self, claim: LockRequest) -> bool {
         self.line.iter().any(|before| before.stamp < claim.stamp)
     }
 
-    fn is_older_than_any(&self, claim: Claim) -> bool {
+    fn is_older_than_any(&self, claim: LockRequest) -> bool {
         self.line.iter().any(|before| claim.stamp < before.stamp)
     }
 
     /// Grants the lock, which is free.
-    fn grant(&mut self, claim: Claim, cx: &mut Cx) {
+    fn grant(&mut self, claim: LockRequest, cx: &mut Cx) {
         self.line.push(claim);
         self.tell_holder(cx);
     }
 
     /// Queues the transaction, because the lock is taken, and tells it whom it waits for.
-    fn queue(&mut self, claim: Claim, cx: &mut Cx) {
+    fn queue(&mut self, claim: LockRequest, cx: &mut Cx) {
         let before = self.line.iter().map(|before| before.txn).collect();
         self.line.push(claim);
         self.send(claim.txn.node(), Message::Queued(self.account, claim.txn, before), cx);
     }
 
     /// Tells the transaction to restart: under wait-die, it may not wait for an older one in the queue.
-    fn let_die(&mut self, claim: Claim, cx: &mut Cx) {
+    fn let_die(&mut self, claim: LockRequest, cx: &mut Cx) {
         self.send(claim.txn.node(), Message::Die(self.account, claim.txn), cx);
     }
 
     /// Queues the transaction, and tells all younger ones in the queue to restart (wound-wait). One that
     /// has begun to commit may continue, since it will finish soon.
-    fn wound(&mut self, claim: Claim, cx: &mut Cx) {
+    fn wound(&mut self, claim: LockRequest, cx: &mut Cx) {
         for younger in self.line.iter().filter(|before| claim.stamp < before.stamp) {
             self.send(younger.txn.node(), Message::Wound(self.account, younger.txn), cx);
         }

@@ -62,7 +62,7 @@ use crate::protocols::{Entry, Role, Row};
 
 use auditor::Auditor;
 use manager::Vault;
-use transaction::{Client, Route, give_back};
+use transaction::{Client, LockOrder, give_back};
 use wire::{Account, Timer};
 
 pub static ENTRIES: &[Entry] = &[Entry {
@@ -153,7 +153,7 @@ fn begin(settings: &Settings) -> Simulation {
 }
 
 /// Returns the order in which `worker` locks the accounts. Odd nodes lock the customer's first, even ones the shop's.
-fn route(worker: NodeId) -> Route {
+fn route(worker: NodeId) -> LockOrder {
     let [alice, shop] = Account::ALL;
     if worker.0 % 2 == 1 { [alice, shop] } else { [shop, alice] }
 }

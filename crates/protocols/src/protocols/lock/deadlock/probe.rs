@@ -17,7 +17,9 @@
 //! chosen again and again.
 
 use super::TwoLocks;
-use super::transaction::{Client, Leg, Route, Step, Transactor, Wait, give_back};
+use super::transaction::{
+    Client, Leg, LockOrder, LockWait, TransactionStep, Transactor, give_back,
+};
 use super::wire::{Message, Probe, Stamp, Timer, Txn};
 use crate::kernel::{Rule, Span};
 use crate::protocols::actor::Cx;
@@ -33,13 +35,13 @@ impl TwoLocks {
         &self,
         client: &mut Client,
         (initiator, stamp): (Txn, Stamp),
-        (route, leg, mut wait): (Route, Leg, Wait),
+        (route, leg, mut wait): (LockOrder, Leg, LockWait),
         cx: &mut Cx<impl Transactor>,
     ) {
         let probe = Probe { initiator, sender: initiator, receiver: initiator, stamp };
         wait.passed_on.clear();
         pass_on(probe, &wait, cx);
-        client.step = Step::Waiting(route, leg, wait);
+        client.step = TransactionStep::Waiting(route, leg, wait);
         cx.set_timer(Timer::Probe, EVERY);
     }
 
@@ -48,7 +50,7 @@ impl TwoLocks {
         &self,
         client: &mut Client,
         stamp: Stamp,
-        (route, leg, mut wait): (Route, Leg, Wait),
+        (route, leg, mut wait): (LockOrder, Leg, LockWait),
         probe: Probe,
         cx: &mut Cx<impl Transactor>,
     ) -> (Rule, Progress) {
@@ -61,13 +63,13 @@ impl TwoLocks {
         }
         wait.passed_on.push(probe.initiator);
         let rule = rule!(pass_on(probe, &wait, cx));
-        client.step = Step::Waiting(route, leg, wait);
+        client.step = TransactionStep::Waiting(route, leg, wait);
         (rule, Progress::Pending)
     }
 }
 
 /// Forwards a probe to every transaction that its receiver waits for.
-fn pass_on(probe: Probe, wait: &Wait, cx: &mut Cx<impl Transactor>) {
+fn pass_on(probe: Probe, wait: &LockWait, cx: &mut Cx<impl Transactor>) {
     for receiver in &wait.behind {
         let probe = Probe { sender: probe.receiver, receiver: *receiver, ..probe };
         cx.send(receiver.node(), Message::Probe(probe));

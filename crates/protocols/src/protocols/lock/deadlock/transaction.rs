@@ -25,26 +25,26 @@ pub struct Client {
     latest: Option<Txn>,
     /// The order and the timestamp of the latest transaction.
     stamp: Option<(PaymentId, Stamp)>,
-    pub(super) step: Step,
+    pub(super) step: TransactionStep,
     /// The releases that the lock managers have not confirmed yet.
     unlocking: LiteMap<Account, Txn>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) enum Step {
+pub(super) enum TransactionStep {
     /// No transaction is running.
     #[default]
     Over,
-    Beginning(Route),
-    Asking(Route, Leg),
-    Waiting(Route, Leg, Wait),
+    Beginning(LockOrder),
+    Asking(LockOrder, Leg),
+    Waiting(LockOrder, Leg, LockWait),
     /// The transaction holds the first lock, and works on that account.
-    Visiting(Route),
+    Visiting(LockOrder),
     Holding,
 }
 
 /// The order in which the accounts are locked.
-pub(super) type Route = [Account; 2];
+pub(super) type LockOrder = [Account; 2];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Leg {
@@ -53,7 +53,7 @@ pub(super) enum Leg {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Wait {
+pub(super) struct LockWait {
     /// The transactions ahead of this one in the queue.
     pub(super) behind: Vec<Txn>,
     /// The initiators whose probes this transaction has forwarded since it last sent its own.
@@ -63,7 +63,7 @@ pub(super) struct Wait {
 impl Client {
     /// Returns the running transaction, if any.
     pub(super) fn under_way(&self) -> Option<Txn> {
-        if self.step == Step::Over { None } else { self.latest }
+        if self.step == TransactionStep::Over { None } else { self.latest }
     }
 
     /// Returns whether the client has begun no transaction since its node last started.
@@ -79,13 +79,13 @@ impl Client {
     /// Returns the accounts whose locks the transaction holds or has requested.
     fn claimed(&self) -> Vec<Account> {
         match self.step {
-            Step::Over | Step::Beginning(_) => Vec::new(),
-            Step::Asking([first, _], Leg::First)
-            | Step::Waiting([first, _], Leg::First, _)
-            | Step::Visiting([first, _]) => vec![first],
-            Step::Asking(_, Leg::Second) | Step::Waiting(_, Leg::Second, _) | Step::Holding => {
-                Account::ALL.to_vec()
-            }
+            TransactionStep::Over | TransactionStep::Beginning(_) => Vec::new(),
+            TransactionStep::Asking([first, _], Leg::First)
+            | TransactionStep::Waiting([first, _], Leg::First, _)
+            | TransactionStep::Visiting([first, _]) => vec![first],
+            TransactionStep::Asking(_, Leg::Second)
+            | TransactionStep::Waiting(_, Leg::Second, _)
+            | TransactionStep::Holding => Account::ALL.to_vec(),
         }
     }
 
@@ -94,7 +94,7 @@ impl Client {
         let (Some(txn), Some((_, stamp))) = (self.under_way(), self.stamp) else { return rows };
         rows.push(Row::new(Text::new("timestamp", "时间戳"), stamp));
         rows.push(Row::new(Text::new("times it started", "开始的次数"), txn.beginning));
-        if let Step::Waiting(_, _, wait) = &self.step {
+        if let TransactionStep::Waiting(_, _, wait) = &self.step {
             let behind: Vec<String> = wait.behind.iter().map(|txn| txn.job.to_string()).collect();
             rows.push(Row::new(Text::new("waits for", "在等"), behind.join(", ")));
         }
@@ -113,7 +113,7 @@ impl TwoLocks {
         &self,
         client: &mut Client,
         job: Job,
-        route: Route,
+        route: LockOrder,
         cx: &mut Cx<impl Transactor>,
     ) -> Rule {
         let knows_nothing = client.is_fresh();
@@ -127,15 +127,15 @@ impl TwoLocks {
             None => {
                 client.stamp = None;
                 if knows_nothing {
-                    introduce(txn, cx);
+                    announce_transaction(txn, cx);
                 }
                 rule!(self.begin(client, txn, route, cx))
             }
         }
     }
 
-    fn begin(&self, client: &mut Client, txn: Txn, route: Route, cx: &mut Cx<impl Transactor>) {
-        client.step = Step::Beginning(route);
+    fn begin(&self, client: &mut Client, txn: Txn, route: LockOrder, cx: &mut Cx<impl Transactor>) {
+        client.step = TransactionStep::Beginning(route);
         cx.send(cx.server(0), Message::Begin(txn));
         cx.set_timer(Timer::ReplyTimeout, REPLY_TIMEOUT);
     }
@@ -144,11 +144,11 @@ impl TwoLocks {
         &self,
         client: &mut Client,
         (txn, stamp): (Txn, Stamp),
-        (route, leg): (Route, Leg),
+        (route, leg): (LockOrder, Leg),
         cx: &mut Cx<impl Transactor>,
     ) {
         let account = route[leg as usize];
-        client.step = Step::Asking(route, leg);
+        client.step = TransactionStep::Asking(route, leg);
         cx.send(cx.server(account as u8), Message::Lock(account, txn, stamp));
         cx.set_timer(Timer::ReplyTimeout, REPLY_TIMEOUT);
     }
@@ -165,21 +165,24 @@ impl TwoLocks {
         }
         let Some(mine) = client.under_way() else { return IGNORED };
         match (message, client.step.clone()) {
-            (Message::Begun(txn, stamp), Step::Beginning(route)) if *txn == mine => {
+            (Message::Begun(txn, stamp), TransactionStep::Beginning(route)) if *txn == mine => {
                 client.stamp = Some((order, *stamp));
                 ran!(self.lock(client, (mine, *stamp), (route, Leg::First), cx))
             }
-            (Message::Granted(_, txn), Step::Asking(route, leg) | Step::Waiting(route, leg, _))
-                if *txn == mine =>
-            {
+            (
+                Message::Granted(_, txn),
+                TransactionStep::Asking(route, leg) | TransactionStep::Waiting(route, leg, _),
+            ) if *txn == mine => {
                 stop_waiting(cx);
                 match leg {
                     Leg::First => ran!(self.visit(client, route, cx)),
                     Leg::Second => (rule!(hold(client)), GRANTED),
                 }
             }
-            (Message::Queued(_, txn, behind), Step::Asking(route, leg)) if *txn == mine => {
-                let wait = Wait { behind: behind.clone(), passed_on: Vec::new() };
+            (Message::Queued(_, txn, behind), TransactionStep::Asking(route, leg))
+                if *txn == mine =>
+            {
+                let wait = LockWait { behind: behind.clone(), passed_on: Vec::new() };
                 ran!(self.wait(client, (route, leg), wait, cx))
             }
             (Message::Die(_, txn), step) if *txn == mine => {
@@ -188,7 +191,9 @@ impl TwoLocks {
             (Message::Wound(_, txn), step) if *txn == mine => {
                 ran!(on_wound(client, &step, cx))
             }
-            (Message::Probe(probe), Step::Waiting(route, leg, wait)) if probe.receiver == mine => {
+            (Message::Probe(probe), TransactionStep::Waiting(route, leg, wait))
+                if probe.receiver == mine =>
+            {
                 let stamp = client.stamp.map_or(probe.stamp, |(_, stamp)| stamp);
                 self.on_probe(client, stamp, (route, leg, wait), *probe, cx)
             }
@@ -197,8 +202,8 @@ impl TwoLocks {
     }
 
     /// Starts the work on the first account, which is now locked. The second is locked when that work is done.
-    fn visit(&self, client: &mut Client, route: Route, cx: &mut Cx<impl Transactor>) {
-        client.step = Step::Visiting(route);
+    fn visit(&self, client: &mut Client, route: LockOrder, cx: &mut Cx<impl Transactor>) {
+        client.step = TransactionStep::Visiting(route);
         cx.set_timer(Timer::Visit, self.visit);
     }
 
@@ -206,11 +211,11 @@ impl TwoLocks {
     fn wait(
         &self,
         client: &mut Client,
-        (route, leg): (Route, Leg),
-        wait: Wait,
+        (route, leg): (LockOrder, Leg),
+        wait: LockWait,
         cx: &mut Cx<impl Transactor>,
     ) {
-        client.step = Step::Waiting(route, leg, wait);
+        client.step = TransactionStep::Waiting(route, leg, wait);
         cx.cancel_timer(Timer::ReplyTimeout);
         match self.policy {
             Policy::TimeOut => cx.set_timer(Timer::WaitTimeout, self.wait_timeout),
@@ -226,11 +231,16 @@ impl TwoLocks {
         cx: &mut Cx<impl Transactor>,
     ) -> (Rule, Progress) {
         match (timer, client.step.clone(), client.under_way(), client.stamp) {
-            (Timer::Visit, Step::Visiting(route), Some(txn), Some((_, stamp))) => {
+            (Timer::Visit, TransactionStep::Visiting(route), Some(txn), Some((_, stamp))) => {
                 let rule = rule!(self.lock(client, (txn, stamp), (route, Leg::Second), cx));
                 (rule, Progress::Pending)
             }
-            (Timer::Probe, Step::Waiting(route, leg, wait), Some(txn), Some((_, stamp))) => {
+            (
+                Timer::Probe,
+                TransactionStep::Waiting(route, leg, wait),
+                Some(txn),
+                Some((_, stamp)),
+            ) => {
                 let edges = (route, leg, wait);
                 ran!(self.send_probes(client, (txn, stamp), edges, cx))
             }
@@ -246,7 +256,7 @@ impl TwoLocks {
 
 /// Tells the other lock managers, too, that a transaction begins. The node may have crashed during an
 /// earlier transaction, whose locks would otherwise stay held: no probe or wound could release them.
-fn introduce(txn: Txn, cx: &mut Cx<impl Transactor>) {
+fn announce_transaction(txn: Txn, cx: &mut Cx<impl Transactor>) {
     for account in &Account::ALL[1..] {
         cx.send(cx.server(*account as u8), Message::Begin(txn));
     }
@@ -256,22 +266,22 @@ fn introduce(txn: Txn, cx: &mut Cx<impl Transactor>) {
 const GRANTED: Progress = Progress::Granted { fence: None, lease: None };
 
 fn hold(client: &mut Client) {
-    client.step = Step::Holding;
+    client.step = TransactionStep::Holding;
 }
 
 /// Releases the transaction's locks so that it can restart: under wait-die, it is too young to wait.
-fn die(client: &mut Client, step: Step, cx: &mut Cx<impl Transactor>) {
+fn die(client: &mut Client, step: TransactionStep, cx: &mut Cx<impl Transactor>) {
     client.step = match step {
-        Step::Asking(route, Leg::Second) => Step::Visiting(route),
-        _ => Step::Over,
+        TransactionStep::Asking(route, Leg::Second) => TransactionStep::Visiting(route),
+        _ => TransactionStep::Over,
     };
     give_back(client, cx);
 }
 
 /// Gives way to an older transaction that wants a lock which this one holds or waits for (wound-wait). If
 /// this one holds both locks, the worker decides, since it may have begun to commit.
-fn on_wound(client: &mut Client, step: &Step, cx: &mut Cx<impl Transactor>) -> Progress {
-    if *step == Step::Holding {
+fn on_wound(client: &mut Client, step: &TransactionStep, cx: &mut Cx<impl Transactor>) -> Progress {
+    if *step == TransactionStep::Holding {
         return Progress::Revoked;
     }
     give_back(client, cx);
@@ -297,7 +307,7 @@ pub(super) fn give_back(client: &mut Client, cx: &mut Cx<impl Transactor>) {
             unlock(account, txn, cx);
         }
     }
-    client.step = Step::Over;
+    client.step = TransactionStep::Over;
 }
 
 fn unlock(account: Account, txn: Txn, cx: &mut Cx<impl Transactor>) {

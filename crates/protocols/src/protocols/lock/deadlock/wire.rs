@@ -3,7 +3,7 @@
 use std::fmt;
 
 use crate::kernel::{Dated, NodeId};
-use crate::protocols::lock::{JobId, short};
+use crate::protocols::lock::{JobId, labels};
 use crate::protocols::wording::{
     MessageWords, Phrase, Timed, TimerWords, Worded, phrase, reply_timeout, says,
 };
@@ -150,13 +150,13 @@ impl Worded for Message {
         Phrase::from(match self {
             Message::Begin(_) => Text::new("begin", "开始事务"),
             Message::Begun(_, stamp) => return phrase!("stamp {}", "时间戳 {}", stamp),
-            Message::Lock(..) => short::LOCK,
-            Message::Granted(..) => short::OK,
+            Message::Lock(..) => labels::LOCK,
+            Message::Granted(..) => labels::OK,
             Message::Queued(..) => Text::new("wait", "排队"),
             Message::Die(..) => Text::new("DIE", "DIE"),
             Message::Wound(..) => Text::new("WOUND", "WOUND"),
-            Message::Unlock(..) => short::UNLOCK,
-            Message::Unlocked(..) => short::UNLOCKED,
+            Message::Unlock(..) => labels::UNLOCK,
+            Message::Unlocked(..) => labels::UNLOCKED,
             Message::Probe(_) => Text::new("probe", "探针"),
         })
     }

@@ -15,7 +15,7 @@ use crate::text::Text;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Default)]
 pub struct Client {
-    step: Step,
+    step: MutexStep,
     lease: Option<LeaseId>,
     /// The create revision of the client's key, or 0 until that is known.
     place: Revision,
@@ -30,7 +30,7 @@ pub struct Client {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Default)]
-enum Step {
+enum MutexStep {
     #[default]
     Granting,
     /// The client puts its key, and reads which key is first in the queue.
@@ -46,7 +46,7 @@ enum Step {
     Checking,
     Holding,
     /// The client held the lock, and knows that its lease has expired.
-    Fallen,
+    Expired,
 }
 
 impl Client {
@@ -57,7 +57,13 @@ impl Client {
 
     /// Returns whether the client is waiting for its turn. It keeps waiting even if its lease expires.
     pub(super) fn is_in_queue(&self) -> bool {
-        matches!(self.step, Step::Looking | Step::Asking(..) | Step::Waiting(..) | Step::Checking)
+        matches!(
+            self.step,
+            MutexStep::Looking
+                | MutexStep::Asking(..)
+                | MutexStep::Waiting(..)
+                | MutexStep::Checking
+        )
     }
 
     pub(super) fn glance(&self) -> Vec<Row> {
@@ -68,7 +74,7 @@ impl Client {
         if self.place > Revision::default() {
             rows.push(Row::new(Text::new("create revision", "创建修订号"), self.place));
         }
-        if let Step::Asking(key, _) | Step::Waiting(key, ..) = &self.step {
+        if let MutexStep::Asking(key, _) | MutexStep::Waiting(key, ..) = &self.step {
             rows.push(Row::new(Text::new("waits for the deletion of", "等待被删除的键"), key));
         }
         rows
@@ -84,14 +90,14 @@ impl EtcdLock {
             ..Client::default()
         };
         cx.set_timer(Timer::SinceSent, self.time_to_live());
-        self.ask(client, job, Step::Granting, cx);
+        self.ask(client, job, MutexStep::Granting, cx);
     }
 
     fn time_to_live(&self) -> Span {
         Span::s(self.time_to_live.into())
     }
 
-    fn ask(&self, client: &mut Client, job: Job, step: Step, cx: &mut Cx) {
+    fn ask(&self, client: &mut Client, job: Job, step: MutexStep, cx: &mut Cx) {
         client.step = step;
         if let Some(request) = self.request(client, job) {
             send(client.requests.ask(Timer::ReplyTimeout, REPLY_TIMEOUT, cx), request, cx);
@@ -109,18 +115,18 @@ impl EtcdLock {
     fn request(&self, client: &Client, job: Job) -> Option<Request> {
         let look = |range| Request::Op(Op::Range(range));
         Some(match &client.step {
-            Step::Granting => Request::LeaseGrant(self.time_to_live),
-            Step::Enqueueing => Request::Txn(enqueue(client.key(job)?, client.lease, job)),
-            Step::Looking => {
+            MutexStep::Granting => Request::LeaseGrant(self.time_to_live),
+            MutexStep::Enqueueing => Request::Txn(enqueue(client.key(job)?, client.lease, job)),
+            MutexStep::Looking => {
                 let before = Revision(client.place.0.saturating_sub(1));
                 look(Range::newest(prefix(job.order), before))
             }
-            Step::Asking(key, seen) | Step::Waiting(key, seen, _) => Request::Watch {
+            MutexStep::Asking(key, seen) | MutexStep::Waiting(key, seen, _) => Request::Watch {
                 keys: Keys::One(key.clone()),
                 from: (!self.watches_from_now).then_some(*seen),
             },
-            Step::Checking => look(Range::of(client.key(job)?)),
-            Step::Holding | Step::Fallen => return None,
+            MutexStep::Checking => look(Range::of(client.key(job)?)),
+            MutexStep::Holding | MutexStep::Expired => return None,
         })
     }
 
@@ -171,7 +177,7 @@ impl EtcdLock {
             {
                 let awaited = |key| events.iter().any(|event| is_deletion(event, key));
                 match &client.step {
-                    Step::Asking(key, _) | Step::Waiting(key, ..) if awaited(key) => {
+                    MutexStep::Asking(key, _) | MutexStep::Waiting(key, ..) if awaited(key) => {
                         ran!(self.on_deletion(client, job, cx))
                     }
                     _ => IGNORED,
@@ -191,26 +197,26 @@ impl EtcdLock {
     ) -> (Rule, Progress) {
         client.raft_term = header.raft_term;
         match (&client.step, reply) {
-            (Step::Granting, Ok(Response::Granted(lease, _))) => {
+            (MutexStep::Granting, Ok(Response::Granted(lease, _))) => {
                 ran!(self.on_granted(client, job, *lease, cx))
             }
-            (Step::Enqueueing, Ok(Response::Txn { succeeded, done })) => {
+            (MutexStep::Enqueueing, Ok(Response::Txn { succeeded, done })) => {
                 let created = succeeded.then_some(header.revision);
                 ran!(self.on_enqueued(client, job, (created, done), cx))
             }
-            (Step::Looking, Ok(Response::Done(Done::Range(found)))) => {
+            (MutexStep::Looking, Ok(Response::Done(Done::Range(found)))) => {
                 ran!(self.on_look(client, job, found.first(), header.revision, cx))
             }
-            (Step::Asking(key, seen), Ok(Response::Watching)) => {
-                client.step = Step::Waiting(key.clone(), *seen, header.revision);
+            (MutexStep::Asking(key, seen), Ok(Response::Watching)) => {
+                client.step = MutexStep::Waiting(key.clone(), *seen, header.revision);
                 cx.happens(event::WAITS.of([job.order.into()]));
                 (Rule("on_reply"), Progress::Pending)
             }
-            (Step::Checking, Ok(Response::Done(Done::Range(found)))) if !found.is_empty() => {
+            (MutexStep::Checking, Ok(Response::Done(Done::Range(found)))) if !found.is_empty() => {
                 ran!(self.enter(client, cx))
             }
             // The lease has expired, and its key is deleted.
-            (Step::Checking, Ok(_)) | (_, Err(_)) => {
+            (MutexStep::Checking, Ok(_)) | (_, Err(_)) => {
                 ran!(self.on_expired(client, job, cx))
             }
             _ => IGNORED,
@@ -224,7 +230,7 @@ impl EtcdLock {
             cx.set_timer(Timer::Deadline, left);
         }
         cx.set_timer(Timer::KeepAlive, third_of(self.time_to_live()));
-        self.ask(client, job, Step::Enqueueing, cx);
+        self.ask(client, job, MutexStep::Enqueueing, cx);
     }
 
     /// Records the client's place in the queue. Takes the lock if its key is first, and otherwise looks
@@ -244,7 +250,7 @@ impl EtcdLock {
         if first_of(1) == Some(client.place) {
             return self.enter(client, cx);
         }
-        self.ask(client, job, Step::Looking, cx);
+        self.ask(client, job, MutexStep::Looking, cx);
         Progress::Pending
     }
 
@@ -258,9 +264,9 @@ impl EtcdLock {
         cx: &mut Cx,
     ) -> Progress {
         let next = match before {
-            Some(pair) => Step::Asking(pair.key.clone(), seen),
+            Some(pair) => MutexStep::Asking(pair.key.clone(), seen),
             None if !self.checks_own_key => return self.enter(client, cx),
-            None => Step::Checking,
+            None => MutexStep::Checking,
         };
         self.ask(client, job, next, cx);
         Progress::Pending
@@ -269,12 +275,12 @@ impl EtcdLock {
     /// Reads the queue again, because the key before the client's own was deleted.
     fn on_deletion(&self, client: &mut Client, job: Job, cx: &mut Cx) {
         cancel_watch(client, cx);
-        self.ask(client, job, Step::Looking, cx);
+        self.ask(client, job, MutexStep::Looking, cx);
     }
 
     /// Tells the worker that it holds the lock, as far as the client can know.
     fn enter(&self, client: &mut Client, cx: &mut Cx) -> Progress {
-        client.step = Step::Holding;
+        client.step = MutexStep::Holding;
         let fence = self.fencing.then_some(Fence(client.place.0));
         let left = cx.remaining(Timer::Deadline).unwrap_or_default();
         Progress::Granted { fence, lease: Some(left) }
@@ -295,7 +301,7 @@ impl EtcdLock {
         }
         self.hear_again(client, job, header, cx);
         match (&client.step, left) {
-            (Step::Holding, Some(left)) => Progress::Renewed(left),
+            (MutexStep::Holding, Some(left)) => Progress::Renewed(left),
             _ => Progress::Pending,
         }
     }
@@ -306,7 +312,7 @@ impl EtcdLock {
         let mut lost = client.unheard || header.raft_term > client.raft_term;
         client.unheard = false;
         client.raft_term = header.raft_term;
-        if let Step::Waiting(.., known) = &mut client.step {
+        if let MutexStep::Waiting(.., known) = &mut client.step {
             // With `watch-from: now`, a new watch would not report the missed events.
             lost |= header.revision > *known && !self.watches_from_now;
             *known = header.revision;
@@ -324,8 +330,8 @@ impl EtcdLock {
 
     /// Ends the session. A worker that holds the lock is told, and decides for itself whether to continue.
     pub(super) fn end_session(&self, client: &mut Client, job: Job, cx: &mut Cx) -> Progress {
-        if matches!(client.step, Step::Holding | Step::Fallen) {
-            client.step = Step::Fallen;
+        if matches!(client.step, MutexStep::Holding | MutexStep::Expired) {
+            client.step = MutexStep::Expired;
             client.renewals.abandon();
             stop_timers(cx);
             return Progress::Lost;
@@ -337,7 +343,7 @@ impl EtcdLock {
     /// Deletes the key and revokes the lease. If etcd does not get this, the lease expires.
     pub(super) fn close_session(&self, client: &mut Client, job: Job, cx: &mut Cx) {
         stop_timers(cx);
-        if let Step::Asking(..) | Step::Waiting(..) = client.step {
+        if let MutexStep::Asking(..) | MutexStep::Waiting(..) = client.step {
             cancel_watch(client, cx);
         }
         client.requests.abandon();

@@ -36,7 +36,7 @@ pub mod client;
 pub mod serving;
 mod words;
 
-use super::{ARENA, FENCING, IGNORED, Job, Lock, Progress, open, released, remedies, short};
+use super::{ARENA, FENCING, IGNORED, Job, Lock, Progress, labels, open, released, remedies};
 use crate::kernel::{Dated, Rule, Span};
 use crate::ledger::{Law, PaymentId};
 use crate::protocols::actor::{self, Member};
@@ -126,7 +126,7 @@ impl Worded for Message {
         Phrase::from(match self {
             Message::ToServer(_, request) => short_request(request),
             Message::ToClient(ToClient::Reply(_, _, Ok(response))) => short_response(response),
-            Message::ToClient(ToClient::Reply(..)) => short::NO,
+            Message::ToClient(ToClient::Reply(..)) => labels::NO,
             Message::ToClient(ToClient::Events(..)) => Text::new("changed", "有变化"),
         })
     }
@@ -160,15 +160,15 @@ fn means(request: &Request) -> Option<Text> {
 fn short_request(request: &Request) -> Text {
     match request {
         Request::LeaseGrant(_) | Request::LeaseTimeToLive(_) => Text::new("lease?", "申请租约"),
-        Request::LeaseKeepAlive(_) => short::RENEW,
+        Request::LeaseKeepAlive(_) => labels::RENEW,
         Request::LeaseRevoke(_) => Text::new("end lease", "撤销租约"),
-        Request::Txn(_) | Request::Op(Op::Put { .. }) => short::LOCK,
+        Request::Txn(_) | Request::Op(Op::Put { .. }) => labels::LOCK,
         Request::Op(Op::Range(Range { keys: Keys::One(_), .. })) => {
             Text::new("my key?", "我的键还在？")
         }
         Request::Op(Op::Range(_)) => Text::new("who’s ahead?", "前面是谁？"),
-        Request::Op(Op::Delete(_)) => short::UNLOCK,
-        Request::Watch { .. } => short::WATCH,
+        Request::Op(Op::Delete(_)) => labels::UNLOCK,
+        Request::Watch { .. } => labels::WATCH,
         Request::CancelWatch(_) => Text::new("unwatch", "取消监听"),
     }
 }
@@ -180,9 +180,9 @@ fn short_response(response: &Response) -> Text {
         Response::Watching => Text::new("watching", "已监听"),
         Response::Done(Done::Range(found)) if found.is_empty() => Text::new("no key", "没有键"),
         Response::Done(Done::Range(_)) => Text::new("this key", "这个键"),
-        Response::Done(Done::Deleted(0)) | Response::KeptAlive(_, None) => short::EXPIRED,
-        Response::Done(Done::Deleted(_)) => short::UNLOCKED,
-        _ => short::OK,
+        Response::Done(Done::Deleted(0)) | Response::KeptAlive(_, None) => labels::EXPIRED,
+        Response::Done(Done::Deleted(_)) => labels::UNLOCKED,
+        _ => labels::OK,
     }
 }
 

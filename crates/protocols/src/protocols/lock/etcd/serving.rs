@@ -44,9 +44,9 @@ impl Timed for Expiry {
 type Cx<'a, 'w> = actor::Cx<'a, 'w, Etcd>;
 
 /// An adapter that keeps the deadlines of leases as the node's timers.
-struct Clocks<'c, 'a, 'w>(&'c mut Cx<'a, 'w>);
+struct LeaseTimers<'c, 'a, 'w>(&'c mut Cx<'a, 'w>);
 
-impl Deadlines for Clocks<'_, '_, '_> {
+impl Deadlines for LeaseTimers<'_, '_, '_> {
     fn start(&mut self, lease: LeaseId, seconds: u32) {
         self.0.set_timer(Expiry(lease), Span::s(seconds.into()));
     }
@@ -73,7 +73,7 @@ impl Actor for Etcd {
         let Disk { state, raft_term } = cx.disk().clone();
         let raft_term = raft_term + 1;
         cx.save(Disk { state: state.clone(), raft_term });
-        Server::start(state, raft_term, &mut Clocks(cx))
+        Server::start(state, raft_term, &mut LeaseTimers(cx))
     }
 
     fn on_message(
@@ -146,30 +146,30 @@ impl Actor for Etcd {
 
 /// Handles a client's request.
 fn receive(server: &mut Server, from: NodeId, number: u32, request: &Request, cx: &mut Cx) {
-    let before = Watched::of(server);
-    let out = server.receive(ClientId(from.0), number, request, &mut Clocks(cx));
+    let before = StoreSummary::of(server);
+    let out = server.receive(ClientId(from.0), number, request, &mut LeaseTimers(cx));
     publish(server, before, record::deletes, out, cx);
 }
 
 /// Ends a lease that was not renewed in time, and deletes its keys.
 fn expire(server: &mut Server, lease: LeaseId, cx: &mut Cx) {
-    let before = Watched::of(server);
-    let out = server.expire(lease, &mut Clocks(cx));
+    let before = StoreSummary::of(server);
+    let out = server.expire(lease, &mut LeaseTimers(cx));
     publish(server, before, record::expires, out, cx);
 }
 
 /// A summary of the server's state, which is compared before and after a step to detect changes.
-struct Watched {
+struct StoreSummary {
     revision: Revision,
     leases: usize,
     next_lease: LeaseId,
     holder: Option<NodeId>,
 }
 
-impl Watched {
-    fn of(server: &Server) -> Watched {
+impl StoreSummary {
+    fn of(server: &Server) -> StoreSummary {
         let state = server.state();
-        Watched {
+        StoreSummary {
             revision: state.revision(),
             leases: state.leases().count(),
             next_lease: state.next_lease(),
@@ -181,14 +181,14 @@ impl Watched {
 /// Reports a change of holder, saves the state, and only then sends the messages in `out`.
 fn publish(
     server: &Server,
-    before: Watched,
+    before: StoreSummary,
     goes: fn(NodeId, &mut Cx),
     out: Vec<(ClientId, ToClient)>,
     cx: &mut Cx,
 ) {
-    let after = Watched::of(server);
+    let after = StoreSummary::of(server);
     record::advances(before.holder, after.holder, goes, cx);
-    let kept = |seen: &Watched| (seen.revision, seen.leases, seen.next_lease);
+    let kept = |seen: &StoreSummary| (seen.revision, seen.leases, seen.next_lease);
     if kept(&after) != kept(&before) {
         cx.save(Disk { state: server.state().clone(), raft_term: server.raft_term() });
     }

@@ -1,6 +1,6 @@
 //! The client of the lock file.
 
-use super::{Ask, FileLock, Handle, Message, Steal};
+use super::{FileLock, FileRequest, Handle, Message, Steal};
 use crate::kernel::{Rule, Span};
 use crate::protocols::Row;
 use crate::protocols::lock::ledger::Fence;
@@ -18,7 +18,7 @@ const FD: Fd = Fd(3);
 /// The client's state. Connection numbers can restart at 0, because requests also carry the attempt's number.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Client {
-    waits_for: Option<Ask>,
+    waits_for: Option<FileRequest>,
     connection: u8,
     /// The number of the last known file in the chain of lock files, or 0 if none is known.
     generation: u32,
@@ -30,7 +30,7 @@ impl Client {
         handle == self.handle(job, handle.ask) && self.waits_for == Some(handle.ask)
     }
 
-    fn handle(&self, job: Job, ask: Ask) -> Handle {
+    fn handle(&self, job: Job, ask: FileRequest) -> Handle {
         Handle { job: job.id, connection: self.connection, ask }
     }
 
@@ -40,13 +40,13 @@ impl Client {
     }
 
     pub(super) fn glance(&self) -> Vec<Row> {
-        let word = |ask: Ask| match ask {
-            Ask::Lock => Text::new("the lock", "锁的申请"),
-            Ask::Age => Text::new("the lock’s age", "锁的年龄"),
-            Ask::Unlink => Text::new("removing a stale lock", "失效锁的删除"),
-            Ask::Token => Text::new("a fencing token", "栅栏令牌的申请"),
-            Ask::Renewal => Text::new("the renewal", "续期"),
-            Ask::Release => Text::new("the release", "锁的释放"),
+        let word = |ask: FileRequest| match ask {
+            FileRequest::Lock => Text::new("the lock", "锁的申请"),
+            FileRequest::Age => Text::new("the lock’s age", "锁的年龄"),
+            FileRequest::Unlink => Text::new("removing a stale lock", "失效锁的删除"),
+            FileRequest::Token => Text::new("a fencing token", "栅栏令牌的申请"),
+            FileRequest::Renewal => Text::new("the renewal", "续期"),
+            FileRequest::Release => Text::new("the release", "锁的释放"),
         };
         let about = Text::new("waits for the files’ reply about", "在等文件服务器响应");
         self.waits_for.map(|ask| Row::new(about, word(ask))).into_iter().collect()
@@ -57,14 +57,14 @@ impl FileLock {
     /// Creates the lock file. If the client already knows a file of the chain, checks that file's age instead.
     pub(super) fn begin(&self, client: &mut Client, job: Job, cx: &mut Cx) -> (Rule, Progress) {
         if client.generation == 0 {
-            ran!(self.create(client, job, Ask::Lock, cx))
+            ran!(self.create(client, job, FileRequest::Lock, cx))
         } else {
             ran!(self.judge(client, job, cx))
         }
     }
 
     /// Creates the lock file, or the next file of the chain, and writes the attempt's identifier into it.
-    fn create(&self, client: &mut Client, job: Job, wanted: Ask, cx: &mut Cx) {
+    fn create(&self, client: &mut Client, job: Job, wanted: FileRequest, cx: &mut Cx) {
         let flags = Flags {
             create: true,
             exclusive: self.exclusive,
@@ -120,7 +120,7 @@ impl FileLock {
             let flags = Flags::existing(Access::ReadOnly);
             vec![Call::Open(path, flags), Call::Fstat(FD), Call::Close(FD)]
         };
-        ask(client, job, Ask::Age, calls, cx);
+        ask(client, job, FileRequest::Age, calls, cx);
         Progress::Pending
     }
 
@@ -150,10 +150,10 @@ impl FileLock {
         };
         let stale = *age_ms >= self.stale_after.as_ms();
         match self.steal {
-            Steal::NextGeneration if *links > 1 => self.create(client, job, Ask::Lock, cx),
+            Steal::NextGeneration if *links > 1 => self.create(client, job, FileRequest::Lock, cx),
             Steal::NextGeneration if stale => {
                 cx.happens(event::SUSPECTS.of([job.order.into()]));
-                self.create(client, job, Ask::Lock, cx);
+                self.create(client, job, FileRequest::Lock, cx);
             }
             Steal::Unlink if stale => {
                 cx.happens(event::SUSPECTS.of([job.order.into()]));
@@ -168,7 +168,7 @@ impl FileLock {
     fn unlink(&self, client: &mut Client, job: Job, cx: &mut Cx) {
         if let Some(path) = self.path(job.order, client.generation) {
             client.cache.forget(&path);
-            ask(client, job, Ask::Unlink, vec![Call::Unlink(path)], cx);
+            ask(client, job, FileRequest::Unlink, vec![Call::Unlink(path)], cx);
         }
     }
 
@@ -183,7 +183,7 @@ impl FileLock {
                 Call::Tell(FD),
                 Call::Close(FD),
             ];
-            ask(client, job, Ask::Token, calls, cx);
+            ask(client, job, FileRequest::Token, calls, cx);
         }
     }
 
@@ -215,10 +215,10 @@ impl FileLock {
             return;
         }
         if self.chained() {
-            self.create(client, job, Ask::Renewal, cx);
+            self.create(client, job, FileRequest::Renewal, cx);
         } else if let Some(path) = self.path(job.order, 0) {
             cx.set_timer(Timer::SinceAsked, self.stale_after);
-            ask(client, job, Ask::Renewal, vec![Call::Touch(path)], cx);
+            ask(client, job, FileRequest::Renewal, vec![Call::Touch(path)], cx);
         }
     }
 
@@ -237,7 +237,7 @@ impl FileLock {
         cx.cancel_timer(Timer::SinceAsked);
         client.connection = client.connection.wrapping_add(1);
         match client.waits_for.take() {
-            Some(Ask::Renewal | Ask::Release) | None => Progress::Pending,
+            Some(FileRequest::Renewal | FileRequest::Release) | None => Progress::Pending,
             Some(_) => Progress::Busy,
         }
     }
@@ -246,19 +246,19 @@ impl FileLock {
         &self,
         client: &mut Client,
         job: Job,
-        ask: Ask,
+        ask: FileRequest,
         answers: &[Answer],
         cx: &mut Cx,
     ) -> (Rule, Progress) {
         client.waits_for = None;
         cx.cancel_timer(Timer::ReplyTimeout);
         match ask {
-            Ask::Lock => ran!(self.on_lock_reply(client, job, answers, cx)),
-            Ask::Age => ran!(self.on_age_reply(client, job, answers, cx)),
-            Ask::Unlink => ran!(self.create(client, job, Ask::Lock, cx)),
-            Ask::Token => ran!(self.on_token_reply(answers, cx)),
-            Ask::Renewal => ran!(self.on_renewal_reply(client, answers, cx)),
-            Ask::Release => IGNORED,
+            FileRequest::Lock => ran!(self.on_lock_reply(client, job, answers, cx)),
+            FileRequest::Age => ran!(self.on_age_reply(client, job, answers, cx)),
+            FileRequest::Unlink => ran!(self.create(client, job, FileRequest::Lock, cx)),
+            FileRequest::Token => ran!(self.on_token_reply(answers, cx)),
+            FileRequest::Renewal => ran!(self.on_renewal_reply(client, answers, cx)),
+            FileRequest::Release => IGNORED,
         }
     }
 
@@ -272,7 +272,7 @@ impl FileLock {
             Some(free) if self.chained() => Call::Link(path, free),
             _ => Call::Unlink(path),
         };
-        let handle = client.handle(job, Ask::Release);
+        let handle = client.handle(job, FileRequest::Release);
         client.waits_for = None;
         client.connection = 0;
         cx.send(cx.server(0), Message::Request { handle, calls: vec![call] });
@@ -285,7 +285,7 @@ pub(super) fn stop_renewing(cx: &mut Cx) {
     cx.cancel_timer(Timer::LetGo);
 }
 
-fn ask(client: &mut Client, job: Job, ask: Ask, calls: Vec<Call>, cx: &mut Cx) {
+fn ask(client: &mut Client, job: Job, ask: FileRequest, calls: Vec<Call>, cx: &mut Cx) {
     client.waits_for = Some(ask);
     cx.set_timer(Timer::ReplyTimeout, REPLY_TIMEOUT);
     let handle = client.handle(job, ask);

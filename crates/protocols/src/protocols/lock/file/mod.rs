@@ -61,7 +61,7 @@ use crate::services::files::Path;
 
 use client::{Client, stop_renewing};
 use serving::Files;
-use wire::{Ask, Handle, Message};
+use wire::{FileRequest, Handle, Message};
 
 pub static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
@@ -196,7 +196,10 @@ impl Lock for FileLock {
     ) -> (Rule, Progress) {
         match (message.get(), job) {
             (
-                Some(Message::Reply { handle: Handle { job, ask: Ask::Release, .. }, answers }),
+                Some(Message::Reply {
+                    handle: Handle { job, ask: FileRequest::Release, .. },
+                    answers,
+                }),
                 _,
             ) => released(job.number, answers.iter().all(Result::is_ok), cx),
             (Some(Message::Reply { handle, answers }), Some(job))

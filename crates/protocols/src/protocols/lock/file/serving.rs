@@ -55,7 +55,7 @@ impl Actor for Files {
         for (_, inode, ..) in files.iter() {
             cx.set_timer(Stale(inode), self.stale_after);
         }
-        self.keep_to_lock_files(&files, cx);
+        self.cancel_unneeded_timers(&files, cx);
         files
     }
 
@@ -145,7 +145,7 @@ impl Files {
             }
         }
         files.end(ages, process);
-        self.keep_to_lock_files(files, cx);
+        self.cancel_unneeded_timers(files, cx);
         cx.save(files.clone());
         record::changes(before, holder(files), cx);
         cx.send(from, Message::Reply { handle, answers });
@@ -153,7 +153,7 @@ impl Files {
 
     /// Cancels the age timers that no client needs: those of files other than lock files, or all of them
     /// if locks are never taken over.
-    fn keep_to_lock_files(&self, files: &FileSystem, cx: &mut Cx) {
+    fn cancel_unneeded_timers(&self, files: &FileSystem, cx: &mut Cx) {
         for (name, inode, ..) in files.iter() {
             if !self.ages || !name.contains(".lock") {
                 cx.cancel_timer(Stale(inode));

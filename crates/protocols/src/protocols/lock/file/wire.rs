@@ -1,13 +1,13 @@
 //! The messages between clients and the file server.
 
 use crate::kernel::Dated;
-use crate::protocols::lock::{JobId, short};
+use crate::protocols::lock::{JobId, labels};
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase};
 use crate::services::files::{Answer, Call, Done, Stat};
 use crate::text::Text;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) enum Ask {
+pub(super) enum FileRequest {
     Lock,
     /// A query for the lock file's age, and for whether it is released.
     Age,
@@ -25,7 +25,7 @@ pub(super) struct Handle {
     pub job: JobId,
     /// The connection's number within the attempt, from 0.
     pub connection: u8,
-    pub ask: Ask,
+    pub ask: FileRequest,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -59,36 +59,40 @@ impl Worded for Message {
     fn short(&self) -> Phrase {
         Phrase::from(match self {
             Message::Request { handle, .. } => match handle.ask {
-                Ask::Lock => short::LOCK,
-                Ask::Age => Text::new("how old?", "锁多久了？"),
-                Ask::Unlink => short::DELETE,
-                Ask::Token => short::TOKEN,
-                Ask::Renewal => short::RENEW,
-                Ask::Release => short::UNLOCK,
+                FileRequest::Lock => labels::LOCK,
+                FileRequest::Age => Text::new("how old?", "锁多久了？"),
+                FileRequest::Unlink => labels::DELETE,
+                FileRequest::Token => labels::TOKEN,
+                FileRequest::Renewal => labels::RENEW,
+                FileRequest::Release => labels::UNLOCK,
             },
             Message::Reply { handle, answers } => match (handle.ask, &answers[..]) {
-                (_, [.., Err(_)]) => short::NO,
-                (Ask::Token, [.., Ok(Done::Count(token)), _]) => return short::token(token),
-                (Ask::Age, [Ok(Done::Stat(stat))] | [_, Ok(Done::Stat(stat)), _]) => match stat {
-                    Stat::File { links: 1, age_ms, .. } => {
-                        return phrase!("{} s old", "已有 {} 秒", age_ms / 1_000);
+                (_, [.., Err(_)]) => labels::NO,
+                (FileRequest::Token, [.., Ok(Done::Count(token)), _]) => {
+                    return labels::token(token);
+                }
+                (FileRequest::Age, [Ok(Done::Stat(stat))] | [_, Ok(Done::Stat(stat)), _]) => {
+                    match stat {
+                        Stat::File { links: 1, age_ms, .. } => {
+                            return phrase!("{} s old", "已有 {} 秒", age_ms / 1_000);
+                        }
+                        _ => labels::UNLOCKED,
                     }
-                    _ => short::UNLOCKED,
-                },
-                (Ask::Release, _) => short::UNLOCKED,
-                _ => short::OK,
+                }
+                (FileRequest::Release, _) => labels::UNLOCKED,
+                _ => labels::OK,
             },
         })
     }
 }
 
-impl Ask {
+impl FileRequest {
     fn means(self, calls: &[Call]) -> Text {
         match (self, calls.first()) {
-            (Ask::Token, _) => {
+            (FileRequest::Token, _) => {
                 Text::new("asks {} for the next fencing token", "向 {} 申请下一个栅栏令牌")
             }
-            (Ask::Age, _) => {
+            (FileRequest::Age, _) => {
                 Text::new("asks {} how old the lock file is", "问 {} 锁文件是多久以前写的")
             }
             (_, Some(Call::Open(_, flags))) if flags.truncate => {
@@ -98,7 +102,7 @@ impl Ask {
                 "tells {} to delete the lock file, whoever owns it now",
                 "让 {} 删除锁文件，不管文件现在是谁的",
             ),
-            (Ask::Release, _) => {
+            (FileRequest::Release, _) => {
                 Text::new("tells {} that its lock file is free", "告诉 {} 锁文件已释放")
             }
             (_, Some(Call::Touch(_))) => {

@@ -179,18 +179,18 @@ impl Lamport {
 
     /// Queues another worker's request, and acknowledges it (rule 2).
     fn on_request(&self, client: &mut Client, stamp: Stamp, cx: &mut Cx) {
-        client.hear(stamp);
+        client.note_timestamp(stamp);
         client.enqueue(stamp);
         cx.send(stamp.node, Message::Ack(client.clock.tick(cx.me())));
     }
 
     fn on_ack(&self, client: &mut Client, stamp: Stamp) {
-        client.hear(stamp);
+        client.note_timestamp(stamp);
     }
 
     /// Removes the sender's requests from the queue (rule 4).
     fn on_release(&self, client: &mut Client, stamp: Stamp) {
-        client.hear(stamp);
+        client.note_timestamp(stamp);
         client.forget(stamp.node);
     }
 
@@ -215,7 +215,7 @@ impl Client {
 
     /// Advances the clock to a message's timestamp. Stops waiting for the sender if the message is later
     /// than this worker's request.
-    fn hear(&mut self, stamp: Stamp) {
+    fn note_timestamp(&mut self, stamp: Stamp) {
         self.clock.hear(stamp);
         if self.request.is_some_and(|own| own < stamp) {
             self.silent.retain(|peer| *peer != stamp.node);

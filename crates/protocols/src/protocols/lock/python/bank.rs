@@ -3,7 +3,7 @@
 use litemap::LiteMap;
 use xxhash_rust::xxh3::xxh3_64;
 
-use super::wire::{Answered, Ask, Asked, Key, Route, Unclear};
+use super::wire::{Answered, Asked, BankOperation, ChargeKey, ChargeRoute, Unclear};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Account, Booked, Booking, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
@@ -44,7 +44,7 @@ impl Timed for Forget {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Books {
+pub(super) struct BankRecords {
     ledger: Ledger,
     /// The order and the parameter hash for each idempotency key that was charged over HTTP.
     terms: LiteMap<u64, (PaymentId, u64)>,
@@ -53,23 +53,25 @@ pub(super) struct Books {
     /// The number of times that the bank has forgotten its idempotency keys.
     era: u8,
     /// The route of the charges that the bank has made or declined.
-    route: Option<Route>,
+    route: Option<ChargeRoute>,
 }
 
-impl Dated for Books {}
+impl Dated for BankRecords {}
 
-impl Books {
+impl BankRecords {
     /// Answers a request. Returns `None` if its idempotency key belongs to another payment.
-    fn answer(&mut self, ask: &Ask) -> Option<Answer> {
+    fn answer(&mut self, ask: &BankOperation) -> Option<Answer> {
         let (order, key, terms, fence) = match *ask {
-            Ask::Read { order, fence } => return Some(self.ledger.read(order, fence)),
-            Ask::Charge { order, ref key, terms, fence, .. } => (order, key, terms, fence),
+            BankOperation::Read { order, fence } => return Some(self.ledger.read(order, fence)),
+            BankOperation::Charge { order, ref key, terms, fence, .. } => {
+                (order, key, terms, fence)
+            }
         };
         if self.declines > 0 {
             self.declines -= 1;
             return Some(Answer::Declined);
         }
-        let (Key::Given(key) | Key::OfRequest(key)) = key;
+        let (ChargeKey::Given(key) | ChargeKey::OfRequest(key)) = key;
         let idempotency_key = xxh3_64(key.as_bytes()) ^ u64::from(self.era);
         let terms = terms.map(|terms| (order, terms));
         if self.terms.get(&idempotency_key).zip(terms).is_some_and(|(old, new)| *old != new) {
@@ -85,12 +87,12 @@ impl Books {
 
 impl Actor for Bank {
     type Memory = ();
-    type Disk = Books;
+    type Disk = BankRecords;
     type Timer = Forget;
 
-    fn new_disk(&self) -> Books {
+    fn new_disk(&self) -> BankRecords {
         let declines = if self.declines { DECLINES } else { 0 };
-        Books {
+        BankRecords {
             ledger: Ledger::new("alice", FUNDS, "shop"),
             terms: LiteMap::new(),
             declines,
@@ -152,8 +154,9 @@ impl Bank {
 
     /// Answers from the books, after the change is durable.
     fn answer(&self, from: NodeId, asked: &Asked, cx: &mut Cx<'_, '_, Self>) {
-        let (Ask::Read { order, fence } | Ask::Charge { order, fence, .. }) = asked.ask;
-        let route = if let Ask::Charge { route, .. } = asked.ask { route } else { None };
+        let (BankOperation::Read { order, fence } | BankOperation::Charge { order, fence, .. }) =
+            asked.ask;
+        let route = if let BankOperation::Charge { route, .. } = asked.ask { route } else { None };
         if route.zip(cx.disk().route).is_some_and(|(new, old)| new != old) {
             return cx.send(from, Unclear);
         }

@@ -8,7 +8,7 @@ use crate::protocols::program::answers::{elsewhere, error};
 use crate::protocols::program::call::{Api, Channel, Event};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Line {
+pub(super) struct ChannelState {
     pub redis: Connection,
     pub bank: Connection,
     /// The API that the open request to the bank uses.
@@ -22,7 +22,7 @@ pub(super) struct Line {
 pub(super) struct Channels {
     /// The number of times that the worker has started.
     epoch: u32,
-    lines: Vec<Line>,
+    lines: Vec<ChannelState>,
 }
 
 impl Channels {
@@ -32,11 +32,11 @@ impl Channels {
         channels
     }
 
-    pub(super) fn line(&mut self, channel: Channel) -> &mut Line {
+    pub(super) fn line(&mut self, channel: Channel) -> &mut ChannelState {
         while self.lines.len() <= channel.into() {
             let redis = Connection::new(Numbering::InOrder, self.epoch);
             let bank = Connection::new(Numbering::Unordered, self.epoch);
-            self.lines.push(Line { redis, bank, api: None, continues: false, alarm: None });
+            self.lines.push(ChannelState { redis, bank, api: None, continues: false, alarm: None });
         }
         &mut self.lines[usize::from(channel)]
     }
@@ -94,7 +94,7 @@ impl Channels {
     }
 }
 
-impl Line {
+impl ChannelState {
     fn close(&mut self) -> Option<Api> {
         for connection in [&mut self.redis, &mut self.bank].into_iter().filter(|it| it.is_open()) {
             connection.abandon();

@@ -19,7 +19,7 @@ const LAST_ASK: u8 = MOST_ASKS + 16;
 /// gateway then gives up after 12 minutes.
 const LAST_ASK_BY_CLOCK: u8 = MOST_ASKS + 5;
 
-pub(super) struct Patient(pub Gateway);
+pub(super) struct WaitingGateway(pub Gateway);
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Asking {
@@ -28,9 +28,9 @@ pub(super) struct Asking {
     until: u8,
 }
 
-type Context<'a, 'w> = Cx<'a, 'w, Patient>;
+type Context<'a, 'w> = Cx<'a, 'w, WaitingGateway>;
 
-impl Actor for Patient {
+impl Actor for WaitingGateway {
     type Memory = Asking;
     type Disk = Settlement;
     type Timer = AskAgain;
@@ -91,7 +91,7 @@ impl Actor for Patient {
     }
 }
 
-impl Patient {
+impl WaitingGateway {
     /// Records the order as open, and asks a worker to pay it.
     fn on_submit(&self, asking: &mut Asking, cx: &mut Context) {
         cx.save(Settlement::Open);

@@ -13,10 +13,10 @@
 //! sixteen answered requests, the worker takes it: see `protocols::connection`.
 
 mod bank;
-mod chance;
 mod channels;
 mod gap;
 mod gateway;
+mod host;
 mod redis;
 mod wire;
 mod words;
@@ -45,8 +45,8 @@ use crate::protocols::simulation::Simulation;
 use crate::protocols::weakness::{SpotFault, weakness};
 use crate::protocols::{Entry, Role};
 use bank::Bank;
-use chance::{Chance, FAR_AHEAD};
-use gateway::Patient;
+use gateway::WaitingGateway;
+use host::{FAR_AHEAD, RandomRange};
 use redis::Redis;
 use wire::Alarm;
 pub use words::NOTES;
@@ -107,7 +107,7 @@ fn open(settings: &Settings) -> Simulation {
             call: None,
             tells: None,
         };
-        Member::new(name, Role::Gateway, Patient(gateway))
+        Member::new(name, Role::Gateway, WaitingGateway(gateway))
     };
     let submit = |at, order| (NodeId(at), Message::new(Submit(ERRAND.noun, order)));
     let (mut members, mut commands) = (vec![gateway("gateway".into(), 0)], vec![submit(0, ORDER)]);
@@ -152,7 +152,7 @@ fn no_answer(settings: &Settings) -> Option<Alarm> {
     failure_status(settings).map(Alarm::ServerError).or(reset)
 }
 
-fn chance(settings: &Settings, worker: u8) -> Chance {
+fn chance(settings: &Settings, worker: u8) -> RandomRange {
     let luck = settings.count_of(&LUCK) as f64 / 100.0;
     let (from, width) = match settings.choice_of(&CHANCE) {
         _ if worker == 1 && luck > 0.0 => (luck, 0.001),
@@ -160,5 +160,5 @@ fn chance(settings: &Settings, worker: u8) -> Chance {
         "high" => (1.0 - 2e-12, 1e-12),
         _ => (0.0, 1.0),
     };
-    Chance { from, width, draws: settings.count_of(&DRAWS) as u32 }
+    RandomRange { from, width, draws: settings.count_of(&DRAWS) as u32 }
 }

@@ -4,7 +4,7 @@
 use litemap::LiteMap;
 
 use super::gap;
-use super::wire::{Change, Command, Replied, clipped};
+use super::wire::{Command, LockChange, Replied, clipped};
 use crate::kernel::{Clock, NodeId, Rule};
 use crate::ledger::{Claim, Claimed, PaymentId, Score};
 use crate::protocols::Glance;
@@ -155,12 +155,12 @@ impl Redis {
         while let Some(at) = memory.holders.iter().position(|it| !has(&memory.keyspace, &it.0)) {
             let (_, holder, order) = memory.holders.remove(at);
             cx.happens(event::DELETES.of([order.into(), holder.into()]));
-            replied.lock = Some(Change::Deleted(holder));
+            replied.lock = Some(LockChange::Deleted(holder));
         }
         if let Some(key) = wanted.filter(|key| has(&memory.keyspace, key)) {
             memory.holders.push((key, from, order));
             cx.happens(event::GRANTS.of([order.into(), from.into()]));
-            replied.lock = Some(Change::Taken);
+            replied.lock = Some(LockChange::Taken);
         }
         cx.send(from, replied);
     }

@@ -5,7 +5,7 @@ use crate::ledger::PaymentId;
 use crate::protocols::connection::Ticket;
 use crate::protocols::lock::ledger::{Answer, Fence};
 use crate::protocols::lock::wire::Request;
-use crate::protocols::lock::{PRICE, short};
+use crate::protocols::lock::{PRICE, labels};
 use crate::protocols::program::call::Channel;
 use crate::protocols::program::{Ending, NOT_PAID};
 use crate::protocols::wording::{
@@ -69,11 +69,11 @@ pub(super) struct Replied {
     /// Whether a key that the command names will expire. Programs do not see it.
     pub expires: bool,
     /// The command's effect on the lock, for reporting. Programs do not see it.
-    pub lock: Option<Change>,
+    pub lock: Option<LockChange>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Change {
+pub(super) enum LockChange {
     /// The worker has created the key.
     Taken,
     /// The worker has deleted the key that the given node held.
@@ -84,11 +84,11 @@ pub(super) enum Change {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Asked {
     pub tag: Tag,
-    pub ask: Ask,
+    pub ask: BankOperation,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Ask {
+pub(super) enum BankOperation {
     Read {
         order: PaymentId,
         fence: Option<Fence>,
@@ -96,25 +96,25 @@ pub(super) enum Ask {
     /// A charge. `terms` is a hash of its parameters, and must be the same whenever the key is reused.
     Charge {
         order: PaymentId,
-        key: Key,
+        key: ChargeKey,
         terms: Option<u64>,
         fence: Option<Fence>,
         /// The route of the charge, or `None` if its host is certainly the bank.
-        route: Option<Route>,
+        route: Option<ChargeRoute>,
     },
 }
 
 /// A route by which a program charges. A program that uses the module `bank` has no reason to charge at another host
 /// too.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Route {
+pub(super) enum ChargeRoute {
     Module,
     /// A host whose name does not say that it is the bank.
     OtherHost,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Key {
+pub(super) enum ChargeKey {
     Given(String),
     /// A generated key for a request that has none. Like TCP, it keeps network duplicates from counting twice.
     OfRequest(String),
@@ -128,7 +128,7 @@ pub(super) struct Answered {
     pub answer: Option<Answer>,
 }
 
-/// Bank to worker: charges have come on both [`Route`]s, so one of them may only look like a charge.
+/// Bank to worker: charges have come on both [`ChargeRoute`]s, so one of them may only look like a charge.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Unclear;
 
@@ -195,9 +195,9 @@ impl Worded for Replied {
 
     fn short(&self) -> Phrase {
         match (&self.lock, self.replies.last()) {
-            (Some(Change::Taken), _) => short::OK.into(),
-            (Some(Change::Deleted(_)), _) => short::UNLOCKED.into(),
-            (_, None) => short::CLOSED.into(),
+            (Some(LockChange::Taken), _) => labels::OK.into(),
+            (Some(LockChange::Deleted(_)), _) => labels::UNLOCKED.into(),
+            (_, None) => labels::CLOSED.into(),
             (_, Some(redis::Reply::Integer(number))) => clipped(number, 12).into(),
             (_, Some(reply)) => clipped(reply, 12).into(),
         }
@@ -207,18 +207,18 @@ impl Worded for Replied {
 impl Worded for Asked {
     fn words(&self) -> MessageWords {
         let (wire, means, order, fence) = match &self.ask {
-            Ask::Read { order, fence } => (
+            BankOperation::Read { order, fence } => (
                 format!("GET /orders/{order}"),
                 Text::new("asks {} whether order {} is paid", "向 {} 查询订单 {} 是否已付"),
                 order,
                 fence,
             ),
-            Ask::Charge { order, key, fence, .. } => (
+            BankOperation::Charge { order, key, fence, .. } => (
                 match key {
-                    Key::Given(key) => {
+                    ChargeKey::Given(key) => {
                         format!("POST /charges order={order} {PRICE} key={}", clipped(key, LONGEST))
                     }
-                    Key::OfRequest(_) => format!("POST /charges order={order} {PRICE}"),
+                    ChargeKey::OfRequest(_) => format!("POST /charges order={order} {PRICE}"),
                 },
                 Text::new("asks {} to charge order {}", "请 {} 对订单 {} 扣款"),
                 order,
@@ -231,8 +231,8 @@ impl Worded for Asked {
 
     fn short(&self) -> Phrase {
         match self.ask {
-            Ask::Read { .. } => short::IS_PAID.into(),
-            Ask::Charge { fence, .. } => short::charge(fence),
+            BankOperation::Read { .. } => labels::IS_PAID.into(),
+            BankOperation::Charge { fence, .. } => labels::charge(fence),
         }
     }
 }
@@ -250,7 +250,7 @@ impl Worded for Answered {
     }
 
     fn short(&self) -> Phrase {
-        self.answer.map_or(short::NO.into(), short::answer)
+        self.answer.map_or(labels::NO.into(), labels::answer)
     }
 }
 

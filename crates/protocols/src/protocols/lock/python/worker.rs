@@ -5,12 +5,12 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use xxhash_rust::xxh3::xxh3_64;
 
-use super::chance::{self, Chance, Machine};
 use super::channels::Channels;
 use super::gap;
+use super::host::{self, HostState, RandomRange};
 use super::wire::{
-    Alarm, Answered, Ask, Asked, Change, Command, Failed, Key, Reminder, Replied, Route, Tag,
-    Timer, Unclear, Waiting,
+    Alarm, Answered, Asked, BankOperation, ChargeKey, ChargeRoute, Command, Failed, LockChange,
+    Reminder, Replied, Tag, Timer, Unclear, Waiting,
 };
 use crate::kernel::{NodeId, Rule, Span};
 use crate::ledger::{Claim, Claimed, PaymentId, Score};
@@ -56,7 +56,7 @@ pub(super) struct Worker {
     pub no_answer: Option<Alarm>,
     /// Whether the bank answers 200 for a payment that has not been made.
     pub finds_unpaid: bool,
-    pub chance: Chance,
+    pub chance: RandomRange,
     pub knows_time_of_day: bool,
     /// The seconds by which this worker's clocks are ahead.
     pub ahead: f64,
@@ -86,11 +86,11 @@ pub(super) type Context<'a, 'w> = Cx<'a, 'w, Worker>;
 
 impl Actor for Worker {
     type Memory = Memory;
-    type Disk = Machine;
+    type Disk = HostState;
     type Timer = Timer;
 
-    fn new_disk(&self) -> Machine {
-        Machine::new(self.knows_time_of_day)
+    fn new_disk(&self) -> HostState {
+        HostState::new(self.knows_time_of_day)
     }
 
     fn boot(&self, cx: &mut Context) -> Memory {
@@ -123,35 +123,35 @@ impl Actor for Worker {
         if let Some(&Request::Pay(order)) = message.get().or(reminded.as_ref()) {
             if memory.place.need != Need::Order {
                 if reminded.is_some() {
-                    memory.ask_for_patience(from, cx);
+                    memory.report_waiting(from, cx);
                 }
                 return Rule("on_pay_while_busy");
             }
             memory.order = (order, from);
             memory.had_trouble = false;
             memory.is_last_try = reminded.is_some();
-            return self.go_on(memory, Reply::Value(Data::Int(order.0.into())), cx);
+            return self.resume_program(memory, Reply::Value(Data::Int(order.0.into())), cx);
         }
         if let Some(Replied { tag, replies, continues, expires, lock }) = message.get()
             && memory.channels.take_redis(*tag, *continues, cx).is_some()
         {
             memory.has_wait_ahead[0] |= expires;
             match lock {
-                Some(Change::Taken) => {
+                Some(LockChange::Taken) => {
                     memory.has_lock = true;
                     cx.happens(event::ACQUIRES.of([memory.order.0.into()]));
                 }
-                Some(Change::Deleted(_)) => memory.release(cx),
+                Some(LockChange::Deleted(_)) => memory.release(cx),
                 None => {}
             }
             let event = if replies.is_empty() { Event::Reset } else { Event::Redis(replies) };
-            return self.go_on(memory, event.on(tag.channel), cx);
+            return self.resume_program(memory, event.on(tag.channel), cx);
         }
         if let Some(Answered { tag, answer }) = message.get()
             && let Some(api) = memory.channels.take_bank(*tag, cx)
         {
             let api = if api == Api::HttpPayment && self.finds_unpaid { Api::Http } else { api };
-            return self.go_on(memory, from_bank(*answer, api).on(tag.channel), cx);
+            return self.resume_program(memory, from_bank(*answer, api).on(tag.channel), cx);
         }
         if let Some(Unclear) = message.get() {
             memory.has_gap = true;
@@ -168,7 +168,7 @@ impl Actor for Worker {
         memory.had_trouble |= !matches!(timer.0, Alarm::Sleep | Alarm::Answer(_));
         memory.has_wait_ahead = [false, memory.has_wait_ahead[0] && timer.0 == Alarm::Sleep];
         let reply = memory.channels.end(timer).on(timer.1);
-        self.go_on(memory, reply, cx)
+        self.resume_program(memory, reply, cx)
     }
 
     fn glance(&self, node: &Seen<'_, Self>) -> Glance {
@@ -217,7 +217,7 @@ impl Memory {
     }
 
     /// Sends `Waiting` to the gateway if the worker's wait may end by itself.
-    fn ask_for_patience(&mut self, gateway: NodeId, cx: &mut Context) {
+    fn report_waiting(&mut self, gateway: NodeId, cx: &mut Context) {
         let end_is_known = self.has_wait_ahead.contains(&true);
         if end_is_known || cx.disk().knows_time_of_day && !self.had_trouble {
             cx.send(gateway, Waiting { end_is_known });
@@ -228,7 +228,7 @@ impl Memory {
     fn note_sleep(&mut self, time: Span, cx: &mut Context) {
         self.has_wait_ahead[0] |= self.had_trouble && time >= LONG_BACK_OFF;
         if self.is_last_try {
-            self.ask_for_patience(self.order.1, cx);
+            self.report_waiting(self.order.1, cx);
         }
     }
 
@@ -261,7 +261,7 @@ impl Memory {
 }
 
 impl Worker {
-    fn go_on(&self, memory: &mut Memory, reply: Reply, cx: &mut Context) -> Rule {
+    fn resume_program(&self, memory: &mut Memory, reply: Reply, cx: &mut Context) -> Rule {
         let rule = rule_of(memory.place.line);
         if let Err(what) = self.run(memory, reply, cx) {
             memory.has_gap = true;
@@ -275,7 +275,7 @@ impl Worker {
         let mut readings = [0.0; 2];
         let mut lead = |clock: usize| {
             readings[clock] += 1.0;
-            self.ahead + chance::TICK * (readings[clock] - 1.0)
+            self.ahead + host::TICK * (readings[clock] - 1.0)
         };
         for _ in 0..MOST_AT_ONCE {
             let next = self.program.step(&memory.place, reply);
@@ -286,11 +286,11 @@ impl Worker {
             reply = Reply::Value(match &next.place.need {
                 Need::Wait | Need::Order => return self.begin(memory, &next.place.starts, cx),
                 Need::Gap(what) => return Err(what.clone()),
-                Need::Now => Data::float(chance::time_of_day(cx).ok_or(HIDDEN_CLOCK)? + lead(0)),
-                Need::Monotonic => Data::float(chance::monotonic(cx) + lead(1)),
+                Need::Now => Data::float(host::time_of_day(cx).ok_or(HIDDEN_CLOCK)? + lead(0)),
+                Need::Monotonic => Data::float(host::monotonic(cx) + lead(1)),
                 Need::Unique => Data::Str(self.unique(cx)),
                 Need::Random => Data::float(self.random(cx)),
-                Need::Pid => Data::Int(chance::process_number(cx)),
+                Need::Pid => Data::Int(host::process_number(cx)),
                 Need::Hostname => Data::Str(format!("worker-{}", worker_letter(cx.me()))),
             });
         }
@@ -374,7 +374,7 @@ impl Worker {
     ) {
         let (order, line) = (memory.order.0, memory.place.line);
         cx.happens(event::CALLS_REDIS.of([line.into()]));
-        if requests.iter().any(gives_up) {
+        if requests.iter().any(releases_lock) {
             memory.release(cx);
         }
         let open = memory.channels.line(channel);
@@ -394,19 +394,21 @@ impl Worker {
     ) -> Result<(), String> {
         let (order, fence) = (request.order.at(memory.order.0)?, request.token.map(Fence));
         let ask = match &request.charge {
-            None => Ask::Read { order, fence },
+            None => BankOperation::Read { order, fence },
             Some(charge) => {
                 if let Some(key) = &charge.key {
                     self.program.note_key(order.0, memory.place.line, key, charge.terms);
                 }
-                let key =
-                    charge.key.clone().map_or_else(|| Key::OfRequest(self.unique(cx)), Key::Given);
+                let key = charge
+                    .key
+                    .clone()
+                    .map_or_else(|| ChargeKey::OfRequest(self.unique(cx)), ChargeKey::Given);
                 let route = match request.api {
-                    Api::Module => Some(Route::Module),
-                    Api::Http if !request.host.contains("bank") => Some(Route::OtherHost),
+                    Api::Module => Some(ChargeRoute::Module),
+                    Api::Http if !request.host.contains("bank") => Some(ChargeRoute::OtherHost),
                     _ => None,
                 };
-                Ask::Charge { order, key, terms: charge.terms, fence, route }
+                BankOperation::Charge { order, key, terms: charge.terms, fence, route }
             }
         };
         cx.happens(event::CALLS_BANK.of([memory.place.line.into()]));
@@ -418,7 +420,7 @@ impl Worker {
 }
 
 /// Tells whether a request releases the program's lock: `DEL`, `UNLINK`, `GETDEL`, or a script that calls `DEL`.
-fn gives_up(request: &redis::Request) -> bool {
+fn releases_lock(request: &redis::Request) -> bool {
     let words = request.arguments();
     let is = |word: &[u8], name: &[u8]| word.eq_ignore_ascii_case(name);
     let deletes = |script: &[u8]| {

@@ -5,7 +5,7 @@
 
 use litemap::LiteMap;
 
-use super::wire::{Message, Place, SERVERS, Told};
+use super::wire::{Message, Replicate, SERVERS, StreamPosition};
 use crate::kernel::{Clock, NodeId, Rule, Span};
 use crate::ledger::Score;
 use crate::protocols::actor::{self, Actor, Seen};
@@ -38,7 +38,7 @@ pub(super) struct Server {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Member {
+pub(super) struct ServerState {
     redis: Redis,
     part: Replication<NodeId, (NodeId, Call)>,
     /// The replication offset after each client's last command, which the master needs for `WAIT`.
@@ -46,7 +46,7 @@ pub(super) struct Member {
 }
 
 impl Actor for Server {
-    type Memory = Member;
+    type Memory = ServerState;
     type Disk = Stored;
     type Timer = Timer;
 
@@ -56,12 +56,12 @@ impl Actor for Server {
 
     /// Starts the server. At first, the second server is a synchronised replica of the first. After a restart, a server
     /// has lost its replication state, and knows only from its configuration whether it is the replica.
-    fn boot(&self, cx: &mut Cx) -> Member {
+    fn boot(&self, cx: &mut Cx) -> ServerState {
         let disk = cx.disk().clone();
         let other = other(cx);
         let redis = Redis::start(&disk, cx);
         let part = Replication::new(SERVERS[1 - usize::from(other)], 0);
-        let mut member = Member { redis, part, ends: LiteMap::new() };
+        let mut member = ServerState { redis, part, ends: LiteMap::new() };
         let part = &mut member.part;
         let follows = if disk.began { disk.follows } else { other == 0 };
         member.redis.is_replica = follows;
@@ -86,7 +86,7 @@ impl Actor for Server {
 
     fn on_message(
         &self,
-        member: &mut Member,
+        member: &mut ServerState,
         from: NodeId,
         message: &actor::Message,
         cx: &mut Cx,
@@ -104,13 +104,17 @@ impl Actor for Server {
         let Some(message) = message.get() else { return Rule("ignore") };
         let of_my_master = member.redis.is_replica && from == cx.server(other(cx));
         match message {
-            Message::Told(Told { place, .. }) | Message::GetAck(place)
-                if of_my_master && !member.is_next(place) =>
+            Message::Replicate(Replicate { position, .. }) | Message::GetAck(position)
+                if of_my_master && !member.is_next(position) =>
             {
                 rule!(member.reconnect(from, cx))
             }
-            Message::Told(told) if of_my_master => rule!(member.replay(persistence, told, cx)),
-            Message::GetAck(place) if of_my_master => rule!(member.acknowledge(place, from, cx)),
+            Message::Replicate(changes) if of_my_master => {
+                rule!(member.replay(persistence, changes, cx))
+            }
+            Message::GetAck(position) if of_my_master => {
+                rule!(member.acknowledge(position, from, cx))
+            }
             Message::FullResync(id, offset, stored) if of_my_master => {
                 rule!(member.on_full_resync(persistence, (id, *offset), stored, from, cx))
             }
@@ -127,7 +131,7 @@ impl Actor for Server {
         }
     }
 
-    fn on_timer(&self, member: &mut Member, timer: Timer, cx: &mut Cx) -> Rule {
+    fn on_timer(&self, member: &mut ServerState, timer: Timer, cx: &mut Cx) -> Rule {
         match timer {
             Timer::Expiry(key) if member.redis.is_replica => rule!(member.keep_due_key(key)),
             Timer::Expiry(key) => rule!(member.expire_key(self.persistence, &key, cx)),
@@ -173,7 +177,7 @@ fn other(cx: &Cx) -> u8 {
     u8::from(cx.me() == cx.server(0))
 }
 
-impl Member {
+impl ServerState {
     /// Executes a request, tells the replica what it changed, and replies without waiting for it.
     fn execute(
         &mut self,
@@ -209,10 +213,11 @@ impl Member {
 
     fn tell(&mut self, effects: &Effects, cx: &mut Cx) {
         let after = self.part.offset();
-        let place = Place { after, bytes: self.part.tell(effects, SOME_DAY).len() as u64 };
-        if place.bytes > 0 {
+        let position =
+            StreamPosition { after, bytes: self.part.tell(effects, SOME_DAY).len() as u64 };
+        if position.bytes > 0 {
             for &replica in self.part.replicas() {
-                cx.send(replica, Message::Told(Told::of(effects, place)));
+                cx.send(replica, Message::Replicate(Replicate::of(effects, position)));
             }
         }
     }
@@ -231,9 +236,9 @@ impl Member {
             cx.set_timer(Timer::Wait(from), Span::ms(timeout_ms.min(Span::LONGEST.as_ms())));
         }
         let after = self.part.offset();
-        let place = Place { after, bytes: self.part.ask_for_acks().len() as u64 };
+        let position = StreamPosition { after, bytes: self.part.ask_for_acks().len() as u64 };
         for &replica in self.part.replicas() {
-            cx.send(replica, Message::GetAck(place));
+            cx.send(replica, Message::GetAck(position));
         }
     }
 
@@ -244,8 +249,8 @@ impl Member {
         }
     }
 
-    fn is_next(&self, place: &Place) -> bool {
-        self.part.link() == Some(Link::Connected) && self.part.offset() == place.after
+    fn is_next(&self, position: &StreamPosition) -> bool {
+        self.part.link() == Some(Link::Connected) && self.part.offset() == position.after
     }
 
     /// Reconnects the replica to its master, and asks for the changes that it has missed.
@@ -261,18 +266,18 @@ impl Member {
     }
 
     /// Applies the master's changes on the replica.
-    fn replay(&mut self, persistence: Persistence, told: &Told, cx: &mut Cx) {
-        self.part.hear_bytes(told.place.bytes);
-        let effects = told.effects();
+    fn replay(&mut self, persistence: Persistence, changes: &Replicate, cx: &mut Cx) {
+        self.part.hear_bytes(changes.position.bytes);
+        let effects = changes.effects();
         let Redis { keyspace, due, .. } = &mut self.redis;
         keyspace.replay(&mut Expiries { cx, due }, &effects);
         self.redis.append(persistence, &effects, cx);
     }
 
     /// Sends the replica's offset to the master. The offset does not yet include the `GETACK` that asked for it.
-    fn acknowledge(&mut self, place: &Place, master: NodeId, cx: &mut Cx) {
+    fn acknowledge(&mut self, position: &StreamPosition, master: NodeId, cx: &mut Cx) {
         cx.send(master, Message::Ack(self.part.offset()));
-        self.part.hear_bytes(place.bytes);
+        self.part.hear_bytes(position.bytes);
     }
 
     /// Replaces all of the replica's data with the master's snapshot.

@@ -1,8 +1,8 @@
 //! The messages of replication and failover, between the servers, the monitor and the clients.
 
 use crate::kernel::{Countdown, Dated, Span};
+use crate::protocols::lock::labels;
 use crate::protocols::lock::redis_server::{Call, Stored};
-use crate::protocols::lock::short;
 use crate::protocols::wording::{MessageWords, Phrase, Worded, says};
 use crate::services::redis::replication::ReplicationId;
 use crate::services::redis::{Effect, Effects};
@@ -20,9 +20,9 @@ pub(super) enum Message {
         master: u8,
     },
     /// The master sends the replica the changes that one command made.
-    Told(Told),
+    Replicate(Replicate),
     /// The master asks for the replica's offset.
-    GetAck(Place),
+    GetAck(StreamPosition),
     /// The replica reports its offset, in bytes.
     Ack(u64),
     /// The replica asks to resume replication with this replication ID, from this offset.
@@ -48,7 +48,7 @@ pub(super) enum Message {
 /// A message's position in the replication stream. A lost message leaves a gap, which the replica treats
 /// as a broken connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Place {
+pub(super) struct StreamPosition {
     /// The offset at which the message starts, in bytes.
     pub(super) after: u64,
     /// The message's length in bytes.
@@ -57,20 +57,20 @@ pub(super) struct Place {
 
 /// The changes that one command made, as sent to a replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Told {
+pub(super) struct Replicate {
     /// The commands to replay, each with the time until its expiry date, if it has one.
     commands: Vec<(Effect, Option<Countdown>)>,
-    pub(super) place: Place,
+    pub(super) position: StreamPosition,
 }
 
-impl Told {
-    pub(super) fn of(effects: &Effects, place: Place) -> Told {
+impl Replicate {
+    pub(super) fn of(effects: &Effects, position: StreamPosition) -> Replicate {
         let dated = |effect: &Effect| {
             let ms = effect.left_ms().map(|ms| u64::try_from(ms).unwrap_or(0));
             let left = ms.map(|ms| Countdown::of(Span::ms(ms.min(Span::LONGEST.as_ms()))));
             (effect.clone(), left)
         };
-        Told { commands: effects.0.iter().map(dated).collect(), place }
+        Replicate { commands: effects.0.iter().map(dated).collect(), position }
     }
 
     /// Returns the changes, with their expiry times relative to now.
@@ -89,7 +89,7 @@ impl Told {
 impl Dated for Message {
     fn is_dated(&self) -> bool {
         match self {
-            Message::Told(told) => told.commands.iter().any(|(_, left)| left.is_some()),
+            Message::Replicate(changes) => changes.commands.iter().any(|(_, left)| left.is_some()),
             Message::FullResync(_, _, stored) => stored.is_dated(),
             _ => false,
         }
@@ -97,8 +97,8 @@ impl Dated for Message {
 
     fn each_date(&mut self, change: &mut dyn FnMut(&mut Countdown)) {
         match self {
-            Message::Told(told) => {
-                told.commands.iter_mut().filter_map(|(_, left)| left.as_mut()).for_each(change);
+            Message::Replicate(changes) => {
+                changes.commands.iter_mut().filter_map(|(_, left)| left.as_mut()).for_each(change);
             }
             Message::FullResync(_, _, stored) => stored.each_date(change),
             _ => {}
@@ -110,8 +110,8 @@ impl Worded for Message {
     fn words(&self) -> MessageWords {
         match self {
             Message::MasterIs { master, .. } => SERVERS[usize::from(*master % 2)].into(),
-            Message::Told(told) => MessageWords::new(
-                told.effects().to_string(),
+            Message::Replicate(changes) => MessageWords::new(
+                changes.effects().to_string(),
                 Text::new("tells {} what has changed", "把变更同步给 {}"),
             ),
             Message::GetAck(_) => says!(
@@ -152,18 +152,18 @@ impl Worded for Message {
     fn short(&self) -> Phrase {
         Phrase::from(match self {
             Message::MasterIs { master, .. } => return SERVERS[usize::from(*master % 2)].into(),
-            Message::Told(_) => Text::new("copy this", "同步变更"),
+            Message::Replicate(_) => Text::new("copy this", "同步变更"),
             Message::GetAck(_) => Text::new("got it?", "收到了吗？"),
             Message::Ack(_) => Text::new("got it", "已收到"),
             Message::Psync(..) => Text::new("resync?", "请求同步"),
             Message::FullResync(..) => Text::new("full copy", "全量同步"),
             Message::Continue(_) => Text::new("continue", "继续同步"),
-            Message::Closed => short::CLOSED,
+            Message::Closed => labels::CLOSED,
             Message::Ping => Text::new("PING", "PING"),
             Message::Pong => Text::new("PONG", "PONG"),
             Message::Follow(_) => Text::new("be replica", "降为从节点"),
             Message::Lead => Text::new("be master", "升为主节点"),
-            Message::Leading | Message::Following => short::OK,
+            Message::Leading | Message::Following => labels::OK,
         })
     }
 }

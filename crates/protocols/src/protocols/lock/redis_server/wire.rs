@@ -4,7 +4,7 @@ use super::is_granted;
 use crate::kernel::{Dated, NodeId, Span};
 use crate::ledger::PaymentId;
 use crate::protocols::lock::ledger::Fence;
-use crate::protocols::lock::{JobId, short, worker_letter};
+use crate::protocols::lock::{JobId, labels, worker_letter};
 use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, phrase};
 use crate::services::redis::{Key, Reply, Request};
 use crate::text::Text;
@@ -90,7 +90,7 @@ impl Worded for Message {
                 if is_held_by(*job, reply) {
                     phrase!("yours", "是你的锁")
                 } else {
-                    short::NOT_YOURS.into()
+                    labels::NOT_YOURS.into()
                 }
             }
             Message::Reply { call, reply } => call.ask.short_reply(reply),
@@ -182,14 +182,14 @@ impl Ask {
     fn short(self, request: &Request) -> Text {
         match self {
             Ask::Master | Ask::NewMaster => Text::new("master?", "谁是主节点？"),
-            Ask::Lock | Ask::Hold => short::LOCK,
+            Ask::Lock | Ask::Hold => labels::LOCK,
             Ask::HOLDER => Text::new("still mine?", "还是我的？"),
-            Ask::Token => short::TOKEN,
+            Ask::Token => labels::TOKEN,
             Ask::Expiry(_) => Text::new("EXPIRE", "EXPIRE"),
             Ask::Replicas(_) => Text::new("WAIT", "WAIT"),
-            Ask::Renewal => short::RENEW,
+            Ask::Renewal => labels::RENEW,
             Ask::Release if !is_script(request) => Text::new("DEL", "DEL"),
-            Ask::Release | Ask::Unlock => short::UNLOCK,
+            Ask::Release | Ask::Unlock => labels::UNLOCK,
             Ask::Subscribe => Text::new("subscribe", "订阅"),
             Ask::Unsubscribe => Text::new("unsubscribe", "取消订阅"),
         }
@@ -197,17 +197,17 @@ impl Ask {
 
     fn short_reply(self, reply: &Reply) -> Phrase {
         Phrase::from(match (self, reply) {
-            (_, Reply::Error(_)) => short::NO,
-            (Ask::Hold, _) => short::ok_if(hold(reply).is_ok()),
-            (Ask::Token, Reply::Integer(token)) => return short::token(token),
+            (_, Reply::Error(_)) => labels::NO,
+            (Ask::Hold, _) => labels::ok_if(hold(reply).is_ok()),
+            (Ask::Token, Reply::Integer(token)) => return labels::token(token),
             (Ask::Replicas(_), Reply::Integer(0)) => Text::new("not copied", "未复制"),
             (Ask::Replicas(_), _) => Text::new("copied", "已复制"),
             (Ask::Unlock, Reply::Integer(0)) => Text::new("still held", "仍被持有"),
             (Ask::Release | Ask::Unlock | Ask::Renewal, _) if !is_granted(reply) => {
-                short::NOT_YOURS
+                labels::NOT_YOURS
             }
-            (Ask::Release | Ask::Unlock, _) => short::UNLOCKED,
-            _ => short::ok_if(is_granted(reply)),
+            (Ask::Release | Ask::Unlock, _) => labels::UNLOCKED,
+            _ => labels::ok_if(is_granted(reply)),
         })
     }
 }

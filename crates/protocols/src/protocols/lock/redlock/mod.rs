@@ -81,7 +81,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     ),
 )
 .weaknesses(&[weakness(SpotFault::Pause(Span::s(40)), Machine::Worker, &[remedies::KEY_PER_ORDER])])
-.standing(Formation::Masters)];
+.formation(Formation::Masters)];
 
 pub(super) const STORIES: &[&str] = &[include_str!("redlock.story")];
 

@@ -21,7 +21,7 @@ mod serving;
 mod words;
 
 use super::timers::Timer;
-use super::{ARENA, IGNORED, Job, JobId, Lock, Progress, released, remedies, short, worker_of};
+use super::{ARENA, IGNORED, Job, JobId, Lock, Progress, labels, released, remedies, worker_of};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Law, PaymentId};
 use crate::protocols::actor::{self, Member};
@@ -134,7 +134,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
         Machine::Shop,
         &[Remedy::set(&optimistic::CHECK, "off", "on")],
     )])
-    .speaking(&super::none::DIALECT),
+    .dialect(&super::none::DIALECT),
 ];
 
 pub(super) const STORIES: &[&str] = &[
@@ -250,10 +250,10 @@ impl Worded for Message {
 
     fn short(&self) -> Phrase {
         match self {
-            Message::Connect(_) => short::CONNECT.into(),
+            Message::Connect(_) => labels::CONNECT.into(),
             Message::Request { ask, statement, .. } => short_request(*ask, statement),
             Message::Reply { ask, reply, .. } => short_reply(*ask, reply),
-            Message::Closed(..) => short::CLOSED.into(),
+            Message::Closed(..) => labels::CLOSED.into(),
         }
     }
 }
@@ -291,13 +291,13 @@ fn short_request(ask: Ask, statement: &Statement) -> Phrase {
         (Ask::Take, Statement::Update("orders", ..)) => Text::new("version + 1", "版本加一"),
         (Ask::Release, Statement::Update("orders", ..)) => Text::new("finished", "处理完毕"),
         (Ask::Begin, _) => Text::new("BEGIN", "BEGIN"),
-        (Ask::Lock, _) => short::LOCK,
+        (Ask::Lock, _) => labels::LOCK,
         (Ask::Look, _) => Text::new("version?", "查询版本"),
         (Ask::Take, _) => Text::new("take it", "接管"),
-        (Ask::Clear, _) => short::DELETE,
-        (Ask::Token, _) => short::TOKEN,
-        (Ask::Renewal, _) => short::RENEW,
-        (Ask::Release, _) => short::UNLOCK,
+        (Ask::Clear, _) => labels::DELETE,
+        (Ask::Token, _) => labels::TOKEN,
+        (Ask::Renewal, _) => labels::RENEW,
+        (Ask::Release, _) => labels::UNLOCK,
     })
 }
 
@@ -305,17 +305,17 @@ fn short_reply(ask: Ask, reply: &Reply) -> Phrase {
     Phrase::from(match reply {
         Reply::Error(SqlError::Deadlock) => Text::new("deadlock", "死锁"),
         Reply::Error(SqlError::LockTimeout) => Text::new("timed out", "等锁超时"),
-        Reply::Error(_) => short::NO,
+        Reply::Error(_) => labels::NO,
         Reply::Done(_, Some(0)) => Text::new("no match", "没有匹配"),
-        Reply::Done(verb, _) if ask == Ask::Release && *verb != "UPDATE" => short::UNLOCKED,
-        Reply::Done(..) => short::OK,
+        Reply::Done(verb, _) if ask == Ask::Release && *verb != "UPDATE" => labels::UNLOCKED,
+        Reply::Done(..) => labels::OK,
         Reply::Rows(rows) => match (ask, rows.first().map(Vec::as_slice)) {
             (_, None) => Text::new("no row", "没有这一行"),
-            (Ask::Token, Some([token])) => return short::token(token),
+            (Ask::Token, Some([token])) => return labels::token(token),
             (Ask::Look, Some([_, _, version, ..])) => {
                 return phrase!("version {}", "版本 {}", version);
             }
-            _ => short::OK,
+            _ => labels::OK,
         },
     })
 }

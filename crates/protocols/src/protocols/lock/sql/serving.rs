@@ -264,8 +264,8 @@ impl Server {
         record::changes(before, (self.holder)(&memory.database), cx);
     }
 
-    fn waits<'c, 'a, 'w>(&self, cx: &'c mut Cx<'a, 'w>) -> Timers<'c, 'a, 'w> {
-        Timers { detection: self.limits.detection, cx }
+    fn waits<'c, 'a, 'w>(&self, cx: &'c mut Cx<'a, 'w>) -> LockWaitTimers<'c, 'a, 'w> {
+        LockWaitTimers { detection: self.limits.detection, cx }
     }
 }
 
@@ -294,12 +294,12 @@ fn node(session: Session) -> NodeId {
 }
 
 /// An adapter that keeps the deadlock and lock time-outs of sessions as the node's timers.
-struct Timers<'c, 'a, 'w> {
+struct LockWaitTimers<'c, 'a, 'w> {
     detection: bool,
     cx: &'c mut Cx<'a, 'w>,
 }
 
-impl Waits for Timers<'_, '_, '_> {
+impl Waits for LockWaitTimers<'_, '_, '_> {
     fn begin(&mut self, session: Session, lock_timeout_ms: Option<u64>) {
         if self.detection {
             self.cx.set_timer(Timer::Deadlock(session), DEADLOCK_TIMEOUT);

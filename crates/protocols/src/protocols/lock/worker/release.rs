@@ -1,6 +1,6 @@
 //! The end of a worker's attempt: it releases the lock, and then answers, starts over or gives up.
 
-use super::{Cx, Lock, Memory, Phase, Request, Task, Timer, Worker, event};
+use super::{CurrentJob, Cx, Lock, Memory, Phase, Request, Timer, Worker, event};
 use crate::kernel::NodeId;
 use crate::protocols::Role;
 use crate::protocols::lock::call::RELEASE;
@@ -9,7 +9,7 @@ const GATEWAY: NodeId = NodeId(0);
 
 /// The worker's next move after the release.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Ending {
+pub(super) enum AfterRelease {
     Paid,
     StartOver,
     Abandon,
@@ -17,7 +17,12 @@ pub(super) enum Ending {
 
 impl<L: Lock> Worker<L> {
     /// Stops the work, and releases the lock: at once, or after the client has checked that it still holds it.
-    pub(super) fn give_back(&self, memory: &mut Memory<L::Client>, ending: Ending, cx: &mut Cx<L>) {
+    pub(super) fn give_back(
+        &self,
+        memory: &mut Memory<L::Client>,
+        ending: AfterRelease,
+        cx: &mut Cx<L>,
+    ) {
         let Some(task) = &mut memory.task else { return };
         for timer in [Timer::Work, Timer::BankTimeout, Timer::LeaseEnds] {
             cx.cancel_timer(timer);
@@ -29,8 +34,13 @@ impl<L: Lock> Worker<L> {
         }
     }
 
-    pub(super) fn release(&self, memory: &mut Memory<L::Client>, ending: Ending, cx: &mut Cx<L>) {
-        let Some(Task { job, .. }) = memory.task else { return };
+    pub(super) fn release(
+        &self,
+        memory: &mut Memory<L::Client>,
+        ending: AfterRelease,
+        cx: &mut Cx<L>,
+    ) {
+        let Some(CurrentJob { job, .. }) = memory.task else { return };
         self.lock.release(&mut memory.client, job, cx);
         cx.happens(RELEASE.asked(job.id.number, vec![]));
         if cx.nodes(Role::Server).next().is_none() {
@@ -40,15 +50,15 @@ impl<L: Lock> Worker<L> {
         self.end(memory, ending, cx);
     }
 
-    pub(super) fn end(&self, memory: &mut Memory<L::Client>, ending: Ending, cx: &mut Cx<L>) {
-        let Some(Task { job, .. }) = memory.task.take() else { return };
+    pub(super) fn end(&self, memory: &mut Memory<L::Client>, ending: AfterRelease, cx: &mut Cx<L>) {
+        let Some(CurrentJob { job, .. }) = memory.task.take() else { return };
         match ending {
-            Ending::Paid => cx.send(GATEWAY, Request::Paid(job.order)),
-            Ending::StartOver => {
+            AfterRelease::Paid => cx.send(GATEWAY, Request::Paid(job.order)),
+            AfterRelease::StartOver => {
                 cx.happens(event::LOSES.of([job.order.into()]));
                 self.on_pay(memory, job.order, cx);
             }
-            Ending::Abandon => cx.happens(event::ABANDONS.of([job.order.into()])),
+            AfterRelease::Abandon => cx.happens(event::ABANDONS.of([job.order.into()])),
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Displays a worker's memory, as items on its card and as rows of text.
 
-use super::{Doing, Lock, Memory, Phase, Task, Worker};
+use super::{Activity, CurrentJob, Lock, Memory, Phase, Worker};
 use crate::kernel::NodeId;
 use crate::protocols::card::Item;
 use crate::protocols::{Glance, Row};
@@ -11,7 +11,7 @@ impl<L: Lock> Worker<L> {
         let peers: Vec<_> =
             (1..=self.workload.workers).map(NodeId).filter(|it| *it != me).collect();
         let mut items = self.lock.items(&memory.client, &peers);
-        if let Some(Task { phase: Phase::Holding { hold, .. }, .. }) = memory.task
+        if let Some(CurrentJob { phase: Phase::Holding { hold, .. }, .. }) = memory.task
             && let Some(fence) = hold.fence
         {
             let label = if self.lock.is_absent() {
@@ -38,10 +38,10 @@ impl<L: Lock> Worker<L> {
             Phase::Acquiring { .. } => Text::new("asks for the lock", "申请锁"),
             Phase::Waiting { .. } => Text::new("waits for the lock", "等待锁"),
             Phase::Holding { doing, .. } => match doing {
-                Doing::Reading => Text::new("asks: paid?", "查询是否已付"),
-                Doing::Working => Text::new("works", "处理中"),
-                Doing::Charging => Text::new("charges", "扣款中"),
-                Doing::Checking => Text::new("checks the lock", "检查锁"),
+                Activity::Reading => Text::new("asks: paid?", "查询是否已付"),
+                Activity::Working => Text::new("works", "处理中"),
+                Activity::Charging => Text::new("charges", "扣款中"),
+                Activity::Checking => Text::new("checks the lock", "检查锁"),
             },
             Phase::Releasing(_) => Text::new("releases the lock", "释放锁"),
         };

@@ -9,9 +9,9 @@
 //!   session deletes only the client's own nodes.
 //! - `fencing: off` trusts that a worker which created the node still has it when it charges.
 
-use super::session::{Client, Step, created};
+use super::session::{Client, RecipeStep, created};
 use super::words::QUANTITIES;
-use super::{Cx, Recipe, ZooKeeperLock, lock_path, timeout};
+use super::{Cx, ZnodeRecipe, ZooKeeperLock, lock_path, timeout};
 use crate::kernel::Span;
 use crate::protocols::lock::ledger::Fence;
 use crate::protocols::lock::{FENCING, Job, KEY, Progress};
@@ -36,7 +36,7 @@ impl Ephemeral {
 impl ZooKeeperLock {
     pub(super) fn ephemeral(settings: &Settings) -> ZooKeeperLock {
         ZooKeeperLock {
-            recipe: Recipe::Ephemeral(Ephemeral {
+            recipe: ZnodeRecipe::Ephemeral(Ephemeral {
                 deletes_any: settings.is_at(&DELETE, "any-owner"),
             }),
             fencing: settings.is_at(&FENCING, "on"),
@@ -63,11 +63,11 @@ impl ZooKeeperLock {
         left: Span,
         cx: &mut Cx,
     ) -> Progress {
-        if client.step != Step::Creating {
+        if client.step != RecipeStep::Creating {
             return Progress::Pending;
         }
         if let Some((_, stat)) = created(answer) {
-            client.step = Step::Holding;
+            client.step = RecipeStep::Holding;
             let fence = stat.map(|stat| Fence(stat.czxid.0.unsigned_abs()));
             return Progress::Granted { fence, lease: Some(left) };
         }

@@ -35,7 +35,7 @@ pub mod serving;
 pub mod session;
 mod words;
 
-use super::{ARENA, IGNORED, Job, Lock, ORDER, Progress, released, remedies, short};
+use super::{ARENA, IGNORED, Job, Lock, ORDER, Progress, labels, released, remedies};
 use crate::kernel::{Dated, Rule, Span};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{self, Member};
@@ -128,14 +128,14 @@ fn open(settings: &Settings, lock: ZooKeeperLock, folders: Vec<Path>) -> Simulat
 }
 
 #[derive(Clone, Copy, Debug)]
-enum Recipe {
+enum ZnodeRecipe {
     Ephemeral(Ephemeral),
     Sequential(Sequential),
 }
 
 #[derive(Clone, Debug)]
 struct ZooKeeperLock {
-    recipe: Recipe,
+    recipe: ZnodeRecipe,
     fencing: bool,
     timeout: Span,
 }
@@ -194,13 +194,13 @@ fn means(packet: &ToServer) -> Option<Text> {
 
 fn short_request(packet: &ToServer) -> Text {
     match packet {
-        ToServer::Connect { .. } => short::CONNECT,
+        ToServer::Connect { .. } => labels::CONNECT,
         ToServer::Ping => Text::new("ping", "心跳"),
         ToServer::Request { request, .. } => match request {
-            Request::Write(Op::Create { .. }) => short::LOCK,
-            Request::Write(Op::Delete { .. }) => short::UNLOCK,
+            Request::Write(Op::Create { .. }) => labels::LOCK,
+            Request::Write(Op::Delete { .. }) => labels::UNLOCK,
             Request::GetChildren { .. } => Text::new("queue?", "查询队列"),
-            Request::Exists { watch: true, .. } | Request::SetWatches(_) => short::WATCH,
+            Request::Exists { watch: true, .. } | Request::SetWatches(_) => labels::WATCH,
             Request::Close => Text::new("close", "关闭会话"),
             _ => Text::new("my node?", "查询节点"),
         },
@@ -210,22 +210,22 @@ fn short_request(packet: &ToServer) -> Text {
 fn short_reply(packet: &ToClient) -> Phrase {
     Phrase::from(match packet {
         ToClient::Connected { .. } => Text::new("connected", "已连接"),
-        ToClient::Expired => short::EXPIRED,
+        ToClient::Expired => labels::EXPIRED,
         ToClient::Pong { .. } => Text::new("pong", "心跳响应"),
         ToClient::Event(_) => Text::new("changed", "有变化"),
-        ToClient::HangUp => short::CLOSED,
+        ToClient::HangUp => labels::CLOSED,
         ToClient::Reply { answer, .. } => match answer {
             Ok(Reply::Done(Done::Created(path, _))) => match serving::sequence(path) {
                 Some(number) => return phrase!("number {}", "{} 号", number),
-                None => short::OK,
+                None => labels::OK,
             },
             Ok(Reply::Children(names, _)) => {
                 return phrase!("{} in queue", "{} 个在排队", names.len());
             }
-            Ok(Reply::Done(Done::Deleted)) => short::UNLOCKED,
+            Ok(Reply::Done(Done::Deleted)) => labels::UNLOCKED,
             Ok(Reply::Stat(_)) => Text::new("it exists", "节点存在"),
-            Ok(Reply::Closed) => short::CLOSED,
-            _ => short::ok_if(answer.is_ok()),
+            Ok(Reply::Closed) => labels::CLOSED,
+            _ => labels::ok_if(answer.is_ok()),
         },
     })
 }
@@ -295,8 +295,8 @@ impl Lock for ZooKeeperLock {
 
     fn release(&self, client: &mut Client, job: Job, cx: &mut Cx) {
         let path = match &self.recipe {
-            Recipe::Ephemeral(recipe) => recipe.to_delete(job),
-            Recipe::Sequential(_) => client.node.clone(),
+            ZnodeRecipe::Ephemeral(recipe) => recipe.to_delete(job),
+            ZnodeRecipe::Sequential(_) => client.node.clone(),
         };
         if let Some(path) = path {
             self.write(client, Op::Delete { path, version: -1 }, cx);

@@ -20,9 +20,9 @@
 //! each lists the folder again. This is why the recipe watches only the predecessor.
 
 use super::serving::sequence;
-use super::session::{Client, Step, created};
+use super::session::{Client, RecipeStep, created};
 use super::words::QUANTITIES;
-use super::{Cx, Recipe, ZooKeeperLock, lock_path, timeout};
+use super::{Cx, ZnodeRecipe, ZooKeeperLock, lock_path, timeout};
 use crate::kernel::{Rule, Span};
 use crate::protocols::lock::ledger::Fence;
 use crate::protocols::lock::{FENCING, IGNORED, Job, KEY, Progress, event};
@@ -44,7 +44,7 @@ pub struct Sequential {
 impl ZooKeeperLock {
     pub(super) fn sequential(settings: &Settings) -> ZooKeeperLock {
         ZooKeeperLock {
-            recipe: Recipe::Sequential(Sequential {
+            recipe: ZnodeRecipe::Sequential(Sequential {
                 guid: settings.is_at(&GUID, "on"),
                 herd: settings.is_at(&WATCH, "parent"),
             }),
@@ -61,7 +61,7 @@ impl ZooKeeperLock {
         job: Job,
         cx: &mut Cx,
     ) {
-        if client.step == Step::Creating {
+        if client.step == RecipeStep::Creating {
             self.enqueue(recipe, client, job, cx);
         }
     }
@@ -79,13 +79,13 @@ impl ZooKeeperLock {
 
     /// Lists the folder, to see who is first.
     pub(super) fn look(&self, client: &mut Client, job: Job, cx: &mut Cx) {
-        client.step = Step::Looking;
+        client.step = RecipeStep::Looking;
         self.list(client, job, cx);
     }
 
     fn list(&self, client: &mut Client, job: Job, cx: &mut Cx) {
-        let herd = matches!(self.recipe, Recipe::Sequential(Sequential { herd: true, .. }));
-        let watch = herd && client.step == Step::Looking;
+        let herd = matches!(self.recipe, ZnodeRecipe::Sequential(Sequential { herd: true, .. }));
+        let watch = herd && client.step == RecipeStep::Looking;
         self.ask(client, Request::GetChildren { path: lock_path(job.order), watch }, cx);
     }
 
@@ -93,19 +93,19 @@ impl ZooKeeperLock {
     /// request is unknown, and watches must be set again.
     pub(super) fn resume(&self, recipe: Sequential, client: &mut Client, job: Job, cx: &mut Cx) {
         match &client.step {
-            Step::Creating if !recipe.guid => self.enqueue(recipe, client, job, cx),
-            Step::Creating | Step::Recovering => {
-                client.step = Step::Recovering;
+            RecipeStep::Creating if !recipe.guid => self.enqueue(recipe, client, job, cx),
+            RecipeStep::Creating | RecipeStep::Recovering => {
+                client.step = RecipeStep::Recovering;
                 self.list(client, job, cx);
             }
-            Step::Looking | Step::Asking(_) => self.look(client, job, cx),
-            Step::Waiting(path) => {
+            RecipeStep::Looking | RecipeStep::Asking(_) => self.look(client, job, cx),
+            RecipeStep::Waiting(path) => {
                 let mut lost = SetWatches { since: client.last_seen, ..SetWatches::default() };
                 let watched = if recipe.herd { &mut lost.child } else { &mut lost.data };
                 watched.push(path.clone());
                 self.ask(client, Request::SetWatches(lost), cx);
             }
-            Step::Holding | Step::Fallen => {}
+            RecipeStep::Holding | RecipeStep::Expired => {}
         }
     }
 
@@ -119,7 +119,7 @@ impl ZooKeeperLock {
         cx: &mut Cx,
     ) -> (Rule, Progress) {
         match (&client.step, answer) {
-            (Step::Creating, _) => match created(answer) {
+            (RecipeStep::Creating, _) => match created(answer) {
                 Some((path, stat)) => {
                     client.node = Some(path.clone());
                     client.created = stat.map(|stat| stat.czxid);
@@ -127,21 +127,21 @@ impl ZooKeeperLock {
                 }
                 _ => ran!(self.give_up(client, cx)),
             },
-            (Step::Recovering, Ok(Reply::Children(names, _))) => {
+            (RecipeStep::Recovering, Ok(Reply::Children(names, _))) => {
                 ran!(self.recover(recipe, client, job, names, cx))
             }
-            (Step::Recovering, Ok(Reply::Stat(stat))) => {
+            (RecipeStep::Recovering, Ok(Reply::Stat(stat))) => {
                 client.created = Some(stat.czxid);
                 ran!(self.look(client, job, cx))
             }
-            (Step::Looking, Ok(Reply::Children(names, _))) => {
+            (RecipeStep::Looking, Ok(Reply::Children(names, _))) => {
                 ran!(self.on_list(recipe, client, job, (names, left), cx))
             }
-            (Step::Asking(path), Ok(Reply::Stat(_))) => {
+            (RecipeStep::Asking(path), Ok(Reply::Stat(_))) => {
                 let path = path.clone();
                 ran!(self.wait(client, job, path, cx))
             }
-            (Step::Asking(_), Err(_)) => ran!(self.look(client, job, cx)),
+            (RecipeStep::Asking(_), Err(_)) => ran!(self.look(client, job, cx)),
             _ => IGNORED,
         }
     }
@@ -168,7 +168,7 @@ impl ZooKeeperLock {
                 }
             }
             None => {
-                client.step = Step::Creating;
+                client.step = RecipeStep::Creating;
                 self.enqueue(recipe, client, job, cx);
             }
         }
@@ -186,7 +186,7 @@ impl ZooKeeperLock {
         let own = client.node.as_deref().and_then(sequence);
         let before = names.iter().filter(|name| sequence(name) < own);
         let Some(ahead) = before.max_by_key(|name| sequence(name)) else {
-            client.step = Step::Holding;
+            client.step = RecipeStep::Holding;
             let fence = client.created.map(|zxid| Fence(zxid.0.unsigned_abs()));
             return Progress::Granted { fence, lease: Some(left) };
         };
@@ -194,7 +194,7 @@ impl ZooKeeperLock {
             self.wait(client, job, lock_path(job.order), cx);
         } else {
             let path = in_folder(job, ahead);
-            client.step = Step::Asking(path.clone());
+            client.step = RecipeStep::Asking(path.clone());
             self.ask(client, Request::Exists { path, watch: true }, cx);
         }
         Progress::Pending
@@ -202,7 +202,7 @@ impl ZooKeeperLock {
 
     /// Waits for a notification from the watch on `path`.
     fn wait(&self, client: &mut Client, job: Job, path: Path, cx: &mut Cx) {
-        client.step = Step::Waiting(path);
+        client.step = RecipeStep::Waiting(path);
         cx.happens(event::WAITS.of([job.order.into()]));
     }
 

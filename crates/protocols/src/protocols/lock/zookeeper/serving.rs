@@ -47,9 +47,9 @@ impl Timed for Expiry {
 type Cx<'a, 'w> = actor::Cx<'a, 'w, ZooKeeper>;
 
 /// An adapter that keeps the time-outs of sessions as the node's timers.
-struct Clocks<'c, 'a, 'w>(&'c mut Cx<'a, 'w>);
+struct SessionTimers<'c, 'a, 'w>(&'c mut Cx<'a, 'w>);
 
-impl Timeouts for Clocks<'_, '_, '_> {
+impl Timeouts for SessionTimers<'_, '_, '_> {
     fn start(&mut self, session: SessionId, ms: u32) {
         self.0.set_timer(Expiry(session), Span::ms(ms.into()));
     }
@@ -74,7 +74,7 @@ impl Actor for ZooKeeper {
     }
 
     fn boot(&self, cx: &mut Cx) -> Server {
-        Server::start(cx.disk().clone(), TIMEOUTS_MS, &mut Clocks(cx))
+        Server::start(cx.disk().clone(), TIMEOUTS_MS, &mut SessionTimers(cx))
     }
 
     fn on_message(
@@ -157,8 +157,8 @@ fn receive(
     packet: &ToServer,
     cx: &mut Cx,
 ) {
-    let before = Watched::of(server);
-    let mut out = server.receive(from, packet, &mut Clocks(cx));
+    let before = TreeSummary::of(server);
+    let mut out = server.receive(from, packet, &mut SessionTimers(cx));
     if matches!(packet, ToServer::Request { request: Request::Close, .. }) {
         // The client has closed the connection itself.
         out.retain(|(_, packet)| *packet != ToClient::HangUp);
@@ -168,20 +168,20 @@ fn receive(
 
 /// Ends a session that has timed out, and deletes its ephemeral nodes.
 fn expire(server: &mut Server, session: SessionId, cx: &mut Cx) {
-    let before = Watched::of(server);
-    let out = server.expire(session, &mut Clocks(cx));
+    let before = TreeSummary::of(server);
+    let out = server.expire(session, &mut SessionTimers(cx));
     publish(server, before, record::expires, out, None, cx);
 }
 
 /// A summary of the server's state, which is compared before and after a step to detect changes.
-struct Watched {
+struct TreeSummary {
     zxid: Zxid,
     holder: Option<NodeId>,
 }
 
-impl Watched {
-    fn of(server: &Server) -> Watched {
-        Watched { zxid: server.state().zxid(), holder: holder(server.state()) }
+impl TreeSummary {
+    fn of(server: &Server) -> TreeSummary {
+        TreeSummary { zxid: server.state().zxid(), holder: holder(server.state()) }
     }
 }
 
@@ -189,13 +189,13 @@ impl Watched {
 /// the `ticket` of its request.
 fn publish(
     server: &Server,
-    before: Watched,
+    before: TreeSummary,
     goes: fn(NodeId, &mut Cx),
     out: Vec<(ConnectionId, ToClient)>,
     ticket: Option<Ticket>,
     cx: &mut Cx,
 ) {
-    let after = Watched::of(server);
+    let after = TreeSummary::of(server);
     record::advances(before.holder, after.holder, goes, cx);
     if after.zxid != before.zxid {
         cx.save(server.state().clone());

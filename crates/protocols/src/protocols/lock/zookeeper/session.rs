@@ -1,6 +1,6 @@
 //! The client's side of a session: connect, ping, reconnect.
 
-use super::{Cx, Message, Recipe, Timer, ZooKeeperLock};
+use super::{Cx, Message, Timer, ZnodeRecipe, ZooKeeperLock};
 use crate::kernel::{Rule, Span};
 use crate::protocols::Row;
 use crate::protocols::connection::{self, Connection, Numbering, Ticket};
@@ -15,16 +15,16 @@ const RECONNECT: Span = Span::s(1);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Default)]
 pub struct Client {
-    line: Line,
+    line: ConnectionState,
     /// The connect requests of all sessions of an attempt. A connection is identified by its request's ticket.
     connects: Connection,
     /// The packets on the current connection. Each renews the session.
     packets: Connection,
     session: Option<SessionId>,
-    owed: Owed,
+    owed: AwaitedReplies,
     /// The zxid of the latest transaction that the client knows of.
     pub(super) last_seen: Zxid,
-    pub(super) step: Step,
+    pub(super) step: RecipeStep,
     /// The client's node in the queue.
     pub(super) node: Option<Path>,
     /// The zxid that created `node`, if it is needed as the fencing token.
@@ -32,7 +32,7 @@ pub struct Client {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
-enum Line {
+enum ConnectionState {
     #[default]
     Closed,
     Connecting,
@@ -42,7 +42,7 @@ enum Line {
 /// The replies that the client still expects. A connection delivers in order, so if a ping is answered
 /// before an earlier request, a packet was dropped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
-enum Owed {
+enum AwaitedReplies {
     #[default]
     Nothing,
     Reply,
@@ -51,7 +51,7 @@ enum Owed {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Default)]
-pub(super) enum Step {
+pub(super) enum RecipeStep {
     /// The client creates its node, as soon as there is a session.
     #[default]
     Creating,
@@ -64,7 +64,7 @@ pub(super) enum Step {
     Waiting(Path),
     Holding,
     /// The client held the lock, and knows that its session has expired.
-    Fallen,
+    Expired,
 }
 
 impl Client {
@@ -77,9 +77,9 @@ impl Client {
     pub(super) fn glance(&self) -> Vec<Row> {
         let Some(session) = self.session else { return Vec::new() };
         let line = match self.line {
-            Line::Closed => Text::new("down", "已断开"),
-            Line::Connecting => Text::new("connecting", "正在连接"),
-            Line::Open => Text::new("up", "已连接"),
+            ConnectionState::Closed => Text::new("down", "已断开"),
+            ConnectionState::Connecting => Text::new("connecting", "正在连接"),
+            ConnectionState::Open => Text::new("up", "已连接"),
         };
         let mut rows = vec![
             Row::new(Text::new("session", "会话"), session),
@@ -87,7 +87,7 @@ impl Client {
         ];
         let node = self.node.as_ref();
         rows.extend(node.map(|node| Row::new(Text::new("its node", "自己的节点"), node)));
-        if let Step::Asking(path) | Step::Waiting(path) = &self.step {
+        if let RecipeStep::Asking(path) | RecipeStep::Waiting(path) = &self.step {
             rows.push(Row::new(Text::new("watches", "正在监听"), path));
         }
         rows
@@ -105,8 +105,8 @@ impl ZooKeeperLock {
     pub(super) fn connect(&self, client: &mut Client, cx: &mut Cx) {
         client.connects.ask(Timer::ReadTimeout, self.part_of_timeout(2), cx);
         client.packets = Connection::new(Numbering::InOrder, 0);
-        client.line = Line::Connecting;
-        client.owed = Owed::Nothing;
+        client.line = ConnectionState::Connecting;
+        client.owed = AwaitedReplies::Nothing;
         cx.cancel_timer(Timer::Ping);
         let Client { session, last_seen, .. } = *client;
         let timeout_ms = u32::try_from(self.timeout.as_ms()).unwrap_or(u32::MAX);
@@ -115,7 +115,7 @@ impl ZooKeeperLock {
 
     fn send(&self, client: &mut Client, packet: ToServer, cx: &mut Cx) {
         let ticket = client.packets.renew(Timer::SinceSent, self.timeout, cx);
-        if client.line == Line::Open {
+        if client.line == ConnectionState::Open {
             cx.set_timer(Timer::Ping, self.part_of_timeout(1));
         }
         let message = Message::ToServer(client.connects.ticket().pack(), packet);
@@ -129,8 +129,8 @@ impl ZooKeeperLock {
     /// Sends a request if there is a connection. All requests can use the same `xid`, because the client
     /// waits for one at a time and replies come in order.
     pub(super) fn ask(&self, client: &mut Client, request: Request, cx: &mut Cx) {
-        if client.line == Line::Open {
-            client.owed = Owed::Reply;
+        if client.line == ConnectionState::Open {
+            client.owed = AwaitedReplies::Reply;
             self.send(client, ToServer::Request { xid: 1, request }, cx);
         }
     }
@@ -151,8 +151,8 @@ impl ZooKeeperLock {
 
     /// Sends a heartbeat, because the client has sent nothing for a third of the session time-out.
     pub(super) fn ping(&self, client: &mut Client, cx: &mut Cx) {
-        if client.owed == Owed::Reply {
-            client.owed = Owed::ReplyBeforePong;
+        if client.owed == AwaitedReplies::Reply {
+            client.owed = AwaitedReplies::ReplyBeforePong;
         }
         self.send(client, ToServer::Ping, cx);
     }
@@ -160,7 +160,7 @@ impl ZooKeeperLock {
     /// Drops the connection, and schedules a reconnect; the session may still be alive. This happens if
     /// ZooKeeper closes the connection, skips a reply, or is silent for two thirds of the time-out.
     pub(super) fn disconnect(&self, client: &mut Client, cx: &mut Cx) {
-        client.line = Line::Closed;
+        client.line = ConnectionState::Closed;
         client.connects.abandon();
         client.packets = Connection::default();
         cx.cancel_timer(Timer::Ping);
@@ -190,25 +190,25 @@ impl ZooKeeperLock {
                 cx.cancel_timer(Timer::SinceSent);
                 ran!(self.disconnect(client, cx))
             }
-            ToClient::Pong { .. } if client.owed == Owed::ReplyBeforePong => {
+            ToClient::Pong { .. } if client.owed == AwaitedReplies::ReplyBeforePong => {
                 ran!(self.disconnect(client, cx))
             }
             ToClient::Pong { zxid } => ran!(self.on_pong(client, job, *zxid, left, cx)),
             ToClient::Event(event) => match (&self.recipe, &client.step) {
-                (Recipe::Sequential(_), Step::Waiting(path)) if *path == event.path => {
+                (ZnodeRecipe::Sequential(_), RecipeStep::Waiting(path)) if *path == event.path => {
                     ran!(self.look(client, job, cx))
                 }
                 _ => IGNORED,
             },
             ToClient::Reply { zxid, answer, .. } => {
                 client.last_seen = *zxid;
-                client.owed = Owed::Nothing;
+                client.owed = AwaitedReplies::Nothing;
                 let left = left.unwrap_or(Span::ZERO);
                 match self.recipe {
-                    Recipe::Ephemeral(_) => {
+                    ZnodeRecipe::Ephemeral(_) => {
                         ran!(self.on_create_reply(client, answer, left, cx))
                     }
-                    Recipe::Sequential(recipe) => {
+                    ZnodeRecipe::Sequential(recipe) => {
                         self.on_reply(recipe, client, job, (answer, left), cx)
                     }
                 }
@@ -220,13 +220,15 @@ impl ZooKeeperLock {
     fn on_connected(&self, client: &mut Client, job: Job, session: SessionId, cx: &mut Cx) {
         let again = client.session == Some(session);
         client.session = Some(session);
-        client.line = Line::Open;
+        client.line = ConnectionState::Open;
         cx.set_timer(Timer::Ping, self.part_of_timeout(1));
         match self.recipe {
-            Recipe::Ephemeral(_) if client.step == Step::Creating => self.create(client, job, cx),
-            Recipe::Ephemeral(_) => {}
-            Recipe::Sequential(recipe) if again => self.resume(recipe, client, job, cx),
-            Recipe::Sequential(recipe) => self.enqueue_unless_holding(recipe, client, job, cx),
+            ZnodeRecipe::Ephemeral(_) if client.step == RecipeStep::Creating => {
+                self.create(client, job, cx)
+            }
+            ZnodeRecipe::Ephemeral(_) => {}
+            ZnodeRecipe::Sequential(recipe) if again => self.resume(recipe, client, job, cx),
+            ZnodeRecipe::Sequential(recipe) => self.enqueue_unless_holding(recipe, client, job, cx),
         }
     }
 
@@ -241,8 +243,10 @@ impl ZooKeeperLock {
         cx: &mut Cx,
     ) -> Progress {
         match (&self.recipe, &client.step, left) {
-            (_, Step::Holding, Some(left)) => return Progress::Renewed(left),
-            (Recipe::Sequential(recipe), Step::Waiting(_), _) if zxid > client.last_seen => {
+            (_, RecipeStep::Holding, Some(left)) => return Progress::Renewed(left),
+            (ZnodeRecipe::Sequential(recipe), RecipeStep::Waiting(_), _)
+                if zxid > client.last_seen =>
+            {
                 self.resume(*recipe, client, job, cx);
             }
             _ => {}
@@ -256,8 +260,8 @@ impl ZooKeeperLock {
         client.session = None;
         client.node = None;
         client.created = None;
-        let held = matches!(client.step, Step::Holding | Step::Fallen);
-        client.step = if held { Step::Fallen } else { Step::Creating };
+        let held = matches!(client.step, RecipeStep::Holding | RecipeStep::Expired);
+        client.step = if held { RecipeStep::Expired } else { RecipeStep::Creating };
         self.connect(client, cx);
         if held { Progress::Lost } else { Progress::Pending }
     }

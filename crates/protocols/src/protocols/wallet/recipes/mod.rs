@@ -258,7 +258,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
         ),
     )
     .weaknesses(&[WEAK_ISOLATION])
-    .speaking(&refunds::DIALECT),
+    .dialect(&refunds::DIALECT),
     Descriptor::of(
         "opposite-transfers",
         Guarantee::of(
@@ -292,7 +292,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
     )
     .weaknesses(&[WEAK_ISOLATION])
     .running(Language::Sql)
-    .speaking(&own::DIALECT),
+    .dialect(&own::DIALECT),
 ];
 
 const REPEATABLE: Remedy =

@@ -18,7 +18,7 @@ pub(super) const FAR_AHEAD: f64 = 34_608_677.0;
 
 /// The interval within 0 to 1 from which `random.random()` draws.
 #[derive(Clone, Copy)]
-pub(super) struct Chance {
+pub(super) struct RandomRange {
     pub from: f64,
     pub width: f64,
     /// The number of random values after which the sequence repeats.
@@ -30,7 +30,7 @@ pub(super) const TICK: f64 = 1e-6;
 
 /// The state of a worker's machine, which survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Machine {
+pub(super) struct HostState {
     pub starts: Starts,
     drawn: u32,
     /// A countdown that measures elapsed time. It starts with the run if the program may read the time of day, or else
@@ -40,17 +40,17 @@ pub(super) struct Machine {
     pub knows_time_of_day: bool,
 }
 
-impl Machine {
-    pub(super) fn new(knows_time_of_day: bool) -> Machine {
-        Machine {
+impl HostState {
+    pub(super) fn new(knows_time_of_day: bool) -> HostState {
+        HostState {
             clock: knows_time_of_day.then_some(STARTED),
             knows_time_of_day,
-            ..Machine::default()
+            ..HostState::default()
         }
     }
 }
 
-impl Dated for Machine {
+impl Dated for HostState {
     fn is_dated(&self) -> bool {
         self.clock.is_some()
     }
@@ -62,20 +62,22 @@ impl Dated for Machine {
 
 const STARTED: Countdown = Countdown::of(Span::LONGEST);
 
-fn passed(cx: &mut Context) -> f64 {
+fn elapsed_seconds(cx: &mut Context) -> f64 {
     if cx.disk().clock.is_none() {
-        cx.save(Machine { clock: Some(STARTED), ..cx.disk().clone() });
+        cx.save(HostState { clock: Some(STARTED), ..cx.disk().clone() });
     }
     cx.disk().clock.map_or(0.0, |left| Span::LONGEST.minus(left.local()).as_s())
 }
 
 pub(super) fn time_of_day(cx: &mut Context) -> Option<f64> {
-    cx.disk().knows_time_of_day.then(|| BEGINNING + AHEAD * f64::from(cx.me().0) + passed(cx))
+    cx.disk()
+        .knows_time_of_day
+        .then(|| BEGINNING + AHEAD * f64::from(cx.me().0) + elapsed_seconds(cx))
 }
 
 /// Returns the seconds since the machine booted. Each machine booted on a different day.
 pub(super) fn monotonic(cx: &mut Context) -> f64 {
-    100_000.0 * f64::from(cx.me().0) + passed(cx)
+    100_000.0 * f64::from(cx.me().0) + elapsed_seconds(cx)
 }
 
 pub(super) fn process_number(cx: &Context) -> i64 {
@@ -88,7 +90,7 @@ impl Worker {
             self.program.note_repeated_draw();
         }
         let drawn = cx.disk().drawn % self.chance.draws + 1;
-        cx.save(Machine { drawn, ..cx.disk().clone() });
+        cx.save(HostState { drawn, ..cx.disk().clone() });
         // The first 255 values hash only two bytes, so that stored recordings stay valid.
         let [low, middle, high, _] = drawn.to_le_bytes();
         xxh3_128(&[cx.me().0, low, middle, high][..if drawn < 256 { 2 } else { 4 }])
