@@ -45,9 +45,11 @@ use super::{ARENA, LAWS, Nodes, Workload};
 use crate::kernel::Dated;
 use crate::ledger::{Cents, Law, PaymentId};
 use crate::protocols::Entry;
-use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
 use crate::protocols::fault::Fault;
 use crate::protocols::settings::Knobs;
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 
 use bank::Bank;
@@ -76,16 +78,32 @@ pub static ENTRIES: &[Entry] = &[Entry {
     },
 }];
 
-pub(super) static DESCRIPTORS: &[Descriptor] =
-    &[Descriptor::of("card")
-        .workloads(&[shows("event before-commit", Law::MONEY_IS_CONSERVED)
-            .under(&[Fault::Drop, Fault::Crash])])];
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "card",
+    Guarantee::of(
+        "No double charge while the bank keeps the key, and no event is lost.",
+        "只要银行还保留幂等键就不会重复扣款，事件也不会丢。",
+    ),
+)
+.weaknesses(&[weakness(
+    SpotFault::LostMessage,
+    Machine::Worker,
+    &[
+        Remedy::set(&words::KEY, "per-attempt", "per-order"),
+        Remedy::set(&words::ON_TIMEOUT, "retry", "decline"),
+    ],
+)])
+.workloads(&[
+    shows("event before-commit", Law::MONEY_IS_CONSERVED).under(&[Fault::Drop, Fault::Crash])
+])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("card.story")];
 
 pub use words::NOTES;
 
 /// An idempotency key, or the id of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Key {
+struct CardKey {
     order: PaymentId,
     /// The attempt's number, or 0 if all attempts share the key.
     attempt: u8,
@@ -93,20 +111,20 @@ struct Key {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Packet {
-    Charge(Key, Cents),
+    Charge(CardKey, Cents),
     /// Whether the card was charged.
-    Charged(Key, bool),
+    Charged(CardKey, bool),
     /// A charge with this key is under way.
-    Conflict(Key),
+    Conflict(CardKey),
     /// The event that the order is paid, with the amount to credit to the payee.
-    Paid(Key, Cents),
-    Consumed(Key),
+    Paid(CardKey, Cents),
+    Consumed(CardKey),
 }
 
 impl Dated for Packet {}
 
 /// Formats the key as `7`, or as `7-2` with an attempt number.
-impl fmt::Display for Key {
+impl fmt::Display for CardKey {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.attempt {
             0 => self.order.fmt(f),

@@ -36,13 +36,15 @@ mod wire;
 mod words;
 
 use super::database::Transaction;
-use super::{ARENA, ISOLATED, Nodes, SERVICE, TRANSFER, WORKLOAD, Workload};
+use super::{ARENA, ISOLATED, Nodes, SERVICE, TRANSFER, WORKLOAD, Workload, remedies};
 use crate::kernel::NodeId;
 use crate::ledger::{Law, PaymentId};
 use crate::protocols::actor::Member;
-use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
 use crate::protocols::fault::Fault;
 use crate::protocols::settings::{Knobs, Settings};
+use crate::protocols::weakness::{SpotFault, weakness};
 use crate::protocols::{Entry, Role};
 
 use acceptor::Ballot;
@@ -61,31 +63,37 @@ pub static ENTRIES: &[Entry] = &[Entry {
         "database.rs",
     ],
     open: |settings| {
-        let cast = Cast::of(settings);
-        let bank = |customer| ResourceManager { cast, customer };
-        let member = |name| Member::new(name, Role::Acceptor, Coordinator { cast });
-        let asks = |transfer| (0..).map(move |ballot| cast.leader_of(transfer, ballot));
+        let cluster = Cluster::of(settings);
+        let bank = |customer| ResourceManager { cluster, customer };
+        let member = |name| Member::new(name, Role::Acceptor, Coordinator { cluster });
+        let asks = |transfer| (0..).map(move |ballot| cluster.leader_of(transfer, ballot));
         let nodes = Nodes {
             services: vec![member("transfers")],
-            others: OTHERS.into_iter().take(cast.acceptors - 1).map(member).collect(),
-            asks: cast
+            others: OTHERS.into_iter().take(cluster.acceptors - 1).map(member).collect(),
+            asks: cluster
                 .workload
                 .transfers()
-                .map(|it| asks(it).take(cast.acceptors).collect())
+                .map(|it| asks(it).take(cluster.acceptors).collect())
                 .collect(),
-            ..Nodes::new(cast.workload, |_| Coordinator { cast }, bank)
+            ..Nodes::new(cluster.workload, |_| Coordinator { cluster }, bank)
         };
         nodes.open(settings, &ISOLATED)
     },
 }];
 
-pub(super) static DESCRIPTORS: &[Descriptor] =
-    &[Descriptor::of("paxos-commit").workloads(&[shows(
-        "acceptors 1",
-        Law::EVERY_TRANSFER_IS_SETTLED,
-    )
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "paxos-commit",
+    Guarantee::of(
+        "All banks commit or none, and a majority of coordinators is enough to decide.",
+        "各银行要么都提交，要么都不提交；多数协调者可用就能作出决定。",
+    ),
+)
+.weaknesses(&[weakness(SpotFault::CrashForGood, Machine::Coordinator, remedies::NON_BLOCKING)])
+.workloads(&[shows("acceptors 1", Law::EVERY_TRANSFER_IS_SETTLED)
     .under(&[Fault::Crash])
     .of(&["transfers"])])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("paxos-commit.story")];
 
 pub use words::NOTES;
 
@@ -98,16 +106,16 @@ fn attempt(transfer: PaymentId) -> Transaction {
 
 /// The configuration of the nodes: the workload, and the number of acceptors.
 #[derive(Clone, Copy, Debug)]
-struct Cast {
+struct Cluster {
     workload: Workload,
     acceptors: usize,
 }
 
-impl Cast {
-    fn of(settings: &Settings) -> Cast {
+impl Cluster {
+    fn of(settings: &Settings) -> Cluster {
         let acceptors = settings.choice_of(&words::ACCEPTORS).parse().unwrap_or(3);
         let workload = Workload { services: 1, ..Workload::of(settings) };
-        Cast { workload, acceptors }
+        Cluster { workload, acceptors }
     }
 
     fn coordinators(self) -> impl Iterator<Item = NodeId> {

@@ -34,11 +34,14 @@ use super::{ARENA, LAWS, Nodes, Workload};
 use crate::kernel::{Dated, Delivery};
 use crate::ledger::{Cents, PaymentId};
 use crate::protocols::Entry;
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee};
 use crate::protocols::settings::Knobs;
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 
 use bank::{Bank, EmptyRollback};
-use manager::Manager;
+use manager::TccManager;
 
 pub static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
@@ -49,7 +52,7 @@ pub static ENTRIES: &[Entry] = &[Entry {
     open: |settings| {
         let workload = Workload::of(settings);
         let try_timeout = settings.time_of(&words::TRY_TIMEOUT);
-        let manager = |transfer| Manager { workload, transfer, try_timeout };
+        let manager = |transfer| TccManager { workload, transfer, try_timeout };
         let empty_rollback = if settings.is_at(&words::EMPTY_ROLLBACK, "recorded") {
             EmptyRollback::Recorded
         } else if settings.is_at(&words::EMPTY_ROLLBACK, "ignored") {
@@ -67,6 +70,21 @@ pub static ENTRIES: &[Entry] = &[Entry {
         Nodes { delivery: Delivery::Unordered, ..nodes }.open(settings, &LAWS)
     },
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "tcc",
+    Guarantee::of(
+        "Confirmed or cancelled everywhere once all nodes are up, but without isolation.",
+        "节点恢复后，最终全部确认或全部取消；中间状态对外可见。",
+    ),
+)
+.weaknesses(&[weakness(
+    SpotFault::LostMessage,
+    Machine::Coordinator,
+    &[Remedy::set(&words::CONFIRM, "not-idempotent", "idempotent")],
+)])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("tcc.story")];
 
 pub use words::NOTES;
 

@@ -35,13 +35,16 @@ pub mod serving;
 pub mod session;
 mod words;
 
-use super::{ARENA, IGNORED, Job, Lock, ORDER, Progress, released, short};
+use super::{ARENA, IGNORED, Job, Lock, ORDER, Progress, labels, released, remedies};
 use crate::kernel::{Dated, Rule, Span};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{self, Member};
+use crate::protocols::card::Machine;
 use crate::protocols::connection::{self, Ticket};
+use crate::protocols::descriptor::{Descriptor, Guarantee};
 use crate::protocols::settings::Settings;
 use crate::protocols::simulation::Simulation;
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, phrase, says};
 use crate::protocols::{Entry, Role, Row};
 use crate::ran;
@@ -75,6 +78,43 @@ pub static ENTRIES: &[Entry] = &[
     },
 ];
 
+pub(super) static DESCRIPTORS: &[Descriptor] = &[
+    Descriptor::of(
+        "zookeeper-ephemeral",
+        Guarantee::of(
+            "A dead holder’s lock ends with its session. With fencing, no double charge.",
+            "持锁者崩溃后，锁随会话过期释放；有栅栏令牌就不会重复扣款。",
+        ),
+    )
+    .weaknesses(&[weakness(
+        SpotFault::Pause(Span::s(40)),
+        Machine::Worker,
+        &[remedies::FENCE, remedies::KEY_PER_ORDER],
+    )]),
+    Descriptor::of(
+        "zookeeper-sequential",
+        Guarantee::of(
+            "Workers get the lock in turn. With fencing, no double charge.",
+            "worker 按排队顺序获得锁；有栅栏令牌就不会重复扣款。",
+        ),
+    )
+    .weaknesses(&[
+        weakness(
+            SpotFault::Pause(Span::s(40)),
+            Machine::Worker,
+            &[remedies::FENCE, remedies::KEY_PER_ORDER],
+        ),
+        weakness(
+            SpotFault::LostMessage,
+            Machine::Server,
+            &[Remedy::set(&sequential::GUID, "off", "on")],
+        ),
+    ]),
+];
+
+pub(super) const STORIES: &[&str] =
+    &[include_str!("zookeeper-ephemeral.story"), include_str!("zookeeper-sequential.story")];
+
 pub use words::NOTES;
 
 /// Returns the session time-out, clamped to the range that the server grants.
@@ -88,14 +128,14 @@ fn open(settings: &Settings, lock: ZooKeeperLock, folders: Vec<Path>) -> Simulat
 }
 
 #[derive(Clone, Copy, Debug)]
-enum Recipe {
+enum ZnodeRecipe {
     Ephemeral(Ephemeral),
     Sequential(Sequential),
 }
 
 #[derive(Clone, Debug)]
 struct ZooKeeperLock {
-    recipe: Recipe,
+    recipe: ZnodeRecipe,
     fencing: bool,
     timeout: Span,
 }
@@ -154,13 +194,13 @@ fn means(packet: &ToServer) -> Option<Text> {
 
 fn short_request(packet: &ToServer) -> Text {
     match packet {
-        ToServer::Connect { .. } => short::CONNECT,
+        ToServer::Connect { .. } => labels::CONNECT,
         ToServer::Ping => Text::new("ping", "心跳"),
         ToServer::Request { request, .. } => match request {
-            Request::Write(Op::Create { .. }) => short::LOCK,
-            Request::Write(Op::Delete { .. }) => short::UNLOCK,
+            Request::Write(Op::Create { .. }) => labels::LOCK,
+            Request::Write(Op::Delete { .. }) => labels::UNLOCK,
             Request::GetChildren { .. } => Text::new("queue?", "查询队列"),
-            Request::Exists { watch: true, .. } | Request::SetWatches(_) => short::WATCH,
+            Request::Exists { watch: true, .. } | Request::SetWatches(_) => labels::WATCH,
             Request::Close => Text::new("close", "关闭会话"),
             _ => Text::new("my node?", "查询节点"),
         },
@@ -170,22 +210,22 @@ fn short_request(packet: &ToServer) -> Text {
 fn short_reply(packet: &ToClient) -> Phrase {
     Phrase::from(match packet {
         ToClient::Connected { .. } => Text::new("connected", "已连接"),
-        ToClient::Expired => short::EXPIRED,
+        ToClient::Expired => labels::EXPIRED,
         ToClient::Pong { .. } => Text::new("pong", "心跳响应"),
         ToClient::Event(_) => Text::new("changed", "有变化"),
-        ToClient::HangUp => short::CLOSED,
+        ToClient::HangUp => labels::CLOSED,
         ToClient::Reply { answer, .. } => match answer {
             Ok(Reply::Done(Done::Created(path, _))) => match serving::sequence(path) {
                 Some(number) => return phrase!("number {}", "{} 号", number),
-                None => short::OK,
+                None => labels::OK,
             },
             Ok(Reply::Children(names, _)) => {
                 return phrase!("{} in queue", "{} 个在排队", names.len());
             }
-            Ok(Reply::Done(Done::Deleted)) => short::UNLOCKED,
+            Ok(Reply::Done(Done::Deleted)) => labels::UNLOCKED,
             Ok(Reply::Stat(_)) => Text::new("it exists", "节点存在"),
-            Ok(Reply::Closed) => short::CLOSED,
-            _ => short::ok_if(answer.is_ok()),
+            Ok(Reply::Closed) => labels::CLOSED,
+            _ => labels::ok_if(answer.is_ok()),
         },
     })
 }
@@ -255,8 +295,8 @@ impl Lock for ZooKeeperLock {
 
     fn release(&self, client: &mut Client, job: Job, cx: &mut Cx) {
         let path = match &self.recipe {
-            Recipe::Ephemeral(recipe) => recipe.to_delete(job),
-            Recipe::Sequential(_) => client.node.clone(),
+            ZnodeRecipe::Ephemeral(recipe) => recipe.to_delete(job),
+            ZnodeRecipe::Sequential(_) => client.node.clone(),
         };
         if let Some(path) = path {
             self.write(client, Op::Delete { path, version: -1 }, cx);
