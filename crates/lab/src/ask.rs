@@ -1,4 +1,4 @@
-//! The messages between the page and the laboratory.
+//! The page's requests for sheets, and the laboratory's answers.
 
 use serde::{Deserialize, Serialize};
 
@@ -77,6 +77,13 @@ pub struct Shown {
     pub step: u32,
 }
 
+impl Shown {
+    /// Returns the language of the user's own program, if the run has one.
+    pub(crate) fn program_language(&self) -> Option<Language> {
+        Script::parse(&self.script).ok()?.setup.entry.knobs.language()
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Ask {
     /// Answers carry the same number.
@@ -102,12 +109,9 @@ struct Envelope<A> {
 
 impl Ask {
     pub fn write(&self) -> String {
-        let scripts: Vec<_> =
-            self.runs.iter().filter_map(|run| Script::parse(&run.script).ok()).collect();
-        let needs = |language| {
-            scripts.iter().any(|script| script.setup.entry.knobs.language() == Some(language))
-        };
-        let (needs_python, needs_sql) = (needs(Language::Python), needs(Language::Sql));
+        let languages: Vec<_> = self.runs.iter().filter_map(Shown::program_language).collect();
+        let needs_python = languages.contains(&Language::Python);
+        let needs_sql = languages.contains(&Language::Sql);
         json::write(&Envelope { needs_python, needs_sql, ask: self })
     }
 

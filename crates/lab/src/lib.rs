@@ -1,8 +1,18 @@
 //! The laboratory: long-running jobs, such as searches, in a web worker.
 //!
-//! The page sends an [`Ask`] and gets [`Answer`]s, both as JSON. Each answer holds a whole
-//! [`Sheet`](sheet::Sheet), with fields and buttons for the next ask. So the page draws sheets, and needs
-//! no code for any one job. Only figures arrive as SVG.
+//! The page and the worker's [`Runner`] exchange text. Each request is JSON, and has one of these topics:
+//!
+//! | topic | the page asks for | the worker sends |
+//! | --- | --- | --- |
+//! | `sheet`, the default | the job of an [`Ask`] | [`Answer`]s |
+//! | `designs` | a chapter's table of designs | [`Answer`]s |
+//! | `fix` | the verdict on a lesson's fix | its progress, then the verdict |
+//! | `rush` | the customers of a rush hour | their outcomes, in batches |
+//! | `spots` | a map of weak spots | its marks, in batches |
+//! | `mermaid` | a run as a Mermaid diagram | the diagram, as plain text |
+//!
+//! An [`Answer`] holds a whole [`Sheet`](sheet::Sheet), with fields and buttons for the next ask. So the
+//! page draws sheets, and needs no code for any one such job.
 
 use faultline_checker::{checker, linearizability};
 use faultline_engine::{catalog, engine, experiments, figure, judge, words};

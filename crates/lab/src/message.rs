@@ -1,14 +1,17 @@
-//! The messages between the page and its worker. Each is a JSON object that names its [`Topic`].
+//! The messages between the page and its worker. Each is a JSON object with a [`Topic`], except for a
+//! Mermaid diagram, which is plain text.
 
 use serde::{Deserialize, Serialize};
 
 use crate::ask::{Ask, Report};
+use crate::designs::DesignsAsk;
 use crate::fix::{FixAsk, FixReport};
 use crate::json;
+use crate::mermaid::MermaidAsk;
 use crate::rush::{RushAsk, RushReport};
 use crate::weak_spots::{SpotsAsk, SpotsReport};
 
-/// The kinds of work that the worker does side by side.
+/// The kind of work that a message is about.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Topic {
@@ -18,6 +21,10 @@ pub enum Topic {
     Fix,
     Rush,
     Spots,
+    /// A request for a chapter's table. It replaces the sheet's job, and is answered with sheets.
+    Designs,
+    /// A request for a Mermaid diagram. It is answered at once, and disturbs no job.
+    Mermaid,
 }
 
 impl Topic {
@@ -37,15 +44,25 @@ pub(crate) enum ToWorker {
     Fix(FixAsk),
     Rush(RushAsk),
     Spots(SpotsAsk),
+    Designs(DesignsAsk),
+    Mermaid(MermaidAsk),
 }
 
 impl ToWorker {
     pub(crate) fn read(text: &str) -> Option<ToWorker> {
         match Topic::of(text)? {
-            Topic::Sheet => Ask::read(text).map(ToWorker::Sheet),
+            Topic::Sheet => {
+                let ask = Ask::read(text)?;
+                Some(match MermaidAsk::from_experiment(&ask) {
+                    Some(mermaid) => ToWorker::Mermaid(mermaid),
+                    None => ToWorker::Sheet(ask),
+                })
+            }
             Topic::Fix => json::read(text).map(ToWorker::Fix),
             Topic::Rush => json::read(text).map(ToWorker::Rush),
             Topic::Spots => json::read(text).map(ToWorker::Spots),
+            Topic::Designs => json::read(text).map(ToWorker::Designs),
+            Topic::Mermaid => json::read(text).map(ToWorker::Mermaid),
         }
     }
 }
@@ -65,6 +82,7 @@ impl FromWorker {
             Topic::Fix => json::read(text).map(FromWorker::Fix),
             Topic::Rush => json::read(text).map(FromWorker::Rush),
             Topic::Spots => json::read(text).map(FromWorker::Spots),
+            Topic::Designs | Topic::Mermaid => None,
         }
     }
 }

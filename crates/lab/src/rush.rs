@@ -43,9 +43,9 @@ pub(crate) struct Crowd {
 }
 
 impl Crowd {
-    pub(crate) fn of(ask: RushAsk) -> Crowd {
+    pub(crate) fn of(ask: &RushAsk) -> Crowd {
         let Ok(plan) = RushHour::read(&ask.rush_hour) else { return Crowd::default() };
-        let rows = plan.rows().into_iter().zip(ask.known).collect();
+        let rows = plan.rows().into_iter().zip(ask.known.iter().copied()).collect();
         Crowd { number: ask.number, customers: plan.customers(), rows }
     }
 

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use crate::lab::ask::Report;
-use crate::lab::designs;
 use crate::lab::sheet::{self, Sheet};
 use crate::lessons::chapters::Chapter;
 use crate::page::place::{Place, Screen};
@@ -59,7 +58,7 @@ impl State {
         let Table { asked, is_done, .. } = self.learn.table;
         let stands = |(number, lang)| lang == self.lang && (is_done || number == self.lab.number());
         if !asked.is_some_and(stands) {
-            self.tell(designs::command(chapter.id), Vec::new());
+            self.ask_for_designs(chapter.id);
             self.learn.table.asked = Some((self.lab.number(), self.lang));
             self.learn.table.is_done = false;
         }

@@ -8,17 +8,18 @@ mod tests;
 mod words;
 mod worst;
 
+use serde::{Deserialize, Serialize};
+
 use super::ask::Command;
 use super::footnotes::Footnotes;
 use super::runner::{Job, Working};
 use super::sheet::{Block, Item, Line, Place, Sheet, Tone};
+use crate::json;
 use crate::kernel::{Action, InFlight};
+use crate::message::Topic;
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
 use worst::{Cell, Harm};
-
-/// The beginning of a table's name among the experiments.
-const PREFIX: &str = "designs/";
 
 struct Table {
     /// The chapter's id.
@@ -72,9 +73,21 @@ impl Table {
     }
 }
 
-/// Returns the command that computes a chapter's table.
-pub fn command(chapter: &str) -> Command {
-    Command::Experiment([PREFIX, chapter].concat())
+/// A request for a chapter's table.
+#[derive(Serialize, Deserialize)]
+pub struct DesignsAsk {
+    topic: Topic,
+    pub(crate) number: u32,
+    pub(crate) lang: Lang,
+    /// The chapter's id.
+    pub(crate) chapter: String,
+}
+
+impl DesignsAsk {
+    /// Writes the request. Its reports carry `number`.
+    pub fn table(number: u32, lang: Lang, chapter: &str) -> String {
+        json::write(&DesignsAsk { topic: Topic::Designs, number, lang, chapter: chapter.into() })
+    }
 }
 
 /// The job that fills a table, one cell at a time.
@@ -85,9 +98,15 @@ pub(super) struct Designs {
 }
 
 impl Designs {
-    pub(super) fn asked_by(asked: &Command) -> Option<Designs> {
-        let table = tables::ALL.into_iter().find(|table| command(table.chapter) == *asked)?;
+    pub(super) fn of(chapter: &str) -> Option<Designs> {
+        let table = tables::ALL.into_iter().find(|table| table.chapter == chapter)?;
         Some(Designs { table, cells: Vec::new() })
+    }
+
+    /// Accepts the command of an older page, which asks for an experiment named `designs/CHAPTER`.
+    pub(super) fn from_experiment(command: &Command) -> Option<Designs> {
+        let Command::Experiment(name) = command else { return None };
+        Designs::of(name.strip_prefix("designs/")?)
     }
 }
 

@@ -8,7 +8,7 @@ use crate::runner::replay;
 
 static FILLED: LazyLock<[Designs; 7]> = LazyLock::new(|| {
     tables::ALL.map(|table| {
-        let mut job = Designs::asked_by(&command(table.chapter)).unwrap();
+        let mut job = Designs::of(table.chapter).unwrap();
         while !job.work() {}
         job
     })

@@ -12,7 +12,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::busy;
-use crate::lab::Ask;
+use crate::lab::mermaid::MermaidAsk;
 use crate::lessons::plan::Plan;
 use crate::page::run::Run;
 use crate::page::teach::view::deck::slides;
@@ -42,7 +42,7 @@ pub(crate) enum Export {
     Picture(Format, &'static str, Html),
     /// A run up to its current step, and its title.
     Film(Run, String),
-    Mermaid(Ask),
+    Mermaid(MermaidAsk),
     /// The code that embeds this link, with this query.
     Embed(String, String),
     Handout(Html),

@@ -5,7 +5,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{HtmlTextAreaElement, MessageEvent, Worker};
 use yew::prelude::*;
 
-use crate::lab::Ask;
+use crate::lab::mermaid::MermaidAsk;
 use crate::page::view::browser;
 use crate::page::view::worker::STARTER;
 use crate::words::{Lang, Text};
@@ -22,7 +22,7 @@ const COPIED: Text = Text::new("Copied. ", "已复制。");
 const COPY_IT: Text = Text::new("Copy this text. ", "请复制下面的文本。");
 
 /// Asks a new worker for the diagram, so that a search in the page's worker goes on.
-pub(super) async fn mermaid(ask: &Ask) -> Result<String, JsValue> {
+pub(super) async fn mermaid(ask: &MermaidAsk) -> Result<String, JsValue> {
     let worker = Worker::new(STARTER)?;
     worker.post_message(&ask.write().into())?;
     let answer = Promise::new(&mut |done, fail| {

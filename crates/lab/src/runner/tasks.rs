@@ -1,0 +1,201 @@
+//! The kinds of work that share the worker's time, and their priority.
+
+use super::{Job, Trouble, Working, job_for, or};
+use crate::ask::{Ask, Command, Report};
+use crate::designs::Designs;
+use crate::fix::Judge;
+use crate::message::ToWorker;
+use crate::rush::Crowd;
+use crate::weak_spots::SpotPainter;
+use crate::words::Lang;
+
+/// Milliseconds of work at a time: short enough to answer a pause at once.
+const SLICE_MS: f64 = 30.0;
+/// Milliseconds between two reports of progress.
+const REPORT_EVERY_MS: f64 = 200.0;
+
+/// One kind of work. It has at most one job at a time.
+pub(super) trait Task {
+    /// Handles a message for this task, and ignores any other. Returns an answer if there is one at once.
+    fn receive(&mut self, message: &ToWorker) -> Option<String>;
+
+    fn has_work(&self) -> bool;
+
+    /// Works for one slice. `clock` is in milliseconds. Returns a report if one is due.
+    fn run_slice(&mut self, clock: &dyn Fn() -> f64) -> Option<String>;
+}
+
+/// Creates all tasks, the most urgent first. The user watches the map fill, while a sheet's search may take minutes.
+pub(super) fn by_priority() -> Vec<Box<dyn Task>> {
+    vec![
+        Box::new(SpotsTask::default()),
+        Box::new(RushTask::default()),
+        Box::new(FixTask::default()),
+        Box::new(SheetTask::default()),
+    ]
+}
+
+/// The work on a map of weak spots.
+#[derive(Default)]
+struct SpotsTask {
+    painter: Option<SpotPainter>,
+}
+
+impl Task for SpotsTask {
+    fn receive(&mut self, message: &ToWorker) -> Option<String> {
+        let ToWorker::Spots(ask) = message else { return None };
+        self.painter = ask.painter();
+        self.painter.is_none().then(|| ask.refusal())
+    }
+
+    fn has_work(&self) -> bool {
+        self.painter.is_some()
+    }
+
+    fn run_slice(&mut self, clock: &dyn Fn() -> f64) -> Option<String> {
+        let begun = clock();
+        // The slice is longer, because the page draws the map again for each report.
+        let report = self.painter.as_mut()?.work(&|| clock() - begun < 3.0 * SLICE_MS);
+        self.painter.take_if(|painter| painter.is_done());
+        Some(report)
+    }
+}
+
+/// The work on the customers of a rush hour.
+#[derive(Default)]
+struct RushTask {
+    crowd: Crowd,
+}
+
+impl Task for RushTask {
+    fn receive(&mut self, message: &ToWorker) -> Option<String> {
+        if let ToWorker::Rush(ask) = message {
+            self.crowd = Crowd::of(ask);
+        }
+        None
+    }
+
+    fn has_work(&self) -> bool {
+        self.crowd.is_busy()
+    }
+
+    fn run_slice(&mut self, clock: &dyn Fn() -> f64) -> Option<String> {
+        let begun = clock();
+        Some(self.crowd.work(&|| clock() - begun < SLICE_MS))
+    }
+}
+
+/// The trial of a lesson's fix.
+#[derive(Default)]
+struct FixTask {
+    judge: Judge,
+    /// The clock at the last report.
+    reported_ms: f64,
+}
+
+impl Task for FixTask {
+    fn receive(&mut self, message: &ToWorker) -> Option<String> {
+        let ToWorker::Fix(ask) = message else { return None };
+        self.judge.ask(ask)
+    }
+
+    fn has_work(&self) -> bool {
+        self.judge.is_busy()
+    }
+
+    fn run_slice(&mut self, clock: &dyn Fn() -> f64) -> Option<String> {
+        let begun = clock();
+        let report = self.judge.work(&|| clock() - begun < SLICE_MS);
+        if self.judge.is_busy() && begun - self.reported_ms < REPORT_EVERY_MS {
+            return None;
+        }
+        self.reported_ms = begun;
+        report
+    }
+}
+
+/// The work on a sheet, which may be a chapter's table.
+#[derive(Default)]
+struct SheetTask {
+    job: Option<Box<dyn Job>>,
+    /// The number of the last ask.
+    number: u32,
+    lang: Lang,
+    state: Working,
+    /// `state.spent_ms` at the last report.
+    reported_ms: f64,
+}
+
+impl Task for SheetTask {
+    fn receive(&mut self, message: &ToWorker) -> Option<String> {
+        match message {
+            ToWorker::Sheet(ask) => self.ask(ask),
+            ToWorker::Designs(ask) => {
+                self.number = ask.number;
+                self.lang = ask.lang;
+                self.begin(or(Trouble::Unknown, Designs::of(&ask.chapter)));
+                self.report()
+            }
+            _ => None,
+        }
+    }
+
+    fn has_work(&self) -> bool {
+        self.job.is_some() && !self.state.done && !self.state.paused
+    }
+
+    fn run_slice(&mut self, clock: &dyn Fn() -> f64) -> Option<String> {
+        let job = self.job.as_mut()?;
+        let begun = clock();
+        while !self.state.done && clock() - begun < SLICE_MS {
+            self.state.done = job.work();
+        }
+        self.state.spent_ms += clock() - begun;
+        let due = self.state.done || self.state.spent_ms - self.reported_ms >= REPORT_EVERY_MS;
+        if due { self.report() } else { None }
+    }
+}
+
+impl SheetTask {
+    fn ask(&mut self, ask: &Ask) -> Option<String> {
+        self.number = ask.number;
+        self.lang = ask.lang;
+        self.state.filled.take(&ask.values);
+        match ask.command {
+            Command::Refresh => {
+                let again = self.job.as_mut().is_some_and(|job| job.fill(&self.state.filled));
+                self.state.done &= !again;
+            }
+            Command::Pause => self.state.paused = !self.state.paused,
+            Command::Stop => {
+                self.job.as_mut()?.stop();
+                self.state.done = true;
+            }
+            Command::Leave => self.job = None,
+            _ => self.begin(job_for(ask, &self.state.filled)),
+        }
+        self.report()
+    }
+
+    /// Replaces the job, and keeps the values of the fields.
+    fn begin(&mut self, job: Box<dyn Job>) {
+        let filled = std::mem::take(&mut self.state.filled);
+        self.job = Some(job);
+        self.state = Working { filled, ..Working::default() };
+        self.reported_ms = 0.0;
+    }
+
+    fn report(&mut self) -> Option<String> {
+        let job = self.job.as_ref()?;
+        self.reported_ms = self.state.spent_ms;
+        let is_done = self.state.done;
+        let report = Report {
+            number: self.number,
+            visit: if is_done { job.visit() } else { None },
+            par: if is_done { job.par() } else { None },
+            sheet: job.sheet(self.lang, &self.state),
+            is_done,
+        };
+        Some(report.write())
+    }
+}

@@ -1,0 +1,92 @@
+//! The runner answers each topic, and works in the order of priority.
+
+use std::cell::Cell;
+
+use super::*;
+use crate::designs::DesignsAsk;
+use crate::mermaid::MermaidAsk;
+use crate::sheet::Block;
+use crate::{Answer, Shown};
+
+fn ask(number: u32, lang: Lang, command: Command, script: &str) -> String {
+    let run = Shown { script: script.to_owned(), ..Shown::default() };
+    let runs = if !command.begins_job() { Vec::new() } else { vec![run] };
+    Ask { number, lang, command, values: Vec::new(), runs }.write()
+}
+
+fn settle(runner: &mut Runner) -> Answer {
+    let now = Cell::new(0.0);
+    let clock = || {
+        now.set(now.get() + 1.0);
+        now.get()
+    };
+    let mut last = None;
+    while runner.is_busy() {
+        last = runner.work(clock).or(last);
+    }
+    last.and_then(|text| Answer::read(&text)).unwrap()
+}
+
+#[test]
+fn a_sheet_is_said_again_in_another_language() {
+    let mut runner = Runner::default();
+    let script = crate::scripts::find("the-lock-that-expired").unwrap().text;
+    assert!(runner.ask(&ask(1, Lang::En, Command::History, script)).is_some());
+    let english = settle(&mut runner);
+    let again = runner.ask(&ask(2, Lang::Zh, Command::Refresh, "")).unwrap();
+    let chinese = Answer::read(&again).unwrap();
+    assert_eq!((english.number, chinese.number), (1, 2));
+    assert_ne!(english.sheet.title, chinese.sheet.title);
+    assert_eq!(english.sheet.blocks.len(), chinese.sheet.blocks.len());
+}
+
+#[test]
+fn what_cannot_be_played_or_is_not_known_is_said() {
+    let mut runner = Runner::default();
+    for (command, script) in [
+        (Command::History, "run lock/paper"),
+        (crate::json::read("\"Dance\"").unwrap(), "run lock/none\n"),
+    ] {
+        runner.ask(&ask(1, Lang::En, command, script)).unwrap();
+        assert_eq!(settle(&mut runner).sheet.title, "That did not work");
+    }
+    assert_eq!(runner.ask("nonsense"), None);
+    assert_eq!(runner.ask(&ask(3, Lang::En, Command::Leave, "")), None);
+    assert!(!runner.is_busy());
+}
+
+const ONE_ORDER: &str = "run lock/none\nat 0s submit order 42\nplay until quiet\n";
+
+fn mermaid_ask(script: &str) -> String {
+    MermaidAsk::new(Lang::Zh, Shown { script: script.into(), ..Shown::default() }).write()
+}
+
+#[test]
+fn mermaid_is_written_under_its_topic_or_its_old_name_and_the_job_goes_on() {
+    let mut runner = Runner::default();
+    runner.ask(&ask(1, Lang::En, Command::History, ONE_ORDER));
+    let diagram = runner.ask(&mermaid_ask(ONE_ORDER)).unwrap();
+    assert!(diagram.starts_with("sequenceDiagram"), "{diagram}");
+    let old = ask(2, Lang::Zh, Command::Experiment("mermaid".into()), ONE_ORDER);
+    assert_eq!(runner.ask(&old), Some(diagram));
+    assert_eq!(runner.ask(&mermaid_ask("run lock/paper")), Some(String::new()));
+    assert_eq!(settle(&mut runner).number, 1);
+}
+
+#[test]
+fn a_request_for_mermaid_says_whether_it_needs_python() {
+    for (script, needs_python) in [("run lock/python\n", true), (ONE_ORDER, false)] {
+        let sent: serde_json::Value = crate::json::read(&mermaid_ask(script)).unwrap();
+        assert_eq!(sent["topic"], "mermaid");
+        assert_eq!(sent["needs_python"], needs_python);
+    }
+}
+
+#[test]
+fn a_table_begins_under_its_topic_or_its_old_name() {
+    let answer = |text: String| Answer::read(&Runner::default().ask(&text).unwrap()).unwrap();
+    let table = answer(DesignsAsk::table(4, Lang::Zh, "locks"));
+    assert!(matches!(table.sheet.blocks[1], Block::Table(..)));
+    assert_eq!(table, answer(ask(4, Lang::Zh, Command::Experiment("designs/locks".into()), "")));
+    assert_eq!(answer(DesignsAsk::table(5, Lang::En, "paper")).sheet.title, "That did not work");
+}
