@@ -68,10 +68,6 @@ impl Route {
         self.at((y - self.start.1) / (self.end.1 - self.start.1)).0
     }
 
-    pub fn ending_at(self, end: Point) -> Route {
-        Route { end, ..self }
-    }
-
     /// Returns its top and bottom, as far as they lie between these heights.
     fn within(&self, (top, bottom): (f64, f64)) -> (f64, f64) {
         (self.start.1.min(self.end.1).max(top), self.start.1.max(self.end.1).min(bottom))

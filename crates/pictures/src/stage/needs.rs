@@ -190,13 +190,6 @@ impl StageNeeds {
         survey
     }
 
-    /// Makes room for what the same machines show in another run.
-    pub fn make_room_for(&mut self, run: &Timeline) {
-        let mut other = StageNeeds::blank(run, self.lang);
-        other.look_through(run);
-        self.cast.include(&other.cast);
-    }
-
     /// Looks through the run again if it has taken another course, and plays a copy of it on.
     pub fn follow(&mut self, run: &Timeline) {
         let first = run.branch().log().iter().take(MOST_STEPS);

@@ -276,7 +276,7 @@ fn no_text_in_a_lessons_memories_and_disks_is_cut() {
             // As on the page, the same machines have room for their cured run too.
             let cured = lesson.script.cured().map(|cured| cured.play().timeline);
             if let Some(cured) = cured.filter(|cured| cured.world().names() == show.survey.names) {
-                show.survey.make_room_for(&cured);
+                show.survey.cast.include(&StageNeeds::of(&cured, lang).cast);
                 show.layout = Layout::of(&show.survey.cast, room);
             }
             for card in show.moments().iter().flat_map(|it| show.cards(it)) {
