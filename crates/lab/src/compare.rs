@@ -250,7 +250,8 @@ impl Job for Compare {
         let chosen = self.rivals.iter().position(is_asked).unwrap_or(0);
         let changed = chosen != self.chosen;
         if changed {
-            (self.chosen, self.compared) = (chosen, None);
+            self.chosen = chosen;
+            self.compared = None;
         }
         changed
     }

@@ -95,8 +95,8 @@ impl History {
     /// What was asked, and what came of it.
     fn sentence(&self, lang: Lang, one: &Operation) -> String {
         let Operation { call, asked, answer, .. } = one;
-        let nth = answer.first().map_or(usize::MAX, |value| *value as usize);
-        let answers = call.answers.get(nth).or(call.answers.last().filter(|_| !answer.is_empty()));
+        let answers =
+            answer.first().and_then(|nth| call.answers.get(*nth as usize).or(call.answers.last()));
         let reply = match one.returned {
             None => Text::new("no reply", "没有收到响应"),
             Some(_) if one.refused => Text::new("refused", "被拒绝"),

@@ -41,9 +41,13 @@ pub fn operations(run: &Timeline) -> Vec<Operation> {
                     refused: false,
                 }),
                 (Some(open), What::Done(answer)) => {
-                    (open.returned, open.answer) = (Some(step), answer.clone());
+                    open.returned = Some(step);
+                    open.answer = answer.clone();
                 }
-                (Some(open), What::Refused) => (open.returned, open.refused) = (Some(step), true),
+                (Some(open), What::Refused) => {
+                    open.returned = Some(step);
+                    open.refused = true;
+                }
                 // A retry, or one more answer to the same call.
                 _ => {}
             }

@@ -44,6 +44,7 @@ pub fn everything() -> Sheet {
         .with(Block::Buttons(vec![button, Button::default()]))
         .with(Block::Figure("<svg></svg>".into()))
         .with(Block::Files(vec![File::default()]));
-    (sheet.wide, sheet.runs) = (true, vec!["run lock/none\n".into()]);
+    sheet.wide = true;
+    sheet.runs = vec!["run lock/none\n".into()];
     sheet
 }

@@ -115,7 +115,9 @@ impl Job for Table {
         let lines = self.fates(lang, &mut sheet.runs, &mut footnotes);
         let heads = trials.all.iter().map(|trial| trial.title.say(lang).to_owned());
         sheet = footnotes.add_to(sheet.with(Block::Table(heads.collect(), lines)), lang);
-        if let Some(costs) = trials.costs.as_ref().filter(|_| state.done) {
+        if state.done
+            && let Some(costs) = &trials.costs
+        {
             let heads = costs.columns.iter().map(|column| column.title.say(lang).to_owned());
             sheet = sheet.with(Block::Heading(costs.title.say(lang).to_owned()));
             sheet = sheet.saying(Tone::Quiet, costs.gloss.say(lang));

@@ -45,7 +45,9 @@ pub fn are_loaded() -> bool {
 impl BuiltIn {
     /// Returns the text, which is empty while it has not been loaded.
     pub(crate) fn source(&self) -> &'static str {
-        let loaded = LOADED.get().filter(|_| self.text.is_empty());
-        loaded.into_iter().flatten().find(|it| it.0 == self.id).map_or(self.text, |it| it.1)
+        if !self.text.is_empty() {
+            return self.text;
+        }
+        LOADED.get().into_iter().flatten().find(|it| it.0 == self.id).map_or(self.text, |it| it.1)
     }
 }

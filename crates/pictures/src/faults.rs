@@ -92,7 +92,8 @@ fn link_change(action: Action) -> Option<(Action, Cut)> {
         Action::Heal(from, to) => Some((Action::Heal(ANY, ANY), (from, to))),
         Action::Delay(mut at, by) if at.is_every() => {
             let link = (at.from, at.to);
-            (at.from, at.to) = (ANY, ANY);
+            at.from = ANY;
+            at.to = ANY;
             Some((Action::Delay(at, by), link))
         }
         _ => None,

@@ -95,8 +95,10 @@ impl Exercise {
 
     /// Lists the hints that students can ask for. Fix it has none.
     pub fn hints(self, lang: Lang) -> Vec<String> {
-        let task =
-            find(self.review).zip(self.fix_it()).filter(|_| self.kind == ExerciseKind::Break);
+        if self.kind != ExerciseKind::Break {
+            return Vec::new();
+        }
+        let task = find(self.review).zip(self.fix_it());
         task.map_or(Vec::new(), |(review, fix_it)| {
             BreakIt::new(&review.script.play().timeline, fix_it.goal.law).hints(lang)
         })

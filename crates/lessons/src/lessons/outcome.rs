@@ -104,7 +104,8 @@ impl LessonState {
             |run: &Timeline, step: usize| run.branch().world(step).books() == run.world().books();
         let told =
             self.pages.iter().rev().nth(1).filter(|page| page.run == last).map(|page| page.step);
-        for (run, step) in [(&mut before, self.cover.filter(|_| first == 0)), (&mut after, told)] {
+        let cover = if first == 0 { self.cover } else { None };
+        for (run, step) in [(&mut before, cover), (&mut after, told)] {
             run.seek(step.filter(|step| is_final(run, *step)).unwrap_or(run.len()));
         }
         [before, after]

@@ -60,9 +60,10 @@ impl LessonState {
     fn is_known(&mut self, page: usize) -> bool {
         let about = self.part(page).and_then(|part| part.question.as_ref()?.about);
         let here = &self.pages[page];
-        let Some(about) = about.filter(|_| here.judged_run == here.run) else {
+        let Some(about) = about else { return false };
+        if here.judged_run != here.run {
             return false;
-        };
+        }
         let now = Answer::of(about, &mut self.rehearsals[here.run], here.step);
         here.answer.as_ref().is_some_and(|then| then.choices[then.truth] == now.choices[now.truth])
     }

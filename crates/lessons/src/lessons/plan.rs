@@ -282,7 +282,10 @@ impl Plan {
 
     /// When each part begins, in minutes, what it is, and a lesson's place in the course. The last row is the end.
     pub fn schedule(&self, lang: Lang) -> Vec<(usize, String, Option<usize>)> {
-        let told = |row: Row| (row.begins, row.title, row.lesson.filter(|_| row.slide.is_none()));
+        let told = |row: Row| {
+            let lesson = if row.slide.is_none() { row.lesson } else { None };
+            (row.begins, row.title, lesson)
+        };
         self.timetable(lang).into_iter().map(told).collect()
     }
 

@@ -72,7 +72,7 @@ impl Answer {
             return;
         }
         // Three choices remain at least.
-        let added = self.choices[last - end].next_after(truth).filter(|_| last == 2);
+        let added = if last == 2 { self.choices[last - end].next_after(truth) } else { None };
         if last > 2 || added.is_some() {
             self.withheld = Some(self.choices.remove(end));
             self.truth -= usize::from(end == 0);

@@ -281,9 +281,11 @@ impl LessonState {
 
     /// How many steps lead here from the page before; at least one.
     pub fn steps(&self) -> usize {
+        if self.prologue || self.shown_tryout().is_some() {
+            return self.target().max(1);
+        }
         let before = self.at.checked_sub(usize::from(!self.is_holding)).map(|at| &self.pages[at]);
-        let before = before.filter(|page| page.run == self.shown_run() && !self.prologue);
-        let before = before.filter(|_| self.shown_tryout().is_none());
+        let before = before.filter(|page| page.run == self.shown_run());
         self.target().saturating_sub(before.map_or(0, |page| page.step)).max(1)
     }
 
@@ -326,7 +328,9 @@ impl LessonState {
         if there_is {
             self.close_interlude();
             self.is_holding = false;
-            (self.prologue, self.is_at_question, self.is_at_fix) = (number == 0, false, false);
+            self.prologue = number == 0;
+            self.is_at_question = false;
+            self.is_at_fix = false;
             self.at = number.checked_sub(1).unwrap_or_else(|| self.climax());
         }
         if had_task != self.review_task().is_some() {

@@ -37,8 +37,9 @@ impl LessonState {
 
     #[doc(hidden)]
     pub fn restore_responses(&mut self, responses: &Responses) {
-        for (page, response) in self.pages.iter_mut().zip(&responses.0) {
-            (page.predicted, page.votes) = response.clone();
+        for (page, (predicted, votes)) in self.pages.iter_mut().zip(&responses.0) {
+            page.predicted = *predicted;
+            page.votes.clone_from(votes);
         }
     }
 
@@ -121,7 +122,10 @@ impl LessonState {
 
     /// The same, even if nobody predicted anything. A poll has an answer only if a class gave it.
     pub fn answer(&self, lang: Lang) -> Option<Revealed> {
-        let asked_at = self.at.checked_sub(1).filter(|_| !self.prologue && !self.is_at_fix())?;
+        if self.prologue || self.is_at_fix() {
+            return None;
+        }
+        let asked_at = self.at.checked_sub(1)?;
         let page = &self.pages[asked_at];
         let truths = self.truths(asked_at);
         let asked = self.asked(asked_at, lang)?;
@@ -129,7 +133,7 @@ impl LessonState {
         if truths.is_empty() && votes.iter().all(|count| *count == 0) {
             return None;
         }
-        let predicted = page.predicted.filter(|_| !truths.is_empty());
+        let predicted = if truths.is_empty() { None } else { page.predicted };
         let predicted =
             predicted.and_then(|at| Some((asked.choices.get(at)?.clone(), truths.contains(&at))));
         let counted = asked.choices.iter().enumerate().map(|(at, choice)| Votes {
@@ -164,7 +168,10 @@ impl LessonState {
     pub fn score(&self) -> (usize, usize) {
         let judged = (0..self.at).filter_map(|page| {
             let truths = self.truths(page);
-            let predicted = self.pages[page].predicted.filter(|_| !truths.is_empty())?;
+            if truths.is_empty() {
+                return None;
+            }
+            let predicted = self.pages[page].predicted?;
             Some(truths.contains(&predicted))
         });
         judged.fold((0, 0), |(right, all), one| (right + usize::from(one), all + 1))

@@ -133,8 +133,10 @@ impl Listings {
         let mut listings = parse::listings(files, setup.entry.id, setup, &world.names())?;
         listings.assumptions = setup.assumptions();
         for (node, member) in (0..).map(NodeId).zip(&world.world().protocol().members) {
-            let source = member.actor.source(node).filter(|_| listings.role_of(node).is_none());
-            let Some(source) = source else { continue };
+            if listings.role_of(node).is_some() {
+                continue;
+            }
+            let Some(source) = member.actor.source(node) else { continue };
             let line = |(number, code)| Line { code, number: Some(number), ..Line::default() };
             let lines: Vec<Line> = source.lines.into_iter().map(line).collect();
             match listings.roles.iter_mut().find(|role| role.lines == lines) {

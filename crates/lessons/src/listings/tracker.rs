@@ -235,7 +235,8 @@ impl Reading {
         if truth.is_none() || is_own && truth != self.truth {
             self.lookup = None;
         } else {
-            (self.is_stale, self.truth) = (truth.as_ref() != Some(&self.value), truth);
+            self.is_stale = truth.as_ref() != Some(&self.value);
+            self.truth = truth;
         }
     }
 }
@@ -245,7 +246,8 @@ impl Position {
     fn follow_cues(&mut self, listing: &Listing, facts: &[String], me: &str) -> Vec<usize> {
         if listing.unlisted.iter().any(|(mark, cue)| *mark == Mark::Ends && cue.fits(facts)) {
             self.readings.retain(|reading| reading.is_stale);
-            (self.line, self.has_ended) = (None, !self.readings.is_empty());
+            self.line = None;
+            self.has_ended = !self.readings.is_empty();
         }
         let mut marks = Vec::new();
         for (index, line) in listing.lines.iter().enumerate() {
@@ -258,7 +260,8 @@ impl Position {
             if self.has_ended || starts_over {
                 self.readings.clear();
             }
-            (self.line, self.has_ended) = (Some(line), mark == Mark::Ends);
+            self.line = Some(line);
+            self.has_ended = mark == Mark::Ends;
         }
         let ran: Vec<usize> = marks.into_iter().map(|(_, line)| line).collect();
         self.readings.retain(|reading| !ran.contains(&reading.line));
@@ -292,7 +295,8 @@ impl Position {
         };
         let sending =
             listing.lines.iter().enumerate().filter_map(misses).min().map(|(_, line)| line);
-        (self.line, self.has_ended) = (sending.or(self.line), false);
+        self.line = sending.or(self.line);
+        self.has_ended = false;
         ran
     }
 
@@ -346,7 +350,7 @@ impl Position {
                 self.read(line, variable.0, variable.1);
             }
         }
-        self.line.filter(|_| has_sent || before != self.line).into_iter().collect()
+        if has_sent || before != self.line { Vec::from_iter(self.line) } else { Vec::new() }
     }
 
     fn read(&mut self, line: usize, name: String, value: String) -> &mut Reading {

@@ -144,8 +144,8 @@ fn running(plan: &Plan<'_>) -> impl Iterator<Item = TimerTick> {
 /// Before the first step, there is nothing to see but what the run begins with: what customers will ask for.
 fn begins(plan: &Plan<'_>) -> impl Iterator<Item = TimerTick> {
     let commands = plan.timeline.world().commands();
-    let rules = plan.timeline.rules().iter().filter(|_| plan.position == 0);
-    rules.filter_map(move |rule| {
+    let rules = if plan.position == 0 { plan.timeline.rules() } else { &[] };
+    rules.iter().filter_map(move |rule| {
         let (Trigger::At(remaining), Instruction::Do(Action::Command(nth))) =
             (&rule.trigger, &rule.instruction)
         else {

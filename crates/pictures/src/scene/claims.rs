@@ -80,8 +80,10 @@ fn leads(claims: &[Claim], claim: &Claim, term: u32) -> Says {
         Claimed::Leads(later) => later > term || later == term && other.whose != claim.whose,
         _ => false,
     };
-    let other = claims.iter().find(replaces).filter(|_| claim.lane == claim.whose);
-    other.map_or(Says::Leads(term), |other| Says::Replaced(term, other.whose))
+    match claims.iter().find(replaces) {
+        Some(other) if claim.lane == claim.whose => Says::Replaced(term, other.whose),
+        _ => Says::Leads(term),
+    }
 }
 
 fn shows(claims: &[Claim], claim: &Claim, balance: Cents) -> Says {

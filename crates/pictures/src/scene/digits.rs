@@ -13,7 +13,8 @@ pub fn decimal(value: i64, places: u32) -> String {
         if digit > 0 || place >= places || !text.is_empty() {
             text.push(b'0' + digit);
         }
-        (rest, place) = (rest / 10, place + 1);
+        rest /= 10;
+        place += 1;
     }
     if value < 0 {
         text.push(b'-');

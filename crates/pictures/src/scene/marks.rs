@@ -156,13 +156,17 @@ fn mark(plan: &Plan<'_>, step: usize, is_telling: bool, messages: Messages<'_>) 
     };
     let is_customer = node.is_ok_and(|it| plan.timeline.world().role(it) == Some(Role::Gateway));
     let is_durable = record.forced && !is_customer && !record.events.is_empty();
-    let on_disk = said.as_ref().filter(|_| is_durable).map(|it| fill(plan.words.on_disk, &[it]));
+    let on_disk = match &said {
+        Some(said) if is_durable => Some(fill(plan.words.on_disk, &[said])),
+        _ => None,
+    };
     // A coordinator's write is the decision itself.
     let decides = node.is_ok_and(|it| plan.machines.get(it.index()) == Some(&Machine::Coordinator));
     let last = record.events.iter().skip(1).last().map(|it| it.label().say(plan.words.lang));
     let named = message
         .and_then(|number| Some(format!("“{}” {}", plan.short(number as usize)?, said.as_ref()?)));
-    let texts = [named, on_disk.clone().filter(|_| decides), said.clone(), last.map(str::to_owned)];
+    let decision = if decides { on_disk.clone() } else { None };
+    let texts = [named, decision, said.clone(), last.map(str::to_owned)];
     let (texts, said) = (texts.into_iter().flatten().collect(), on_disk.or(said));
     let time = super::clock(plan.words.lang, plan.index.time(step));
     let mut name = fill(plan.words.step, &[&step.to_string(), &time]);

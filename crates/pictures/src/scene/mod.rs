@@ -328,7 +328,8 @@ fn items(plan: &mut Plan<'_>) -> Items {
     for (step, texts) in states.money {
         if let Some(mark) = marks.iter_mut().find(|mark| mark.step == step && !mark.kind.is_fault())
         {
-            (mark.texts, mark.is_money) = (texts, true);
+            mark.texts = texts;
+            mark.is_money = true;
         }
     }
     for arrow in &mut arrows {

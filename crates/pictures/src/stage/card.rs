@@ -153,7 +153,8 @@ impl Painter<'_> {
         let [role, status] = [role, status].map(|it| it.as_ref().map(|it| phrase(self.lang, it)));
         // A fault's tag takes the role's place.
         let has_tag = *health != Health::Up || clock.set_ms != 0 || clock.rate != Rate::TRUE;
-        match role.filter(|_| *health != Health::Down) {
+        match role {
+            Some(_) if *health == Health::Down => {}
             Some(role) if has_tag => self.pen.say(&role),
             Some(role) => {
                 let font = if crown.is_some() { bold(14.0) } else { plain(14.0) };

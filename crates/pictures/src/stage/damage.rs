@@ -30,7 +30,8 @@ pub(super) fn marks(run: &Timeline) -> Vec<Mark> {
         // A law stays broken when its facts have passed, as when one of two holders has released the lock.
         marks = damage::marks(&run.branch().world(step as usize), law, false, &[]);
         for mark in &mut marks {
-            (mark.text, mark.subject) = (words::EARLIER.with([mark.text.clone()]), Subject::Node);
+            mark.text = words::EARLIER.with([mark.text.clone()]);
+            mark.subject = Subject::Node;
         }
         if marks.is_empty() {
             let actor = (1..=step as usize).rev().find_map(|step| run.index().node(step));

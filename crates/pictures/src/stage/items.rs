@@ -265,8 +265,8 @@ impl<'a> Column<'a> {
         let (font, edge) = if self.w < 170.0 { (bold(14.0), 6.0) } else { (bold(15.0), 8.0) };
         let (middle, wide) = (self.x + self.w / 2.0, font.width(&text));
         let mut h = edge;
-        h += match icon.filter(|_| wide + 32.0 <= self.w) {
-            Some(icon) => {
+        h += match icon {
+            Some(icon) if wide + 32.0 <= self.w => {
                 self.pen.icon("s-own", icon, (middle - wide / 2.0 - 1.0, self.y + h + 6.5), 17.0);
                 self.pen.text(
                     "s-own",
@@ -277,7 +277,7 @@ impl<'a> Column<'a> {
                 );
                 NEXT_LINE
             }
-            None => self.centred("s-own", font, h, &text),
+            _ => self.centred("s-own", font, h, &text),
         };
         match remark.map(|it| self.said(it)) {
             Some(remark) if self.w < 75.0 => self.pen.say(&remark),
@@ -373,7 +373,8 @@ impl<'a> Column<'a> {
         let (mut x, mut y) = (plain(13.5).width(label) + 5.0, 0.0);
         let place = |w: &f64| {
             if x + w > self.w {
-                (x, y) = (0.0, y + LINE + 3.0);
+                x = 0.0;
+                y = y + LINE + 3.0;
             }
             let rect = Rect { x: self.x + x, y: self.y + y, w: w.min(self.w), h: LINE };
             x += w + 3.0;

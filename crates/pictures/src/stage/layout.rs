@@ -317,7 +317,11 @@ impl Layout {
         for (nth, tiers) in cast.tierings().iter().enumerate() {
             let first = all.len();
             all.extend(Arrangement::all(cast, tiers, room));
-            all[first..].iter_mut().filter(|_| nth > 0).for_each(|it| it.merit *= 0.88);
+            if nth > 0 {
+                for arrangement in &mut all[first..] {
+                    arrangement.merit *= 0.88;
+                }
+            }
         }
         Layout::best(cast, &all, room)
     }

@@ -28,7 +28,8 @@ impl Column<'_> {
             for (node, place) in lock.waiting.iter().zip(places) {
                 self.initial(*node, (place.x + 8.0, place.y + LINE / 2.0), false);
             }
-            (self.y, h) = (top, h + more);
+            self.y = top;
+            h += more;
         }
         h
     }

@@ -108,9 +108,9 @@ pub(super) fn envelopes(run: &Timeline, survey: &StageNeeds) -> Vec<Envelope> {
         // Nodes that send while they first start do so before any step.
         let number = numbers.number(at).unwrap_or(u32::MAX - all.len() as u32);
         let stacks = at.nth >= if is_crowded || post == Post::Blocked { 1 } else { MOST_APART };
-        match all.last_mut().filter(|_| stacks) {
-            Some(stack) => stack.count += 1,
-            None => all.push(Envelope {
+        match all.last_mut() {
+            Some(stack) if stacks => stack.count += 1,
+            _ => all.push(Envelope {
                 remaining,
                 fifo,
                 ..envelope(number, at, post, &flight.short, flight.text)

@@ -108,7 +108,8 @@ impl MajorityDrawing {
         for (nth, Majority { members, label, colour }) in all.iter().enumerate().rev() {
             let places: Vec<_> = members.iter().filter_map(|node| layout.place(*node)).collect();
             let by = 5.0 + 5.0 * nth as f64;
-            (outlines.colour, labels.colour) = (colour, colour);
+            outlines.colour = colour;
+            labels.colour = colour;
             // The second pass covers the edges between neighbours.
             for (paint, by) in [("s-own", by + 1.5), ("s-soft", by)] {
                 places.iter().for_each(|place| {

@@ -154,11 +154,13 @@ impl Moment {
             let is_server = matches!(survey.cast.kind(node), Machine::Server | Machine::Cache);
             let has_lease = content::locks(&card).any(|lock| lock.left.is_some());
             let timer = world.timers(node).into_iter().min_by_key(|it| it.remaining);
-            let timer =
-                timer.filter(|_| health == Health::Up && !has_lease && !is_server).map(|timer| {
+            let timer = match timer {
+                Some(timer) if health == Health::Up && !has_lease && !is_server => {
                     let whole = survey.whole(node, &timer.name, timer.remaining);
-                    (timer, whole)
-                });
+                    Some((timer, whole))
+                }
+                _ => None,
+            };
             let mut own = claims.iter().filter(|(of, whose, _)| *of == node && *whose == node);
             let crown = own.find_map(|(.., says)| match says {
                 Says::Leads(_) => Some(false),

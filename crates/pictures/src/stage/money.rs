@@ -35,7 +35,10 @@ impl Column<'_> {
         let coins = |amount: Cents| (amount.0 / self.survey.coin.0).clamp(0, MOST_COINS);
         let places = coins(self.fullest(label, amount));
         let apart = ((room - 14.0) / (places - 1).max(1) as f64).min(13.0);
-        for nth in (0..places).rev().filter(|_| apart >= 3.0) {
+        if apart < 3.0 {
+            return LINE;
+        }
+        for nth in (0..places).rev() {
             let paint = if nth < coins(amount) { "s-coin" } else { "s-spent" };
             self.pen.disc(paint, (self.x + named + 7.0 + apart * nth as f64, y), 6.5);
         }

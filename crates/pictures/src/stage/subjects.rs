@@ -114,11 +114,13 @@ impl Column<'_> {
         self.pen.disc("s-vacant", centre, radius);
         let (mut arcs, mut place) = (SHARDS.map(|_| String::new()), 0u32);
         // A card that is only measured needs no arcs.
-        for part in ring.parts.chunk_by(|one, next| one.1 == next.1).filter(|_| self.floor > 0.0) {
-            let end = part.iter().fold(place, |end, (length, _)| end.saturating_add(*length));
-            arcs[usize::from(part[0].1) % SHARDS.len()] +=
-                &format!("M{}", coordinates(&[at(place, 0.0), at(end, 0.0)]));
-            place = end;
+        if self.floor > 0.0 {
+            for part in ring.parts.chunk_by(|one, next| one.1 == next.1) {
+                let end = part.iter().fold(place, |end, (length, _)| end.saturating_add(*length));
+                arcs[usize::from(part[0].1) % SHARDS.len()] +=
+                    &format!("M{}", coordinates(&[at(place, 0.0), at(end, 0.0)]));
+                place = end;
+            }
         }
         for (colour, arcs) in SHARDS.into_iter().zip(arcs).filter(|(_, arcs)| !arcs.is_empty()) {
             self.pen.colour = colour;

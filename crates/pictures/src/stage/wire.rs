@@ -62,7 +62,8 @@ impl Wire {
         let bowed = |by: f64| {
             let mut wire = self.clone();
             for (x, y) in &mut wire.curve[1..3] {
-                (*x, *y) = (*x + (to.1 - from.1) * by, *y - (to.0 - from.0) * by);
+                *x += (to.1 - from.1) * by;
+                *y -= (to.0 - from.0) * by;
             }
             wire
         };

@@ -213,7 +213,8 @@ fn links(run: &Timeline, account: &Account) -> Vec<Stop> {
             Some(Stop { step: before, what: What::Links { last, .. }, .. })
                 if *before + 1 == step && time(*before) == time(step) =>
             {
-                (*before, *last) = (step, at);
+                *before = step;
+                *last = at;
             }
             _ => {
                 let what = What::Links { first: at, last: at };

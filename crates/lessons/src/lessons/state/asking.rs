@@ -22,10 +22,10 @@ impl LessonState {
     /// Tells whether this page's question gets a screen of its own, after the text.
     #[doc(hidden)]
     pub fn asks_apart(&self) -> bool {
-        let Some(part) = self.part(self.at).filter(|_| !self.prologue && self.interlude.is_none())
-        else {
+        if self.prologue || self.interlude.is_some() {
             return false;
-        };
+        }
+        let Some(part) = self.part(self.at) else { return false };
         let before = self.at.checked_sub(1).and_then(|before| self.part(before));
         let answers = before.is_some_and(|it| it.question.is_some()) && !part.text.is_empty();
         let is_busy = answers || !part.exercise.is_empty() || self.asks_about_cure();
@@ -61,8 +61,10 @@ impl LessonState {
 
     /// Returns this page's question, which the next page answers.
     pub fn question(&self, lang: Lang) -> Option<Asked> {
+        if self.prologue || self.is_at_fix || self.interlude.is_some() {
+            return None;
+        }
         self.asked(self.at, lang)
-            .filter(|_| !self.prologue && !self.is_at_fix && self.interlude.is_none())
     }
 
     #[doc(hidden)]
@@ -118,7 +120,9 @@ impl LessonState {
     /// Every question that the mistake's run answers, and the step after which it is asked.
     pub fn answers(&self, lang: Lang) -> Vec<(usize, String, String)> {
         let told = self.pages.iter().enumerate().filter_map(|(at, page)| {
-            page.answer.as_ref().filter(|_| page.judged_run == 0)?;
+            if page.answer.is_none() || page.judged_run != 0 {
+                return None;
+            }
             let Asked { text, mut choices, .. } = self.asked(at, lang)?;
             Some((page.step, text, choices.swap_remove(*self.truths(at).first()?)))
         });

@@ -163,7 +163,7 @@ impl LessonState {
         if let Some(open) = &mut self.interlude
             && let Some(goal) = &open.goal
         {
-            open.maps = Vec::from_iter(goal.hint.clone().filter(|_| is_shown));
+            open.maps = if is_shown { Vec::from_iter(goal.hint.clone()) } else { Vec::new() };
         }
     }
 

@@ -128,7 +128,10 @@ impl LessonState {
     /// Opens the interlude that an address such as `votes/goal` names, if the page has it.
     #[doc(hidden)]
     pub fn open_named_screen(&mut self, address: &str) {
-        let Some((_, name)) = address.split_once('/').filter(|_| !self.prologue) else { return };
+        if self.prologue {
+            return;
+        }
+        let Some((_, name)) = address.split_once('/') else { return };
         self.open_screen(
             self.screens(self.at).into_iter().flatten().find(|screen| screen.name() == name),
         );
@@ -144,7 +147,7 @@ impl LessonState {
             screen.map(|kind| OpenInterlude { kind, tryout: None, goal: None, maps: Vec::new() });
         let Some(kind) = screen else { return self.come_back() };
         let lines = self.lines_of(self.at, kind);
-        let goal = lines.filter(|_| kind == Interlude::Goal).and_then(Goal::of);
+        let goal = if kind == Interlude::Goal { lines.and_then(Goal::of) } else { None };
         let run = match kind {
             Interlude::Case(_) | Interlude::Solution => lines.map(Variation::play_to_its_point),
             Interlude::Goal => goal.as_ref().map(Goal::opening),
@@ -210,6 +213,9 @@ impl LessonState {
     /// Returns the maps that are in the picture's place.
     #[doc(hidden)]
     pub fn maps(&self) -> &[SpotPlan] {
-        self.interlude.as_ref().filter(|_| self.own_try.is_none()).map_or(&[], |open| &open.maps)
+        match &self.interlude {
+            Some(open) if self.own_try.is_none() => &open.maps,
+            _ => &[],
+        }
     }
 }

@@ -233,10 +233,11 @@ impl LessonState {
     /// Tells what has come of the learner's try, once the stage shows it.
     #[doc(hidden)]
     pub fn try_report(&self, lang: Lang) -> Option<TryReport> {
-        let own = self
-            .own_try
-            .as_ref()
-            .filter(|_| self.arrived() || self.goal().is_some() && self.is_on_its_way())?;
+        let own = self.own_try.as_ref()?;
+        let is_shown = self.arrived() || self.goal().is_some() && self.is_on_its_way();
+        if !is_shown {
+            return None;
+        }
         Some(TryReport {
             counts: [COUNTS, FOUND, HOLDS, WON].contains(&own.verdict?),
             verdict: own.verdict?.say(lang),

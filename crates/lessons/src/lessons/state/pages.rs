@@ -90,7 +90,8 @@ pub(super) fn pages(
             answer
         };
         pages[at].judged_run = run;
-        (pages[at].judged, pages[at].answer) = (judged, question.about.map(answer));
+        pages[at].judged = judged;
+        pages[at].answer = question.about.map(answer);
     }
     Ok(pages)
 }

@@ -55,8 +55,9 @@ impl LessonState {
         if let Some(screen) = self.interlude() {
             return self.sentence_of(self.at, screen, lang);
         }
-        let part = self.part(self.at).filter(|_| !self.prologue);
-        let premise = part.and_then(|it| Some(&it.question.as_ref()?.premise)).filter(|_| asks);
+        let part = if self.prologue { None } else { self.part(self.at) };
+        let question = if asks { part.and_then(|part| part.question.as_ref()) } else { None };
+        let premise = question.map(|question| &question.premise);
         let chosen = premise.into_iter().chain(part.map(|it| &it.slide)).find(|it| !it.is_empty());
         match (chosen, &self.text(lang)[..]) {
             (Some(chosen), _) => chosen.say(lang),
@@ -92,7 +93,10 @@ impl LessonState {
         if self.goal().is_some() {
             return Vec::from_iter(self.goal_premise_and_reason(lang).map(|[_, reason]| reason));
         }
-        let part = self.part(self.at).filter(|_| !self.prologue && self.interlude.is_none());
+        if self.prologue || self.interlude.is_some() {
+            return Vec::new();
+        }
+        let part = self.part(self.at);
         part.map_or_else(Vec::new, |part| part.notes.iter().map(|it| it.say(lang)).collect())
     }
 

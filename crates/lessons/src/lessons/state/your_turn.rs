@@ -26,11 +26,10 @@ impl LessonState {
 
     #[doc(hidden)]
     pub fn try_kind(&self) -> TryKind {
-        self.try_kinds
-            .get(self.at)
-            .copied()
-            .filter(|_| self.interlude.is_none())
-            .unwrap_or_default()
+        match self.try_kinds.get(self.at) {
+            Some(kind) if self.interlude.is_none() => *kind,
+            _ => TryKind::default(),
+        }
     }
 
     /// Tells whether the task is to choose who runs each statement, up to the last one.
@@ -106,7 +105,7 @@ impl LessonState {
     /// Returns that action while the run waits for it.
     #[doc(hidden)]
     pub fn solution(&self) -> Option<Action> {
-        self.wanted_action().filter(|_| self.arrived() && self.awaits_gesture())
+        if self.arrived() && self.awaits_gesture() { self.wanted_action() } else { None }
     }
 
     /// Returns the machine that takes the step which the task asks for.
