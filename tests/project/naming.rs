@@ -74,7 +74,7 @@ fn no_view_knows_a_protocol_an_arena_or_a_verb_by_its_name() {
     }
     sources.retain(|path| {
         let path = path.strip_prefix(root()).expect("a path in the project");
-        let is_test = path.to_string_lossy().contains("tests") || path.ends_with("truths.rs");
+        let is_test = path.to_string_lossy().contains("tests");
         !is_test && !MAY_NAME_PROTOCOLS.iter().any(|file| path.ends_with(file))
     });
     let mut names = vec!["verb.name == \"".to_owned(), "catalog::find(\"".to_owned()];

@@ -21,15 +21,46 @@ impl Viewport {
     /// So text grows with the room.
     #[doc(hidden)]
     pub fn enlarged((width, height): (f64, f64), lang: Lang) -> (Viewport, f64) {
-        // Labels have 13 pixels in a height of 220, and 16 from 430 on.
-        let grown = (0.88 + height / 1_050.0).max((0.55 + height / 540.0).min(1.35));
-        let by_height = if height > 0.0 { grown } else { 1.2 };
-        let factor = (0.7 + width / 1_650.0).min(by_height).clamp(1.0, 2.0);
-        let factor = if (1.0..1.1 * Frame::STRIP).contains(&height) { 1.0 } else { factor };
+        let by_height = if height > 0.0 {
+            let in_low_place = BY_LOW_HEIGHT.factor(height).min(MAX_FACTOR_BY_LOW_HEIGHT);
+            BY_HEIGHT.factor(height).max(in_low_place)
+        } else {
+            FACTOR_AT_NATURAL_HEIGHT
+        };
+        let factor = if (1.0..MIN_ENLARGED_HEIGHT).contains(&height) {
+            1.0
+        } else {
+            BY_WIDTH.factor(width).min(by_height).clamp(1.0, MAX_FACTOR)
+        };
         let [width, height] = [width, height].map(|length| (length / factor).floor());
         (Viewport { width, height, lang, fit: true }, factor)
     }
 }
+
+/// A factor of enlargement that grows linearly with a length.
+struct Growth {
+    /// The factor at a length of 0.
+    base: f64,
+    /// The length that adds 1 to the factor.
+    pixels_per_unit: f64,
+}
+
+impl Growth {
+    fn factor(&self, pixels: f64) -> f64 {
+        self.base + pixels / self.pixels_per_unit
+    }
+}
+
+const BY_WIDTH: Growth = Growth { base: 0.7, pixels_per_unit: 1_650.0 };
+/// The growth that gives labels 13 pixels at a height of 220.
+const BY_HEIGHT: Growth = Growth { base: 0.88, pixels_per_unit: 1_050.0 };
+/// A steeper growth, so that labels reach 16 pixels at a height of 430.
+const BY_LOW_HEIGHT: Growth = Growth { base: 0.55, pixels_per_unit: 540.0 };
+const MAX_FACTOR_BY_LOW_HEIGHT: f64 = 1.35;
+const FACTOR_AT_NATURAL_HEIGHT: f64 = 1.2;
+const MAX_FACTOR: f64 = 2.0;
+/// The least height that is enlarged. Below it, enlarging could leave room only for a strip.
+const MIN_ENLARGED_HEIGHT: f64 = 1.1 * Frame::STRIP;
 
 /// The room for what is under way after the last step.
 pub(super) const RESERVE: f64 = 64.0;

@@ -32,15 +32,7 @@ mod strip;
 mod track;
 
 #[cfg(test)]
-mod figure_tests;
-#[cfg(test)]
-mod legibility;
-#[cfg(test)]
 mod tests;
-#[cfg(test)]
-mod truths;
-#[cfg(test)]
-mod wording_tests;
 
 use std::rc::Rc;
 

@@ -4,13 +4,13 @@ use std::sync::Arc;
 
 use faultline_tiers::sweep;
 
-use super::labels::{Face, Label, Rect, TEXT, width};
-use super::*;
 use crate::engine::Script;
 use crate::faults::RunFault;
 use crate::kernel::Span;
 use crate::key_moments::KeyKind;
 use crate::lessons::{self, LessonState};
+use crate::scene::labels::{Face, Label, Rect, TEXT, width};
+use crate::scene::*;
 use crate::words::Lang;
 use crate::words::diagram::diagram;
 

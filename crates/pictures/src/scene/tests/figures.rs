@@ -1,8 +1,9 @@
 //! The classic failures, as a reader of their figures meets them.
 
-use super::*;
+use super::legibility;
 use crate::engine::Script;
 use crate::key_moments::{KeyMoment, first_difference};
+use crate::scene::*;
 use crate::words::Lang;
 
 const EXPIRY: &str = "run lock/redis\nset fencing off\nat 0s submit order 42\nwhen worker-a acquires pause worker-a 40s";

@@ -2,13 +2,14 @@
 
 use faultline_tiers::sweep;
 
-use super::labels::Rect;
-use super::*;
+use super::legibility;
 use crate::catalog::{self, Setup};
 use crate::engine::{Instruction, Script, Until};
 use crate::kernel::{Action, Fate, InFlight, Rate, Span};
 use crate::ledger::Law;
 use crate::protocols::simulation::Health;
+use crate::scene::labels::Rect;
+use crate::scene::*;
 use crate::scripts;
 use crate::words::Lang;
 

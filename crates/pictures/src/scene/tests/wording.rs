@@ -1,7 +1,7 @@
 //! A run is told in words that are true of its protocol.
 
-use super::{Scene, Viewport};
 use crate::engine::Script;
+use crate::scene::{Scene, Viewport};
 use crate::words::Lang;
 use crate::words::narrate::{caption, news};
 

@@ -4,12 +4,12 @@
 
 use faultline_tiers::sweep;
 
-use super::labels::Placer;
-use super::*;
 use crate::catalog::{self, Setup};
 use crate::engine::why::why;
 use crate::engine::{Script, Until};
 use crate::kernel::Action;
+use crate::scene::labels::Placer;
+use crate::scene::*;
 use crate::scripts::BUILT_IN;
 use crate::words::Lang;
 

@@ -1,0 +1,7 @@
+//! Tests of the timeline's layout.
+
+mod accuracy;
+mod figures;
+mod layout;
+mod legibility;
+mod wording;
