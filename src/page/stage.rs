@@ -25,7 +25,9 @@ use super::state::Act;
 use super::view::context::use_send;
 use super::view::focus;
 use crate::scene::digits::{decimal, tenths};
-use crate::stage::{CardDrawing, Envelope, GridDrawing, Post, StageNeeds, Wire, deadlock, turns};
+use crate::stage::{
+    CardDrawing, Delivery, Envelope, GridDrawing, StageNeeds, Wire, deadlock, turns,
+};
 use crate::words::text::{fill, labelled};
 use crate::words::{Lang, narrate, stage as words};
 pub(crate) use motion::END as MOVE_END;
@@ -181,7 +183,7 @@ fn wire(nth: usize, wire: &Wire, survey: &StageNeeds, frame: &Frame, next: Optio
             .iter()
             .filter(|it| !it.is_dot)
             .map(|it| &it.envelope)
-            .filter(|it| it.post == Post::Travelling);
+            .filter(|it| it.delivery == Delivery::Travelling);
         if frame.picture.moment.cuts.contains(&direction) {
             label += &fill(words::IS_CUT.say(survey.lang), &names(direction));
             class += " s-cut";
@@ -249,7 +251,7 @@ fn envelope(moving: &Moving, touch: &Touch, motion: &Motion, next: Option<Target
     );
     let mut drawn =
         layer("", if *is_dot { envelope.dot() } else { envelope.shapes(remark.as_deref()) });
-    let is_read = envelope.post == Post::Read;
+    let is_read = envelope.delivery == Delivery::Read;
     let can_be_touched = envelope.is_under_way() || is_read;
     if can_be_touched {
         let remark = remark.or(is_read.then(|| words::ARRIVED.say(survey.lang).to_owned()));

@@ -214,16 +214,16 @@ impl Compare {
         let same =
             Text::new("{} earlier steps are the same in both.", "前面的 {} 步在两次运行中相同。");
         let more = Text::new("{} more steps are not shown.", "还有 {} 步没有显示。");
-        let told = |sheet: Sheet, text: Text, count: usize| {
+        let with_count = |sheet: Sheet, text: Text, count: usize| {
             if count == 0 {
                 return sheet;
             }
             sheet.saying(Tone::Quiet, fill(text.say(lang), &[&count.to_string()]))
         };
         let title = Text::new("Step by step", "逐步对照").say(lang);
-        let sheet = told(sheet.with(Block::Heading(title.into())), same, from);
+        let sheet = with_count(sheet.with(Block::Heading(title.into())), same, from);
         let names = [0, 1].map(|side| self.short(lang, compared, side));
-        told(sheet.with(Block::Rows(names, rows)), more, left_out)
+        with_count(sheet.with(Block::Rows(names, rows)), more, left_out)
     }
 
     /// What the run has otherwise than its rival: `Fencing tokens: on`.

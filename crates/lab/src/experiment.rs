@@ -97,7 +97,7 @@ impl Measuring {
         Measuring { measured: Measured::nothing(experiment), next: (1, 0), examples }
     }
 
-    fn going_on(&self, lang: Lang, sheet: Sheet) -> Sheet {
+    fn progress_sheet(&self, lang: Lang, sheet: Sheet) -> Sheet {
         let so_far = Text::new("{} of {} runs for each point.", "每个点已运行 {}/{} 次。");
         let so_far =
             fill(so_far.say(lang), &[self.measured.seeds(), SEEDS].map(|it| it.to_string()));
@@ -156,7 +156,7 @@ impl Job for Measuring {
             .saying(Tone::Quiet, experiment.gloss.say(lang))
             .with(figure);
         if !state.done {
-            return self.going_on(lang, sheet);
+            return self.progress_sheet(lang, sheet);
         }
         let curves = self.curves(lang, &mut sheet.runs);
         let seen = Text::new(

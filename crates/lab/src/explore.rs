@@ -3,8 +3,8 @@
 mod form;
 mod random;
 
+use form::{FaultTargets, first_law, is_allowed, law_of};
 pub use form::{Form, asks_for_nothing};
-use form::{Suffers, first_law, is_allowed, law_of};
 pub(super) use random::Random;
 
 use super::ask::{Ask, Command, Goal};
@@ -53,23 +53,23 @@ pub struct Search {
     before: u64,
     now: Option<Progress>,
     /// The runs that the answer leads to, each with the law and standing of its row. `None` until the search has ended.
-    runs: Option<Vec<((Law, Standing), Shown)>>,
+    runs: Option<Vec<((Law, Standing), FoundRun)>>,
 }
 
 /// A run that was found: its script, and the step that breaks the law.
-struct Shown {
+struct FoundRun {
     script: String,
     step: u32,
 }
 
-impl Shown {
-    fn of(found: &Found, from: &Timeline, law: Law) -> Option<Shown> {
+impl FoundRun {
+    fn of(found: &Found, from: &Timeline, law: Law) -> Option<FoundRun> {
         // A law that the search was not asked about breaks in the run of the one that it was.
         let searched = if found.laws.contains(&law) { law } else { *found.laws.first()? };
         let script = found.small_script(from, searched, "").ok()?;
         let run = script.play().timeline;
         let step = run.index().broken_at(law).unwrap_or(run.len() as u32);
-        Some(Shown { script: script.to_string(), step })
+        Some(FoundRun { script: script.to_string(), step })
     }
 }
 
@@ -108,7 +108,7 @@ impl Search {
         } else {
             Bounds { faults, ..Bounds::timed(most) }
         };
-        let bounds = Suffers::of(filled, Some(law)).bound(bounds, &run);
+        let bounds = FaultTargets::of(filled, Some(law)).bound(bounds, &run);
         let start = filled.value("from") == Some("here");
         let from = if start {
             run.seek(ask.runs.first().map_or(0, |shown| shown.step) as usize);
@@ -117,7 +117,8 @@ impl Search {
             at_the_start(run.setup(), bounds.way)
         };
         let chosen = Chosen { laws: true, faults: true, start, ..Chosen::default() };
-        let survey = survey(form::clicking(filled, from), bounds, &[law], &chosen).with_outages();
+        let survey =
+            survey(form::add_second_click(filled, from), bounds, &[law], &chosen).with_outages();
         Some(Search::new(survey, Command::Form(if prove { Goal::Prove } else { Goal::Break })))
     }
 
@@ -152,7 +153,7 @@ impl Search {
             let finding: &Finding = row.shown_by?;
             Some((
                 (row.law, row.standing),
-                Shown::of(finding.found()?, &finding.part.from, row.law)?,
+                FoundRun::of(finding.found()?, &finding.part.from, row.law)?,
             ))
         };
         self.runs = Some(self.judge.rows(Lang::En).into_iter().filter_map(shown).collect());
@@ -165,7 +166,7 @@ impl Search {
             .map(|(run, (_, shown))| Place { run, step: shown.step })
     }
 
-    fn going_on(&self, lang: Lang, state: &Working) -> Sheet {
+    fn progress_sheet(&self, lang: Lang, state: &Working) -> Sheet {
         let mut sheet = Sheet::new(if state.paused { PAUSED } else { SEARCHING }.say(lang));
         if let Some((now, bounds)) = self.judge.survey.progress() {
             let states = self.before + now.statistics.distinct;
@@ -286,7 +287,7 @@ impl Job for Search {
     }
 
     fn sheet(&self, lang: Lang, state: &Working) -> Sheet {
-        let Some(runs) = &self.runs else { return self.going_on(lang, state) };
+        let Some(runs) = &self.runs else { return self.progress_sheet(lang, state) };
         if let Some(sheet) = self.untested(lang) {
             return sheet;
         }

@@ -45,12 +45,17 @@ impl Grid {
         let shown = shown.or_else(|| {
             self.cells.iter().find(|cell| cell.verdict().is_safe() && cell.beside().is_some())
         });
-        let told = shown.and_then(|cell| transcript::tell(lang, &cell.run()));
+        let transcript = shown.and_then(|cell| transcript::tell(lang, &cell.run()));
         let setup = &self.cells[0].worst().setup;
         let sql = wallet::text_of(setup.entry.id, &setup.settings);
-        let copy =
-            super::grid_markdown::button(lang, &sheet.blocks, told.as_ref(), &background, sql);
-        sheet.blocks.extend(told.iter().flat_map(super::transcript::blocks));
+        let copy = super::grid_markdown::button(
+            lang,
+            &sheet.blocks,
+            transcript.as_ref(),
+            &background,
+            sql,
+        );
+        sheet.blocks.extend(transcript.iter().flat_map(super::transcript::blocks));
         background.into_iter().fold(sheet.with(copy), |sheet, note| sheet.saying(Tone::Plain, note))
     }
 

@@ -17,13 +17,13 @@ const SOURCE: Text = Text::new("The SQL file", "SQL 文件");
 pub(super) fn button(
     lang: Lang,
     top: &[Block],
-    told: Option<&Told>,
+    transcript: Option<&Told>,
     notes: &[String],
     sql: &str,
 ) -> Block {
     let mut parts: Vec<String> = top.iter().filter_map(part).collect();
     parts[0] = format!("**{}**\n\n{}", parts[0], SIMULATED.say(lang));
-    parts.extend(told.map(|told| told.markdown().trim_end().to_owned()));
+    parts.extend(transcript.map(|transcript| transcript.markdown().trim_end().to_owned()));
     parts.extend(notes.iter().map(|note| plain_markdown(note)));
     parts.push(folded(SOURCE.say(lang), sql));
     Block::Files(vec![File {

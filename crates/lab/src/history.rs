@@ -1,10 +1,10 @@
 //! The history of a run: its operations as bars, with the verdicts on them.
 
+use super::occupancy;
 use super::operations::{Operation, by_object, operations};
 use super::runner::{Job, Working};
 use super::sheet::{Bar, Block, Item, Lane, Place, Sheet, Tone};
 use super::verdict::{judge, opening};
-use super::waves;
 use crate::engine::Timeline;
 use crate::figure::Wave;
 use crate::kernel::NodeId;
@@ -28,7 +28,7 @@ impl History {
             names: run.world().names(),
             opening: opening(run),
             end: run.index().time(run.len()).as_s(),
-            waves: waves::waves(run, &operations),
+            waves: occupancy::waves(run, &operations),
             operations,
         }
     }
@@ -186,10 +186,8 @@ impl Job for History {
         }
         let parts = by_object(&self.operations);
         let sheet = parts.iter().fold(sheet, |sheet, part| self.show(lang, sheet, part));
-        sheet.with(Block::Heading(waves::TITLE.say(lang).into())).with(Block::Figure(waves::draw(
-            lang,
-            self.end,
-            &self.waves,
-        )))
+        sheet
+            .with(Block::Heading(occupancy::TITLE.say(lang).into()))
+            .with(Block::Figure(occupancy::draw(lang, self.end, &self.waves)))
     }
 }

@@ -43,6 +43,7 @@ pub mod mermaid;
 #[doc(hidden)]
 pub mod message;
 mod my_faults;
+mod occupancy;
 pub mod operations;
 pub mod picture;
 pub mod runner;
@@ -55,7 +56,6 @@ pub mod specimen;
 pub mod table;
 mod transcript;
 pub mod verdict;
-mod waves;
 #[doc(hidden)]
 pub mod weak_spots;
 pub mod what_if;

@@ -76,16 +76,16 @@ mod tests {
     use crate::scripts;
 
     /// Who did what, from which step to which, and the answer; `None` if it was refused.
-    type Told = (String, Effect, u32, Option<u32>, Option<Vec<i64>>);
+    type Summary = (String, Effect, u32, Option<u32>, Option<Vec<i64>>);
 
-    fn of(id: &str) -> Vec<Told> {
+    fn of(id: &str) -> Vec<Summary> {
         let run = Script::parse(scripts::find(id).unwrap().text).unwrap().play().timeline;
         let names = run.world().names();
-        let told = operations(&run).into_iter().map(|one| {
+        let summaries = operations(&run).into_iter().map(|one| {
             let answer = (!one.refused).then_some(one.answer);
             (names[one.who.index()].clone(), one.call.does, one.invoked, one.returned, answer)
         });
-        told.collect()
+        summaries.collect()
     }
 
     #[test]

@@ -18,14 +18,14 @@ pub struct Table {
     /// The table of the run's own faults, which comes first.
     mine: Option<MyFaults>,
     left: std::vec::IntoIter<Candidate>,
-    rows: Vec<Row>,
+    rows: Vec<CandidateRow>,
     /// By column; only for recommended settings, and others that are as safe.
     costs: Vec<(Candidate, Vec<Option<Cost>>)>,
     /// The number of runs in the ask: the table's own are counted after them.
     asked: u32,
 }
 
-struct Row {
+struct CandidateRow {
     candidate: Candidate,
     endings: Vec<Option<Ending>>,
 }
@@ -43,7 +43,7 @@ impl Table {
 
     /// The first table: a cell for each trial, which leads to its run.
     fn fates(&self, lang: Lang, runs: &mut Vec<String>, footnotes: &mut Footnotes) -> Vec<Line> {
-        let mut line = |row: &Row| {
+        let mut line = |row: &CandidateRow| {
             let mut cell = |ending: &Option<Ending>| {
                 let Some(ending) = ending else {
                     return Item { text: "–".into(), tone: Tone::Quiet, ..Item::default() };
@@ -97,7 +97,7 @@ impl Job for Table {
                 |it: &Candidate| columns.clone().map(|column| it.cost(column.measure)).collect();
             self.costs
                 .extend(comparable(&candidate).into_iter().map(|it| (it.clone(), costs(&it))));
-            self.rows.push(Row { candidate, endings });
+            self.rows.push(CandidateRow { candidate, endings });
         }
         self.left.len() == 0
     }

@@ -4,8 +4,8 @@ use super::sheet::Block;
 use crate::protocols::wallet::transcript::{Exchange, Passage, Told};
 use crate::words::text::escaped;
 
-pub(super) fn blocks(told: &Told) -> [Block; 2] {
-    [Block::Heading(told.heading.clone()), Block::Figure(html(told))]
+pub(super) fn blocks(transcript: &Told) -> [Block; 2] {
+    [Block::Heading(transcript.heading.clone()), Block::Figure(html(transcript))]
 }
 
 fn html(Told { start, calls, steps, findings, notes, .. }: &Told) -> String {

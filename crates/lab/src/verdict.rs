@@ -147,8 +147,8 @@ mod tests {
         let all = operations(&run);
         let of = |part: &Vec<&Operation>| {
             let place = |at: usize| (part[at].call.does, part[at].invoked);
-            let told = judge(part, &opening(&run)).into_iter();
-            told.map(|(like, misplaced)| (like, misplaced.map(place))).collect::<Vec<_>>()
+            let verdicts = judge(part, &opening(&run)).into_iter();
+            verdicts.map(|(like, misplaced)| (like, misplaced.map(place))).collect::<Vec<_>>()
         };
         by_object(&all).iter().flat_map(of).collect()
     }

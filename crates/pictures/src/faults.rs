@@ -84,7 +84,7 @@ impl RunFault {
     }
 }
 
-/// Parts an action on a link into what it does to any link, and its own link.
+/// Splits an action on a link into the same action with placeholder nodes, and the link.
 fn link_change(action: Action) -> Option<(Action, Cut)> {
     const ANY: NodeId = NodeId(0);
     match action {

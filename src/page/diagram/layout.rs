@@ -94,11 +94,14 @@ impl TimelineLayout {
         };
         if let Some((known, laid)) = &self.laid {
             let may_lag = props.is_playing && told > LONG_RUN && self.zoom == Zoom::Whole;
-            let told =
-                if may_lag && told.abs_diff(known.told) < told / 50 { known.told } else { told };
+            let told = if may_lag && told.abs_diff(known.last_step) < told / 50 {
+                known.last_step
+            } else {
+                told
+            };
             if *known
                 == (Sight {
-                    told,
+                    last_step: told,
                     horizon: known.horizon,
                     lanes: known.lanes.clone(),
                     ..sight.clone()

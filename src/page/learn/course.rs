@@ -11,7 +11,8 @@ impl State {
     /// Notes the score of the lesson whose end is shown. To read it again without answering changes nothing.
     pub(super) fn note_score(&mut self, id: &str) {
         let scored = self.run().lecture().map(|lecture| {
-            let asking = (1..lecture.count()).filter(|page| !lecture.truths(page - 1).is_empty());
+            let asking =
+                (1..lecture.count()).filter(|page| !lecture.right_choices(page - 1).is_empty());
             (lecture.score(), asking.count())
         });
         let ((right, answered), questions) = scored.unwrap_or_default();

@@ -100,7 +100,7 @@ fn take(state: &mut State, id: &'static str, rightly: bool) {
     while !state.is_at_end() {
         let act = if state.is_asking() {
             let lecture = state.run().lecture().unwrap();
-            let truths = lecture.truths(lecture.number() - 1);
+            let truths = lecture.right_choices(lecture.number() - 1);
             Act::Predict((0..9).find(|choice| truths.contains(choice) == rightly).unwrap())
         } else {
             Act::Lesson { onward: true }

@@ -70,7 +70,7 @@ impl SavedRun {
             id: lecture.lesson().id.to_owned(),
             bookmark: lecture.bookmark(),
         });
-        let told = run.teach_aside(|lecture| save_timeline(lecture.told_mut()));
+        let told = run.teach_aside(|lecture| save_timeline(lecture.narrated_mut()));
         SavedRun {
             lesson,
             timeline: told.unwrap_or_else(|| run.survey(save_timeline)),
@@ -102,7 +102,7 @@ impl SavedRun {
         let (timeline, mut fit) = restore_timeline(&self.timeline)?;
         let mut undo = &self.undo[..];
         let mut lecture = self.lesson.as_ref().and_then(|saved| saved.restore(own.as_ref()));
-        let told = lecture.as_mut().map(|lecture| lecture.told_mut().setup().clone());
+        let told = lecture.as_mut().map(|lecture| lecture.narrated_mut().setup().clone());
         // If the lesson is gone, the run is still good.
         let mut run = match (lecture, own) {
             (Some(mut lecture), _) if told.as_ref() != Some(timeline.setup()) => {
@@ -116,7 +116,7 @@ impl SavedRun {
                 Run::of_lesson(lecture)
             }
             (Some(mut lecture), _) => {
-                *lecture.told_mut() = timeline;
+                *lecture.narrated_mut() = timeline;
                 if let Some(run) = lecture.interlude_run_mut()
                     && let Some((saved, _)) = self.interlude.as_ref().and_then(restore_timeline)
                     && saved.setup() == run.setup()

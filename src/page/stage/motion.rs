@@ -12,7 +12,8 @@ use crate::kernel::Span;
 use crate::page::flow::{Leg, NOTICED};
 use crate::page::run::Run;
 use crate::stage::{
-    Cast, Envelope, GridDrawing, Layout, MajorityDrawing, Moment, Point, Post, StageNeeds, Wall,
+    Cast, Delivery, Envelope, GridDrawing, Layout, MajorityDrawing, Point, StageNeeds, StageState,
+    Wall,
 };
 
 /// The shares of a move at which its first beat ends, and its second. Then the eye has a moment to read.
@@ -25,7 +26,7 @@ const FLIGHT_MS: f64 = 450.0;
 /// A moment with its envelopes in place.
 pub(super) struct Picture {
     pub(super) walls: Vec<Wall>,
-    pub(super) moment: Moment,
+    pub(super) moment: StageState,
     pub(super) envelopes: Vec<Envelope>,
     pub(super) majorities: MajorityDrawing,
     pub(super) grid: Option<Rc<GridDrawing>>,
@@ -79,7 +80,7 @@ pub(super) struct Moving {
 }
 
 impl Picture {
-    fn of(survey: &StageNeeds, layout: &Layout, moment: Moment) -> Rc<Picture> {
+    fn of(survey: &StageNeeds, layout: &Layout, moment: StageState) -> Rc<Picture> {
         Rc::new(Picture {
             grid: GridDrawing::of(survey, layout, &moment).map(Rc::new),
             envelopes: Envelope::placed(layout, &moment),
@@ -124,7 +125,7 @@ impl Motion {
         {
             survey.cast.include(&before.survey.cast);
         }
-        let moment = Moment::of(&run, &mut survey);
+        let moment = StageState::of(&run, &mut survey);
         let layout = lay_out(&survey.cast, props, before);
         Motion {
             shown: moment.step,
@@ -162,7 +163,7 @@ impl Motion {
             self.is_measured |= is_new;
             self.run = props.run.clone();
             self.survey.follow(&run);
-            let moment = Moment::of(&run, &mut self.survey);
+            let moment = StageState::of(&run, &mut self.survey);
             if self.planned.0 != self.survey.cast || self.planned.1 != props.size {
                 let before = std::mem::replace(&mut self.is_measured, true).then_some(&*self);
                 self.layout = lay_out(&self.survey.cast, props, before);
@@ -208,14 +209,17 @@ impl Motion {
             let at =
                 self.layout.wire(envelope.at.from, envelope.at.to)?.at(envelope.at.from, share);
             // It comes out of a card, and goes into one.
-            let edge =
-                if self.glides && envelope.post == Post::Travelling { 0.5 } else { envelope.share };
+            let edge = if self.glides && envelope.delivery == Delivery::Travelling {
+                0.5
+            } else {
+                envelope.share
+            };
             let size = (3.0 * (share / edge).min((1.0 - share) / (1.0 - edge))).clamp(0.2, 1.0);
             let is_dot = self.glides && envelope.is_routine && !self.layout.ring.is_empty();
             let mut envelope = envelope.clone();
             envelope.remaining = envelope.remaining.minus(passed);
             // It leaves its wire as it comes to rest.
-            let is_flying = self.glides && envelope.post == Post::Travelling;
+            let is_flying = self.glides && envelope.delivery == Delivery::Travelling;
             let rests =
                 if is_flying { 0.0 } else { (1.0 - 4.0 * (share - envelope.share).abs()).max(0.0) };
             envelope.aside = (envelope.aside.0 * rests, envelope.aside.1 * rests);
@@ -243,25 +247,27 @@ impl Motion {
         let part = ((done - began) / (1.0 - began).max(0.001)).clamp(0.0, 1.0);
         let share = |envelope: &Envelope| {
             let start = share_in(starts, envelope).unwrap_or(0.0);
-            let goal = match envelope.post {
-                Post::Lost(_) => return envelope.share,
-                Post::Travelling
+            let goal = match envelope.delivery {
+                Delivery::Lost(_) => return envelope.share,
+                Delivery::Travelling
                     if leg.first == Some(envelope.at) || envelope.remaining <= leg.wait =>
                 {
                     1.0
                 }
-                Post::Travelling => {
+                Delivery::Travelling => {
                     let due = leg.wait.as_s() / envelope.remaining.as_s();
                     (start + (1.0 - start) * due).clamp(CLEAR.0, CLEAR.1).max(start)
                 }
                 _ => envelope.share,
             };
             // One that only has to reach a door or a wall does not take all of a long wait for it.
-            let is_early = envelope.post != Post::Travelling && envelope.remaining < leg.wait;
+            let is_early =
+                envelope.delivery != Delivery::Travelling && envelope.remaining < leg.wait;
             let haste = if is_early { (leg.ms / FLIGHT_MS).max(1.0) } else { 1.0 };
             start + (goal - start) * (part * haste).min(1.0)
         };
-        let envelopes = self.now.envelopes.iter().filter(|envelope| envelope.post != Post::Read);
+        let envelopes =
+            self.now.envelopes.iter().filter(|envelope| envelope.delivery != Delivery::Read);
         envelopes.map(|envelope| (envelope, share(envelope))).collect()
     }
 
@@ -270,7 +276,9 @@ impl Motion {
         let (now, from) = (&self.now, self.under_way.as_ref().and_then(|it| it.from.as_ref()));
         let wait = from.map_or(Span::ZERO, |from| now.moment.time.minus(from.moment.time));
         let goal = |it: &Envelope| {
-            now.envelope(it.number).filter(|it| it.post != Post::Read).map_or(1.0, |it| it.share)
+            now.envelope(it.number)
+                .filter(|it| it.delivery != Delivery::Read)
+                .map_or(1.0, |it| it.share)
         };
         // A fault needs no first beat.
         let first = from.filter(|from| {

@@ -3,13 +3,13 @@
 use crate::kernel::NodeId;
 use crate::page::names::{Part, parts};
 use crate::page::run::Run;
-use crate::stage::{Moment, StageNeeds};
+use crate::stage::{StageNeeds, StageState};
 
 /// Lists the machines that the part does not name, and that do nothing in it.
-pub(super) fn machines(run: &Run, needs: &StageNeeds, moment: &Moment) -> Vec<NodeId> {
+pub(super) fn machines(run: &Run, needs: &StageNeeds, moment: &StageState) -> Vec<NodeId> {
     let Some(lecture) = run.lecture() else { return Vec::new() };
     let steps = lecture
-        .told_steps()
+        .narrated_steps()
         .filter(|steps| (steps.start().saturating_sub(1)..=*steps.end()).contains(&moment.step));
     let Some(steps) = steps else { return Vec::new() };
     let lang = needs.lang;
@@ -43,7 +43,7 @@ mod tests {
             state.open_part("the-lock-that-expired", number);
             state.come_back();
             let mut needs = StageNeeds::of(&state.run().look(), Lang::En);
-            let moment = Moment::of(&state.run().look(), &mut needs);
+            let moment = StageState::of(&state.run().look(), &mut needs);
             let quiet = machines(state.run(), &needs, &moment).into_iter();
             quiet.map(|node| needs.name(node).to_owned()).collect::<Vec<_>>()
         };

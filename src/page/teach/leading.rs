@@ -27,7 +27,7 @@ fn tally(lecture: &LessonState, page: usize, cohort: &Cohort) -> Option<Tally> {
         title: Both::of(|lang| lecture.lesson().title(lang).to_owned()),
         asks: Both { en: en.text, zh: zh.text },
         choices: en.choices.into_iter().zip(zh.choices).map(|(en, zh)| Both { en, zh }).collect(),
-        truth: lecture.truths(at),
+        truth: lecture.right_choices(at),
         votes: lecture.votes_at(at),
     })
 }

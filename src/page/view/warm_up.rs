@@ -17,7 +17,7 @@ use super::transport::transport;
 use super::{begin, begin_with_texts, first_stage, memory};
 use crate::kernel::Span;
 use crate::page::state::State;
-use crate::stage::{CardDrawing, Layout, Moment, StageNeeds};
+use crate::stage::{CardDrawing, Layout, StageNeeds, StageState};
 use crate::words::Lang;
 
 /// Width and height of the stage that the worker computes. Other sizes call nearly the same functions.
@@ -28,7 +28,7 @@ pub(super) fn compute_first_drawing() {
     let state = State::new(Lang::En, false);
     let (run, lang) = (state.run().look(), state.lang);
     let mut survey = StageNeeds::of(&run, lang);
-    let moment = Moment::of(&run, &mut survey);
+    let moment = StageState::of(&run, &mut survey);
     let layout = Layout::of(&survey.cast, ANY_SIZE);
     black_box(CardDrawing::all(&survey, &layout, &moment, Span::ZERO));
     drop(run);

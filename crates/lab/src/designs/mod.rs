@@ -21,7 +21,7 @@ use crate::words::text::fill;
 use crate::words::{Lang, Text};
 use worst::{Cell, Harm};
 
-struct Table {
+struct DesignTable {
     /// The chapter's id.
     chapter: &'static str,
     /// The request and what its time measures, in words.
@@ -67,7 +67,7 @@ static NO_FAULT: Fault =
         title: Text::new("Without faults", "没有故障"), given: "", strike: Strike::Nothing
     };
 
-impl Table {
+impl DesignTable {
     fn columns(&self) -> Vec<&Fault> {
         self.faults.iter().chain([&NO_FAULT]).collect()
     }
@@ -92,7 +92,7 @@ impl DesignsAsk {
 
 /// The job that fills a table, one cell at a time.
 pub(super) struct Designs {
-    table: &'static Table,
+    table: &'static DesignTable,
     /// Row by row. `None`: the fault cannot happen to that design.
     cells: Vec<Option<Cell>>,
 }

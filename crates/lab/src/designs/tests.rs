@@ -14,7 +14,7 @@ static FILLED: LazyLock<[Designs; 7]> = LazyLock::new(|| {
     })
 });
 
-fn cells() -> Vec<(&'static Table, &'static Design, &'static Fault, &'static Cell)> {
+fn cells() -> Vec<(&'static DesignTable, &'static Design, &'static Fault, &'static Cell)> {
     let mut all = Vec::new();
     for Designs { table, cells } in &*FILLED {
         for (design, row) in table.designs.iter().zip(cells.chunks(table.columns().len())) {

@@ -1,7 +1,7 @@
 //! A table's cells in words.
 
 use super::worst::{Cell, Harm};
-use super::{Design, Fault, NO_FAULT, Table};
+use super::{Design, DesignTable, Fault, NO_FAULT};
 use crate::kernel::Span;
 use crate::sheet::{Item, Tone};
 use crate::words::narrate::{payment_outcome, span};
@@ -29,7 +29,7 @@ pub(super) fn head(lang: Lang, fault: &Fault) -> String {
         .collect()
 }
 
-pub(super) fn item(lang: Lang, table: &Table, fault: &Fault, cell: &Cell) -> Item {
+pub(super) fn item(lang: Lang, table: &DesignTable, fault: &Fault, cell: &Cell) -> Item {
     let (sign, tone, text) = match cell.harm {
         Harm::None if fault.title == NO_FAULT.title => {
             ("", Tone::Plain, fill(MESSAGES.say(lang), &[cell.messages.to_string()]))
@@ -45,7 +45,7 @@ pub(super) fn item(lang: Lang, table: &Table, fault: &Fault, cell: &Cell) -> Ite
     Item { at: sign.into(), text, note, tone, place: None }
 }
 
-fn outcome(lang: Lang, table: &Table, cell: &Cell) -> String {
+fn outcome(lang: Lang, table: &DesignTable, cell: &Cell) -> String {
     let (payment, is_bad) = payment_outcome(lang, cell.script.setup.entry.arena, &cell.payment);
     let text = match (cell.broken, cell.harm) {
         (Some(_), _) if is_bad && cell.payment.times() > 1 => return payment,
@@ -66,7 +66,7 @@ fn rounded(time: Span) -> Span {
 }
 
 /// Writes a cell's run as a script that says, in both languages, which cell it is.
-pub(super) fn script(table: &Table, design: &Design, fault: &Fault, cell: &Cell) -> String {
+pub(super) fn script(table: &DesignTable, design: &Design, fault: &Fault, cell: &Cell) -> String {
     let [en, zh] = [Lang::En, Lang::Zh].map(|lang| {
         let Item { text, note, .. } = item(lang, table, fault, cell);
         let sentence = if note.is_empty() {

@@ -1,6 +1,6 @@
 //! Tries a fault at every step of a request, and keeps the run that ends worst.
 
-use super::{Design, Fault, Strike, Table};
+use super::{Design, DesignTable, Fault, Strike};
 use crate::engine::instruction::Move;
 use crate::engine::is_precursor;
 use crate::engine::{Instruction, Script, Timeline, Until};
@@ -46,7 +46,7 @@ pub(super) struct Cell {
 
 /// Finds a design's worst run under a fault. Among equal runs, that with the fault after the `preferred` step wins.
 pub(super) fn find(
-    table: &Table,
+    table: &DesignTable,
     design: &Design,
     fault: &Fault,
     preferred: Option<usize>,
@@ -77,7 +77,7 @@ pub(super) fn find(
 
 /// Lists the ways to make a fault in a script's run: after which step, and by which moves.
 fn strikes(
-    table: &Table,
+    table: &DesignTable,
     strike: &Strike,
     script: &str,
     run: &Timeline,
@@ -128,7 +128,7 @@ fn last_event(run: &Timeline, events: &[&str]) -> Option<usize> {
 
 impl Cell {
     /// Judges a run that stands at its end.
-    pub(super) fn of(table: &Table, run: &Timeline, struck_after: usize) -> Option<Cell> {
+    pub(super) fn of(table: &DesignTable, run: &Timeline, struck_after: usize) -> Option<Cell> {
         let (index, arena, breaches) = (run.index(), run.setup().entry.arena, run.broken());
         let harmful = breaches.iter().filter(|(law, _)| arena.trials.laws.contains(law));
         let broken = harmful.min_by_key(|(law, _)| is_precursor(*law));

@@ -79,8 +79,11 @@ impl Form {
 fn proposed(lang: Lang, filled: &Filled, law: Option<Law>) -> Vec<Field> {
     let say = |text: Text| text.say(lang).to_owned();
     let processes = choice([
-        (Suffers::All.name(), say(Text::new("all processes", "所有进程"))),
-        (Suffers::Workers.name(), say(Text::new("workers or replicas only", "仅限 worker 或副本"))),
+        (FaultTargets::All.name(), say(Text::new("all processes", "所有进程"))),
+        (
+            FaultTargets::Workers.name(),
+            say(Text::new("workers or replicas only", "仅限 worker 或副本")),
+        ),
     ]);
     let whom = Field {
         name: "suffers".to_owned(),
@@ -89,7 +92,7 @@ fn proposed(lang: Lang, filled: &Filled, law: Option<Law>) -> Vec<Field> {
             "哪些进程可能崩溃、暂停或时钟不准",
         )),
         kind: processes,
-        value: Suffers::of(filled, law).name().to_owned(),
+        value: FaultTargets::of(filled, law).name().to_owned(),
     };
     let kinds = Fault::ALL.into_iter().map(|fault| Field {
         name: name(fault).to_owned(),
@@ -124,7 +127,7 @@ pub(super) fn first_law(run: &Timeline) -> Option<Law> {
 }
 
 /// Adds the second click to the start of a search, if the form asks for it and the run can take it.
-pub(super) fn clicking(filled: &Filled, from: Timeline) -> Timeline {
+pub(super) fn add_second_click(filled: &Filled, from: Timeline) -> Timeline {
     let is_asked = filled.value(SECOND_CLICK) == Some("on");
     is_asked.then(|| with_second_click(from.clone())).flatten().unwrap_or(from)
 }
@@ -180,32 +183,32 @@ impl Job for Form {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Suffers {
+pub(super) enum FaultTargets {
     All,
     Workers,
 }
 
-impl Suffers {
+impl FaultTargets {
     /// By default all nodes, or only workers for a law about the end: others can take over from them.
-    pub(super) fn of(filled: &Filled, law: Option<Law>) -> Suffers {
+    pub(super) fn of(filled: &Filled, law: Option<Law>) -> FaultTargets {
         match filled.value("suffers") {
-            Some(chosen) if chosen == Suffers::Workers.name() => Suffers::Workers,
-            None if in_the_end(law) => Suffers::Workers,
-            _ => Suffers::All,
+            Some(chosen) if chosen == FaultTargets::Workers.name() => FaultTargets::Workers,
+            None if in_the_end(law) => FaultTargets::Workers,
+            _ => FaultTargets::All,
         }
     }
 
     const fn name(self) -> &'static str {
         match self {
-            Suffers::All => "all",
-            Suffers::Workers => "workers",
+            FaultTargets::All => "all",
+            FaultTargets::Workers => "workers",
         }
     }
 
     pub(super) fn bound(self, bounds: Bounds, run: &Timeline) -> Bounds {
         match self {
-            Suffers::All => bounds,
-            Suffers::Workers => {
+            FaultTargets::All => bounds,
+            FaultTargets::Workers => {
                 let members = Team::of(run).members;
                 // Where there are none, the answer must not name faults that nobody suffered.
                 let idle =

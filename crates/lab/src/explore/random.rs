@@ -1,6 +1,8 @@
 //! Random runs with many faults, as a job.
 
-use super::{BREAKS, OPENED, OTHER, PAUSE, PAUSED, SEARCHING, STOP, Shown, question, why_button};
+use super::{
+    BREAKS, FoundRun, OPENED, OTHER, PAUSE, PAUSED, SEARCHING, STOP, question, why_button,
+};
 use crate::engine::Timeline;
 use crate::engine::explore::{Bounds, RandomRuns, at_the_start};
 use crate::ledger::Law;
@@ -22,7 +24,7 @@ pub(crate) struct Random {
     seed: u32,
     batch: RandomRuns,
     has_ended: bool,
-    found: Option<(Law, Shown)>,
+    found: Option<(Law, FoundRun)>,
 }
 
 impl Random {
@@ -48,10 +50,9 @@ impl Job for Random {
 
     fn stop(&mut self) {
         self.has_ended = true;
-        self.found = self
-            .batch
-            .found()
-            .and_then(|found| Some((found.laws[0], Shown::of(&found, &self.from, found.laws[0])?)));
+        self.found = self.batch.found().and_then(|found| {
+            Some((found.laws[0], FoundRun::of(&found, &self.from, found.laws[0])?))
+        });
     }
 
     fn visit(&self) -> Option<Place> {

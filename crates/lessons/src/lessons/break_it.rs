@@ -52,17 +52,18 @@ impl BreakIt {
     pub const MOMENT_HINT: usize = 3;
 
     /// Makes the task from a lesson's run, played to its end.
-    pub fn new(told: &Timeline, goal: Law) -> BreakIt {
-        let mut moment = healthy(told.setup(), told.rules());
-        for entry in told.branch().log() {
+    pub fn new(scripted: &Timeline, goal: Law) -> BreakIt {
+        let mut moment = healthy(scripted.setup(), scripted.rules());
+        for entry in scripted.branch().log() {
             let is_healthy =
                 entry.by == By::Director || matches!(entry.step.action, Action::Command(_));
             if !is_healthy || moment.step().is_err() {
                 break;
             }
         }
-        let mut gesture =
-            interference::list(told, told.len()).into_iter().find(|entry| !entry.is_routine());
+        let mut gesture = interference::list(scripted, scripted.len())
+            .into_iter()
+            .find(|entry| !entry.is_routine());
         // The stage offers no other fault that ends by itself.
         if let Some(gesture) = &mut gesture
             && !matches!(gesture.action(), Some(Action::Pause(_)))

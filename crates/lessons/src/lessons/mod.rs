@@ -25,11 +25,14 @@ pub mod exercise;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod fix_tests;
 mod names;
+#[cfg(test)]
+mod number_tests;
 mod outcome;
 mod outline;
 #[doc(hidden)]
 pub mod own;
 pub mod plan;
+mod predictions;
 mod questions;
 mod rehearsal;
 #[doc(hidden)]
@@ -41,9 +44,6 @@ mod terms;
 mod tests;
 #[doc(hidden)]
 pub mod text;
-#[cfg(test)]
-mod truths;
-mod verdict;
 
 #[doc(hidden)]
 pub use closing::Closing;
@@ -54,6 +54,9 @@ pub use names::Bookmark;
 pub use outcome::Outcome;
 pub use outline::Outlined;
 #[doc(hidden)]
+pub use predictions::Responses;
+pub use predictions::{Revealed, Votes};
+#[doc(hidden)]
 pub use state::FIX_IT;
 /// The released name of [`LessonState`].
 pub use state::LessonState as Lecture;
@@ -61,10 +64,7 @@ pub use state::LessonState as Lecture;
 pub use state::review::{Review, ReviewTask};
 pub use state::{Asked, LessonState};
 #[doc(hidden)]
-pub use state::{Goal, Interlude, LeaseSlider, TryReport};
-#[doc(hidden)]
-pub use verdict::Responses;
-pub use verdict::{Revealed, Votes};
+pub use state::{FaultGoal, Interlude, LeaseSlider, TryReport};
 
 use std::borrow::Cow;
 use std::sync::{Arc, LazyLock, OnceLock};

@@ -102,10 +102,10 @@ impl LessonState {
             [first, last].map(|run| self.rehearsals[run].timeline().clone());
         let is_final =
             |run: &Timeline, step: usize| run.branch().world(step).books() == run.world().books();
-        let told =
+        let last_stop =
             self.pages.iter().rev().nth(1).filter(|page| page.run == last).map(|page| page.step);
         let cover = if first == 0 { self.cover } else { None };
-        for (run, step) in [(&mut before, cover), (&mut after, told)] {
+        for (run, step) in [(&mut before, cover), (&mut after, last_stop)] {
             run.seek(step.filter(|step| is_final(run, *step)).unwrap_or(run.len()));
         }
         [before, after]

@@ -23,7 +23,8 @@ impl LessonState {
     /// Says for each part what its run has really done by then, and whether a law is broken.
     #[doc(hidden)]
     pub fn headlines(&self, lang: Lang) -> Vec<(String, bool)> {
-        let mut runs: Vec<_> = self.rehearsals.iter().map(|told| told.timeline().clone()).collect();
+        let mut runs: Vec<_> =
+            self.rehearsals.iter().map(|rehearsal| rehearsal.timeline().clone()).collect();
         let headlines = self.pages.iter().map(|page| {
             let run = &mut runs[page.run];
             run.seek(page.step);

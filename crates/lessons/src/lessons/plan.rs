@@ -282,11 +282,11 @@ impl Plan {
 
     /// When each part begins, in minutes, what it is, and a lesson's place in the course. The last row is the end.
     pub fn schedule(&self, lang: Lang) -> Vec<(usize, String, Option<usize>)> {
-        let told = |row: Row| {
+        let as_tuple = |row: Row| {
             let lesson = if row.slide.is_none() { row.lesson } else { None };
             (row.begins, row.title, lesson)
         };
-        self.timetable(lang).into_iter().map(told).collect()
+        self.timetable(lang).into_iter().map(as_tuple).collect()
     }
 
     /// Lists the rows of the timetable. Minutes that a trainer has set for each lesson include the welcome.

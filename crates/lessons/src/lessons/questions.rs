@@ -39,7 +39,7 @@ impl Answer {
             }
             About::Charges | About::Balance(_) => about_money(about, rehearsal, at),
             About::Total => about_money(about, rehearsal, at),
-            About::Told => about_the_told(rehearsal, at),
+            About::Told => about_recipients(rehearsal, at),
             About::Waits(_) | About::Done => about_the_banks(about, rehearsal, at),
             About::Leaders => about_the_leaders(rehearsal, at),
             About::Cached => about_the_cache(rehearsal, at),
@@ -153,16 +153,16 @@ impl Answer {
     pub(super) fn why(&self, lang: Lang, rehearsal: &Rehearsal) -> String {
         let timeline = rehearsal.timeline();
         let names = timeline.world().names();
-        let told = self.reasons.iter().filter_map(|step| {
+        let sentences = self.reasons.iter().filter_map(|step| {
             let sentence = step_sentence(lang, &names, &*timeline.record(*step)?);
             let time = span(lang, timeline.index().time(*step));
             Some(say(lang, "At {}: {}", "{}时：{}", &[&time, &sentence]))
         });
-        let told: Vec<String> = told.collect();
-        if told.is_empty() {
+        let sentences: Vec<String> = sentences.collect();
+        if sentences.is_empty() {
             return say(lang, "Nothing so far has changed this.", "到目前为止没有任何变化。", &[]);
         }
-        told.join(Text::new(" ", "").say(lang))
+        sentences.join(Text::new(" ", "").say(lang))
     }
 }
 
@@ -192,7 +192,7 @@ fn about_the_lock(about: About, workers: &[NodeId], claims: &[Claim]) -> (Vec<Ch
 }
 
 /// Counts the workers that step `at` sends something to, except the one that it answers.
-fn about_the_told(rehearsal: &Rehearsal, at: usize) -> (Vec<Choice>, Choice) {
+fn about_recipients(rehearsal: &Rehearsal, at: usize) -> (Vec<Choice>, Choice) {
     let index = rehearsal.timeline().index();
     let messages = index.messages();
     let answered = index.arrivals_between(at, at).iter().map(|(_, number)| *number as usize);
@@ -201,9 +201,9 @@ fn about_the_told(rehearsal: &Rehearsal, at: usize) -> (Vec<Choice>, Choice) {
         messages[index.sent_between(at, at)].iter().any(|line| line.to == *worker)
     };
     let workers = rehearsal.workers();
-    let told =
+    let recipients =
         workers.iter().filter(|worker| sent_to(worker) && !answered.contains(worker)).count();
-    ((0..=workers.len()).map(Choice::Workers).collect(), Choice::Workers(told))
+    ((0..=workers.len()).map(Choice::Workers).collect(), Choice::Workers(recipients))
 }
 
 fn about_the_banks(about: About, rehearsal: &mut Rehearsal, at: usize) -> (Vec<Choice>, Choice) {

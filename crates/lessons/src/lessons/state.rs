@@ -19,8 +19,8 @@ mod marks;
 mod order;
 mod own_try;
 mod pages;
+mod panes;
 pub(super) mod review;
-mod showing;
 mod texts;
 mod your_turn;
 
@@ -36,7 +36,7 @@ pub use asking::Asked;
 pub use dragging::LeaseSlider;
 pub use fixing::FIX_IT;
 use fixing::Tryout;
-pub use goal::Goal;
+pub use goal::FaultGoal;
 pub use interlude::Interlude;
 use interlude::OpenInterlude;
 use own_try::OwnTry;
@@ -167,11 +167,11 @@ impl LessonState {
         let last = self.pages[self.climax()].step;
         let broken = self.rehearsed(Side::Mistake).index().breaks().first();
         let damage = broken.map_or(last, |(_, step)| last.min(*step as usize));
-        let is_told = self.shown_run() == 0 && self.shown_tryout().is_none();
+        let is_scripted = self.shown_run() == 0 && self.shown_tryout().is_none();
         // Blame could give away the answer to a question about the mistake.
         let asks = self.at < self.climax()
             && self.part(self.at).is_some_and(|part| part.question.is_some());
-        is_told && !asks && self.position() >= damage && self.is_on_its_way()
+        is_scripted && !asks && self.position() >= damage && self.is_on_its_way()
     }
 
     /// Returns the run that is shown. A question stands over the run that answers it.
@@ -182,11 +182,11 @@ impl LessonState {
     /// Returns the number of the run that is shown, from 0.
     #[doc(hidden)]
     pub fn shown_run(&self) -> usize {
-        self.told_run() + usize::from(self.is_at_question && self.asks_about_cure())
+        self.narrated_run() + usize::from(self.is_at_question && self.asks_about_cure())
     }
 
     /// Returns the number of the run that this page's text tells of.
-    pub(super) fn told_run(&self) -> usize {
+    pub(super) fn narrated_run(&self) -> usize {
         self.pages[self.at].run
     }
 
@@ -194,12 +194,12 @@ impl LessonState {
     fn run_of(&self, side: Side) -> usize {
         match side {
             Side::Mistake => 0,
-            Side::Cure => self.told_run().max(1).min(self.stages.len() - 1),
+            Side::Cure => self.narrated_run().max(1).min(self.stages.len() - 1),
         }
     }
 
     #[doc(hidden)]
-    pub fn told_mut(&mut self) -> &mut Timeline {
+    pub fn narrated_mut(&mut self) -> &mut Timeline {
         &mut self.stages[self.pages[self.at].run]
     }
 
@@ -230,7 +230,7 @@ impl LessonState {
 
     /// The run that this page's text does not tell of, if there is one.
     pub fn aside_mut(&mut self) -> Option<&mut Timeline> {
-        let other = usize::from(self.told_run() == 0);
+        let other = usize::from(self.narrated_run() == 0);
         self.stages.get_mut(other)
     }
 
@@ -270,7 +270,7 @@ impl LessonState {
         if self.is_holding {
             return self.pages[self.at + 1].step;
         }
-        if self.shown_run() != self.told_run() {
+        if self.shown_run() != self.narrated_run() {
             let answered = self.pages[self.at].judged.min(self.pages[self.at + 1].step);
             return self.rehearsals[self.shown_run()].premise(answered);
         }
@@ -297,8 +297,8 @@ impl LessonState {
     /// Whether the learner has not interfered with the run that is shown.
     pub fn is_on_its_way(&self) -> bool {
         let log = self.timeline().branch().log();
-        let told = &self.rehearsals[self.shown_run()];
-        let way = self.shown_tryout().map_or(told, |tryout| &tryout.rehearsal);
+        let scripted = &self.rehearsals[self.shown_run()];
+        let way = self.shown_tryout().map_or(scripted, |tryout| &tryout.rehearsal);
         way.in_common(log, self.position()) == self.position()
     }
 

@@ -22,13 +22,13 @@ impl Lesson {
     #[doc(hidden)]
     pub fn summary(&self, lang: Lang) -> Summary {
         let (last, parts) = self.script.task.parts.split_last().unzip();
-        let told = |cured| {
+        let summarise = |cured| {
             let parts = parts.into_iter().flatten().filter(move |it| it.cured == cured);
             parts.map(|it| slide(it, lang)).collect::<Vec<_>>().join("\n")
         };
         Summary {
-            cause: told(false),
-            cure: told(true),
+            cause: summarise(false),
+            cure: summarise(true),
             advice: last.map_or("", |it| it.text.say(lang)).to_owned(),
         }
     }

@@ -24,14 +24,14 @@ pub struct Tracker {
     log: Vec<Entry>,
     world: Simulation,
     /// For each node: its positions, each with the step from which it holds.
-    positions: Vec<Vec<(usize, Position)>>,
+    positions: Vec<Vec<(usize, ListingPosition)>>,
     /// The lines that ran, each with its step, in order.
     ran: Vec<(usize, LineId)>,
 }
 
 /// A machine's place in its listing. A paused or crashed machine keeps it; a restart clears it.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Position {
+pub struct ListingPosition {
     /// The line of its badge, as an index.
     pub line: Option<usize>,
     /// Whether its task has ended there. Its readings then stay as they were.
@@ -68,7 +68,7 @@ impl Tracker {
         Tracker {
             listings: Rc::new(listings),
             setup: run.setup().clone(),
-            positions: vec![vec![(0, Position::default())]; names.len()],
+            positions: vec![vec![(0, ListingPosition::default())]; names.len()],
             names,
             observer: Observer::of(run.setup().entry, &run.setup().settings),
             log: Vec::new(),
@@ -114,7 +114,7 @@ impl Tracker {
     }
 
     /// Returns a machine's position after a step that has been read.
-    pub fn position(&self, node: NodeId, step: usize) -> &Position {
+    pub fn position(&self, node: NodeId, step: usize) -> &ListingPosition {
         let positions = &self.positions[node.index()];
         &positions[positions.partition_point(|(since, _)| *since <= step) - 1].1
     }
@@ -138,7 +138,7 @@ impl Tracker {
             .map_or_else(Vec::new, |node| facts::of_state(&world.protocol().glance(id, node)))
     }
 
-    fn set_position(&mut self, node: NodeId, position: Position) {
+    fn set_position(&mut self, node: NodeId, position: ListingPosition) {
         let step = self.log.len();
         if position != *self.position(node, step) {
             self.positions[node.index()].push((step, position));
@@ -150,7 +150,7 @@ impl Tracker {
         let Some(role) = self.listings.role_of(node) else { return };
         let (listing, step) = (&self.listings.roles[role], self.log.len());
         let mut position = match record.step.action {
-            Action::Restart(_) => Position::default(),
+            Action::Restart(_) => ListingPosition::default(),
             _ => self.position(node, step).clone(),
         };
         let has_crashed = matches!(record.step.action, Action::Crash { .. })
@@ -241,7 +241,7 @@ impl Reading {
     }
 }
 
-impl Position {
+impl ListingPosition {
     /// Moves by the cues that fit a step's facts. Returns the lines that ran.
     fn follow_cues(&mut self, listing: &Listing, facts: &[String], me: &str) -> Vec<usize> {
         if listing.unlisted.iter().any(|(mark, cue)| *mark == Mark::Ends && cue.fits(facts)) {
@@ -308,7 +308,7 @@ impl Position {
         trail: Trail,
     ) -> Vec<usize> {
         if trail.is_first {
-            *self = Position::default();
+            *self = ListingPosition::default();
         }
         for assignment in trail.assignments {
             let Some(line) = listing.numbered(assignment.line) else { continue };
@@ -335,7 +335,7 @@ impl Position {
             return Vec::new();
         };
         if self.has_ended {
-            *self = Position::default();
+            *self = ListingPosition::default();
         }
         let before = self.line;
         self.line = listing.numbered(cursor.line);

@@ -33,7 +33,7 @@ impl KeyMoment {
     pub fn sentence(&self, run: &Timeline, lang: Lang) -> String {
         let names = run.world().names();
         let event = self.event.as_ref().map(|event| narrate::event_sentence(lang, &names, event));
-        let deed = self.fault(run, lang).map(|(_, told)| told).or(event);
+        let deed = self.fault(run, lang).map(|(_, sentence)| sentence).or(event);
         let sequel = match self.kind {
             KeyKind::Damage => {
                 self.breach(run).map(|breach| fill(RESULT.say(lang), &[breach.say(lang)]))
@@ -68,45 +68,47 @@ impl KeyMoment {
             let groups = narrate::groups(lang, &names, &partition);
             return Some((stage::PARTITION, fill(stage::SPLIT.say(lang), &[groups])));
         }
-        let told = |[title, zh_title, en, zh]: [&'static str; 4], nodes: &[NodeId]| {
+        let describe = |[title, zh_title, en, zh]: [&'static str; 4], nodes: &[NodeId]| {
             let nodes: Vec<_> = nodes.iter().map(|node| &names[node.index()]).collect();
             Some((Text::new(title, zh_title), fill(Text::new(en, zh).say(lang), &nodes)))
         };
         match fault.action {
             Action::Crash { node, .. } => {
-                told(["crash", "崩溃", "{} crashes.", "{} 崩溃了。"], &[node])
+                describe(["crash", "崩溃", "{} crashes.", "{} 崩溃了。"], &[node])
             }
             Action::Restart(node) => {
-                told(["restart", "重启", "{} restarts.", "{} 重启了。"], &[node])
+                describe(["restart", "重启", "{} restarts.", "{} 重启了。"], &[node])
             }
             Action::Pause(node) => {
-                told(["paused", "暂停", "{} is paused.", "{} 暂停了。"], &[node])
+                describe(["paused", "暂停", "{} is paused.", "{} 暂停了。"], &[node])
             }
             Action::Resume(node) => {
-                told(["awake", "恢复", "{} wakes up.", "{} 恢复运行。"], &[node])
+                describe(["awake", "恢复", "{} wakes up.", "{} 恢复运行。"], &[node])
             }
             Action::Jump(node, _) => {
-                told(["clock", "时钟", "The clock of {} jumps.", "{} 的时钟跳变。"], &[node])
+                describe(["clock", "时钟", "The clock of {} jumps.", "{} 的时钟跳变。"], &[node])
             }
-            Action::Skew(node, _) => told(
+            Action::Skew(node, _) => describe(
                 ["clock", "时钟", "The clock of {} changes speed.", "{} 的时钟变速。"],
                 &[node],
             ),
             Action::Cut(..) if fault.links.len() > 2 => {
-                told(["cut", "断开", "Several wires are cut.", "多条链路断开。"], &[])
+                describe(["cut", "断开", "Several wires are cut.", "多条链路断开。"], &[])
             }
             Action::Cut(from, to) => {
-                told(["cut", "断开", "{} cannot reach {}.", "{} 连不上 {}。"], &[from, to])
+                describe(["cut", "断开", "{} cannot reach {}.", "{} 连不上 {}。"], &[from, to])
             }
-            Action::Heal(..) => told(["mended", "接通", "The cut is mended.", "链路恢复了。"], &[]),
+            Action::Heal(..) => {
+                describe(["mended", "接通", "The cut is mended.", "链路恢复了。"], &[])
+            }
             Action::Delay(..) if fault.is_repair() => {
-                told(["fast", "恢复速度", "The wire is fast again.", "链路恢复了速度。"], &[])
+                describe(["fast", "恢复速度", "The wire is fast again.", "链路恢复了速度。"], &[])
             }
-            Action::Delay(at, _) if at.is_every() => told(
+            Action::Delay(at, _) if at.is_every() => describe(
                 ["slow", "变慢", "The wire from {} to {} is slow.", "{} 到 {} 的链路变慢。"],
                 &[at.from, at.to],
             ),
-            Action::Delay(at, _) => told(
+            Action::Delay(at, _) => describe(
                 [
                     "delayed",
                     "延迟",
@@ -115,11 +117,11 @@ impl KeyMoment {
                 ],
                 &[at.from, at.to],
             ),
-            Action::Drop(at) => told(
+            Action::Drop(at) => describe(
                 ["lost", "丢失", "A message from {} to {} is lost.", "{} 发给 {} 的消息丢了。"],
                 &[at.from, at.to],
             ),
-            Action::Duplicate(at) => told(
+            Action::Duplicate(at) => describe(
                 [
                     "duplicate",
                     "重复",

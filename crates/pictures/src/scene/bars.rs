@@ -2,7 +2,7 @@
 //! Many lessons are about the difference.
 
 use super::Plan;
-use super::claims::{But, Content, Says, contents};
+use super::claims::{ClaimStatus, Content, Contradiction, contents};
 use super::labels::{Label, Rect};
 use crate::engine::News;
 use crate::kernel::NodeId;
@@ -89,18 +89,24 @@ impl Bar {
     }
 }
 
-impl Says {
+impl ClaimStatus {
     /// Chooses the bar. Copies and old leaders lag behind in every run, so that is wrong only in one that `is_troubled`.
     fn kind(self, lane: NodeId, holder: NodeId, is_troubled: bool) -> BarKind {
         match self {
-            Says::OnRecord => BarKind::Record,
-            Says::Leads(_) if lane != holder => BarKind::Record,
-            Says::Shows(_) => BarKind::Record,
-            Says::Believes | Says::WorksOn(_) | Says::Leads(_) => BarKind::Belief,
-            Says::InDoubt | Says::Reserved | Says::Undoable => BarKind::Promised,
-            Says::Replaced(..) | Says::ShowsBut(..) if !is_troubled => BarKind::Promised,
-            Says::Replaced(..) | Says::ShowsBut(..) => BarKind::Doubt,
-            Says::BelievesBut(_) | Says::BothWorkOn(..) => BarKind::Doubt,
+            ClaimStatus::OnRecord => BarKind::Record,
+            ClaimStatus::Leads(_) if lane != holder => BarKind::Record,
+            ClaimStatus::Shows(_) => BarKind::Record,
+            ClaimStatus::Believes | ClaimStatus::WorksOn(_) | ClaimStatus::Leads(_) => {
+                BarKind::Belief
+            }
+            ClaimStatus::InDoubt | ClaimStatus::Reserved | ClaimStatus::Undoable => {
+                BarKind::Promised
+            }
+            ClaimStatus::Replaced(..) | ClaimStatus::ShowsBut(..) if !is_troubled => {
+                BarKind::Promised
+            }
+            ClaimStatus::Replaced(..) | ClaimStatus::ShowsBut(..) => BarKind::Doubt,
+            ClaimStatus::BelievesBut(_) | ClaimStatus::BothWorkOn(..) => BarKind::Doubt,
         }
     }
 }
@@ -181,7 +187,7 @@ fn bar(
         ..Bar::new(plan, kind, lane, (since, last), texts)
     };
     match says {
-        Says::Leads(_) if lane != holder => {
+        ClaimStatus::Leads(_) if lane != holder => {
             Bar { y: plan.frame.line(lane) - FOLLOWER / 2.0, h: FOLLOWER, ..bar }
         }
         _ => bar,
@@ -189,7 +195,7 @@ fn bar(
 }
 
 /// The texts of a bar, longest first.
-fn said(plan: &Plan<'_>, holder: NodeId, says: Says) -> Vec<String> {
+fn said(plan: &Plan<'_>, holder: NodeId, says: ClaimStatus) -> Vec<String> {
     let words = plan.words;
     let name = |node| plan.name(node);
     let dialect = plan.timeline.world().dialect();
@@ -200,49 +206,53 @@ fn said(plan: &Plan<'_>, holder: NodeId, says: Says) -> Vec<String> {
         )
     };
     let says = match (says, dialect.unguarded) {
-        (Says::Believes, Some(order)) => Says::WorksOn(order),
-        (Says::BelievesBut(But::Also(other)), Some(order)) => Says::BothWorkOn(order, other),
-        (Says::BelievesBut(_), Some(order)) => Says::WorksOn(order),
+        (ClaimStatus::Believes, Some(order)) => ClaimStatus::WorksOn(order),
+        (ClaimStatus::BelievesBut(Contradiction::Also(other)), Some(order)) => {
+            ClaimStatus::BothWorkOn(order, other)
+        }
+        (ClaimStatus::BelievesBut(_), Some(order)) => ClaimStatus::WorksOn(order),
         _ => says,
     };
     match says {
-        Says::OnRecord => {
+        ClaimStatus::OnRecord => {
             let record = dialect.unguarded.map_or(words.on_record, |_| WRITTEN_BY.say(words.lang));
             vec![fill(record, &[name(holder)]), name(holder).to_owned()]
         }
-        Says::Believes => vec![words.believes.to_owned(), words.believes_short.to_owned()],
-        Says::BelievesBut(but) => {
+        ClaimStatus::Believes => vec![words.believes.to_owned(), words.believes_short.to_owned()],
+        ClaimStatus::BelievesBut(but) => {
             let full = match but {
-                But::OnRecord(other) => fill(words.but_on_record, &[name(other)]),
-                But::Nobody => words.but_nobody.to_owned(),
-                But::Also(other) => fill(words.but_also, &[name(other)]),
-                But::LeaseOver => words.but_lease_over.to_owned(),
+                Contradiction::OnRecord(other) => fill(words.but_on_record, &[name(other)]),
+                Contradiction::Nobody => words.but_nobody.to_owned(),
+                Contradiction::Also(other) => fill(words.but_also, &[name(other)]),
+                Contradiction::LeaseOver => words.but_lease_over.to_owned(),
             };
             vec![full, words.believes_but.to_owned(), words.believes_short.to_owned()]
         }
-        Says::InDoubt => vec![words.in_doubt.to_owned()],
-        Says::Reserved => vec![words.reserved.to_owned()],
-        Says::Undoable => vec![words.undoable.to_owned()],
-        Says::WorksOn(task) => vec![fill(words.works_on, &[task.to_string()]), format!("#{task}")],
-        Says::BothWorkOn(task, other) => {
+        ClaimStatus::InDoubt => vec![words.in_doubt.to_owned()],
+        ClaimStatus::Reserved => vec![words.reserved.to_owned()],
+        ClaimStatus::Undoable => vec![words.undoable.to_owned()],
+        ClaimStatus::WorksOn(task) => {
+            vec![fill(words.works_on, &[task.to_string()]), format!("#{task}")]
+        }
+        ClaimStatus::BothWorkOn(task, other) => {
             let task = task.to_string();
             vec![fill(words.both_work_on, &[task.as_str(), name(other)]), format!("#{task}")]
         }
-        Says::Leads(term) => {
+        ClaimStatus::Leads(term) => {
             let term = term.to_string();
             let leader = LEADER.say(words.lang);
             let with_term = format!("{leader} · {}", of_term(words.leads_short, &[&term]));
             vec![of_term(words.leads, &[name(holder), &term]), with_term, leader.to_owned()]
         }
-        Says::Replaced(term, other) => {
+        ClaimStatus::Replaced(term, other) => {
             let term = term.to_string();
             vec![
                 of_term(words.but_replaced, &[&term, name(other)]),
                 of_term(words.leads_short, &[&term]),
             ]
         }
-        Says::Shows(balance) => vec![balance.to_string()],
-        Says::ShowsBut(balance, original) => {
+        ClaimStatus::Shows(balance) => vec![balance.to_string()],
+        ClaimStatus::ShowsBut(balance, original) => {
             let (balance, original) = (balance.to_string(), original.to_string());
             vec![fill(words.but_has, &[&balance, name(holder), &original]), balance]
         }

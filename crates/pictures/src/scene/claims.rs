@@ -6,12 +6,12 @@ use crate::ledger::{Cents, Claim, Claimed, PaymentId};
 
 /// A claim, judged against all others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Says {
+pub(crate) enum ClaimStatus {
     /// According to its service, it holds the lock.
     OnRecord,
     Believes,
     /// It believes that it holds the lock, but is wrong or not the only one.
-    BelievesBut(But),
+    BelievesBut(Contradiction),
     /// A bank waits for a decision.
     InDoubt,
     Reserved,
@@ -32,7 +32,7 @@ pub(crate) enum Says {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum But {
+pub(crate) enum Contradiction {
     OnRecord(NodeId),
     Nobody,
     Also(NodeId),
@@ -40,7 +40,7 @@ pub(crate) enum But {
 }
 
 /// A judged claim: the node that makes it, holder, and what is said.
-pub(crate) type Content = (NodeId, NodeId, Says);
+pub(crate) type Content = (NodeId, NodeId, ClaimStatus);
 
 /// Tells from the first changes of a run's claims whether a service keeps the lock.
 pub(crate) fn is_served(index: &Index) -> bool {
@@ -52,13 +52,12 @@ pub(crate) fn is_served(index: &Index) -> bool {
 pub(crate) fn contents(claims: &[Claim], served: bool) -> Vec<Content> {
     let content = |claim: &Claim| {
         let says = match claim.kind {
-            Claimed::OnRecord => Says::OnRecord,
-            Claimed::Believed => {
-                but(claims, claim.lane, served).map_or(Says::Believes, Says::BelievesBut)
-            }
-            Claimed::InDoubt => Says::InDoubt,
-            Claimed::Reserved => Says::Reserved,
-            Claimed::Undoable => Says::Undoable,
+            Claimed::OnRecord => ClaimStatus::OnRecord,
+            Claimed::Believed => contradiction(claims, claim.lane, served)
+                .map_or(ClaimStatus::Believes, ClaimStatus::BelievesBut),
+            Claimed::InDoubt => ClaimStatus::InDoubt,
+            Claimed::Reserved => ClaimStatus::Reserved,
+            Claimed::Undoable => ClaimStatus::Undoable,
             Claimed::WorksOn(task) => works_on(claims, claim, task),
             Claimed::Leads(term) => leads(claims, claim, term),
             Claimed::Shows(balance) => shows(claims, claim, balance),
@@ -69,46 +68,50 @@ pub(crate) fn contents(claims: &[Claim], served: bool) -> Vec<Content> {
     claims.iter().filter_map(content).collect()
 }
 
-fn works_on(claims: &[Claim], claim: &Claim, task: PaymentId) -> Says {
+fn works_on(claims: &[Claim], claim: &Claim, task: PaymentId) -> ClaimStatus {
     let mut others = claim.kind.among(claims).filter(|other| other.lane != claim.lane);
-    others.next().map_or(Says::WorksOn(task), |other| Says::BothWorkOn(task, other.lane))
+    others
+        .next()
+        .map_or(ClaimStatus::WorksOn(task), |other| ClaimStatus::BothWorkOn(task, other.lane))
 }
 
 /// A leader may not know yet that it was replaced. Its followers do not care.
-fn leads(claims: &[Claim], claim: &Claim, term: u32) -> Says {
+fn leads(claims: &[Claim], claim: &Claim, term: u32) -> ClaimStatus {
     let replaces = |other: &&Claim| match other.kind {
         Claimed::Leads(later) => later > term || later == term && other.whose != claim.whose,
         _ => false,
     };
     match claims.iter().find(replaces) {
-        Some(other) if claim.lane == claim.whose => Says::Replaced(term, other.whose),
-        _ => Says::Leads(term),
+        Some(other) if claim.lane == claim.whose => ClaimStatus::Replaced(term, other.whose),
+        _ => ClaimStatus::Leads(term),
     }
 }
 
-fn shows(claims: &[Claim], claim: &Claim, balance: Cents) -> Says {
+fn shows(claims: &[Claim], claim: &Claim, balance: Cents) -> ClaimStatus {
     let original = claims.iter().find_map(|it| match it.kind {
         Claimed::Shows(original) if it.lane == claim.whose => Some(original),
         _ => None,
     });
     let differs = original.filter(|original| *original != balance);
-    differs.map_or(Says::Shows(balance), |original| Says::ShowsBut(balance, original))
+    differs.map_or(ClaimStatus::Shows(balance), |original| ClaimStatus::ShowsBut(balance, original))
 }
 
 /// Why a worker's belief is in doubt. A service's record is right, whatever the worker's own lease says.
 /// Without a service, two believers contradict each other.
-fn but(claims: &[Claim], worker: NodeId, served: bool) -> Option<But> {
+fn contradiction(claims: &[Claim], worker: NodeId, served: bool) -> Option<Contradiction> {
     let is_on_record =
         |worker: NodeId| Claimed::OnRecord.among(claims).any(|record| record.whose == worker);
     if served && !is_on_record(worker) {
         let other = Claimed::OnRecord.among(claims).next();
-        return Some(other.map_or(But::Nobody, |record| But::OnRecord(record.whose)));
+        return Some(
+            other.map_or(Contradiction::Nobody, |record| Contradiction::OnRecord(record.whose)),
+        );
     }
     let believers = Claimed::Believed.among(claims).map(|claim| claim.lane);
     let mut others = believers.filter(|other| *other != worker);
     if let Some(other) = others.find(|other| !served || is_on_record(*other)) {
-        return Some(But::Also(other));
+        return Some(Contradiction::Also(other));
     }
     let holds = Claimed::Held.among(claims).any(|claim| claim.lane == worker);
-    (!served && !holds).then_some(But::LeaseOver)
+    (!served && !holds).then_some(Contradiction::LeaseOver)
 }

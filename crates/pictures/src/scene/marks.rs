@@ -84,7 +84,7 @@ impl Mark {
 
 /// Lays out the marks of the drawn steps, without labels yet.
 pub(super) fn marks(plan: &Plan<'_>, messages: Messages<'_>) -> Vec<Mark> {
-    let telling = telling(plan);
+    let damaging_steps = damaging_steps(plan);
     let steps = match plan.frame.is_strip {
         true => super::strip::steps(plan),
         false => {
@@ -93,7 +93,7 @@ pub(super) fn marks(plan: &Plan<'_>, messages: Messages<'_>) -> Vec<Mark> {
     };
     steps
         .into_iter()
-        .filter_map(|step| mark(plan, step, telling.contains(&step), messages))
+        .filter_map(|step| mark(plan, step, damaging_steps.contains(&step), messages))
         .collect()
 }
 
@@ -101,7 +101,7 @@ pub(super) fn marks(plan: &Plan<'_>, messages: Messages<'_>) -> Vec<Mark> {
 type Messages<'a> = (&'a [Arrow], &'a [Flight]);
 
 /// The steps that broke a law, and those before at which the same happened: both charges of an order.
-fn telling(plan: &Plan<'_>) -> Vec<usize> {
+fn damaging_steps(plan: &Plan<'_>) -> Vec<usize> {
     let events = plan.track.steps().flat_map(|(_, step)| plan.index.events_between(step, step));
     let events: Vec<_> = events.collect();
     let breaks: Vec<_> = plan.index.breaks().iter().map(|(_, step)| *step).collect();
@@ -133,7 +133,7 @@ fn mark(plan: &Plan<'_>, step: usize, is_telling: bool, messages: Messages<'_>) 
         None if plan.timeline.strikes_at(step).is_some_and(|at| at <= plan.position) => {
             return None;
         }
-        None => reading(plan, &record)?,
+        None => mark_content(plan, &record)?,
         // All its cuts have one mark.
         Some(_) if step + 1 < partition::gesture(log, step).end && !is_wrong => return None,
         Some((cuts, Partition([smaller, _]))) => {
@@ -170,7 +170,11 @@ fn mark(plan: &Plan<'_>, step: usize, is_telling: bool, messages: Messages<'_>) 
     let (texts, said) = (texts.into_iter().flatten().collect(), on_disk.or(said));
     let time = super::clock(plan.words.lang, plan.index.time(step));
     let mut name = fill(plan.words.step, &[&step.to_string(), &time]);
-    for part in [Some(what(plan, &record)), said].into_iter().flatten().filter(|s| !s.is_empty()) {
+    for part in [Some(step_description(plan, &record)), said]
+        .into_iter()
+        .flatten()
+        .filter(|s| !s.is_empty())
+    {
         name.push_str(" · ");
         name.push_str(&part);
     }
@@ -197,9 +201,9 @@ fn mark(plan: &Plan<'_>, step: usize, is_telling: bool, messages: Messages<'_>) 
 }
 
 /// Kind, place (a node or a message) and word.
-type Reading = (MarkKind, Result<NodeId, InFlight>, Option<String>);
+type MarkContent = (MarkKind, Result<NodeId, InFlight>, Option<String>);
 
-fn reading(plan: &Plan<'_>, record: &StepRecord) -> Option<Reading> {
+fn mark_content(plan: &Plan<'_>, record: &StepRecord) -> Option<MarkContent> {
     let (kind, at, said) = of_the_action(plan, record)?;
     if record.crashed_mid_step().is_none() {
         return Some((kind, at, said));
@@ -208,7 +212,7 @@ fn reading(plan: &Plan<'_>, record: &StepRecord) -> Option<Reading> {
     Some((MarkKind::Crash, at, Some(said.join(" · "))))
 }
 
-fn of_the_action(plan: &Plan<'_>, record: &StepRecord) -> Option<Reading> {
+fn of_the_action(plan: &Plan<'_>, record: &StepRecord) -> Option<MarkContent> {
     let words = plan.words;
     let to = |node: NodeId| [plan.name(node).to_string()];
     let fault = |kind, node, said: String| Some((kind, Ok(node), Some(said)));
@@ -277,7 +281,7 @@ fn events(plan: &Plan<'_>, record: &StepRecord) -> Option<String> {
 }
 
 /// The rule that ran or the timer that fired, and the node.
-fn what(plan: &Plan<'_>, record: &StepRecord) -> String {
+fn step_description(plan: &Plan<'_>, record: &StepRecord) -> String {
     let words = plan.words;
     let node = record.node.map_or("", |node| plan.name(node));
     match (&record.fired, record.rule) {

@@ -1,6 +1,6 @@
 //! The layout of the diagram, without drawing.
 //!
-//! A run is laid out once for a size and a zoom, up to the last step that is told. The playhead is no part of that, so it
+//! A run is laid out once for a size and a zoom, up to the last step that is drawn. The playhead is no part of that, so it
 //! moves over a picture that stands still. Only the records of drawn steps are read, so the length of a run hardly matters.
 //!
 //! Coordinates are pixels. Horizontally, the content has its own, and [`Scene::shift`] moves it past the lanes' names.
@@ -50,7 +50,7 @@ pub use lanes::{Band, Lane};
 pub use lettering::Rank;
 pub use marks::{Mark, MarkKind};
 #[doc(hidden)]
-pub use route::Route;
+pub use route::{Point, Route};
 pub use scale::Scale;
 #[doc(hidden)]
 pub use story::Focus;
@@ -122,7 +122,7 @@ pub struct Scene {
 pub struct Sight {
     pub viewport: Viewport,
     /// The last step that is drawn.
-    pub told: usize,
+    pub last_step: usize,
     /// The last step for which the axis keeps room.
     pub horizon: usize,
     pub focus: Focus,
@@ -136,11 +136,11 @@ pub struct Sight {
 
 impl Sight {
     /// Shows all of a run up to a step.
-    pub fn up_to(told: usize, viewport: Viewport) -> Sight {
+    pub fn up_to(last_step: usize, viewport: Viewport) -> Sight {
         Sight {
             viewport,
-            told,
-            horizon: told,
+            last_step,
+            horizon: last_step,
             focus: Focus::default(),
             zoom: Zoom::Whole,
             folded: Vec::new(),
@@ -153,17 +153,21 @@ impl Sight {
 impl Scene {
     /// The layout at the timeline's current step, with a lane for each node in their order.
     pub fn of(timeline: &Timeline, viewport: &Viewport) -> Scene {
-        let (frame, told) = (every_lane(timeline, viewport), timeline.position());
-        let zoom = if viewport.fit { Zoom::Whole } else { Zoom::up_to(told, frame.length()) };
-        let horizon = if viewport.fit { timeline.len() } else { told };
-        Scene::framed(timeline, &Sight { horizon, zoom, ..Sight::up_to(told, *viewport) }, frame)
+        let (frame, last_step) = (every_lane(timeline, viewport), timeline.position());
+        let zoom = if viewport.fit { Zoom::Whole } else { Zoom::up_to(last_step, frame.length()) };
+        let horizon = if viewport.fit { timeline.len() } else { last_step };
+        Scene::framed(
+            timeline,
+            &Sight { horizon, zoom, ..Sight::up_to(last_step, *viewport) },
+            frame,
+        )
     }
 
     /// The layout of the run so far, on an axis that it shares with others and that ends at the right edge.
     pub fn beside(timeline: &Timeline, viewport: &Viewport, scale: &Scale) -> Scene {
-        let (frame, told) = (every_lane(timeline, viewport), timeline.position());
-        let track = scale.track(timeline, told, Zoom::Whole, frame.reach());
-        Scene::planned(Plan::new(timeline, &Sight::up_to(told, *viewport), frame, track))
+        let (frame, last_step) = (every_lane(timeline, viewport), timeline.position());
+        let track = scale.track(timeline, last_step, Zoom::Whole, frame.reach());
+        Scene::planned(Plan::new(timeline, &Sight::up_to(last_step, *viewport), frame, track))
     }
 
     /// Lays out a run, wherever its playhead stands.
@@ -203,12 +207,17 @@ impl Scene {
             Frame::of(&sight.viewport, run, &lanes, &folded, &names.concat())
         };
         let length = frame(timeline).length();
-        let scale = Scale::up_to(&[(earlier, earlier.len()), (timeline, sight.told)], length);
-        let scene = |run, told, zoom| {
-            let track = scale.track(run, told, zoom, length);
-            Scene::planned(Plan::new(run, &Sight::up_to(told, sight.viewport), frame(run), track))
+        let scale = Scale::up_to(&[(earlier, earlier.len()), (timeline, sight.last_step)], length);
+        let scene = |run, last_step, zoom| {
+            let track = scale.track(run, last_step, zoom, length);
+            Scene::planned(Plan::new(
+                run,
+                &Sight::up_to(last_step, sight.viewport),
+                frame(run),
+                track,
+            ))
         };
-        let later = scene(timeline, sight.told, sight.zoom);
+        let later = scene(timeline, sight.last_step, sight.zoom);
         let (from, to) = later.track.shares;
         [scene(earlier, earlier.len(), Zoom::Shares(from, to)), later]
     }
@@ -222,7 +231,7 @@ impl Scene {
             let factor = length / places[places.len() - 1].1.max(1.0);
             places.iter_mut().for_each(|(_, x)| *x *= factor);
         }
-        let track = Track::new(places, story, sight.told, zoom, length);
+        let track = Track::new(places, story, sight.last_step, zoom, length);
         Scene::planned(Plan::new(timeline, sight, frame, track))
     }
 

@@ -15,7 +15,7 @@ use crate::words::diagram::{DiagramWords, diagram};
 pub(super) struct Plan<'a> {
     pub(super) timeline: &'a Timeline,
     pub(super) index: &'a Index,
-    /// The last step that is told, and the world after it.
+    /// The last step that is drawn, and the world after it.
     pub(super) position: usize,
     pub(super) world: Simulation,
     pub(super) words: &'static DiagramWords,
@@ -41,7 +41,7 @@ impl<'a> Plan<'a> {
         frame: Frame,
         track: Track,
     ) -> Plan<'a> {
-        let (position, frame) = (sight.told, frame.ended(track.end()));
+        let (position, frame) = (sight.last_step, frame.ended(track.end()));
         let is_there = timeline.position() == position;
         let world =
             if is_there { timeline.world().clone() } else { timeline.branch().world(position) };

@@ -87,7 +87,7 @@ const SEVERAL_PENDING: Text = Text::new("{} pending", "{} 笔待定");
 const WAS_PENDING: Text = Text::new("{}: was pending", "{}：当时待定");
 const PENDING_HERE: Text = Text::new("{}: still pending here", "{}：此处仍待定");
 
-/// Chooses the words for a pending payment by what is known at the last step that is told, so that they agree with the ledger.
+/// Chooses the words for a pending payment by what is known at the last step that is drawn, so that they agree with the ledger.
 fn pending(plan: &Plan<'_>, posting: &Posting) -> &'static str {
     let changes = plan.index.posting_changes();
     let (_, now) =

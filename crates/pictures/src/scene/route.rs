@@ -2,7 +2,7 @@
 
 use super::labels::Rect;
 
-type Point = (f64, f64);
+pub type Point = (f64, f64);
 
 /// The height of the arc of a message that a node sends to itself.
 const LOOP: f64 = 12.0;

@@ -2,9 +2,7 @@
 
 use super::Plan;
 use super::labels::{APART, Face, LINE, Label, Placer, Rect, width};
-use super::route::Route;
-
-type Point = (f64, f64);
+use super::route::{Point, Route};
 
 /// The distance between two rows of texts.
 const ROW: f64 = LINE + 2.0 * APART;

@@ -82,8 +82,8 @@ impl<'a> Story<'a> {
         let part = focus.part.as_ref().map_or(0..0, |part| part.start..part.end.min(last + 1));
         let named: Vec<_> =
             focus.named.iter().chain(key).copied().filter(|step| *step <= last).collect();
-        let told = firsts(index, &part);
-        let repeats = Repeats::of(index, last, &[&named[..], &told].concat());
+        let first_steps = first_occurrences(index, &part);
+        let repeats = Repeats::of(index, last, &[&named[..], &first_steps].concat());
         let mut story = Story { index, last, steps: vec![0], repeats, outages: Vec::new() };
         if story.add(story.without_repeats(1..last + 1, room), room) {
             return story;
@@ -94,7 +94,7 @@ impl<'a> Story<'a> {
             }
         }
         story.add(story.without_repeats(part.clone(), room), room);
-        story.add_each(&mut told.into_iter(), MOST);
+        story.add_each(&mut first_steps.into_iter(), MOST);
         story.add_each(&mut part.filter(|step| index.is_news(*step)), MOST);
         for kind in [News::Fault, News::Money, News::State] {
             let news = index
@@ -104,7 +104,7 @@ impl<'a> Story<'a> {
                 .filter(|(step, news)| *news == kind && *step as usize <= last);
             story.add_each(&mut news.map(|(step, _)| *step as usize), room);
         }
-        story.add_each(&mut firsts(index, &(1..last.min(MOST))).into_iter(), room);
+        story.add_each(&mut first_occurrences(index, &(1..last.min(MOST))).into_iter(), room);
         story.unfold(room);
         story
     }
@@ -224,7 +224,7 @@ const WIDEST: f64 = 100.0;
 const BLOCK: f64 = 140.0;
 
 /// Lists the steps in which a node first does something of a kind, or first hears from another.
-fn firsts(index: &Index, steps: &Range<usize>) -> Vec<usize> {
+fn first_occurrences(index: &Index, steps: &Range<usize>) -> Vec<usize> {
     let mut seen = Vec::new();
     let is_first = |step: &usize| {
         let known = seen.len();

@@ -1,6 +1,6 @@
 //! The horizontal axis.
 //!
-//! Time is not to scale. Up to the last step that is told, each step has the width that it needs, and zooming stretches
+//! Time is not to scale. Up to the last step that is drawn, each step has the width that it needs, and zooming stretches
 //! all alike. Beyond it the axis is logarithmic: the next ten milliseconds matter as much as the next ten seconds.
 
 use super::digits::decimal;
@@ -50,7 +50,7 @@ pub struct Track {
     drawn: Vec<usize>,
     /// Whether the last of them only bounds a fold.
     ends_folded: bool,
-    told: usize,
+    last_step: usize,
     pub(super) repeats: Repeats,
     /// The shares of the whole run's axis between which it lies.
     pub(super) shares: (f64, f64),
@@ -68,11 +68,11 @@ impl Track {
         Track::new(story.places(&focus, past), story, position, zoom, past)
     }
 
-    /// Stretches the `places` of a story by a zoom, and chooses the steps up to `told` that are then in sight.
+    /// Stretches the `places` of a story by a zoom, and chooses the steps up to `last_step` that are then in sight.
     pub(super) fn new(
         mut places: Vec<(usize, f64)>,
         mut story: Story<'_>,
-        told: usize,
+        last_step: usize,
         zoom: Zoom,
         length: f64,
     ) -> Track {
@@ -86,8 +86,9 @@ impl Track {
             _ => (0.0, 1.0),
         };
         places.iter_mut().for_each(|(_, x)| *x = (*x - from * length) / (to - from).max(1e-9));
-        let first = (step_at(&places, -super::frame::MARGIN) as usize).min(told);
-        let last = (step_at(&places, length + super::frame::RESERVE).ceil() as usize).min(told);
+        let first = (step_at(&places, -super::frame::MARGIN) as usize).min(last_step);
+        let last =
+            (step_at(&places, length + super::frame::RESERVE).ceil() as usize).min(last_step);
         let is_zoomed = to - from < 0.7;
         if is_zoomed {
             let all_fit = (last - first) as f64 * OPENED <= length;
@@ -108,7 +109,7 @@ impl Track {
             places,
             drawn,
             ends_folded,
-            told,
+            last_step,
             repeats,
             shares: (from, to),
             is_zoomed,
@@ -163,9 +164,9 @@ impl Track {
         seen
     }
 
-    /// The place of the last step that is told.
+    /// The place of the last step that is drawn.
     pub fn end(&self) -> f64 {
-        self.x(self.told)
+        self.x(self.last_step)
     }
 }
 

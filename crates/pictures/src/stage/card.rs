@@ -2,10 +2,10 @@
 
 use super::content::Piece;
 use super::items::{self, Column};
-use super::layout::{Layout, Place};
-use super::moment::NodeState;
+use super::layout::{CardAreas, Layout};
 use super::pen::{FAULT, Figure, INHERITED, Pen, Shape, WRONG, bold, countdown, plain};
-use super::{Icon, Moment, StageNeeds, damage};
+use super::state::NodeState;
+use super::{Icon, StageNeeds, StageState, damage};
 use crate::kernel::{NodeId, Rate, Span};
 use crate::protocols::card::{Item, Machine};
 use crate::protocols::simulation::Health;
@@ -34,10 +34,10 @@ impl CardDrawing {
     pub fn all(
         survey: &StageNeeds,
         layout: &Layout,
-        moment: &Moment,
+        moment: &StageState,
         passed: Span,
     ) -> Vec<CardDrawing> {
-        let draw = |place: &Place| {
+        let draw = |place: &CardAreas| {
             let state = &moment.nodes[place.node.index()];
             let (pen, lang) = (Pen::default(), survey.lang);
             let (filled, floor) = (place.head.y + place.head.h - 5.0, layout.size.1);
@@ -51,8 +51,8 @@ struct Painter<'a> {
     pen: Pen,
     survey: &'a StageNeeds,
     lang: Lang,
-    place: &'a Place,
-    moment: &'a Moment,
+    place: &'a CardAreas,
+    moment: &'a StageState,
     state: &'a NodeState,
     passed: Span,
     /// The lower ends of the content that is drawn so far, and of the stage.
@@ -62,7 +62,7 @@ struct Painter<'a> {
 
 impl Painter<'_> {
     fn card(mut self) -> CardDrawing {
-        let Place { node, is_round, .. } = *self.place;
+        let CardAreas { node, is_round, .. } = *self.place;
         let health = match self.state.health {
             Health::Up if self.moment.actor == Some(node) && self.passed.is_zero() => "s-acts",
             Health::Up => "",
@@ -88,7 +88,7 @@ impl Painter<'_> {
     }
 
     fn head(&mut self) {
-        let Place { node, card, head, .. } = *self.place;
+        let CardAreas { node, card, head, .. } = *self.place;
         self.pen.rect("s-shadow", Rect { y: card.y + 3.0, ..card }, CORNER);
         self.pen.rect("s-ground", card, CORNER);
         if self.state.health == Health::Paused {
@@ -133,7 +133,7 @@ impl Painter<'_> {
 
     /// Draws a member of a ring: its name and its status, inside its next time-out. Its role stands below.
     fn disc(&mut self) {
-        let Place { node, head, memory, .. } = *self.place;
+        let CardAreas { node, head, memory, .. } = *self.place;
         let NodeState { role, status, timer, crown, health, clock, .. } = self.state;
         let ((x, y), radius, name) = (head.centre(), head.w / 2.0, self.survey.name(node));
         self.pen.disc("s-ground", (x, y), radius);
@@ -293,7 +293,7 @@ impl Painter<'_> {
 
     /// Draws a hollow tag for each fault that is over, to the left of `right`: only its icon where room is short.
     fn past_tags(&mut self, mut right: f64) {
-        let Place { node, card, is_round, .. } = *self.place;
+        let CardAreas { node, card, is_round, .. } = *self.place;
         let y = card.y + if is_round { 6.0 } else { -6.0 };
         let left =
             card.x + if self.state.crown.is_some() { card.w.min(224.0) / 8.0 + 12.0 } else { -4.0 };
@@ -318,7 +318,7 @@ impl Painter<'_> {
 
     /// Spells out the card's most serious mark.
     fn damage(&mut self) {
-        let Place { node, card, memory, disk, is_round, .. } = *self.place;
+        let CardAreas { node, card, memory, disk, is_round, .. } = *self.place;
         let Some(worst) = self.moment.marks(node).next() else { return };
         let text = phrase(self.lang, &worst.text);
         // In an empty memory, no envelope or neighbour gets in its way.
@@ -413,7 +413,7 @@ impl Painter<'_> {
 }
 
 /// Draws a cycle of waiting: an arrow from each waiter to the holder of its lock.
-pub fn deadlock(lang: Lang, layout: &Layout, moment: &Moment) -> Vec<Shape> {
+pub fn deadlock(lang: Lang, layout: &Layout, moment: &StageState) -> Vec<Shape> {
     let mut pen = Pen { colour: moment.alarm(), ..Pen::default() };
     let cycle = moment.waits.iter().filter(|it| it.is_in_cycle);
     let arrows: Vec<_> = cycle.filter_map(|it| layout.detour(it.waiter, it.holder)).collect();

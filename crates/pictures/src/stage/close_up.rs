@@ -7,7 +7,9 @@ use super::damage::OVERHANG;
 use super::items::Column;
 use super::needs::WIDTHS;
 use super::pen::Pen;
-use super::{CardDrawing, Figure, Icon, Layout, Moment, Point, Post, Shape, StageNeeds, Wire};
+use super::{
+    CardDrawing, Delivery, Figure, Icon, Layout, Point, Shape, StageNeeds, StageState, Wire,
+};
 use crate::engine::Timeline;
 use crate::kernel::{NodeId, Span};
 use crate::protocols::card::Item;
@@ -28,7 +30,7 @@ pub struct CloseUp {
 impl CloseUp {
     /// Draws the two machines that tell most of a run's damage, and their namesakes in the run with the cure.
     pub fn before_and_after(runs: &[Timeline; 2], lang: Lang) -> [CloseUp; 2] {
-        let wanted: Vec<String> = runs.iter().flat_map(|run| most_telling(run, lang)).collect();
+        let wanted: Vec<String> = runs.iter().flat_map(|run| most_relevant(run, lang)).collect();
         runs.each_ref().map(|run| {
             let (names, kinds) = (run.world().names(), run.world().machines());
             let mut nodes =
@@ -43,7 +45,7 @@ impl CloseUp {
     /// Draws the machines that are named in two columns, at the run's current step.
     pub fn of(run: &Timeline, columns: [&[&str]; 2], lang: Lang) -> CloseUp {
         let mut survey = without_grid(run, lang);
-        let mut moment = Moment::of(run, &mut survey);
+        let mut moment = StageState::of(run, &mut survey);
         let columns: [Vec<NodeId>; 2] =
             columns.map(|names| names.iter().filter_map(|name| survey.cast.named(name)).collect());
         for node in columns.iter().flatten() {
@@ -66,9 +68,9 @@ fn without_grid(run: &Timeline, lang: Lang) -> StageNeeds {
 }
 
 /// Names two machines: those with damage first, then those that believe something false or had a fault, then the fullest.
-fn most_telling(run: &Timeline, lang: Lang) -> Vec<String> {
+fn most_relevant(run: &Timeline, lang: Lang) -> Vec<String> {
     let mut survey = without_grid(run, lang);
-    let (moment, mut nodes) = (Moment::of(run, &mut survey), survey.cast.on_stage());
+    let (moment, mut nodes) = (StageState::of(run, &mut survey), survey.cast.on_stage());
     let rank = |node: &NodeId| {
         let state = &moment.nodes[node.index()];
         let is_wrong = |piece: &Piece| matches!(piece, Piece::Belief { is_wrong: true, .. });
@@ -85,7 +87,7 @@ fn most_telling(run: &Timeline, lang: Lang) -> Vec<String> {
 }
 
 /// Leaves out a card's statement, and the room that it keeps for other steps.
-fn shrink(node: NodeId, moment: &mut Moment, survey: &mut StageNeeds) {
+fn shrink(node: NodeId, moment: &mut StageState, survey: &mut StageNeeds) {
     // Only one line of a damage's label hangs below its card.
     let is_long = moment
         .marks(node)
@@ -106,9 +108,9 @@ fn shrink(node: NodeId, moment: &mut Moment, survey: &mut StageNeeds) {
 }
 
 /// Draws a wire with its cut, or with a message that travels on it.
-fn wire(wire: &Wire, moment: &Moment) -> Vec<Shape> {
+fn wire(wire: &Wire, moment: &StageState) -> Vec<Shape> {
     let (mut pen, scissors) = (Pen::default(), wire.scissors(&moment.cuts));
-    let mut travelling = moment.mail.iter().filter(|mail| mail.post == Post::Travelling);
+    let mut travelling = moment.mail.iter().filter(|mail| mail.delivery == Delivery::Travelling);
     match travelling.find(|mail| wire.directions().contains(&(mail.at.from, mail.at.to))) {
         Some(mail) if scissors.is_empty() => {
             let centre = wire.at(mail.at.from, 0.42);

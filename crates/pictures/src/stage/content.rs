@@ -5,7 +5,7 @@ use crate::kernel::NodeId;
 use crate::ledger::{Cents, PaymentId};
 use crate::protocols::card::{Card, Item, LockRecord, LockState};
 use crate::protocols::wording::Phrase;
-use crate::scene::claims::{But, Content, Says};
+use crate::scene::claims::{ClaimStatus, Content, Contradiction};
 use crate::words::Text;
 use crate::words::stage as words;
 
@@ -160,24 +160,27 @@ fn claimed(&(node, whose, says): &Content, names: &[String]) -> Option<Piece> {
         is_wrong: false,
     };
     Some(match says {
-        Says::Believes => holds(None),
-        Says::BelievesBut(but) => holds(Some(match but {
-            But::OnRecord(other) => words::BUT_ON_RECORD.with([name(other)]),
-            But::Nobody => words::BUT_NOBODY.into(),
-            But::Also(other) => words::BUT_ALSO.with([name(other)]),
-            But::LeaseOver => words::BUT_LEASE_OVER.into(),
+        ClaimStatus::Believes => holds(None),
+        ClaimStatus::BelievesBut(but) => holds(Some(match but {
+            Contradiction::OnRecord(other) => words::BUT_ON_RECORD.with([name(other)]),
+            Contradiction::Nobody => words::BUT_NOBODY.into(),
+            Contradiction::Also(other) => words::BUT_ALSO.with([name(other)]),
+            Contradiction::LeaseOver => words::BUT_LEASE_OVER.into(),
         })),
-        Says::InDoubt => doubts(words::IN_DOUBT, words::LOCKED),
-        Says::Reserved => doubts(words::RESERVED, words::SET_ASIDE),
-        Says::Undoable => doubts(words::UNDOABLE, words::WRITTEN),
-        Says::WorksOn(task) => Piece::Task(task, None),
-        Says::BothWorkOn(task, other) => {
+        ClaimStatus::InDoubt => doubts(words::IN_DOUBT, words::LOCKED),
+        ClaimStatus::Reserved => doubts(words::RESERVED, words::SET_ASIDE),
+        ClaimStatus::Undoable => doubts(words::UNDOABLE, words::WRITTEN),
+        ClaimStatus::WorksOn(task) => Piece::Task(task, None),
+        ClaimStatus::BothWorkOn(task, other) => {
             Piece::Task(task, Some(words::HAS_IT_TOO.with([name(other)])))
         }
-        Says::Shows(copy) if node != whose => Piece::Copy(copy, None),
-        Says::ShowsBut(copy, original) => {
+        ClaimStatus::Shows(copy) if node != whose => Piece::Copy(copy, None),
+        ClaimStatus::ShowsBut(copy, original) => {
             Piece::Copy(copy, Some(words::BUT_HAS.with([name(whose), original.into()])))
         }
-        Says::OnRecord | Says::Shows(_) | Says::Leads(_) | Says::Replaced(..) => return None,
+        ClaimStatus::OnRecord
+        | ClaimStatus::Shows(_)
+        | ClaimStatus::Leads(_)
+        | ClaimStatus::Replaced(..) => return None,
     })
 }

@@ -4,7 +4,7 @@ use super::content::Piece;
 use super::items::Column;
 use super::needs::Cast;
 use super::pen::{FAULT, INHERITED, Pen, Point, Shape, WRONG, around, bold, plain};
-use super::{Icon, Layout, Moment, StageNeeds, log};
+use super::{Icon, Layout, StageNeeds, StageState, log};
 use crate::engine::Timeline;
 use crate::kernel::{Action, NodeId};
 use crate::protocols::card::{Cell, Item};
@@ -133,7 +133,7 @@ impl GridDrawing {
         self.bounds.windows(2).map(|pair| &self.shapes[pair[0]..pair[1]])
     }
 
-    pub fn of(survey: &StageNeeds, layout: &Layout, moment: &Moment) -> Option<GridDrawing> {
+    pub fn of(survey: &StageNeeds, layout: &Layout, moment: &StageState) -> Option<GridDrawing> {
         let (area, mut pen, lang) = (layout.grid?, Pen::default(), survey.lang);
         let row = |node: &NodeId| Some((*node, moment.nodes[node.index()].row.as_ref()?));
         let rows: Vec<_> = layout.ring.iter().filter_map(row).collect();

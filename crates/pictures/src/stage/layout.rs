@@ -31,7 +31,7 @@ const WORTH_RESHAPING: f64 = 1.15;
 
 /// The areas of a card.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Place {
+pub struct CardAreas {
     pub node: NodeId,
     pub card: Rect,
     pub(super) head: Rect,
@@ -46,7 +46,7 @@ pub struct Place {
 pub struct Layout {
     /// The window in the drawing's own units.
     pub size: Point,
-    pub places: Vec<Place>,
+    pub places: Vec<CardAreas>,
     pub wires: Vec<Wire>,
     /// Whether tiers are rows, as on a phone.
     pub(super) in_rows: bool,
@@ -71,7 +71,7 @@ struct Arrangement {
 }
 
 struct Tier {
-    cards: Vec<Place>,
+    cards: Vec<CardAreas>,
     /// The least room between its cards, and after the tier for wires among them.
     between: f64,
     bow: f64,
@@ -79,7 +79,7 @@ struct Tier {
     fan: usize,
 }
 
-impl Place {
+impl CardAreas {
     /// Sizes a card at the origin, as large as any of its kind in the tier needs to be.
     pub(super) fn sized(
         cast: &Cast,
@@ -87,7 +87,7 @@ impl Place {
         node: NodeId,
         width: usize,
         is_flat: bool,
-    ) -> Place {
+    ) -> CardAreas {
         let [memory, disk] = heights(cast, tier, node, width);
         let padded = |h: f64, by: f64| if h > 0.0 { h + by } else { 0.0 };
         let area = |x, y, w, h| Rect { x, y, w, h };
@@ -108,7 +108,7 @@ impl Place {
             (area(0.0, 0.0, side, h.min(60.0)), area(side, top, w, h - top), area(side, h, w, 0.0))
         };
         let card = area(0.0, 0.0, disk.x + disk.w, disk.y + disk.h);
-        Place {
+        CardAreas {
             node,
             card,
             head,
@@ -120,16 +120,16 @@ impl Place {
     }
 
     /// Sizes a disc at the origin. The disc is its head.
-    pub(super) fn round(node: NodeId) -> Place {
+    pub(super) fn round(node: NodeId) -> CardAreas {
         let card = Rect { x: 0.0, y: 0.0, w: 88.0, h: 96.0 };
         let head = Rect { x: 6.0, w: 76.0, h: 76.0, ..card };
         let memory = Rect { y: 78.0, h: 18.0, ..card };
-        Place { node, card, head, memory, disk: None, tier: 0, is_round: true }
+        CardAreas { node, card, head, memory, disk: None, tier: 0, is_round: true }
     }
 
-    pub(super) fn moved(self, (x, y): Point, tier: usize) -> Place {
+    pub(super) fn moved(self, (x, y): Point, tier: usize) -> CardAreas {
         let moved = |rect: Rect| Rect { x: rect.x + x.round(), y: rect.y + y.round(), ..rect };
-        Place {
+        CardAreas {
             card: moved(self.card),
             head: moved(self.head),
             memory: moved(self.memory),
@@ -171,7 +171,8 @@ pub(super) fn turned(in_rows: bool, (x, y): Point) -> Point {
 
 impl Tier {
     fn of(cast: &Cast, nodes: &[NodeId], width: usize, is_flat: bool, in_rows: bool) -> Tier {
-        let cards = nodes.iter().map(|it| Place::sized(cast, nodes, *it, width, is_flat)).collect();
+        let cards =
+            nodes.iter().map(|it| CardAreas::sized(cast, nodes, *it, width, is_flat)).collect();
         let (between, bow) = match cast.longest_wire(nodes) {
             Some(1) if in_rows && width >= WIDE => (Wire::SHORTEST, 0.0),
             Some(apart) if in_rows && width >= WIDE => {
@@ -246,7 +247,7 @@ impl Arrangement {
         Arrangement { tiers: tiers.iter().map(tier).collect(), in_rows: true, merit }
     }
 
-    fn extent(&self, place: &Place) -> Point {
+    fn extent(&self, place: &CardAreas) -> Point {
         turned(self.in_rows, (place.card.w, place.card.h))
     }
 
@@ -283,7 +284,7 @@ impl Arrangement {
     }
 
     /// Spreads the cards over a window of this size.
-    fn spread(&self, size: Point) -> Vec<Place> {
+    fn spread(&self, size: Point) -> Vec<CardAreas> {
         let (length, breadth) = turned(self.in_rows, size);
         let gaps = self.tiers.len().saturating_sub(1) as f64;
         let extra = ((length - self.length() - 48.0) / gaps.max(1.0))
@@ -335,7 +336,7 @@ impl Layout {
         }
         let mut all = Arrangement::all(cast, &cast.tiers_like(&self.tiers), room);
         all.retain(|arrangement| arrangement.in_rows == self.in_rows);
-        let shape = |place: &Place| (place.card.w, place.head.w);
+        let shape = |place: &CardAreas| (place.card.w, place.head.w);
         for arrangement in &mut all {
             let cards = arrangement.tiers.iter().flat_map(|tier| &tier.cards);
             if cards.map(shape).eq(self.places.iter().map(shape)) {
@@ -350,7 +351,7 @@ impl Layout {
         /// The room around a card, for its tags and its label.
         const MARGIN: f64 = 20.0;
         const WIRES: f64 = 56.0;
-        let sized = |node: &NodeId| Place::sized(cast, &[*node], *node, MEDIUM, false);
+        let sized = |node: &NodeId| CardAreas::sized(cast, &[*node], *node, MEDIUM, false);
         let height =
             |nodes: &Vec<NodeId>| nodes.iter().map(|node| sized(node).card.h + MARGIN).sum::<f64>();
         let size =
@@ -374,7 +375,7 @@ impl Layout {
         let Some(best) = best else { return Layout::default() };
         let zoom = zoom_within(best.zoom(room));
         let size = (room.0 / zoom, room.1 / zoom);
-        let name = |place: &Place| cast.names[place.node.index()].clone();
+        let name = |place: &CardAreas| cast.names[place.node.index()].clone();
         let tiers = best.tiers.iter().map(|tier| tier.cards.iter().map(name).collect()).collect();
         let mut layout = Layout {
             size,
@@ -387,7 +388,7 @@ impl Layout {
         layout
     }
 
-    pub fn place(&self, node: NodeId) -> Option<&Place> {
+    pub fn place(&self, node: NodeId) -> Option<&CardAreas> {
         self.places.iter().find(|it| it.node == node)
     }
 }

@@ -3,7 +3,7 @@
 //! An envelope rests where its state puts it, not the clock: a millisecond and a minute would not fit on one wire.
 
 use super::pen::{FAULT, Font, Pen, Point, Shape, around, bold, countdown, plain, shared};
-use super::{Icon, Layout, Moment, StageNeeds};
+use super::{Icon, Layout, StageNeeds, StageState};
 use crate::engine::Timeline;
 use crate::kernel::{Fate, InFlight, Span};
 use crate::protocols::simulation::Health;
@@ -30,7 +30,7 @@ const SLOW: Span = Span::ms(200);
 
 /// The state of an envelope.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Post {
+pub enum Delivery {
     Travelling,
     /// It waits at the door of a paused node.
     Unread,
@@ -46,7 +46,7 @@ pub struct Envelope {
     /// Its place in [`Index::messages`](crate::engine::Index::messages).
     pub number: u32,
     pub at: InFlight,
-    pub post: Post,
+    pub delivery: Delivery,
     pub short: String,
     pub wire: String,
     pub colour: &'static str,
@@ -71,7 +71,7 @@ pub struct Envelope {
 pub(super) fn envelopes(run: &Timeline, survey: &StageNeeds) -> Vec<Envelope> {
     let (world, step) = (run.world(), run.position());
     let (numbers, cuts) = (run.under_way(step), world.cuts());
-    let envelope = |number: u32, at: InFlight, post, short: &Phrase, wire| {
+    let envelope = |number: u32, at: InFlight, delivery, short: &Phrase, wire| {
         let sent = run.index().messages().get(number as usize);
         let is_solid = survey.colour(at.from) != GREY;
         let colour = survey.colour(if is_solid { at.from } else { at.to });
@@ -79,7 +79,7 @@ pub(super) fn envelopes(run: &Timeline, survey: &StageNeeds) -> Vec<Envelope> {
         Envelope {
             number,
             at,
-            post,
+            delivery,
             short,
             wire,
             colour,
@@ -98,35 +98,37 @@ pub(super) fn envelopes(run: &Timeline, survey: &StageNeeds) -> Vec<Envelope> {
     let is_crowded = flights.len() > CROWD;
     for flight in flights {
         let (at, remaining, fifo) = (flight.at, flight.remaining, flight.fifo);
-        let post = if cuts.contains(&(at.from, at.to)) {
-            Post::Blocked
+        let delivery = if cuts.contains(&(at.from, at.to)) {
+            Delivery::Blocked
         } else if remaining < SLOW && world.health(at.to) == Some(Health::Paused) {
-            Post::Unread
+            Delivery::Unread
         } else {
-            Post::Travelling
+            Delivery::Travelling
         };
         // Nodes that send while they first start do so before any step.
         let number = numbers.number(at).unwrap_or(u32::MAX - all.len() as u32);
-        let stacks = at.nth >= if is_crowded || post == Post::Blocked { 1 } else { MOST_APART };
+        let stacks =
+            at.nth >= if is_crowded || delivery == Delivery::Blocked { 1 } else { MOST_APART };
         match all.last_mut() {
             Some(stack) if stacks => stack.count += 1,
             _ => all.push(Envelope {
                 remaining,
                 fifo,
-                ..envelope(number, at, post, &flight.short, flight.text)
+                ..envelope(number, at, delivery, &flight.short, flight.text)
             }),
         }
     }
     let arrived = run.branch().cached_record(step).and_then(|record| record.arrived.clone());
     if let (Some(it), [(_, number)]) = (arrived, run.index().arrivals_between(step, step)) {
-        let post = if it.fate == Fate::Handled { Post::Read } else { Post::Lost(it.fate) };
-        all.push(envelope(*number, it.at, post, &it.short, it.text));
+        let delivery =
+            if it.fate == Fate::Handled { Delivery::Read } else { Delivery::Lost(it.fate) };
+        all.push(envelope(*number, it.at, delivery, &it.short, it.text));
     }
     all
 }
 
 /// Lists the ways that take an area to the edges of the taken ones. If any place is free, one of these is.
-fn asides(area: Rect, taken: &[Rect]) -> impl Iterator<Item = Point> {
+fn avoiding_offsets(area: Rect, taken: &[Rect]) -> impl Iterator<Item = Point> {
     let past = |(own, length): Point, (other, others): Point| {
         [0.0, other - own - length - 0.5, other + others - own + 0.5]
     };
@@ -138,7 +140,7 @@ fn asides(area: Rect, taken: &[Rect]) -> impl Iterator<Item = Point> {
 impl Envelope {
     /// Slides each envelope of a moment along its wire to a free place. Without one it gets smaller, joins a stack, or rests
     /// beside its wire.
-    pub fn placed(layout: &Layout, moment: &Moment) -> Vec<Envelope> {
+    pub fn placed(layout: &Layout, moment: &StageState) -> Vec<Envelope> {
         let placed = Envelope::slide(layout, moment, false);
         if placed.iter().all(|envelope| envelope.aside == (0.0, 0.0)) {
             placed
@@ -147,7 +149,7 @@ impl Envelope {
         }
     }
 
-    fn slide(layout: &Layout, moment: &Moment, all_small: bool) -> Vec<Envelope> {
+    fn slide(layout: &Layout, moment: &StageState, all_small: bool) -> Vec<Envelope> {
         let mut taken = moment.covered(layout);
         let (walls, cuts) = (moment.walls(layout), moment.lone_cuts());
         for wire in &layout.wires {
@@ -160,7 +162,7 @@ impl Envelope {
             let InFlight { from, to, .. } = envelope.at;
             let Some(wire) = layout.wire(from, to) else { continue };
             // The answer tells more than the opened request beside it.
-            if envelope.post == Post::Read
+            if envelope.delivery == Delivery::Read
                 && placed.iter().any(|it| (it.at.from, it.at.to) == (to, from))
             {
                 continue;
@@ -171,12 +173,14 @@ impl Envelope {
             let cut = scissors
                 .or_else(|| walls.iter().find_map(|it| it.stops(wire, from)))
                 .unwrap_or(0.5);
-            let (wish, range) = match envelope.post {
-                Post::Travelling => (0.35, 0.05..0.95),
-                Post::Lost(Fate::Dropped) => (0.5, 0.05..0.95),
-                Post::Blocked | Post::Lost(Fate::AtACut) => ((cut - 0.15).max(0.06), 0.05..cut),
-                Post::Unread | Post::Lost(_) => (0.94, 0.05..0.95),
-                Post::Read => (0.94, 0.55..0.95),
+            let (wish, range) = match envelope.delivery {
+                Delivery::Travelling => (0.35, 0.05..0.95),
+                Delivery::Lost(Fate::Dropped) => (0.5, 0.05..0.95),
+                Delivery::Blocked | Delivery::Lost(Fate::AtACut) => {
+                    ((cut - 0.15).max(0.06), 0.05..cut)
+                }
+                Delivery::Unread | Delivery::Lost(_) => (0.94, 0.05..0.95),
+                Delivery::Read => (0.94, 0.55..0.95),
             };
             let shares = (0..32).flat_map(|nth| [-0.03, 0.03].map(|by| wish + by * f64::from(nth)));
             let shares = shares.filter(|share| range.contains(share));
@@ -201,14 +205,15 @@ impl Envelope {
             let place @ (share, aside, is_small) =
                 match (on_wire(all_small).or_else(|| on_wire(true)), stack) {
                     (Some(found), _) => found,
-                    (None, _) if envelope.post == Post::Read => continue,
+                    (None, _) if envelope.delivery == Delivery::Read => continue,
                     (None, Some(stack)) => {
                         stack.count += envelope.count;
                         continue;
                     }
                     (None, None) => {
                         let home @ (share, ..) = (wish.min(0.8), (0.0, 0.0), true);
-                        let beside = asides(area(home), &taken).map(|aside| (share, aside, true));
+                        let beside =
+                            avoiding_offsets(area(home), &taken).map(|aside| (share, aside, true));
                         beside
                             .filter(is_free)
                             .min_by_key(|(_, (x, y), _)| x.hypot(*y) as u32)
@@ -232,15 +237,15 @@ impl Envelope {
     }
 
     pub fn is_under_way(&self) -> bool {
-        !matches!(self.post, Post::Read | Post::Lost(_))
+        !matches!(self.delivery, Delivery::Read | Delivery::Lost(_))
     }
 
     pub fn is_quick(&self) -> bool {
-        self.post == Post::Travelling && !self.is_slow()
+        self.delivery == Delivery::Travelling && !self.is_slow()
     }
 
     fn is_slow(&self) -> bool {
-        self.post == Post::Travelling && self.remaining >= SLOW
+        self.delivery == Delivery::Travelling && self.remaining >= SLOW
     }
 
     /// Splits a label such as `Accept 2b · deposit 1` into a name and a value.
@@ -273,8 +278,8 @@ impl Envelope {
 
     /// Says why the envelope has not arrived.
     pub fn remark(&self, lang: Lang) -> Option<String> {
-        match self.post {
-            Post::Unread => Some(words::UNREAD.say(lang).to_owned()),
+        match self.delivery {
+            Delivery::Unread => Some(words::UNREAD.say(lang).to_owned()),
             _ if self.is_slow() => {
                 Some(fill(words::DUE_IN.say(lang), &[countdown(self.remaining)]))
             }
@@ -293,9 +298,9 @@ impl Envelope {
     /// Draws the envelope around the origin, with a remark below it.
     pub fn shapes(&self, remark: Option<&str>) -> Vec<Shape> {
         let mut pen = Pen { colour: self.colour, ..Pen::default() };
-        let (ground, ink, icon) = match self.post {
-            Post::Read => ("s-soft", "s-own", Icon::OPENED),
-            Post::Lost(_) => {
+        let (ground, ink, icon) = match self.delivery {
+            Delivery::Read => ("s-soft", "s-own", Icon::OPENED),
+            Delivery::Lost(_) => {
                 pen.colour = FAULT;
                 ("s-outlined s-unsure s-askew", "s-own s-struck", Icon::CROSS)
             }
@@ -306,7 +311,7 @@ impl Envelope {
         pen.rect("s-reach", around((0.0, 0.0), w + 10.0, h + 14.0), 10.0);
         pen.rect(ground, around((0.0, 0.0), w, h), 7.0);
         let font = Font {
-            is_bold: self.post != Post::Read,
+            is_bold: self.delivery != Delivery::Read,
             ..if self.is_small { VALUE } else { bold(14.0) }
         };
         if self.is_small {

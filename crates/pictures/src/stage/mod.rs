@@ -1,7 +1,7 @@
 //! The stage: the machines of a run at one moment, with their wires and messages. It knows no protocol and no browser.
 //!
 //! A [`StageNeeds`] of the run finds out who talks to whom, and how much room each card will need. The [`Layout`] places cards
-//! and wires for a window, so nothing moves while the run plays. A [`Moment`] is drawn into those places as [`Shape`]s.
+//! and wires for a window, so nothing moves while the run plays. A [`StageState`] is drawn into those places as [`Shape`]s.
 //!
 //! The shapes become SVG. So the stage needs no browser to be measured, tested or written into the first screen, and no
 //! inline styles.
@@ -18,14 +18,14 @@ mod locks;
 mod log;
 mod mail;
 mod majority;
-mod moment;
 mod money;
 mod needs;
-mod past;
+mod past_faults;
 mod pen;
 mod ring;
+mod special_items;
+mod state;
 mod statements;
-mod subjects;
 mod table;
 mod tiers;
 mod wall;
@@ -39,11 +39,11 @@ pub use close_up::CloseUp;
 pub use grid::GridDrawing;
 pub use icon::Icon;
 pub use layout::Layout;
-pub use mail::{Envelope, Post};
+pub use mail::{Delivery, Envelope};
 pub use majority::MajorityDrawing;
-pub use moment::Moment;
 pub use needs::{Cast, StageNeeds};
 pub use pen::{Figure, Point, Shape, around};
+pub use state::StageState;
 pub use statements::turns;
 pub use wall::Wall;
 pub use wire::Wire;

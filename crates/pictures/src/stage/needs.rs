@@ -9,7 +9,7 @@ use super::grid::Row;
 use super::items::Column;
 use super::log::MOST_CELLS;
 use super::pen::Pen;
-use super::subjects::SHARDS;
+use super::special_items::SHARDS;
 use crate::engine::{By, Index, Timeline, Until};
 use crate::kernel::{Action, NodeId, Span};
 use crate::ledger::Cents;

@@ -2,11 +2,10 @@
 
 use super::Icon;
 use crate::kernel::Span;
+pub use crate::scene::Point;
 use crate::scene::digits::{decimal, tenths};
 use crate::scene::duration;
 use crate::scene::labels::{Face, Rect, TEXT, shorten, width};
-
-pub type Point = (f64, f64);
 
 /// The colour of whatever the shape is part of.
 pub(super) const INHERITED: &str = "";

@@ -4,7 +4,7 @@
 use std::f64::consts::TAU;
 
 use super::grid;
-use super::layout::{AMPLE_ZOOM, Layout, Place, most, turned, zoom_within};
+use super::layout::{AMPLE_ZOOM, CardAreas, Layout, most, turned, zoom_within};
 use super::needs::Cast;
 use super::pen::Point;
 use super::wire::Wire;
@@ -24,9 +24,9 @@ const MARGIN: Point = (6.0, 15.0);
 /// A part of the stage, before it has a position.
 #[derive(Clone)]
 enum Block {
-    Card(Place),
+    Card(CardAreas),
     /// The members, and the least radii at which they leave each other room.
-    Ring(Vec<Place>, Point),
+    Ring(Vec<CardAreas>, Point),
     /// The least size, and the largest.
     Grid(Point, Point),
     Line {
@@ -66,8 +66,8 @@ fn span(count: usize) -> Point {
 }
 
 impl Block {
-    fn ring(members: Vec<Place>, aspect: f64) -> Block {
-        let Place { card, is_round, .. } = members[0];
+    fn ring(members: Vec<CardAreas>, aspect: f64) -> Block {
+        let CardAreas { card, is_round, .. } = members[0];
         // Neighbours in a small ring have most of its traffic between them.
         let gap = match (is_round, members.len()) {
             (true, ..=4) => (84.0, 22.0),
@@ -125,7 +125,7 @@ impl Block {
 
     fn put(&self, area: Rect, layout: &mut Layout) {
         let (x, y) = area.centre();
-        let centred = |place: &Place, (x, y): Point| {
+        let centred = |place: &CardAreas, (x, y): Point| {
             place.moved((x - place.card.w / 2.0, y - place.card.h / 2.0), 0)
         };
         match self {
@@ -175,8 +175,8 @@ fn arranged(cast: &Cast, shape: usize, width: usize, aspect: f64) -> Block {
     let members = cast.ring();
     let is_round = members.iter().all(|node| cast.needs[node.index()].is_only_a_log());
     let member = |node: &NodeId| match is_round {
-        true => Place::round(*node),
-        false => Place::sized(cast, &members, *node, width + 1, false),
+        true => CardAreas::round(*node),
+        false => CardAreas::sized(cast, &members, *node, width + 1, false),
     };
     let ring = Block::ring(members.iter().map(member).collect(), aspect);
     let rest = cast.on_stage().into_iter().filter(|node| !members.contains(node));
@@ -186,7 +186,8 @@ fn arranged(cast: &Cast, shape: usize, width: usize, aspect: f64) -> Block {
         sorted::sort_by_key(&mut customers, |node| cast.kind(*node) == Machine::Phone);
     }
     let cards = |is_column, nodes: &[NodeId], width| {
-        let card = |node: &NodeId| Block::Card(Place::sized(cast, &[*node], *node, width, false));
+        let card =
+            |node: &NodeId| Block::Card(CardAreas::sized(cast, &[*node], *node, width, false));
         Block::line(is_column, nodes.iter().map(card))
     };
     let customers = |is_column| cards(is_column, &customers, width);

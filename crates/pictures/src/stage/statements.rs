@@ -2,9 +2,9 @@
 
 use super::content::Piece;
 use super::items::{Column, GAP};
-use super::layout::{Layout, Place};
+use super::layout::{CardAreas, Layout};
 use super::pen::{Font, Pen, Shape, bold, plain};
-use super::{Icon, Moment, StageNeeds};
+use super::{Icon, StageNeeds, StageState};
 use crate::engine::Timeline;
 use crate::kernel::NodeId;
 use crate::listings::{Reading, Tracker};
@@ -128,8 +128,12 @@ impl Column<'_> {
 }
 
 /// Draws a button on each server that may run its next statement.
-pub fn turns(survey: &StageNeeds, layout: &Layout, moment: &Moment) -> Vec<(NodeId, Vec<Shape>)> {
-    let button = |&Place { node, memory, .. }: &Place| {
+pub fn turns(
+    survey: &StageNeeds,
+    layout: &Layout,
+    moment: &StageState,
+) -> Vec<(NodeId, Vec<Shape>)> {
+    let button = |&CardAreas { node, memory, .. }: &CardAreas| {
         let state = &moment.nodes[node.index()];
         let (Health::Up, Piece::Item(Item::Code(Code { progress: Progress::Before(next), .. }))) =
             (state.health, state.memory.last()?)

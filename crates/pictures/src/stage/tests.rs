@@ -4,7 +4,7 @@ mod damage;
 mod lock_cards;
 mod logs;
 mod queue_cards;
-mod subjects;
+mod special_items;
 mod wallet_cards;
 
 use faultline_tiers::sweep;
@@ -40,31 +40,31 @@ impl Show {
         Show::of(scripts::find(id).unwrap().text, Lang::En, DESKTOP)
     }
 
-    fn at(&mut self, step: usize) -> Moment {
+    fn at(&mut self, step: usize) -> StageState {
         self.run.seek(step);
-        Moment::of(&self.run, &mut self.survey)
+        StageState::of(&self.run, &mut self.survey)
     }
 
-    fn moments(&mut self) -> Vec<Moment> {
+    fn moments(&mut self) -> Vec<StageState> {
         (0..=self.run.len().min(200)).map(|step| self.at(step)).collect()
     }
 
-    fn cards(&self, moment: &Moment) -> Vec<CardDrawing> {
+    fn cards(&self, moment: &StageState) -> Vec<CardDrawing> {
         CardDrawing::all(&self.survey, &self.layout, moment, Span::ZERO)
     }
 
     /// Reads out cards and envelopes, a line each.
-    fn told(&self, moment: &Moment) -> String {
+    fn told(&self, moment: &StageState) -> String {
         let cards = self.cards(moment).into_iter().map(|it| it.spoken + "\n");
         let envelopes = Envelope::placed(&self.layout, moment).into_iter();
         let to = |it: Envelope| {
-            format!("{} for {}: {:?}\n", it.short, self.survey.name(it.at.to), it.post)
+            format!("{} for {}: {:?}\n", it.short, self.survey.name(it.at.to), it.delivery)
         };
         let logs = self.grid(moment).map(|grid| grid.spoken + "\n");
         cards.chain(logs).chain(envelopes.map(to)).collect()
     }
 
-    fn grid(&self, moment: &Moment) -> Option<GridDrawing> {
+    fn grid(&self, moment: &StageState) -> Option<GridDrawing> {
         GridDrawing::of(&self.survey, &self.layout, moment)
     }
 

@@ -1,7 +1,7 @@
 //! Wires: the curves between cards, and their cuts.
 
 use super::Icon;
-use super::layout::{Layout, Place, turned};
+use super::layout::{CardAreas, Layout, turned};
 use super::needs::Cast;
 use super::pen::{FAULT, Figure, Pen, Point, Shape, around, coordinates};
 use crate::kernel::NodeId;
@@ -21,7 +21,7 @@ pub struct Wire {
     pub is_spoke: bool,
 }
 
-impl Place {
+impl CardAreas {
     /// Returns the share of a way from its middle that lies within its disc or card.
     fn leaving(&self, (dx, dy): Point) -> f64 {
         match self.is_round {
@@ -45,7 +45,7 @@ impl Wire {
             - if in_rows { 25.0 } else { 85.0 }
     }
 
-    pub(super) fn straight(one: &Place, other: &Place, is_spoke: bool) -> Wire {
+    pub(super) fn straight(one: &CardAreas, other: &CardAreas, is_spoke: bool) -> Wire {
         let (from, to) = (one.middle(), other.middle());
         let way = (to.0 - from.0, to.1 - from.1);
         let (first, last) = (one.leaving(way), 1.0 - other.leaving(way));
@@ -57,7 +57,7 @@ impl Wire {
     }
 
     /// Bows a straight wire as little as takes it past the cards between its ends, within a window.
-    pub(super) fn avoiding(self, places: &[Place], size: Point) -> Wire {
+    pub(super) fn avoiding(self, places: &[CardAreas], size: Point) -> Wire {
         let [from, .., to] = self.curve;
         let bowed = |by: f64| {
             let mut wire = self.clone();
@@ -189,7 +189,7 @@ impl Layout {
     }
 
     /// Returns a card's near and far corner, as `(along, across)`.
-    fn corners(&self, Place { card, .. }: &Place) -> [Point; 2] {
+    fn corners(&self, CardAreas { card, .. }: &CardAreas) -> [Point; 2] {
         [(card.x, card.y), (card.x + card.w, card.y + card.h)].map(|it| turned(self.in_rows, it))
     }
 

@@ -6,7 +6,7 @@ use super::terms::narrated;
 use super::your_turn::{AGAIN, PLAYING};
 use crate::engine::Timeline;
 use crate::key_moments::{KeyKind, KeyMoment};
-use crate::lessons::{Goal, LessonState};
+use crate::lessons::{FaultGoal, LessonState};
 use crate::page::learn::LearnMessage;
 use crate::page::menu::goal::how_to_place;
 use crate::page::message::Message;
@@ -28,7 +28,12 @@ const IN_TURNS: Text =
 /// The band has room for so many key moments. The timeline names the others.
 const MOST_MOMENTS: usize = 4;
 
-pub(super) fn goal(state: &State, lecture: &LessonState, goal: &Goal, act: &Callback<Act>) -> Html {
+pub(super) fn goal(
+    state: &State,
+    lecture: &LessonState,
+    goal: &FaultGoal,
+    act: &Callback<Act>,
+) -> Html {
     let (lang, run, has_map) = (state.lang, lecture.timeline(), !lecture.maps().is_empty());
     let [premise, reason] = lecture.goal_premise_and_reason(lang).unwrap_or_default();
     let hint = goal.has_map().then(|| html! { <Hint is_shown={has_map} /> });

@@ -7,7 +7,7 @@ use crate::page::message::Message;
 use crate::page::playground::cluster::{self, Quorum};
 use crate::page::scripts;
 use crate::protocols::card::{Cell, Item};
-use crate::stage::{GridDrawing, Layout, Moment, StageNeeds};
+use crate::stage::{GridDrawing, Layout, StageNeeds, StageState};
 
 impl Page {
     /// Opens a protocol with so many replicas, where motion is wanted.
@@ -66,7 +66,7 @@ impl Page {
 
     fn grid(&self) -> String {
         let mut needs = StageNeeds::of(&self.run(), Lang::En);
-        let moment = Moment::of(&self.run(), &mut needs);
+        let moment = StageState::of(&self.run(), &mut needs);
         GridDrawing::of(&needs, &Layout::of(&needs.cast, (1000.0, 600.0)), &moment).unwrap().spoken
     }
 }

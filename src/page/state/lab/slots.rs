@@ -13,22 +13,22 @@ use crate::page::{say, scripts};
 pub(crate) struct Slot {
     pub(crate) shown: Shown,
     /// Where it is open, if it is.
-    pub(super) home: Option<Home>,
+    pub(super) home: Option<OpenBranch>,
 }
 
 #[derive(Clone, PartialEq)]
-pub(super) struct Home {
+pub(super) struct OpenBranch {
     pub(super) run: Run,
     pub(super) branch: BranchId,
     /// A lesson's run may have another one by now.
     pub(super) setup: Setup,
 }
 
-impl Home {
+impl OpenBranch {
     /// Where a run stands now.
-    pub(super) fn of(run: &Run) -> Home {
+    pub(super) fn of(run: &Run) -> OpenBranch {
         let now = run.look();
-        Home { run: run.clone(), branch: now.current(), setup: now.setup().clone() }
+        OpenBranch { run: run.clone(), branch: now.current(), setup: now.setup().clone() }
     }
 
     pub(super) fn is_shown_by(&self, run: &Run) -> bool {
@@ -55,11 +55,11 @@ impl State {
             (shown, branch)
         });
         let setup = run.look().setup().clone();
-        Slot { shown, home: Some(Home { run, branch, setup }) }
+        Slot { shown, home: Some(OpenBranch { run, branch, setup }) }
     }
 
     /// The slot's run as it is now, if it is open.
-    pub(super) fn anew(&self, slot: &Slot) -> Slot {
+    pub(super) fn refreshed_slot(&self, slot: &Slot) -> Slot {
         let home = slot.home.as_ref().and_then(|home| {
             let at = self.index_of(&home.run)?;
             Some(self.slot(at, Some(home.branch)))

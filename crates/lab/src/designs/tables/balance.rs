@@ -1,9 +1,9 @@
 //! Ways to debit one balance.
 
-use crate::designs::{Design, Fault, Strike, Table};
+use crate::designs::{Design, DesignTable, Fault, Strike};
 use crate::words::Text;
 
-pub(super) static TABLE: Table = Table {
+pub(super) static TABLE: DesignTable = DesignTable {
     chapter: "balance",
     gloss: Text::new(
         "Alice has 100. One request pays 70, while a rival request pays 80. Times run until the request for \

@@ -1,9 +1,9 @@
 //! Ways to keep a cached balance up to date.
 
-use crate::designs::{Design, Fault, Strike, Table};
+use crate::designs::{Design, DesignTable, Fault, Strike};
 use crate::words::Text;
 
-pub(super) static TABLE: Table = Table {
+pub(super) static TABLE: DesignTable = DesignTable {
     chapter: "caches",
     gloss: Text::new(
         "A writer debits Alice, while a reader misses the cache and fills it. Cells say what the cache is \

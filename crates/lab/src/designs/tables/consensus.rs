@@ -1,9 +1,9 @@
 //! Ways to keep one ledger on several machines.
 
-use crate::designs::{Design, Fault, Strike, Table};
+use crate::designs::{Design, DesignTable, Fault, Strike};
 use crate::words::Text;
 
-pub(super) static TABLE: Table = Table {
+pub(super) static TABLE: DesignTable = DesignTable {
     chapter: "consensus",
     gloss: Text::new(
         "Alice deposits 100, and then reads her balance. Times run until she sees it. “Leader” also means \

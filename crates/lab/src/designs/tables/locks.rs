@@ -1,9 +1,9 @@
 //! Ways to let only one worker charge an order.
 
-use crate::designs::{Design, Fault, Strike, Table};
+use crate::designs::{Design, DesignTable, Fault, Strike};
 use crate::words::Text;
 
-pub(super) static TABLE: Table = Table {
+pub(super) static TABLE: DesignTable = DesignTable {
     chapter: "locks",
     gloss: Text::new(
         "Two workers share a lock whose lease or session lasts 30 s. It is kept on one server: by Redis in \

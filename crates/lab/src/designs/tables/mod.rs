@@ -8,9 +8,9 @@ mod queues;
 mod retries;
 mod transactions;
 
-use super::Table;
+use super::DesignTable;
 
-pub(super) static ALL: [&Table; 7] = [
+pub(super) static ALL: [&DesignTable; 7] = [
     &retries::TABLE,
     &balance::TABLE,
     &locks::TABLE,

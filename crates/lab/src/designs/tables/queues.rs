@@ -1,10 +1,10 @@
 //! Ways to hand a job to a worker.
 
-use crate::designs::{Design, Fault, Strike, Table};
+use crate::designs::{Design, DesignTable, Fault, Strike};
 use crate::kernel::Action;
 use crate::words::Text;
 
-pub(super) static TABLE: Table = Table {
+pub(super) static TABLE: DesignTable = DesignTable {
     chapter: "queues",
     gloss: Text::new(
         "One of two workers credits a top-up, which takes 1 s of work. Times run until the money is in the \

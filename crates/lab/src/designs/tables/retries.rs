@@ -1,10 +1,10 @@
 //! Ways for a shop to learn of a payment.
 
-use crate::designs::{Design, Fault, Strike, Table};
+use crate::designs::{Design, DesignTable, Fault, Strike};
 use crate::kernel::Action;
 use crate::words::Text;
 
-pub(super) static TABLE: Table = Table {
+pub(super) static TABLE: DesignTable = DesignTable {
     chapter: "retries",
     gloss: Text::new(
         "Alice orders, pays 3 s later, and closes the tab. Times run from her order until the shop ships.",

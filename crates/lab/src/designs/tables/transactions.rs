@@ -1,10 +1,10 @@
 //! Ways to move money between two banks.
 
-use crate::designs::{Design, Fault, Strike, Table};
+use crate::designs::{Design, DesignTable, Fault, Strike};
 use crate::kernel::{Action, Span};
 use crate::words::Text;
 
-pub(super) static TABLE: Table = Table {
+pub(super) static TABLE: DesignTable = DesignTable {
     chapter: "transactions",
     gloss: Text::new(
         "Alice sends Bob 100, from one bank to another. Times run until she has her answer; a bank may \

@@ -37,7 +37,7 @@ impl LessonState {
     pub(super) fn asks_about_cure(&self) -> bool {
         let question = self.part(self.at).and_then(|part| part.question.as_ref());
         question.is_some_and(|question| question.about.is_some() || question.moment.is_some())
-            && self.pages[self.at].judged_run != self.told_run()
+            && self.pages[self.at].judged_run != self.narrated_run()
     }
 
     /// Returns the run that answers a page's question.
@@ -119,13 +119,13 @@ impl LessonState {
 
     /// Every question that the mistake's run answers, and the step after which it is asked.
     pub fn answers(&self, lang: Lang) -> Vec<(usize, String, String)> {
-        let told = self.pages.iter().enumerate().filter_map(|(at, page)| {
+        let answers = self.pages.iter().enumerate().filter_map(|(at, page)| {
             if page.answer.is_none() || page.judged_run != 0 {
                 return None;
             }
             let Asked { text, mut choices, .. } = self.asked(at, lang)?;
-            Some((page.step, text, choices.swap_remove(*self.truths(at).first()?)))
+            Some((page.step, text, choices.swap_remove(*self.right_choices(at).first()?)))
         });
-        told.collect()
+        answers.collect()
     }
 }

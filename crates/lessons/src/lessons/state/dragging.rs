@@ -25,21 +25,21 @@ impl LessonState {
             Value::Time(lease) if self.try_kind() == TryKind::Lease => Some(lease),
             _ => None,
         };
-        let (shown, told) =
-            (self.timeline(), lease_of(self.rehearsals[self.told_run()].timeline())?);
+        let (shown, scripted) =
+            (self.timeline(), lease_of(self.rehearsals[self.narrated_run()].timeline())?);
         let breaks = self.shows_own_try().then(|| !shown.broken().is_empty());
-        Some(LeaseSlider { lease: lease_of(shown)?, most: told + told, breaks })
+        Some(LeaseSlider { lease: lease_of(shown)?, most: scripted + scripted, breaks })
     }
 
     /// Shows how the part's run ends with another lease. A length that the protocol refuses changes nothing.
     #[doc(hidden)]
     pub fn drag_lease(&mut self, lease: Span) {
-        let told = self.rehearsals[self.told_run()].timeline();
-        let mut setup = told.setup().clone();
+        let scripted = self.rehearsals[self.narrated_run()].timeline();
+        let mut setup = scripted.setup().clone();
         if self.lease_slider().is_some()
             && setup.settings.set(TryKind::LEASE, &lease.to_string()).is_ok()
         {
-            let run = Timeline::new(setup, told.rules().to_vec());
+            let run = Timeline::new(setup, scripted.rules().to_vec());
             self.put_try_away();
             self.show_own_try(run);
         }

@@ -24,7 +24,7 @@ const MARK: Text = Text::new("The run of that mark.", "这是该标记对应的�
 const NEAR: usize = 4;
 
 /// A fault for the learner to place, and what it has to do.
-pub struct Goal {
+pub struct FaultGoal {
     pub fault: OpenFault,
     /// The run with the script's own fault, at its end.
     solution: Timeline,
@@ -34,11 +34,15 @@ pub struct Goal {
     hint: Option<SpotPlan>,
 }
 
-impl Goal {
-    pub(super) fn of(lines: &Variation) -> Option<Goal> {
+impl FaultGoal {
+    pub(super) fn of(lines: &Variation) -> Option<FaultGoal> {
         let solution = lines.play();
-        let mut goal =
-            Goal { fault: OpenFault::of(&solution)?, solution, moment: lines.stop, hint: None };
+        let mut goal = FaultGoal {
+            fault: OpenFault::of(&solution)?,
+            solution,
+            moment: lines.stop,
+            hint: None,
+        };
         goal.hint = goal.fault.plan().filter(|SpotPlan { baseline, fault, .. }| {
             let near = baseline
                 .spots(*fault, goal.fault.after.saturating_sub(1).max(1)..=goal.fault.after);
@@ -79,10 +83,10 @@ impl Goal {
     fn is_met_by(&self, run: &Timeline) -> bool {
         let is_blockage =
             self.solution.broken().first().is_some_and(|(law, _)| law.costs_only_time());
-        let comes_to =
+        let has_result =
             |moment| Rehearsal::of_run(run.clone()).step_at(moment, &run.world().names()).is_some();
         has_damage_of(run, &self.solution)
-            && self.moment.is_none_or(comes_to)
+            && self.moment.is_none_or(has_result)
             && (!is_blockage || self.is_blocked_alike(run))
     }
 
@@ -135,7 +139,7 @@ fn by_hand(run: &Timeline) -> Vec<Action> {
 impl LessonState {
     /// Returns the goal while its screen is open.
     #[doc(hidden)]
-    pub fn goal(&self) -> Option<&Goal> {
+    pub fn goal(&self) -> Option<&FaultGoal> {
         self.interlude.as_ref()?.goal.as_ref()
     }
 
@@ -220,7 +224,7 @@ impl LessonState {
     #[doc(hidden)]
     pub fn resume_after_win(&mut self) -> bool {
         let last =
-            self.pages.iter().rposition(|page| page.run == self.told_run()).unwrap_or(self.at);
+            self.pages.iter().rposition(|page| page.run == self.narrated_run()).unwrap_or(self.at);
         let asks = (self.at..last)
             .find(|page| self.before_page(page + 1, VariationUse::Answer).next().is_some());
         self.turn_to(asks.unwrap_or(last) + 1);

@@ -37,7 +37,7 @@ impl LessonState {
             return;
         }
         let (now, (before, faults)) = (self.timeline().now() + passed, self.wanted());
-        let began = self.rehearsals[self.told_run()].timeline().index().time(before + 1);
+        let began = self.rehearsals[self.narrated_run()].timeline().index().time(before + 1);
         let lasts = Span::ms(now.minus(began).as_ms().max(1));
         let mut run = self.without_wanted(before);
         for fault in faults {

@@ -2,7 +2,7 @@
 
 use super::LessonState;
 use super::fixing::Tryout;
-use super::goal::Goal;
+use super::goal::FaultGoal;
 use crate::engine::Timeline;
 use crate::engine::script::{Variation, VariationUse};
 use crate::engine::weak_spots::{OpenFault, SpotPlan};
@@ -39,7 +39,7 @@ pub(super) struct OpenInterlude {
     pub(super) kind: Interlude,
     /// The run that stands in for the lesson's.
     pub(super) tryout: Option<Tryout>,
-    pub(super) goal: Option<Goal>,
+    pub(super) goal: Option<FaultGoal>,
     /// The maps that take the picture's place.
     pub(super) maps: Vec<SpotPlan>,
 }
@@ -147,10 +147,10 @@ impl LessonState {
             screen.map(|kind| OpenInterlude { kind, tryout: None, goal: None, maps: Vec::new() });
         let Some(kind) = screen else { return self.come_back() };
         let lines = self.lines_of(self.at, kind);
-        let goal = if kind == Interlude::Goal { lines.and_then(Goal::of) } else { None };
+        let goal = if kind == Interlude::Goal { lines.and_then(FaultGoal::of) } else { None };
         let run = match kind {
             Interlude::Case(_) | Interlude::Solution => lines.map(Variation::play_to_its_point),
-            Interlude::Goal => goal.as_ref().map(Goal::opening),
+            Interlude::Goal => goal.as_ref().map(FaultGoal::opening),
             Interlude::Recap | Interlude::Window => None,
         };
         let mapped = self.rehearsals.iter().take(if kind == Interlude::Window { 2 } else { 0 });

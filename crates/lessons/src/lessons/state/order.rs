@@ -99,8 +99,9 @@ mod tests {
     fn no_way_of_guessing_scores_clearly_above_or_below_chance() {
         let mut ways = std::collections::BTreeMap::<&str, [f64; 4]>::new();
         for lecture in lectures() {
-            for page in (0..lecture.count()).filter(|page| !lecture.truths(*page).is_empty()) {
-                let (right, names) = (lecture.truths(page), lecture.choice_names(page));
+            for page in (0..lecture.count()).filter(|page| !lecture.right_choices(*page).is_empty())
+            {
+                let (right, names) = (lecture.right_choices(page), lecture.choice_names(page));
                 println!("{}: {right:?} of {names:?}", lecture.lesson.id);
                 let odds = right.len() as f64 / names.len() as f64;
                 for (way, places) in guesses(&lecture, page) {
@@ -128,7 +129,7 @@ mod tests {
                 for (choice, name) in written.zip(&lecture.names[page].choices) {
                     let offered = lecture.choice_names(page);
                     let place = offered.iter().position(|other| other == name).unwrap();
-                    assert_eq!(lecture.truths(page).contains(&place), choice.is_right);
+                    assert_eq!(lecture.right_choices(page).contains(&place), choice.is_right);
                     for lang in Lang::ALL {
                         let asked = lecture.asked(page, lang).unwrap();
                         assert_eq!(asked.choices[place], choice.text.say(lang));

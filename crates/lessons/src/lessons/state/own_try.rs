@@ -15,7 +15,7 @@ use crate::words::{Lang, Text, narrate};
 /// A try may take so many steps more than the lesson's run.
 const SPARE_STEPS: usize = 300;
 const HEARTBEAT_STEPS: u32 = 8;
-const MOST_TOLD: usize = 2;
+const MAX_CONSEQUENCES: usize = 2;
 
 const COUNTS: Text = Text::new("That counts: the same damage.", "这样也行：后果相同。");
 const OTHER: Text = Text::new("That breaks it in another way.", "也出了问题，但不是这一课的问题。");
@@ -72,12 +72,12 @@ impl Effects {
         if consequences.iter().any(|(step, _)| is_news(*step)) {
             consequences.retain(|(step, _)| is_news(*step));
         }
-        consequences.truncate(MOST_TOLD);
+        consequences.truncate(MAX_CONSEQUENCES);
         Effects { consequences, missed: missed.into_iter().next().map(|(_, event)| event) }
     }
 
     /// Tells them after an opening sentence, and then the run's result.
-    fn told(&self, lang: Lang, opening: Option<Text>, run: &Timeline) -> String {
+    fn describe(&self, lang: Lang, opening: Option<Text>, run: &Timeline) -> String {
         let mut story = Vec::from_iter(opening.map(|opening| opening.say(lang).to_owned()));
         let tell = |event| narrate::event_sentence(lang, &run.world().names(), event);
         story.extend(self.missed.as_ref().map(|event| fill(MISSED.say(lang), &[tell(event)])));
@@ -120,11 +120,12 @@ impl LessonState {
 
     /// Plays the lesson's run up to a step, without the rules that the learner stands in for.
     pub(super) fn without_wanted(&self, step: usize) -> Timeline {
-        let (told, (_, wanted)) = (self.rehearsals[self.told_run()].timeline(), self.wanted());
-        let mut rules = told.rules().to_vec();
+        let (scripted, (_, wanted)) =
+            (self.rehearsals[self.narrated_run()].timeline(), self.wanted());
+        let mut rules = scripted.rules().to_vec();
         rules.retain(|rule| wanted.iter().all(|entry| entry.by != By::Rule(rule.line)));
-        let mut run = Timeline::new(told.setup().clone(), rules);
-        for one in told.moves(step) {
+        let mut run = Timeline::new(scripted.setup().clone(), rules);
+        for one in scripted.moves(step) {
             // Those rules have not fired yet, so the moves fit.
             let _ = run.make(&one);
         }
@@ -148,7 +149,9 @@ impl LessonState {
     pub(super) fn show_own_try(&mut self, mut run: Timeline) {
         let (is_order, is_lease) = (self.asks_for_order(), self.try_kind() == TryKind::Lease);
         if is_lease {
-            run.play_out_within(self.rehearsals[self.told_run()].timeline().len() + SPARE_STEPS);
+            run.play_out_within(
+                self.rehearsals[self.narrated_run()].timeline().len() + SPARE_STEPS,
+            );
             run.seek(run.len());
         } else if self.wanted().1.is_empty() {
             return;
@@ -158,9 +161,10 @@ impl LessonState {
             self.own_try = Some(OwnTry { tryout, verdict: None, effects, remark: None });
             return;
         }
-        let (told, stop) = (self.rehearsals[self.told_run()].timeline(), self.pages[self.at].step);
-        let (here, steps) = (run.position(), told.len() + SPARE_STEPS);
-        let is_healthy = told.broken().is_empty() && self.told_run() > 0;
+        let (scripted, stop) =
+            (self.rehearsals[self.narrated_run()].timeline(), self.pages[self.at].step);
+        let (here, steps) = (run.position(), scripted.len() + SPARE_STEPS);
+        let is_healthy = scripted.broken().is_empty() && self.narrated_run() > 0;
         let mut untouched = self.without_wanted(stop);
         untouched.play_out_within(steps);
         if run.len() == stop + 1 && run.is_quiet() {
@@ -175,8 +179,8 @@ impl LessonState {
                 NO_DIFFERENCE
             }
             Some(_) if is_healthy => BREAKS,
-            Some(_) if has_damage_of(&run, told) && is_order => FOUND,
-            Some(_) if has_damage_of(&run, told) => COUNTS,
+            Some(_) if has_damage_of(&run, scripted) && is_order => FOUND,
+            Some(_) if has_damage_of(&run, scripted) => COUNTS,
             Some(_) => OTHER,
             None if run.is_unsettled() && has_requests(&run) => UNDECIDED,
             None if is_healthy => HOLDS,
@@ -241,22 +245,22 @@ impl LessonState {
         Some(TryReport {
             counts: [COUNTS, FOUND, HOLDS, WON].contains(&own.verdict?),
             verdict: own.verdict?.say(lang),
-            story: own.effects.told(lang, own.remark, own.tryout.rehearsal.timeline()),
+            story: own.effects.describe(lang, own.remark, own.tryout.rehearsal.timeline()),
         })
     }
 
     /// Tells what the learner's change to the lesson's run has done, once that run has broken a law or ended.
     #[doc(hidden)]
     pub fn story_of_change(&self, lang: Lang) -> Option<String> {
-        let (run, told) = (self.timeline(), self.rehearsals[self.shown_run()].timeline());
+        let (run, scripted) = (self.timeline(), self.rehearsals[self.shown_run()].timeline());
         let has_ended = run.position() == run.len() && run.is_quiet();
         (has_ended || run.first_damage(run.position()).is_some()).then(|| {
-            if comes_to(told, &result(Lang::En, run)) {
-                return Effects::default().told(lang, Some(NO_DIFFERENCE), run);
+            if has_result(scripted, &result(Lang::En, run)) {
+                return Effects::default().describe(lang, Some(NO_DIFFERENCE), run);
             }
-            let mut effects = Effects::of(run, run.position(), told);
+            let mut effects = Effects::of(run, run.position(), scripted);
             effects.missed.take_if(|_| !has_ended);
-            effects.told(lang, Some(CHANGE), run)
+            effects.describe(lang, Some(CHANGE), run)
         })
     }
 }
@@ -266,7 +270,7 @@ fn result(lang: Lang, run: &Timeline) -> String {
 }
 
 /// Tells whether a run has a result, in English, at its end or at its first damage.
-fn comes_to(run: &Timeline, wanted: &str) -> bool {
+fn has_result(run: &Timeline, wanted: &str) -> bool {
     let mut run = run.clone();
     run.play_out_within(SPARE_STEPS);
     let damage = run.first_damage(run.len()).map(|(_, step)| step);

@@ -55,18 +55,19 @@ pub(super) fn pages(
     }
     for (at, part) in parts.iter().enumerate() {
         let Some(question) = &part.question else { continue };
-        let (told, next, has_cure) = (pages[at].run, &pages[at + 1], script.task.cure.is_some());
-        let run = if has_cure { next.run } else { told };
+        let (narrated, next, has_cure) =
+            (pages[at].run, &pages[at + 1], script.task.cure.is_some());
+        let run = if has_cure { next.run } else { narrated };
         let step = if run == next.run { next.step } else { rehearsals[run].timeline().len() };
         // The other run may be of another protocol, whose nodes have other numbers.
-        let names = rehearsals[told].timeline().world().names();
+        let names = rehearsals[narrated].timeline().world().names();
         let judged = match &question.moment {
             None => step,
             Some(Lined { line, what }) => {
                 rehearsals[run].step_at(*what, &names).ok_or_else(|| Halt {
                     number: part.after,
                     line: *line,
-                    text: Vocabulary::of(rehearsals[told].timeline().setup()).judged(*what),
+                    text: Vocabulary::of(rehearsals[narrated].timeline().setup()).judged(*what),
                     why: MoveError::Play(PlayError::StandsStill),
                     instead: Vec::new(),
                 })?

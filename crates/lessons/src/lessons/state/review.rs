@@ -102,10 +102,10 @@ impl LessonState {
     #[doc(hidden)]
     pub fn reset_review_run(&mut self) {
         let Some(review) = &self.review else { return };
-        let told = self.rehearsals[0].timeline();
+        let scripted = self.rehearsals[0].timeline();
         self.stages[0] = match self.review_task() {
             Some(_) => review.break_it.opening(),
-            None => Timeline::new(told.setup().clone(), told.rules().to_vec()),
+            None => Timeline::new(scripted.setup().clone(), scripted.rules().to_vec()),
         };
     }
 

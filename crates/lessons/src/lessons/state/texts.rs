@@ -116,7 +116,7 @@ impl LessonState {
     /// Tells whether a later run, such as the cure's, begins at this part.
     #[doc(hidden)]
     pub fn begins_a_run(&self) -> bool {
-        self.at > 0 && self.pages[self.at - 1].run != self.told_run()
+        self.at > 0 && self.pages[self.at - 1].run != self.narrated_run()
     }
 
     /// Says that a later run begins at this part. What it changes is left to the part's sentence, except in
@@ -132,7 +132,13 @@ impl LessonState {
             OWN
         } else if matches!(cure, Some(Change::Restart(_))) {
             COMES_BACK
-        } else if self.rehearsals[self.told_run()].timeline().branch().log().iter().any(does_harm) {
+        } else if self.rehearsals[self.narrated_run()]
+            .timeline()
+            .branch()
+            .log()
+            .iter()
+            .any(does_harm)
+        {
             AGAIN
         } else {
             FAULTLESS

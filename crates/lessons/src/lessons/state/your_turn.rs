@@ -91,7 +91,7 @@ impl LessonState {
         if let By::Hand { lasts } = entry.by {
             return lasts;
         }
-        let rules = self.rehearsals[self.told_run()].timeline().rules();
+        let rules = self.rehearsals[self.narrated_run()].timeline().rules();
         rules.iter().find(|rule| entry.by == By::Rule(rule.line))?.lasts
     }
 
@@ -111,7 +111,7 @@ impl LessonState {
     /// Returns the machine that takes the step which the task asks for.
     #[doc(hidden)]
     pub fn wanted_node(&self) -> Option<NodeId> {
-        self.rehearsals[self.told_run()].timeline().index().node(self.wanted().0 + 1)
+        self.rehearsals[self.narrated_run()].timeline().index().node(self.wanted().0 + 1)
     }
 
     /// Finds the step at which the task's faults are made. A turn has none.
@@ -123,7 +123,7 @@ impl LessonState {
     /// Returns the number of steps before those that the task asks for, and those: the very next step if the script
     /// says so, or else the first faults on the way to the next page, all of one instant, or else the first turn.
     pub(super) fn wanted(&self) -> (usize, &[Entry]) {
-        let (run, here) = (self.told_run(), self.pages[self.at].step);
+        let (run, here) = (self.narrated_run(), self.pages[self.at].step);
         let way = match self.pages.get(self.at + 1) {
             Some(next) if next.run == run && self.your_turn(Lang::En).is_some() => self.rehearsals
                 [run]

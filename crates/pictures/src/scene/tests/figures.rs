@@ -98,7 +98,7 @@ fn a_lost_answer_is_named_on_its_arrow() {
 #[test]
 fn nothing_is_drawn_or_said_of_steps_that_are_not_told() {
     let run = played(EXPIRY);
-    let scene = Scene::in_sight(&run, &Sight { told: 8, ..sight(&run) });
+    let scene = Scene::in_sight(&run, &Sight { last_step: 8, ..sight(&run) });
     assert!(scene.arrows.iter().all(|arrow| arrow.step <= 8) && scene.flags.is_empty());
     assert_eq!((scene.badges.len(), scene.x(8)), (2, figure(EXPIRY).x(8)));
     assert!(scene.blocks.iter().map(|block| &block.name).eq(["worker-a: paused, 10 s so far"]));

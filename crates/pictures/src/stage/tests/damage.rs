@@ -141,7 +141,8 @@ fn a_lost_task_stays_marked_while_other_messages_are_under_way() {
 fn a_wall_stands_on_the_cover_and_leaves_a_trace_when_it_heals() {
     let mut show = Show::cover("three-phases-and-a-partition");
     let (split, healed) = (show.at(show.run.position()), show.at(show.run.len()));
-    let lines = |at: &Moment| (at.walls(&show.layout).len(), at.past.shapes(&show.layout).len());
+    let lines =
+        |at: &StageState| (at.walls(&show.layout).len(), at.past.shapes(&show.layout).len());
     assert_eq!([lines(&split), lines(&healed)], [(1, 0), (0, 1)]);
     assert!(show.told(&healed).contains("was cut off"));
 }

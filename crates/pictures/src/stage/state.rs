@@ -5,7 +5,7 @@ use super::grid::Row;
 use super::mail::{self, Envelope};
 use super::majority::{Majority, MajorityDrawing};
 use super::needs::{StageNeeds, cards, claims};
-use super::past::Past;
+use super::past_faults::Past;
 use super::pen::{DANGER, WRONG};
 use super::{Layout, Wall, damage};
 use crate::engine::Timeline;
@@ -16,10 +16,10 @@ use crate::protocols::card::{Card, Item, Machine};
 use crate::protocols::damage::Mark;
 use crate::protocols::simulation::{Health, TimerView};
 use crate::protocols::wording::Phrase;
-use crate::scene::claims::Says;
+use crate::scene::claims::ClaimStatus;
 use crate::scene::labels::Rect;
 
-pub struct Moment {
+pub struct StageState {
     pub step: usize,
     pub time: Span,
     pub nodes: Vec<NodeState>,
@@ -62,7 +62,7 @@ pub(super) struct Clock {
     pub(super) rate: Rate,
 }
 
-impl Moment {
+impl StageState {
     pub(super) fn marks(&self, node: NodeId) -> impl Iterator<Item = &Mark> {
         self.marks.iter().filter(move |mark| mark.node == node)
     }
@@ -127,7 +127,7 @@ impl Moment {
     }
 
     /// Reads the run where it stands, and has the survey make room for that.
-    pub fn of(run: &Timeline, survey: &mut StageNeeds) -> Moment {
+    pub fn of(run: &Timeline, survey: &mut StageNeeds) -> StageState {
         let (world, step) = (run.world(), run.position());
         let (cards, claims) = (cards(world), claims(run.index(), step));
         let (locking, clocks) = (content::locking(&cards), clocks(run, cards.len()));
@@ -163,8 +163,8 @@ impl Moment {
             };
             let mut own = claims.iter().filter(|(of, whose, _)| *of == node && *whose == node);
             let crown = own.find_map(|(.., says)| match says {
-                Says::Leads(_) => Some(false),
-                Says::Replaced(..) => Some(true),
+                ClaimStatus::Leads(_) => Some(false),
+                ClaimStatus::Replaced(..) => Some(true),
                 _ => None,
             });
             let Card { role, status, .. } = card;
@@ -177,7 +177,7 @@ impl Moment {
         for envelope in &mail {
             survey.cast.connect(envelope.at.from, envelope.at.to);
         }
-        Moment {
+        StageState {
             step,
             time: run.now(),
             nodes,

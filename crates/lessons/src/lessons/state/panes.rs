@@ -64,12 +64,12 @@ impl LessonState {
 
     /// Returns the steps that the part tells of. `None` where the screen is about the whole system or the whole run.
     #[doc(hidden)]
-    pub fn told_steps(&self) -> Option<RangeInclusive<usize>> {
+    pub fn narrated_steps(&self) -> Option<RangeInclusive<usize>> {
         let is_whole = self.prologue || self.at == 0 || self.begins_a_run() || self.ends();
         let is_whole = is_whole || self.is_holding || self.interlude.is_some();
-        let is_told = self.shown_tryout().is_none() && self.review_task().is_none();
-        let is_own_run = self.shown_run() == self.told_run() && self.is_on_its_way();
-        (!is_whole && is_told && is_own_run)
+        let is_scripted = self.shown_tryout().is_none() && self.review_task().is_none();
+        let is_own_run = self.shown_run() == self.narrated_run() && self.is_on_its_way();
+        (!is_whole && is_scripted && is_own_run)
             .then(|| (self.target() + 1).saturating_sub(self.steps())..=self.target())
     }
 }

@@ -12,16 +12,16 @@ use crate::ledger::Cents;
 
 /// The numbers that a text may use: `10 s`, `8 ms`, `100.00`.
 #[derive(Default)]
-struct Shown {
+struct RunNumbers {
     spans: BTreeSet<u64>,
     amounts: BTreeSet<String>,
 }
 
-impl Shown {
+impl RunNumbers {
     /// At step `here`. A time must be that of something that the page speaks of: what is configured, a moment that is
     /// marked on the diagram, the length of a timer or a bar, or how far the next turn, or this moment, is from a turn.
-    fn of(rehearsal: &mut Rehearsal, here: usize) -> Shown {
-        let mut shown = Shown::default();
+    fn of(rehearsal: &mut Rehearsal, here: usize) -> RunNumbers {
+        let mut shown = RunNumbers::default();
         for step in 0..=rehearsal.timeline().len() {
             let books = rehearsal.books(step);
             let balances = books.accounts.iter().map(|account| account.balance);
@@ -100,9 +100,9 @@ fn bars(run: &Timeline) -> Vec<u64> {
 }
 
 /// What a text says of times and amounts, and the run does not.
-fn unfounded(text: &str, shown: &Shown) -> Vec<String> {
+fn unfounded(text: &str, shown: &RunNumbers) -> Vec<String> {
     let words: Vec<&str> = text.split_whitespace().collect();
-    let told = |(word, next): (&&str, &str)| {
+    let unfounded_number = |(word, next): (&&str, &str)| {
         let number = word.trim_matches(|c: char| !c.is_ascii_digit());
         number.parse::<f64>().ok()?;
         let next = next.trim_end_matches(|c: char| c.is_ascii_punctuation());
@@ -122,7 +122,11 @@ fn unfounded(text: &str, shown: &Shown) -> Vec<String> {
         };
         (!is_true).then(|| format!("{number} {next}"))
     };
-    words.iter().zip(words.iter().skip(1).copied().chain([""])).filter_map(told).collect()
+    words
+        .iter()
+        .zip(words.iter().skip(1).copied().chain([""]))
+        .filter_map(unfounded_number)
+        .collect()
 }
 
 #[test]
@@ -134,7 +138,7 @@ fn every_time_and_amount_is_in_the_run() {
         let mut shown = |at: usize| {
             let rehearsal = &mut lecture.rehearsals[lecture.pages[at].run];
             let here = rehearsal.stop(parts[at].after);
-            Shown::of(rehearsal, here)
+            RunNumbers::of(rehearsal, here)
         };
         for (number, part) in (1..).zip(parts) {
             // A text may lead on to the next part, and a question is about it.

@@ -98,7 +98,7 @@ impl LessonState {
 
     /// The places of the right choices; none in a poll.
     #[doc(hidden)]
-    pub fn truths(&self, page: usize) -> Vec<usize> {
+    pub fn right_choices(&self, page: usize) -> Vec<usize> {
         let order = self.order(page);
         (0..order.len()).filter(|place| self.is_right(page, order[*place])).collect()
     }
@@ -110,7 +110,8 @@ impl LessonState {
 
     /// The right choices; empty in a poll.
     pub(super) fn truth(&self, page: usize, asked: &Asked, lang: Lang) -> String {
-        let told = self.truths(page).into_iter().filter_map(|at| asked.choices.get(at).cloned());
+        let told =
+            self.right_choices(page).into_iter().filter_map(|at| asked.choices.get(at).cloned());
         list(lang, &told.collect::<Vec<_>>())
     }
 
@@ -127,19 +128,19 @@ impl LessonState {
         }
         let asked_at = self.at.checked_sub(1)?;
         let page = &self.pages[asked_at];
-        let truths = self.truths(asked_at);
+        let right_choices = self.right_choices(asked_at);
         let asked = self.asked(asked_at, lang)?;
         let votes = self.votes_at(asked_at);
-        if truths.is_empty() && votes.iter().all(|count| *count == 0) {
+        if right_choices.is_empty() && votes.iter().all(|count| *count == 0) {
             return None;
         }
-        let predicted = if truths.is_empty() { None } else { page.predicted };
-        let predicted =
-            predicted.and_then(|at| Some((asked.choices.get(at)?.clone(), truths.contains(&at))));
+        let predicted = if right_choices.is_empty() { None } else { page.predicted };
+        let predicted = predicted
+            .and_then(|at| Some((asked.choices.get(at)?.clone(), right_choices.contains(&at))));
         let counted = asked.choices.iter().enumerate().map(|(at, choice)| Votes {
             choice: choice.clone(),
             count: votes.get(at).copied().unwrap_or_default(),
-            right: truths.contains(&at),
+            right: right_choices.contains(&at),
         });
         Some(Revealed {
             question: format!("{} {}", asked.text, asked.moment).trim_end().to_owned(),
@@ -167,12 +168,12 @@ impl LessonState {
     /// Right predictions, and all whose moment has come.
     pub fn score(&self) -> (usize, usize) {
         let judged = (0..self.at).filter_map(|page| {
-            let truths = self.truths(page);
-            if truths.is_empty() {
+            let right_choices = self.right_choices(page);
+            if right_choices.is_empty() {
                 return None;
             }
             let predicted = self.pages[page].predicted?;
-            Some(truths.contains(&predicted))
+            Some(right_choices.contains(&predicted))
         });
         judged.fold((0, 0), |(right, all), one| (right + usize::from(one), all + 1))
     }

@@ -50,13 +50,13 @@ impl Column<'_> {
             Some(Stamp::Refused) => ("s-slip", "s-quiet"),
             Some(_) => ("s-tinted", "s-own"),
         };
-        let (y, told) = (area.centre().1, STAMPS.iter().find(|(known, ..)| Some(*known) == stamp));
+        let (y, style) = (area.centre().1, STAMPS.iter().find(|(known, ..)| Some(*known) == stamp));
         self.pen.rect(ground, area, 6.0);
-        if let Some(icon) = told.map(|(_, icon, _)| *icon).or(unused) {
+        if let Some(icon) = style.map(|(_, icon, _)| *icon).or(unused) {
             self.pen.icon(ink, icon, (area.x + area.w - 10.0, y), 13.0);
         }
         self.pen.text(ink, plain(13.5), (area.x + 5.0, y), area.w - 21.0, text);
-        told.into_iter().for_each(|(.., word)| self.pen.say(word.say(self.survey.lang)));
+        style.into_iter().for_each(|(.., word)| self.pen.say(word.say(self.survey.lang)));
     }
 
     /// Draws a page in a browser: its title, and its button or result.
