@@ -4,8 +4,13 @@ use std::cell::Cell;
 
 use super::*;
 use crate::designs::DesignsAsk;
+use crate::engine::rush::RushHour;
+use crate::engine::weak_spots::SpotPlan;
+use crate::fix::FixAsk;
 use crate::mermaid::MermaidAsk;
+use crate::rush::RushAsk;
 use crate::sheet::Block;
+use crate::weak_spots::SpotsAsk;
 use crate::{Answer, Shown};
 
 fn ask(number: u32, lang: Lang, command: Command, script: &str) -> String {
@@ -89,4 +94,29 @@ fn a_table_begins_under_its_topic_or_its_old_name() {
     assert!(matches!(table.sheet.blocks[1], Block::Table(..)));
     assert_eq!(table, answer(ask(4, Lang::Zh, Command::Experiment("designs/locks".into()), "")));
     assert_eq!(answer(DesignsAsk::table(5, Lang::En, "paper")).sheet.title, "That did not work");
+}
+
+#[test]
+fn the_map_goes_first_then_the_rush_hour_the_fix_and_the_sheet() {
+    let lesson = crate::scripts::find("the-lock-that-expired").unwrap().text;
+    let run = replay(lesson).unwrap();
+    let rush = RushHour::read("lock/redis").unwrap();
+    let mut runner = Runner::default();
+    runner.ask(&FixAsk::judge(1, lesson, "", run.setup(), false));
+    runner.ask(&SpotsAsk::map(2, Lang::En, (&run, ""), &SpotPlan::of(&run, None, None)));
+    runner.ask(&ask(3, Lang::En, Command::History, lesson));
+    runner.ask(&RushAsk::dots(4, &rush, vec![0]));
+    // With this clock, each slice ends at once and a report is always due.
+    let now = Cell::new(1_000.0);
+    for (topic, stop) in [
+        ("spots", SpotsAsk::nothing()),
+        ("rush", RushAsk::dots(4, &rush, Vec::new())),
+        ("fix", FixAsk::stop(1)),
+    ] {
+        let report = runner.work(|| now.replace(now.get() + 1_000.0)).unwrap();
+        assert_eq!(crate::json::read::<serde_json::Value>(&report).unwrap()["topic"], topic);
+        runner.ask(&stop);
+    }
+    assert_eq!(settle(&mut runner).number, 3);
+    assert_eq!(runner.work(|| 0.0), None);
 }
