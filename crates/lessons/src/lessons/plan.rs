@@ -282,8 +282,11 @@ impl Plan {
 
     /// When each part begins, in minutes, what it is, and a lesson's place in the course. The last row is the end.
     pub fn schedule(&self, lang: Lang) -> Vec<(usize, String, Option<usize>)> {
-        let told = |row: Row| (row.begins, row.title, row.lesson.filter(|_| row.slide.is_none()));
-        self.timetable(lang).into_iter().map(told).collect()
+        let as_tuple = |row: Row| {
+            let lesson = if row.slide.is_none() { row.lesson } else { None };
+            (row.begins, row.title, lesson)
+        };
+        self.timetable(lang).into_iter().map(as_tuple).collect()
     }
 
     /// Lists the rows of the timetable. Minutes that a trainer has set for each lesson include the welcome.

@@ -2,7 +2,7 @@
 
 use super::labels::Rect;
 
-type Point = (f64, f64);
+pub type Point = (f64, f64);
 
 /// The height of the arc of a message that a node sends to itself.
 const LOOP: f64 = 12.0;
@@ -66,10 +66,6 @@ impl Route {
 
     pub(super) fn x_at(&self, y: f64) -> f64 {
         self.at((y - self.start.1) / (self.end.1 - self.start.1)).0
-    }
-
-    pub fn ending_at(self, end: Point) -> Route {
-        Route { end, ..self }
     }
 
     /// Returns its top and bottom, as far as they lie between these heights.

@@ -9,7 +9,7 @@ use super::grid::Row;
 use super::items::Column;
 use super::log::MOST_CELLS;
 use super::pen::Pen;
-use super::subjects::SHARDS;
+use super::special_items::SHARDS;
 use crate::engine::{By, Index, Timeline, Until};
 use crate::kernel::{Action, NodeId, Span};
 use crate::ledger::Cents;
@@ -188,13 +188,6 @@ impl StageNeeds {
         survey.look_through(&usual);
         survey.follow(run);
         survey
-    }
-
-    /// Makes room for what the same machines show in another run.
-    pub fn make_room_for(&mut self, run: &Timeline) {
-        let mut other = StageNeeds::blank(run, self.lang);
-        other.look_through(run);
-        self.cast.include(&other.cast);
     }
 
     /// Looks through the run again if it has taken another course, and plays a copy of it on.

@@ -55,8 +55,9 @@ impl LessonState {
         if let Some(screen) = self.interlude() {
             return self.sentence_of(self.at, screen, lang);
         }
-        let part = self.part(self.at).filter(|_| !self.prologue);
-        let premise = part.and_then(|it| Some(&it.question.as_ref()?.premise)).filter(|_| asks);
+        let part = if self.prologue { None } else { self.part(self.at) };
+        let question = if asks { part.and_then(|part| part.question.as_ref()) } else { None };
+        let premise = question.map(|question| &question.premise);
         let chosen = premise.into_iter().chain(part.map(|it| &it.slide)).find(|it| !it.is_empty());
         match (chosen, &self.text(lang)[..]) {
             (Some(chosen), _) => chosen.say(lang),
@@ -92,7 +93,10 @@ impl LessonState {
         if self.goal().is_some() {
             return Vec::from_iter(self.goal_premise_and_reason(lang).map(|[_, reason]| reason));
         }
-        let part = self.part(self.at).filter(|_| !self.prologue && self.interlude.is_none());
+        if self.prologue || self.interlude.is_some() {
+            return Vec::new();
+        }
+        let part = self.part(self.at);
         part.map_or_else(Vec::new, |part| part.notes.iter().map(|it| it.say(lang)).collect())
     }
 
@@ -112,7 +116,7 @@ impl LessonState {
     /// Tells whether a later run, such as the cure's, begins at this part.
     #[doc(hidden)]
     pub fn begins_a_run(&self) -> bool {
-        self.at > 0 && self.pages[self.at - 1].run != self.told_run()
+        self.at > 0 && self.pages[self.at - 1].run != self.narrated_run()
     }
 
     /// Says that a later run begins at this part. What it changes is left to the part's sentence, except in
@@ -128,7 +132,13 @@ impl LessonState {
             OWN
         } else if matches!(cure, Some(Change::Restart(_))) {
             COMES_BACK
-        } else if self.rehearsals[self.told_run()].timeline().branch().log().iter().any(does_harm) {
+        } else if self.rehearsals[self.narrated_run()]
+            .timeline()
+            .branch()
+            .log()
+            .iter()
+            .any(does_harm)
+        {
             AGAIN
         } else {
             FAULTLESS

@@ -1,8 +1,9 @@
 //! The classic failures, as a reader of their figures meets them.
 
-use super::*;
+use super::legibility;
 use crate::engine::Script;
 use crate::key_moments::{KeyMoment, first_difference};
+use crate::scene::*;
 use crate::words::Lang;
 
 const EXPIRY: &str = "run lock/redis\nset fencing off\nat 0s submit order 42\nwhen worker-a acquires pause worker-a 40s";
@@ -97,7 +98,7 @@ fn a_lost_answer_is_named_on_its_arrow() {
 #[test]
 fn nothing_is_drawn_or_said_of_steps_that_are_not_told() {
     let run = played(EXPIRY);
-    let scene = Scene::in_sight(&run, &Sight { told: 8, ..sight(&run) });
+    let scene = Scene::in_sight(&run, &Sight { last_step: 8, ..sight(&run) });
     assert!(scene.arrows.iter().all(|arrow| arrow.step <= 8) && scene.flags.is_empty());
     assert_eq!((scene.badges.len(), scene.x(8)), (2, figure(EXPIRY).x(8)));
     assert!(scene.blocks.iter().map(|block| &block.name).eq(["worker-a: paused, 10 s so far"]));

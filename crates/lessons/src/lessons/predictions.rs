@@ -37,8 +37,9 @@ impl LessonState {
 
     #[doc(hidden)]
     pub fn restore_responses(&mut self, responses: &Responses) {
-        for (page, response) in self.pages.iter_mut().zip(&responses.0) {
-            (page.predicted, page.votes) = response.clone();
+        for (page, (predicted, votes)) in self.pages.iter_mut().zip(&responses.0) {
+            page.predicted = *predicted;
+            page.votes.clone_from(votes);
         }
     }
 
@@ -97,7 +98,7 @@ impl LessonState {
 
     /// The places of the right choices; none in a poll.
     #[doc(hidden)]
-    pub fn truths(&self, page: usize) -> Vec<usize> {
+    pub fn right_choices(&self, page: usize) -> Vec<usize> {
         let order = self.order(page);
         (0..order.len()).filter(|place| self.is_right(page, order[*place])).collect()
     }
@@ -109,7 +110,8 @@ impl LessonState {
 
     /// The right choices; empty in a poll.
     pub(super) fn truth(&self, page: usize, asked: &Asked, lang: Lang) -> String {
-        let told = self.truths(page).into_iter().filter_map(|at| asked.choices.get(at).cloned());
+        let told =
+            self.right_choices(page).into_iter().filter_map(|at| asked.choices.get(at).cloned());
         list(lang, &told.collect::<Vec<_>>())
     }
 
@@ -121,21 +123,24 @@ impl LessonState {
 
     /// The same, even if nobody predicted anything. A poll has an answer only if a class gave it.
     pub fn answer(&self, lang: Lang) -> Option<Revealed> {
-        let asked_at = self.at.checked_sub(1).filter(|_| !self.prologue && !self.is_at_fix())?;
-        let page = &self.pages[asked_at];
-        let truths = self.truths(asked_at);
-        let asked = self.asked(asked_at, lang)?;
-        let votes = self.votes_at(asked_at);
-        if truths.is_empty() && votes.iter().all(|count| *count == 0) {
+        if self.prologue || self.is_at_fix() {
             return None;
         }
-        let predicted = page.predicted.filter(|_| !truths.is_empty());
-        let predicted =
-            predicted.and_then(|at| Some((asked.choices.get(at)?.clone(), truths.contains(&at))));
+        let asked_at = self.at.checked_sub(1)?;
+        let page = &self.pages[asked_at];
+        let right_choices = self.right_choices(asked_at);
+        let asked = self.asked(asked_at, lang)?;
+        let votes = self.votes_at(asked_at);
+        if right_choices.is_empty() && votes.iter().all(|count| *count == 0) {
+            return None;
+        }
+        let predicted = if right_choices.is_empty() { None } else { page.predicted };
+        let predicted = predicted
+            .and_then(|at| Some((asked.choices.get(at)?.clone(), right_choices.contains(&at))));
         let counted = asked.choices.iter().enumerate().map(|(at, choice)| Votes {
             choice: choice.clone(),
             count: votes.get(at).copied().unwrap_or_default(),
-            right: truths.contains(&at),
+            right: right_choices.contains(&at),
         });
         Some(Revealed {
             question: format!("{} {}", asked.text, asked.moment).trim_end().to_owned(),
@@ -163,9 +168,12 @@ impl LessonState {
     /// Right predictions, and all whose moment has come.
     pub fn score(&self) -> (usize, usize) {
         let judged = (0..self.at).filter_map(|page| {
-            let truths = self.truths(page);
-            let predicted = self.pages[page].predicted.filter(|_| !truths.is_empty())?;
-            Some(truths.contains(&predicted))
+            let right_choices = self.right_choices(page);
+            if right_choices.is_empty() {
+                return None;
+            }
+            let predicted = self.pages[page].predicted?;
+            Some(right_choices.contains(&predicted))
         });
         judged.fold((0, 0), |(right, all), one| (right + usize::from(one), all + 1))
     }

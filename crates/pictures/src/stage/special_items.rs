@@ -50,13 +50,13 @@ impl Column<'_> {
             Some(Stamp::Refused) => ("s-slip", "s-quiet"),
             Some(_) => ("s-tinted", "s-own"),
         };
-        let (y, told) = (area.centre().1, STAMPS.iter().find(|(known, ..)| Some(*known) == stamp));
+        let (y, style) = (area.centre().1, STAMPS.iter().find(|(known, ..)| Some(*known) == stamp));
         self.pen.rect(ground, area, 6.0);
-        if let Some(icon) = told.map(|(_, icon, _)| *icon).or(unused) {
+        if let Some(icon) = style.map(|(_, icon, _)| *icon).or(unused) {
             self.pen.icon(ink, icon, (area.x + area.w - 10.0, y), 13.0);
         }
         self.pen.text(ink, plain(13.5), (area.x + 5.0, y), area.w - 21.0, text);
-        told.into_iter().for_each(|(.., word)| self.pen.say(word.say(self.survey.lang)));
+        style.into_iter().for_each(|(.., word)| self.pen.say(word.say(self.survey.lang)));
     }
 
     /// Draws a page in a browser: its title, and its button or result.
@@ -114,11 +114,13 @@ impl Column<'_> {
         self.pen.disc("s-vacant", centre, radius);
         let (mut arcs, mut place) = (SHARDS.map(|_| String::new()), 0u32);
         // A card that is only measured needs no arcs.
-        for part in ring.parts.chunk_by(|one, next| one.1 == next.1).filter(|_| self.floor > 0.0) {
-            let end = part.iter().fold(place, |end, (length, _)| end.saturating_add(*length));
-            arcs[usize::from(part[0].1) % SHARDS.len()] +=
-                &format!("M{}", coordinates(&[at(place, 0.0), at(end, 0.0)]));
-            place = end;
+        if self.floor > 0.0 {
+            for part in ring.parts.chunk_by(|one, next| one.1 == next.1) {
+                let end = part.iter().fold(place, |end, (length, _)| end.saturating_add(*length));
+                arcs[usize::from(part[0].1) % SHARDS.len()] +=
+                    &format!("M{}", coordinates(&[at(place, 0.0), at(end, 0.0)]));
+                place = end;
+            }
         }
         for (colour, arcs) in SHARDS.into_iter().zip(arcs).filter(|(_, arcs)| !arcs.is_empty()) {
             self.pen.colour = colour;
