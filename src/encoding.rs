@@ -17,6 +17,9 @@ pub(crate) fn as_utf8(bytes: Vec<u8>) -> Vec<u8> {
 /// Decodes a file that is not UTF-8 by what its first two lines declare, as in `# -*- coding: gbk -*-` (PEP 263).
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) fn as_declared(bytes: Vec<u8>) -> Vec<u8> {
+    if str::from_utf8(&bytes).is_ok() {
+        return bytes;
+    }
     let head = String::from_utf8_lossy(&bytes);
     let comments = head.lines().take(2).filter(|line| line.trim_start().starts_with('#'));
     let mut declared = comments.filter_map(|line| {
@@ -25,7 +28,7 @@ pub(crate) fn as_declared(bytes: Vec<u8>) -> Vec<u8> {
         let name = name.to_ascii_lowercase().replace("cp936", "gbk").replace("latin-1", "latin1");
         encoding_rs::Encoding::for_label(name.as_bytes())
     });
-    let encoding = declared.next().filter(|_| str::from_utf8(&bytes).is_err());
+    let encoding = declared.next();
     let text =
         encoding.and_then(|it| it.decode_without_bom_handling_and_without_replacement(&bytes));
     text.map(|text| text.into_owned().into_bytes()).unwrap_or(bytes)

@@ -38,7 +38,10 @@ pub(super) fn script(word: &str) -> Option<String> {
         return Some(format!("did you mean '{id}'?"));
     }
     // A name with a dot is a file's.
-    let protocol = protocol(word).filter(|_| !word.contains('.'))?;
+    if word.contains('.') {
+        return None;
+    }
+    let protocol = protocol(word)?;
     let scripts: Vec<&str> = scripts_of(&protocol).take(3).collect();
     let search = format!("search it with `faultline explore {protocol}`");
     let advice = match &scripts[..] {

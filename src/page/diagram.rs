@@ -109,7 +109,7 @@ pub(crate) fn TimelineView(props: &TimelineProps) -> Html {
     let is_past = run.position() < scene.position;
     let drawing = |scene: &Rc<Scene>, side: usize, over: Html| {
         let (frame, words, is_own) = (&scene.frame, diagram(props.lang), side == 1);
-        let causes = props.causes.clone().filter(|_| is_own);
+        let causes = if is_own { props.causes.clone() } else { None };
         let layer = |layer| html! { <Figure scene={Rc::clone(scene)} {layer} lang={props.lang} causes={causes.clone()} {is_own} /> };
         let veil = |class| playhead::veil(frame, class, if is_past { x } else { frame.width });
         let summary = format!("{id}-{side}");

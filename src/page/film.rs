@@ -65,8 +65,10 @@ impl Film {
 impl State {
     /// Finds the film of the cover that is shown. A trainer has other words for it.
     pub(super) fn film(&self) -> Option<&'static Film> {
-        let film = Film::of(self.run().lecture().filter(|it| it.number() == 0)?.lesson().id);
-        film.filter(|_| self.guise != DisplayMode::Presented && !self.screen.is_home)
+        if self.guise == DisplayMode::Presented || self.screen.is_home {
+            return None;
+        }
+        Film::of(self.run().lecture().filter(|it| it.number() == 0)?.lesson().id)
     }
 
     /// Finds the beat that the film has come to, with its steps and its milliseconds.

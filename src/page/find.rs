@@ -71,7 +71,7 @@ fn terms_mentioned(query: &Query, lang: Lang) -> Vec<(&'static str, &'static str
 fn search(query: &Query, lang: Lang) -> Found {
     // The last word of a product's name is often a common one: "queue" does not ask for Solid Queue.
     let is_asked_for = |name: &&&str| {
-        let first = name.split(' ').next().filter(|_| query.words.len() == 1);
+        let first = if query.words.len() == 1 { name.split(' ').next() } else { None };
         // So is any part of an idea's name: "cache" does not ask for cache penetration.
         let is_product = name.starts_with(|letter: char| letter.is_ascii_uppercase());
         query.mentions(name) || is_product && query.is_among(&[first.unwrap_or(name)])

@@ -17,16 +17,12 @@ pub fn parts<'t>(names: &[String], text: &'t str) -> Vec<Part<'t>> {
     while let Some(letter) = text[at..].chars().next() {
         // Within a word there is no name.
         let begins = !text[..at].ends_with(|it: char| it.is_ascii_alphanumeric() || it == '-');
-        match name_at(names, &text[at..]).filter(|_| begins) {
-            Some((node, length)) => {
-                parts.extend([
-                    Part::Text(&text[said..at]),
-                    Part::Name(node, &text[at..at + length]),
-                ]);
-                at += length;
-                said = at;
-            }
-            None => at += letter.len_utf8(),
+        if begins && let Some((node, length)) = name_at(names, &text[at..]) {
+            parts.extend([Part::Text(&text[said..at]), Part::Name(node, &text[at..at + length])]);
+            at += length;
+            said = at;
+        } else {
+            at += letter.len_utf8();
         }
     }
     parts.push(Part::Text(&text[said..]));

@@ -92,7 +92,9 @@ impl State {
         if let Some(chapter) = self.table_shown() {
             return Route::Table(chapter);
         }
-        if let Some(route) = self.homework_route().filter(|_| self.shows_homework()) {
+        if self.shows_homework()
+            && let Some(route) = self.homework_route()
+        {
             return route;
         }
         if let Some(route) =
@@ -153,7 +155,7 @@ impl State {
                 let is_begun =
                     |run: &&Run| run.lecture().is_none_or(|lecture| lecture.number() > 0);
                 let is_left = place == Place::Playground && place != self.screen.place;
-                let rush = self.rush_route().filter(|_| is_left);
+                let rush = if is_left { self.rush_route() } else { None };
                 let run = run.filter(is_begun).map(|run| Route::of_run(place, run));
                 run.or(rush).unwrap_or(Route::Home(place))
             })
@@ -205,7 +207,9 @@ impl State {
         self.stop_playing();
         (self.screen.is_home, self.dialog) = (true, None);
         (self.learn.table.hides_map, self.learn.shows_homework) = (false, false);
-        if let Some(rush) = self.rush.as_mut().filter(|_| place == Place::Playground) {
+        if place == Place::Playground
+            && let Some(rush) = &mut self.rush
+        {
             rush.hides_protocols = false;
         }
         self.show_answer();
@@ -235,7 +239,9 @@ impl State {
         self.at = shown.or(self.runs.iter().rposition(|run| run.place == place)).unwrap_or(self.at);
         (self.screen, self.selected) = (Screen { place, is_home: true }, None);
         (self.stage, self.slide_position) = (Stage::Begun, SlidePosition::Lesson);
-        if let Some(desk) = desk.filter(|_| shown.is_some()) {
+        if shown.is_some()
+            && let Some(desk) = desk
+        {
             (self.screen, self.node, self.fit) = (desk.screen, desk.node, desk.fit);
             (self.stage, self.slide_position) = (desk.stage, desk.slide_position);
             self.resume_lab(desk.lab);

@@ -70,14 +70,12 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     if let Some(own) = viewpoint {
         frame.envelopes.retain(|moving| veil::is_known(&moving.envelope, own));
     }
-    use_effect_with(
-        (touch.hold(&frame).filter(|_| props.is_playing), send.clone()),
-        |(hold, send)| {
-            let held = hold.map(|_| send.clone());
-            held.iter().for_each(|send| send.emit(Message::Hold(*hold)));
-            move || held.into_iter().for_each(|send| send.emit(Message::Hold(None)))
-        },
-    );
+    let hold = if props.is_playing { touch.hold(&frame) } else { None };
+    use_effect_with((hold, send.clone()), |(hold, send)| {
+        let held = hold.map(|_| send.clone());
+        held.iter().for_each(|send| send.emit(Message::Hold(*hold)));
+        move || held.into_iter().for_each(|send| send.emit(Message::Hold(None)))
+    });
     let motion = motion.borrow();
     let (survey, layout, moment) = (&motion.survey, &motion.layout, &frame.picture.moment);
     let next =

@@ -430,7 +430,8 @@ impl GridReport {
         }
         lines.extend(self.notes.iter().cloned());
         let script = match &self.cells[..] {
-            [only] => Some(&only.script).filter(|_| has_verdict(only)),
+            [only] if has_verdict(only) => Some(&only.script),
+            [_] => None,
             cells => {
                 let shown = cells.iter().find(|it| it.verdict == "broken");
                 let shown = shown.or(cells.iter().find(|cell| has_verdict(cell)));

@@ -93,10 +93,13 @@ impl Room {
         if shown.question != self.shown.question {
             self.phones.values_mut().for_each(|phone| phone.choice = None);
         }
-        for phone in self.phones.values_mut().filter(|_| !shown.truth.is_empty()) {
-            phone
-                .answers
-                .extend(phone.choice.map(|it| (shown.question.clone(), shown.truth.contains(&it))));
+        if !shown.truth.is_empty() {
+            for phone in self.phones.values_mut() {
+                let answer = phone
+                    .choice
+                    .map(|choice| (shown.question.clone(), shown.truth.contains(&choice)));
+                phone.answers.extend(answer);
+            }
         }
         self.exercises.follow(&shown);
         self.shown = shown;
@@ -139,7 +142,10 @@ impl Room {
     ) -> bool {
         let Shown { question: asked, phase, choices, .. } = &self.shown;
         let is_open = *phase == Phase::Open && asked == question && choice < choices.len();
-        let Some(phone) = self.phone(device, now).filter(|_| is_open) else { return false };
+        let Some(phone) = self.phone(device, now) else { return false };
+        if !is_open {
+            return false;
+        }
         phone.choice = Some(choice);
         self.changes += 1;
         true

@@ -77,7 +77,8 @@ impl State {
 
     pub(super) fn watch(&mut self, opened: &Opened) {
         self.enter_place(Place::Code(opened.editor));
-        let exercise = self.editors.exercise.clone().filter(|_| opened.editor == Editor::Python);
+        let exercise =
+            if opened.editor == Editor::Python { self.editors.exercise.clone() } else { None };
         self.bring(opened.run.clone(), exercise);
         if !opened.unmet.is_empty() {
             self.notice = Some(Notice::Unmet(opened.unmet.clone()));

@@ -125,7 +125,8 @@ impl Offer {
             },
         };
         let usual = at_step(step, menu.for_goal(step, target)?);
-        let remarks = Vec::from_iter(menu.goal_remark().filter(|_| usual.is_empty()));
+        let remarks =
+            if usual.is_empty() { Vec::from_iter(menu.goal_remark()) } else { Vec::new() };
         // The dock covers the goal's words.
         let remarks = [remarks, vec![menu.run.lecture()?.key(menu.lang, false).into()]].concat();
         Some(Offer {
@@ -263,7 +264,9 @@ fn use_focus(selected: &Selection) -> NodeRef {
         move || {
             let has_moved_on =
                 matches!(document.query_selector(":focus:not(.diagram-dock *)"), Ok(Some(_)));
-            let _ = opener.filter(|_| !has_moved_on).map(|opener| focus_without_scrolling(&opener));
+            if !has_moved_on && let Some(opener) = opener {
+                let _ = focus_without_scrolling(&opener);
+            }
         }
     });
     place

@@ -156,15 +156,16 @@ impl Gestures {
     }
 
     pub(super) fn press(&self, event: &PointerEvent) {
-        let Some((scene, x, _)) = self.point(event).filter(|_| event.button() == 0) else { return };
-        let others = self
-            .grab
-            .take()
-            .filter(|_| !event.is_primary())
-            .into_iter()
-            .flat_map(|grab| grab.fingers);
+        if event.button() != 0 {
+            return;
+        }
+        let Some((scene, x, _)) = self.point(event) else { return };
+        let others = match self.grab.take() {
+            Some(grab) if !event.is_primary() => grab.fingers,
+            _ => Vec::new(),
+        };
         let mut fingers: Vec<_> =
-            others.map(|finger| Finger { from: finger.to, ..finger }).collect();
+            others.into_iter().map(|finger| Finger { from: finger.to, ..finger }).collect();
         let target = match TimelineTarget::of(event) {
             _ if !fingers.is_empty() => None,
             Some(TimelineTarget::Arrow(number)) if self.delay(number, Span::ZERO).is_some() => {
@@ -179,11 +180,11 @@ impl Gestures {
     }
 
     pub(super) fn drag(&self, event: &PointerEvent) {
-        let mut held = self.grab.borrow_mut();
-        let Some(Grab { scene, target, fingers }) = held.as_mut().filter(|_| event.buttons() != 0)
-        else {
+        if event.buttons() == 0 {
             return;
-        };
+        }
+        let mut held = self.grab.borrow_mut();
+        let Some(Grab { scene, target, fingers }) = held.as_mut() else { return };
         let finger = fingers.iter_mut().find(|finger| finger.id == event.pointer_id());
         let Some((finger, (_, x, _))) = finger.zip(self.point(event)) else { return };
         finger.to = x;

@@ -190,7 +190,10 @@ impl TimelineLayout {
     /// Keeps a zoomed view on its steps while the run grows, and turns the page when the playhead leaves it.
     fn keep_in_sight(&mut self, position: usize, told: usize) {
         let has_moved = std::mem::replace(&mut self.position, position) != position;
-        let Some(scene) = self.scene().filter(|_| self.zoom != Zoom::Whole) else { return };
+        if self.zoom == Zoom::Whole {
+            return;
+        }
+        let Some(scene) = self.scene() else { return };
         let (first, last) = match self.zoom {
             Zoom::Steps(first, last) => (first, last),
             _ => (scene.step_at(scene.shift), scene.step_at(scene.shift + scene.frame.length())),

@@ -76,7 +76,7 @@ impl State {
     /// Returns the route to the course's results, if a learner has its last lesson open.
     pub(crate) fn results_after_course(&self) -> Option<Route> {
         let is_last = self.plan.lessons.last() == Some(&self.run().lecture()?.lesson().id);
-        self.course_overview().filter(|_| is_last)
+        if is_last { self.course_overview() } else { None }
     }
 
     /// Returns the route to the course's card, which slides and embedded lessons do not offer.

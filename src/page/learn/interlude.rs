@@ -38,11 +38,10 @@ impl State {
     /// Turns to the part's next screen, or the one before. `false`: the press leads out of these screens.
     pub(crate) fn turn_within_part(&mut self, onward: bool) -> bool {
         let is_covered = self.dialog.is_some() || self.slide_position != SlidePosition::Lesson;
-        let Some(lecture) =
-            self.run().lecture().filter(|_| !(is_covered || onward && self.is_under_way()))
-        else {
+        let Some(lecture) = self.run().lecture() else { return false };
+        if is_covered || onward && self.is_under_way() {
             return false;
-        };
+        }
         let (screen, is_between, is_first) =
             (lecture.screen_beside(onward), lecture.interlude().is_some(), lecture.number() == 1);
         drop(lecture);

@@ -234,10 +234,10 @@ impl State {
 
     /// Keeps the answers in a lesson of Learn that is closed, for Back and Continue.
     fn keep_answers(&mut self, at: usize) {
-        let Some(lecture) = self.runs[at].lecture().filter(|_| self.screen.place == Place::Learn)
-        else {
+        if self.screen.place != Place::Learn {
             return;
-        };
+        }
+        let Some(lecture) = self.runs[at].lecture() else { return };
         let (id, bookmark) = (lecture.lesson().id, lecture.bookmark());
         if !bookmark.answers.is_empty() {
             self.learn.answers.retain(|(older, _)| older != id);
@@ -248,7 +248,9 @@ impl State {
     /// Hands the shown lesson the bookmark that Learn has kept for it.
     fn recall_answers(&mut self, id: &str, take: fn(&mut LessonState, &Bookmark)) {
         let kept = self.learn.answers.iter().find(|(lesson, _)| lesson == id);
-        if let Some((_, bookmark)) = kept.filter(|_| self.screen.place == Place::Learn) {
+        if self.screen.place == Place::Learn
+            && let Some((_, bookmark)) = kept
+        {
             self.runs[self.at].teach(|lecture| take(lecture, bookmark));
         }
     }

@@ -259,11 +259,13 @@ fn menu(
     select: &Callback<LineId>,
     act: &Callback<Act>,
 ) -> Html {
-    let Some(node) = run.index().node(selected.step).filter(|_| selected.is_reached) else {
+    let node = if selected.is_reached { run.index().node(selected.step) } else { None };
+    let Some(node) = node else {
         return html! { <p class="line-menu" role="status">{ NEVER.say(lang) }</p> };
     };
     let (line, world) = (selected.line, run.world());
-    let faults = faults(node).into_iter().filter(|_| world.health(node) == Some(Health::Up));
+    let is_up = world.health(node) == Some(Health::Up);
+    let faults = if is_up { Vec::from(faults(node)) } else { Vec::new() };
     let (step, act_in_turn) = (selected.step, act.clone());
     let sends =
         run.record(step).is_some_and(|record| record.rule.is_some() && !record.sent.is_empty())

@@ -144,8 +144,8 @@ impl Follower {
         let culprit = lecture
             .as_ref()
             .and_then(|lecture| self.tracker.listings().to_blame(lecture.lesson().id));
-        if let Some(line) =
-            culprit.filter(|_| lecture.is_some_and(|lecture| lecture.shows_its_damage()))
+        if lecture.is_some_and(|lecture| lecture.shows_its_damage())
+            && let Some(line) = culprit
         {
             let row = rows.want(line);
             row.is_to_blame = true;

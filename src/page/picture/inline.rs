@@ -39,7 +39,9 @@ fn rules(css: &str) -> Vec<Rule<'_>> {
     let (mut rules, mut depth) = (Vec::new(), 0);
     for part in css.split_terminator('}') {
         depth += part.matches('{').count();
-        rules.extend(part.split_once('{').filter(|_| depth == 1));
+        if depth == 1 {
+            rules.extend(part.split_once('{'));
+        }
         depth = depth.saturating_sub(1);
     }
     rules

@@ -122,9 +122,10 @@ fn words(lang: Lang, lecture: &LessonState) -> Html {
     };
     let paragraphs = lecture.text(lang).into_iter().map(news).filter(|text| !text.is_empty());
     // Some faults are told only by the task that makes them.
-    let fault = lecture
-        .your_turn(lang)
-        .filter(|_| matches!(lecture.try_kind(), TryKind::Plain | TryKind::Hold));
+    let fault = match lecture.try_kind() {
+        TryKind::Plain | TryKind::Hold => lecture.your_turn(lang),
+        _ => None,
+    };
     html! {
         <>
             if !event.is_empty() { <p class="event">{ prose(event) }</p> }

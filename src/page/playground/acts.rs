@@ -127,7 +127,7 @@ impl State {
         let goes_on = self.run().guide.follows(&task)
             && moment.is_some()
             && !task.is_done(&self.run().look());
-        let opening = task.opening(&self.run().look()).filter(|_| !goes_on);
+        let opening = if goes_on { None } else { task.opening(&self.run().look()) };
         if let Some(opening) = opening {
             moment = if task.is_done(&opening) {
                 Some(opening.position())

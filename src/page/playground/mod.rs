@@ -48,7 +48,10 @@ impl Guide {
     }
 
     fn closing(&self) -> Option<Closing> {
-        lessons::find(self.lesson.as_ref().filter(|_| self.is_challenged)?)?.closing()
+        if !self.is_challenged {
+            return None;
+        }
+        lessons::find(self.lesson.as_ref()?)?.closing()
     }
 
     /// Finds the lesson whose mistake free play follows. An introduction leaves a healthy system.

@@ -126,7 +126,8 @@ impl Button {
         let nth = replicas.iter().position(|it| Some(*it) == replica).unwrap_or(0);
         let (given, most) =
             (world.world().further_given(), world.world().protocol().most_further_commands());
-        let command = world.further_commands().into_iter().nth(nth).filter(|_| given < most);
+        let command =
+            if given < most { world.further_commands().into_iter().nth(nth) } else { None };
         let command = command.ok_or_else(|| USED_UP.with([(used.len() + most).into()]))?;
         check_running(run, &world.names()[command.node.index()])?;
         let (mut setup, instruction) =

@@ -61,7 +61,7 @@ impl Field {
             wanted.min_by_key(distance).filter(|nth| distance(nth) <= FINGER)
         };
         let is_small = self.radius() < 4 * UNITS;
-        let bad = nearest(|kind| kind.is_harm()).filter(|_| is_small);
+        let bad = if is_small { nearest(|kind| kind.is_harm()) } else { None };
         bad.or_else(|| nearest(|_| true))
     }
 

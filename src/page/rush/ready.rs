@@ -99,7 +99,7 @@ impl Rush {
         let Ready { fault, mistakes, fix, .. } = self.ready()?;
         let is_harmed =
             self.dots(0, now).iter().any(|dot| matches!(dot.kind(now), Kind::Broken(_)));
-        if let Some((button, fault)) = fault.filter(|_| !is_harmed) {
+        if !is_harmed && let Some((button, fault)) = *fault {
             let fault: Fault = self.read_option(("fault", fault))?.faults.pop()?;
             if self.plan.faults.iter().all(|made| made.harm != fault.harm) {
                 return Some((button, RushMessage::Strike(fault)));

@@ -108,7 +108,9 @@ pub(super) fn menu(
     let (title, area, mut choices, mut more) = match target {
         Target::Node(node) => {
             let health = motion.now.moment.nodes.get(node.index())?.health;
-            waiting.extend(run.world().world().node_ids().filter(|_| health == Health::Up));
+            if health == Health::Up {
+                waiting.extend(run.world().world().node_ids());
+            }
             let choices = faults(motion).for_node(node, length);
             deposit = takes_deposit(motion, run, node).then_some(node);
             (
@@ -159,7 +161,7 @@ pub(super) fn menu(
         }
     };
     if let Some(only) = for_goal(motion, run, target) {
-        remark = faults(motion).goal_remark().filter(|_| only.is_empty());
+        remark = if only.is_empty() { faults(motion).goal_remark() } else { None };
         (choices, more, waiting) = (only, None, Vec::new());
     }
     let (chosen, timed) = (Rc::clone(touch), Rc::clone(touch));

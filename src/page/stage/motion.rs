@@ -196,10 +196,14 @@ impl Motion {
         let progress =
             self.under_way.as_ref().map_or(END, |it| (now_ms - it.began_ms) / it.lasts_ms);
         let progress = held_at.unwrap_or(progress);
-        self.under_way.take_if(|_| !(0.0..END).contains(&progress));
-        let (picture, mut passed, shares) = match self.leg.as_ref().filter(|_| self.glides) {
-            Some(leg) => (&self.now, Span::ZERO, self.gliding(leg, leg.share(now_ms))),
-            None => self.moving(progress),
+        if !(0.0..END).contains(&progress) {
+            self.under_way = None;
+        }
+        let (picture, mut passed, shares) = match &self.leg {
+            Some(leg) if self.glides => {
+                (&self.now, Span::ZERO, self.gliding(leg, leg.share(now_ms)))
+            }
+            _ => self.moving(progress),
         };
         if let Some(leg) = self.leg.as_ref().filter(|leg| leg.wait >= NOTICED) {
             passed = leg.passed(now_ms);
@@ -277,7 +281,9 @@ impl Motion {
             !wait.is_zero()
                 || from.envelopes.iter().any(|it| it.is_under_way() && goal(it) != it.share)
         });
-        if let Some(from) = first.filter(|_| progress < TURN) {
+        if progress < TURN
+            && let Some(from) = first
+        {
             let part = eased(progress / TURN);
             let coming = from.envelopes.iter().filter(|it| it.is_under_way());
             let passed = if wait < NOTICED { 0.0 } else { wait.as_us() as f64 * part };

@@ -193,7 +193,10 @@ impl Touch {
 
     pub(super) fn drag(&self, event: &PointerEvent) {
         self.mouse.set((event.pointer_type() != "touch").then(|| self.point(event)));
-        let Some(press) = self.press.get().filter(|_| event.buttons() != 0) else { return };
+        if event.buttons() == 0 {
+            return;
+        }
+        let Some(press) = self.press.get() else { return };
         let to = self.point(event);
         if press.to.is_some() || (to.0 - press.from.0).hypot(to.1 - press.from.1) > SLACK {
             // It fails only for a pointer that is gone.
@@ -241,16 +244,17 @@ impl Touch {
 
     pub(super) fn click(&self, event: &MouseEvent) {
         // A screen reader clicks without a press.
-        match self.released.take().filter(|_| event.detail() > 0) {
-            Some(Press { to: Some(_), .. }) => {}
-            Some(Press { target: Some(target), .. }) => self.show(Some(target)),
+        let is_by_pointer = event.detail() > 0;
+        match self.released.take() {
+            Some(Press { to: Some(_), .. }) if is_by_pointer => {}
+            Some(Press { target: Some(target), .. }) if is_by_pointer => self.show(Some(target)),
             _ => self.choose(Target::of(event)),
         }
     }
 
     pub(super) fn key(&self, event: &KeyboardEvent) {
-        if let Some(target) =
-            Target::of(event).filter(|_| matches!(event.key().as_str(), "Enter" | " "))
+        if let Some(target) = Target::of(event)
+            && matches!(event.key().as_str(), "Enter" | " ")
         {
             event.prevent_default();
             self.choose(Some(target));
@@ -286,10 +290,10 @@ impl Touch {
         let drawing = self.drawing.cast::<Element>();
         let returns = by_key && (act.is_none() || !matches!(target, Target::Message(_)));
         let selector = format!("[data-target={}]", target.code());
-        let own = drawing
-            .as_ref()
-            .filter(|_| returns)
-            .and_then(|it| it.query_selector(&selector).ok()?);
+        let own = match &drawing {
+            Some(drawing) if returns => drawing.query_selector(&selector).ok().flatten(),
+            _ => None,
+        };
         // It fails only if the stage has left the page.
         let _ = own.or(drawing).map(|it| it.unchecked_into::<SvgElement>().focus());
         act.into_iter().for_each(|act| self.act.emit(act));

@@ -63,13 +63,15 @@ impl State {
 
     /// Counts the steps that the leg which is being shown will take.
     pub(crate) fn steps_under_way(&self) -> usize {
-        self.leg().filter(|_| self.playing).map_or(0, |leg| leg.steps)
+        if self.playing { self.leg().map_or(0, |leg| leg.steps) } else { 0 }
     }
 
     /// Returns the time since the current step at which a fault or a request comes now.
     pub(crate) fn wait_for_fault(&self) -> Span {
-        let leg = self.leg().filter(|_| !self.still);
-        leg.map_or(Span::ZERO, |leg| leg.wait_for_fault(self.playback.now_ms))
+        match self.leg() {
+            Some(leg) if !self.still => leg.wait_for_fault(self.playback.now_ms),
+            _ => Span::ZERO,
+        }
     }
 
     /// Plans the next leg if the run plays, and sets its speed. It follows every message.
@@ -92,7 +94,7 @@ impl State {
     }
 
     fn mood(&self) -> Mood {
-        let part = self.run().lecture().filter(|_| self.to_beat);
+        let part = if self.to_beat { self.run().lecture() } else { None };
         // An attack is new to the learner, and has no text.
         let most = if self.watches_attack() { 2.0 * TO_NEXT_PART_MS } else { TO_NEXT_PART_MS };
         match (self.beat(), part.map(|lecture| lecture.steps())) {
@@ -110,8 +112,10 @@ impl State {
     }
 
     fn steps_to_beat(&self) -> usize {
-        let lecture = self.run().lecture().filter(|_| self.to_beat);
-        lecture.map_or(usize::MAX, |it| it.target().saturating_sub(it.position()))
+        match self.run().lecture() {
+            Some(lecture) if self.to_beat => lecture.target().saturating_sub(lecture.position()),
+            _ => usize::MAX,
+        }
     }
 
     /// Tells whether the run is a cluster in free play, which goes on while it has heartbeats.

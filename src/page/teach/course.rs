@@ -253,7 +253,8 @@ impl State {
         let fragment = fragment.replace("%7E", "~").replace("%7e", "~");
         let (ids, texts) = fragment.split_once(WITH).unwrap_or((&fragment, ""));
         let (mut trouble, mut title) = (None, String::new());
-        for packed in texts.split_terminator(WITH).filter(|_| Plan::is_link(ids)) {
+        let texts = if Plan::is_link(ids) { texts } else { "" };
+        for packed in texts.split_terminator(WITH) {
             if let Some(own) = titles::unpack(packed) {
                 title = own;
                 continue;
@@ -294,8 +295,12 @@ impl State {
 
     /// Lists the slides that follow the open lesson.
     pub(super) fn slides(&self) -> Vec<Slide> {
-        let lecture = self.run().lecture().filter(|_| self.guise == DisplayMode::Presented);
-        let mut slides = lecture.map_or(Vec::new(), |it| self.course().slides_after(it.lesson()));
+        let mut slides = match self.run().lecture() {
+            Some(lecture) if self.guise == DisplayMode::Presented => {
+                self.course().slides_after(lecture.lesson())
+            }
+            _ => Vec::new(),
+        };
         if slides.last() == Some(&Slide::Results) {
             slides.resize(slides.len() - 1 + self.result_slides(), Slide::Results);
         }

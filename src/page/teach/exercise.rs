@@ -155,8 +155,10 @@ impl State {
     pub(crate) fn variations(&self) -> Vec<Variation> {
         let is_at_part = self.slide_position == SlidePosition::Lesson
             && self.teach.exercises.unplanned.is_none();
-        let lecture = self.addressed_run().lecture().filter(|_| is_at_part);
-        lecture.map_or(Vec::new(), |lecture| lecture.variations().into_iter().cloned().collect())
+        match self.addressed_run().lecture() {
+            Some(lecture) if is_at_part => lecture.variations().into_iter().cloned().collect(),
+            _ => Vec::new(),
+        }
     }
 
     fn play_solution(&mut self, mut timeline: Timeline, story: Both, variation: Option<usize>) {
@@ -192,7 +194,8 @@ impl State {
 
     /// Returns the slide's exercise if no solution has come in.
     pub(super) fn unsolved_exercise(&self) -> Option<Exercise> {
-        self.exercise().filter(|_| self.names_solutions().is_none())
+        let exercise = self.exercise()?;
+        if self.names_solutions().is_none() { Some(exercise) } else { None }
     }
 
     pub(super) fn shows_variation(&self) -> bool {
@@ -252,7 +255,10 @@ impl State {
 
     /// Returns the work that the screen shows, if it is at one of a review's exercises.
     pub(crate) fn exercise_work(&self) -> Option<Work> {
-        let lecture = self.run().lecture().filter(|_| !self.screen.is_home)?;
+        if self.screen.is_home {
+            return None;
+        }
+        let lecture = self.run().lecture()?;
         let review = lecture.review.as_ref()?;
         let exercise = lecture.vote_id(&lecture.part_name());
         let Some(attempts) = self.attempts() else {

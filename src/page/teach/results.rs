@@ -106,9 +106,10 @@ impl Tally {
 
     /// Returns the percentage of right votes. A poll has none.
     fn right(&self) -> Option<u64> {
-        (100 * self.right_votes() + self.voters() / 2)
-            .checked_div(self.voters())
-            .filter(|_| !self.truth.is_empty() || self.is_exercise())
+        if self.truth.is_empty() && !self.is_exercise() {
+            return None;
+        }
+        (100 * self.right_votes() + self.voters() / 2).checked_div(self.voters())
     }
 
     /// Returns its cells under [`HEADS`]. The right answer of an exercise is its most common solution.

@@ -40,8 +40,10 @@ pub fn prompt(state: &State) -> Vec<String> {
     let (lang, ui) = (state.lang, Ui::of(state.lang));
     let head = |title: &str| [lang.tag(), ui.previous, ui.next, title].map(str::to_owned).to_vec();
     let is_unsolved = state.unsolved_exercise().is_some();
-    let watched = state.teach.exercises.watched.as_ref().filter(|_| state.shows_variation());
-    let variation = watched.map(|watched| watched.story.say(lang).to_owned());
+    let variation = match &state.teach.exercises.watched {
+        Some(watched) if state.shows_variation() => Some(watched.story.say(lang).to_owned()),
+        _ => None,
+    };
     let at_the_exercise = state.without_solution();
     let state = at_the_exercise.as_ref().unwrap_or(state);
     let run = state.run();
@@ -95,8 +97,8 @@ pub fn prompt(state: &State) -> Vec<String> {
     }
     add(ON_PROJECTOR.say(lang), variation.clone().unwrap_or_default());
     add(SO_FAR.say(lang), votes(state, &lecture));
-    if let Some(answer) =
-        lecture.answer(lang).filter(|_| !state.shows_question() || lecture.question(lang).is_none())
+    if let Some(answer) = lecture.answer(lang)
+        && (!state.shows_question() || lecture.question(lang).is_none())
     {
         add(&labelled(lang, ANSWERED.say(lang), &answer.truth), answer.why);
     }

@@ -73,7 +73,10 @@ impl State {
     }
 
     pub(crate) fn previous_slide(&mut self) {
-        let Some(lecture) = self.run().lecture().filter(|_| !self.is_at_title()) else { return };
+        let Some(lecture) = self.run().lecture() else { return };
+        if self.is_at_title() {
+            return;
+        }
         let (number, has_cover) = (lecture.number(), lecture.lesson().has_cover());
         let asks_apart =
             lecture.asks_apart() || self.leads() && lecture.answer(self.lang).is_some();
@@ -162,7 +165,10 @@ impl State {
     /// Opens another lesson for the same class, which keeps its votes and the fixes that it has tried.
     pub(super) fn turn_to_lesson(&mut self, id: &str) {
         let left = self.run().lecture().map(|lecture| (lecture.lesson().id, lecture.responses()));
-        let Some(left) = left.filter(|_| self.shows_slides()) else { return self.open_lesson(id) };
+        let left = match left {
+            Some(left) if self.shows_slides() => left,
+            _ => return self.open_lesson(id),
+        };
         match self.teach.responses.iter_mut().find(|(known, _)| *known == left.0) {
             Some(known) => *known = left,
             None => self.teach.responses.push(left),

@@ -33,7 +33,7 @@ pub(crate) fn crumb(state: &State) -> Html {
         state.run().lecture().and_then(|lecture| chapters::position(lecture.lesson().id));
     // A course counts its lessons itself.
     let follows_map = place == Place::Learn && state.plan.lessons.is_empty();
-    if let Some(Position { chapter, number, count, is_core }) = position.filter(|_| follows_map) {
+    if follows_map && let Some(Position { chapter, number, count, is_core }) = position {
         let counted = fill(
             if is_core { CORE } else { FURTHER }.say(lang),
             &[number.to_string(), count.to_string()],

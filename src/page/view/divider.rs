@@ -34,8 +34,10 @@ pub(super) fn Divider() -> Html {
         if event.type_() == "pointerdown" {
             divider.set_pointer_capture(event.pointer_id()).ok()?;
         }
-        let pictures =
-            divider.parent_element().filter(|_| divider.has_pointer_capture(event.pointer_id()))?;
+        if !divider.has_pointer_capture(event.pointer_id()) {
+            return None;
+        }
+        let pictures = divider.parent_element()?;
         let room = pictures.get_bounding_client_rect();
         Some((
             pictures,

@@ -53,7 +53,9 @@ pub(super) fn note(state: &State) {
         return;
     }
     gloo::utils::document().set_title(&new.title);
-    if let Some(old) = old.filter(|_| !memory::brings(&browser::fragment())) {
+    if let Some(old) = old
+        && !memory::brings(&browser::fragment())
+    {
         // A presentation has one entry, so that Back leaves it.
         let goes_on = old.presents && new.presents && old.route.place() == new.route.place();
         // An embedded page shares its history with the page around it.

@@ -70,13 +70,19 @@ pub(super) fn use_panes(state: &State) -> Panes {
     });
     let reset = (state.shows_code == Some(true)).then(|| send.clone());
     // On a phone the code takes the stage's place, where a lesson begins and where its moves are made.
-    use_effect_with(part.filter(|_| needs_stage), move |part| {
-        if let Some(send) = reset.filter(|_| part.is_some() && is_phone()) {
+    use_effect_with(if needs_stage { part } else { None }, move |part| {
+        if let Some(send) = reset
+            && part.is_some()
+            && is_phone()
+        {
             send.emit(Message::ResetCode);
         }
     });
     let is_told = lecture.is_some() && !state.lab.is_open();
-    let show = lecture.as_ref().filter(|_| is_told).map_or(Show::Stage, |lecture| lecture.show());
+    let show = match &lecture {
+        Some(lecture) if is_told => lecture.show(),
+        _ => Show::Stage,
+    };
 
     let chosen = state.view.or(of_script);
     let lacks_timeline = lecture.is_some() && chosen.is_none_or(|view| view == View::Stage);

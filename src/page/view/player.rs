@@ -106,7 +106,8 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
                     act: act.clone(),
                 }),
             };
-            frozen(state.tabs.iter().filter(|_| !state.hides_tools()).map(panel).collect())
+            let tabs = if state.hides_tools() { &[] } else { state.tabs.as_slice() };
+            frozen(tabs.iter().map(panel).collect())
         },
     });
     let causes = state.lab.causes(&run).unwrap_or_default();
@@ -128,7 +129,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         state.guise.name(),
         format!("view-{}", panes.view.map_or("auto", |it| it.name())),
         if panes.has_band { "banded" } else { "sided" },
-        run.lecture().filter(|_| !state.lab.is_open()).map(|_| "told"),
+        (run.lecture().is_some() && !state.lab.is_open()).then_some("told"),
         state.comparison.is_some().then_some("comparing"),
         has_lanes.then_some("has-lanes"),
         state.selected.is_some().then_some("docked"),
@@ -237,7 +238,7 @@ fn use_opened(count: usize) {
     use_effect_with(count, move |count| {
         let opened = *count > before.replace(*count);
         let last = gloo::utils::document().query_selector(".drawer > :last-child").ok().flatten();
-        if let Some(panel) = last.filter(|_| opened) {
+        if opened && let Some(panel) = last {
             panel.scroll_into_view();
         }
     });

@@ -67,7 +67,8 @@ pub(super) fn under_stage(state: &State, props: &BoardProps) -> Html {
 /// Draws the caption, with the step's messages a tap away. One that is not shown is still read aloud.
 pub(crate) fn step_told(props: &BoardProps, is_shown: bool) -> Html {
     let run = props.run.look();
-    let (names, record) = (run.world().names(), run.record(run.position()).filter(|_| is_shown));
+    let names = run.world().names();
+    let record = if is_shown { run.record(run.position()) } else { None };
     let arrived = record.iter().flat_map(|record| &record.arrived).map(|it| (it.at, &it.text));
     let sent = record.iter().flat_map(|record| &record.sent).map(|it| (it.at, &it.text));
     let line = |(at, text): (InFlight, &String)| {

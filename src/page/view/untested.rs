@@ -17,10 +17,12 @@ pub(super) fn note(lang: Lang, run: &Timeline, untested: &[Untested]) -> Html {
             && run.broken().is_empty()
             && !run.is_unsettled()
     };
-    let told = untested.iter().find(|fault| fault.is_final);
-    let told = told.or_else(|| untested.first().filter(|_| looks_finished()));
+    let mut shown = untested.iter().find(|fault| fault.is_final);
+    if shown.is_none() && !untested.is_empty() && looks_finished() {
+        shown = untested.first();
+    }
     html! {
-        if let Some(fault) = told {
+        if let Some(fault) = shown {
             <p class="untested" role="note">
                 <b>{ NOT_TESTED.say(lang) }</b>{ in_line(lang, fault.line as u32, fault.what.clone()) }
             </p>

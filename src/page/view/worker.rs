@@ -136,7 +136,10 @@ pub fn use_sight(lab: &Lab) {
         let root = gloo::utils::document_element();
         // On wide screens, the diagram is always visible.
         let scrolls = root.scroll_height() > root.client_height();
-        if let Some(drawing) = drawing.filter(|_| *visits > 0 && scrolls) {
+        if *visits > 0
+            && scrolls
+            && let Some(drawing) = drawing
+        {
             let place = drawing.get_bounding_client_rect();
             if place.top() < 0.0 || place.bottom() > f64::from(root.client_height()) {
                 drawing.scroll_into_view_with_bool(false);

@@ -63,8 +63,10 @@ pub(super) async fn hand_in(
     State(class): State<Arc<Class>>,
     Json(sent): Json<HandIn>,
 ) -> StatusCode {
-    let Some(exercise) = Exercise::with_id(&sent.work.exercise).filter(|_| is_device(&sent.device))
-    else {
+    if !is_device(&sent.device) {
+        return StatusCode::BAD_REQUEST;
+    }
+    let Some(exercise) = Exercise::with_id(&sent.work.exercise) else {
         return StatusCode::BAD_REQUEST;
     };
     if sent.work.solution.len() > MOST_BYTES {

@@ -39,7 +39,7 @@ pub(crate) fn program_story(state: &State, act: &Callback<Act>) -> Html {
         .index()
         .broken_at(Law::EVERY_LINE_IS_SIMULATED)
         .is_some_and(|at| at as usize <= run.position());
-    let gap = gap(&run).filter(|_| has_met_gap);
+    let gap = if has_met_gap { gap(&run) } else { None };
     let raised = own::exception(&run);
     html! {
         <div class="story">

@@ -49,7 +49,7 @@ pub(super) fn Outline(props: &OutlineProps) -> Html {
         let headlines = lecture
             .headlines(*lang)
             .into_iter()
-            .map(|told| Some(told).filter(|_| !lecture.lesson().is_text()));
+            .map(|headline| if lecture.lesson().is_text() { None } else { Some(headline) });
         let headlines: Vec<_> = headlines.collect();
         (lecture.outline(*lang).into_iter().zip(headlines).collect(), lecture.cures_in_the_way())
     });

@@ -41,7 +41,10 @@ pub(crate) fn actions(state: &State, act: &Callback<Act>) -> Html {
             ),
             Change::Set { name, value } => {
                 let mut settings = setup.settings.clone();
-                settings.set(name, value).ok().filter(|()| settings != setup.settings)?;
+                settings.set(name, value).ok()?;
+                if settings == setup.settings {
+                    return None;
+                }
                 let setting = settings.iter().find(|it| it.name == name)?;
                 (narrate::setting(lang, &setting), Act::Set(setting.name, value.clone()))
             }

@@ -45,7 +45,10 @@ impl State {
 
     /// Asks for an answer that the open Fix it awaits, first for that of the fix on the stage.
     pub(crate) fn judge_next(&mut self) {
-        let Some(attempts) = self.attempts().filter(|_| !self.judging.has_failed) else { return };
+        if self.judging.has_failed {
+            return;
+        }
+        let Some(attempts) = self.attempts() else { return };
         let mut in_turn = attempts.on_stage().into_iter().chain(&attempts.tried);
         let is_awaited = |attempt: &&Attempt| {
             attempt.rounds.last() == Some(&None) && !attempts.retired.contains(&attempt.name)

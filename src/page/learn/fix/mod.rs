@@ -67,7 +67,10 @@ impl State {
 
     /// Goes on from a fix's run that has ended well into the run that breaks the fix.
     pub(crate) fn go_on_to_attack(&mut self) {
-        let Some(attempts) = self.attempts().filter(|_| !self.playing) else { return };
+        if self.playing {
+            return;
+        }
+        let Some(attempts) = self.attempts() else { return };
         let round = self.run().lecture().filter(|lecture| lecture.arrived());
         let Some(round) = round.and_then(|lecture| attempts.attack_to_come(lecture.timeline()))
         else {

@@ -61,9 +61,14 @@ fn cure(state: &State, act: &Callback<Act>) -> Html {
     let said = if is_cured { CURED } else { asks };
     let search = (ui.find_break, ask(Command::BreakAny));
     let settings = (ui.settings, Act::Dialog(Some(Dialog::Settings)));
-    let buttons = is_cured.then_some(search).into_iter().chain([settings]);
-    let buttons = buttons.filter(|_| !runs_program);
-    banner(ui, is_cured, said.say(lang), "", buttons, act)
+    let buttons = if runs_program {
+        Vec::new()
+    } else if is_cured {
+        vec![search, settings]
+    } else {
+        vec![settings]
+    };
+    banner(ui, is_cured, said.say(lang), "", buttons.into_iter(), act)
 }
 
 fn banner(

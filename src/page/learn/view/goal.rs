@@ -37,7 +37,8 @@ pub(super) fn goal(state: &State, lecture: &LessonState, goal: &Goal, act: &Call
             <button type="button" class={if is_next { "" } else { "link" }} data-next={is_next.then_some("")} onclick={on_click(act, Act::LessonHere)}>{ AGAIN.say(lang) }</button>
         }
     };
-    match lecture.try_report(lang).filter(|_| !state.is_under_way()) {
+    let report = if state.is_under_way() { None } else { lecture.try_report(lang) };
+    match report {
         Some(report) if report.counts => html! {
             <div class="goal won">
                 <p class="lesson-key"><b>{ icon(Icon::Good) }{ report.verdict }</b>{ " " }{ narrated(lecture, lang, reason) }{ " " }{ again(false) }</p>

@@ -101,7 +101,7 @@ pub(super) fn is_last(state: &State, lecture: &LessonState) -> bool {
 fn closing(state: &State, lecture: &LessonState) -> Option<(&'static str, Route)> {
     let results = state.results_after_course().map(|route| (RESULTS.say(state.lang), route));
     let table = state.table_after_review().map(|route| (Ui::of(state.lang).next, route));
-    table.or(results).filter(|_| is_last(state, lecture))
+    if is_last(state, lecture) { table.or(results) } else { None }
 }
 
 fn next_lesson(state: &State, lecture: &LessonState) -> Option<&'static Lesson> {

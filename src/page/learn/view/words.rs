@@ -62,7 +62,7 @@ pub(super) fn open_task<'l>(state: &State, lecture: &'l LessonState) -> Option<&
     let waits = (lecture.arrived() || lecture.is_holding())
         && !only_asks(state, lecture)
         && !tells_of_own_try(lecture);
-    lecture.your_turn(state.lang).filter(|_| waits)
+    if waits { lecture.your_turn(state.lang) } else { None }
 }
 
 pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
@@ -82,16 +82,18 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
     let is_answered = state.phase().map_or(!state.leads(), |phase| phase == Phase::Answered);
     let verdict = if presents { lecture.answer(lang) } else { lecture.verdict(lang) };
     let tells = !is_trying && !is_stepping;
-    let verdict = verdict.filter(|_| is_answered && !only_asks && tells && lecture.is_at_answer());
+    let shows_verdict = is_answered && !only_asks && tells && lecture.is_at_answer();
+    let verdict = if shows_verdict { verdict } else { None };
     let is_rule = lecture.ends() && !lecture.lesson().is_own() && lecture.review.is_none();
-    let asked = lecture.question(lang).filter(|_| state.shows_question());
+    let change = if tells && !only_asks && !is_rule { lecture.change(lang) } else { None };
+    let asked = if state.shows_question() { lecture.question(lang) } else { None };
     // A sentence comes when its event happens. Until then the events on the way are told.
     let is_coming = state.is_under_way() && !lecture.is_holding() && tells;
     let earlier = is_coming.then(|| lecture.on_the_way(lang)).flatten();
     // Homework leads past the part that introduces the system.
     let is_homework =
         state.back_to_homework().is_some() && lecture.review_task() == Some(ReviewTask::Break);
-    let premise = lecture.lesson().script.task.parts.first().filter(|_| is_homework);
+    let premise = if is_homework { lecture.lesson().script.task.parts.first() } else { None };
     let facts = BoardProps { run: state.run().clone(), lang, act: act.clone() };
     html! {
         <div class={classes!("words", beat.map(|_| "filmed"), (has_left && state.playing || earlier.is_some()).then_some("outdated"))}>
@@ -104,7 +106,7 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
             if lecture.viewpoint().is_none() { { step_told(&facts, is_stepping) } }
             <div aria-live="polite">
                 if let Some(verdict) = verdict { { revealed(lecture, lang, &verdict) } }
-                if let Some(change) = lecture.change(lang).filter(|_| tells && !only_asks && !is_rule) { <p class="lesson-change">{ prose(&change) }</p> }
+                if let Some(change) = change { <p class="lesson-change">{ prose(&change) }</p> }
                 if let Some(earlier) = earlier {
                     <p class="lesson-key" aria-hidden="true">{ coloured(lecture.timeline().world(), &earlier) }</p>
                 } else if tells {

@@ -152,7 +152,9 @@ fn how(state: &State, lecture: &LessonState) -> Option<String> {
 /// Draws the result of the learner's own try. It takes the place of the part's text, which tells of another run.
 pub(super) fn own_try(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
     let (lang, world) = (state.lang, lecture.timeline().world());
-    if let Some(task) = lecture.your_turn(lang).filter(|_| lecture.is_scheduling()) {
+    if let Some(task) = lecture.your_turn(lang)
+        && lecture.is_scheduling()
+    {
         return html! { <div class="lesson-try"><b>{ SCHEDULING.say(lang) }</b>{ narrated(lecture, lang, task) }</div> };
     }
     let report = lecture.try_report(lang);
@@ -171,7 +173,7 @@ pub(super) fn own_try(state: &State, lecture: &LessonState, act: &Callback<Act>)
             }
             <p class="again">
                 <button type="button" data-next={(!counts).then_some("")} onclick={on_click(act, Act::LessonHere)}>{ AGAIN.say(lang) }</button>
-                { advice.filter(|_| lecture.arrived()) }
+                if lecture.arrived() { { advice } }
             </p>
         </div>
     }

@@ -90,7 +90,7 @@ pub(crate) fn Saviour(PlayProps { run }: &PlayProps) -> Html {
             move || drop(timer)
         });
     }
-    let harm = search.borrow().2.clone().filter(|_| asked.is_some() && left == 0);
+    let harm = if asked.is_some() && left == 0 { search.borrow().2.clone() } else { None };
     let repeat = asked.as_ref().and(repeat.borrow().as_ref()).map(|event| {
         let recognised = narrate::event_sentence(lang, &run.look().world().names(), event);
         html! { <p>{ fill(REPEATED.say(lang), &[recognised]) }</p> }

@@ -98,7 +98,10 @@ pub(crate) struct PlayProps {
 pub(super) fn use_in_sight<T: PartialEq + 'static>(news: Option<T>) -> NodeRef {
     let place = use_node_ref();
     use_effect_with((news, place.clone()), |(news, place)| {
-        let Some(shown) = place.cast::<Element>().filter(|_| news.is_some()) else { return };
+        if news.is_none() {
+            return;
+        }
+        let Some(shown) = place.cast::<Element>() else { return };
         let Ok(Some(story)) = shown.closest(".story") else { return };
         let (room, shown) = (story.get_bounding_client_rect(), shown.get_bounding_client_rect());
         let hidden =

@@ -44,7 +44,8 @@ pub(crate) fn switches(state: &State, act: &Callback<Act>) -> Html {
         row(switch.title.say(lang), values.collect())
     };
     // SQL offers its other recipes once it is broken.
-    let rivals = lesson.and_then(rivals).filter(|_| !run.world().interleaves()).map(|ids| {
+    let rivals = if run.world().interleaves() { None } else { lesson.and_then(rivals) };
+    let rivals = rivals.map(|ids| {
         let protocols = ids.into_iter().filter_map(|id| playground::find(&id)).map(|entry| {
             let title = narrate::protocol_title(lang, entry.arena, entry.id);
             button(title, entry.id == setup.entry.id, false, Act::Protocol(playground::id(entry)))
@@ -53,7 +54,10 @@ pub(crate) fn switches(state: &State, act: &Callback<Act>) -> Html {
     });
     let counts = setup.entry.knobs.quantities.iter().filter_map(|quantity| {
         let Range::Count { least, most, .. } = quantity.range else { return None };
-        let now = setup.settings.get(quantity.name).filter(|_| quantity.name == MASTERS)?;
+        if quantity.name != MASTERS {
+            return None;
+        }
+        let now = setup.settings.get(quantity.name)?;
         let buttons = (least..=most).map(|count| {
             let is_on = now.to_string() == count.to_string();
             let set = Act::Set(quantity.name, count.to_string());

@@ -60,7 +60,7 @@ pub(crate) fn Tasks(props: &TasksProps) -> Html {
     let in_sight = use_in_sight(Some((chosen, next.is_some(), now.setup().entry.id)));
     let line = |nth: usize| {
         let (task, is_chosen, is_first) = (&tasks[nth], chosen == Some(nth), is_fresh && nth == 0);
-        let next = next.clone().filter(|_| is_chosen);
+        let next = if is_chosen { next.clone() } else { None };
         // The same fault at another moment may do nothing, so only its damage ticks an attack off.
         let is_ticked = match task {
             Task::Closing(..) => task.is_won(&now),

@@ -185,7 +185,7 @@ fn use_sight_of_fix(rows: usize) {
     use_effect_with(rows, move |rows| {
         let is_added = *rows > before.replace(*rows);
         let row = gloo::utils::document().query_selector(".rush-row + .rush-row").ok().flatten();
-        if let Some(row) = row.filter(|_| is_added) {
+        if is_added && let Some(row) = row {
             row.scroll_into_view_with_bool(false);
         }
     });

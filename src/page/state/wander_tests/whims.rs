@@ -118,7 +118,8 @@ fn fault(rng: &mut Pcg32, run: &Timeline) -> Option<Act> {
         }
     };
     let instruction = Instruction::Do(action);
-    Some(Act::Give(vec![instruction.clone()], lasts.filter(|_| instruction.inverse().is_some())))
+    let lasts = if instruction.inverse().is_some() { lasts } else { None };
+    Some(Act::Give(vec![instruction], lasts))
 }
 
 fn act(rng: &mut Pcg32, page: &State) -> Option<Act> {

@@ -113,7 +113,7 @@ impl State {
     pub(crate) fn back_to_homework(&self) -> Option<Route> {
         let review = self.run().lecture()?.lesson().id;
         let is_set = self.learn.homework.exercises().any(|exercise| exercise.review == review);
-        self.homework_route().filter(|_| is_set && self.screen.place == Place::Learn)
+        if is_set && self.screen.place == Place::Learn { self.homework_route() } else { None }
     }
 
     /// Opens the homework of a link. `None`: it names an exercise that does not exist.

@@ -132,10 +132,13 @@ pub(crate) fn use_class(state: &State) {
     use_effect_with(types, |types| {
         let field =
             gloo::utils::document().query_selector(".choices input, .fixes input").ok().flatten();
-        let field =
-            field.filter(|_| *types).and_then(|it| it.dyn_into::<web_sys::HtmlElement>().ok());
-        // Fails only if it has left the page.
-        let _ = field.map(|field| field.focus());
+        if *types
+            && let Some(field) = field
+            && let Ok(field) = field.dyn_into::<web_sys::HtmlElement>()
+        {
+            // Fails only if it has left the page.
+            let _ = field.focus();
+        }
     });
     use_effect_with(state.exercise_work().unwrap_or_default(), |work| {
         announce_work(&json::write(work))

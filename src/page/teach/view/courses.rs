@@ -138,7 +138,7 @@ pub(super) fn Course(
         html! { <button type="button" class="quiet small" aria-label={label.clone()} title={label} {onclick}>{ sign }</button> }
     };
     let row = |Row { begins, title: what, lesson, slide }| {
-        let at = lesson.filter(|_| slide.is_none());
+        let at = if slide.is_none() { lesson } else { None };
         html! {
             <li>
                 <span>{ clock(begins) }</span>

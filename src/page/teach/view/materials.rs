@@ -163,9 +163,10 @@ fn page(lang: Lang, plan: &Plan, lesson: &Arc<Lesson>) -> Option<Html> {
     });
     let mut lecture = LessonState::new(Arc::clone(lesson)).ok()?;
     lecture.turn_to(0);
-    let code = Route::link_to(&lecture)
-        .filter(|_| !links_are_local())
-        .map(|link| qr(lang, &link_for_others(&link)));
+    let code = match Route::link_to(&lecture) {
+        Some(link) if !links_are_local() => Some(qr(lang, &link_for_others(&link))),
+        _ => None,
+    };
     let (shown, [before, after]) = if lesson.is_introduction() {
         (lecture.count(), [PROBLEM, SOLUTION])
     } else {

@@ -80,7 +80,7 @@ pub(crate) fn remote(state: &State, act: &Callback<Act>) -> Html {
     let is_trainer = state.screen.place == Place::Teach || state.class.is_some();
     let exit =
         if is_trainer { Act::Follow(Route::Home(Place::Teach).to_string()) } else { Act::Present };
-    let lecture = state.run().lecture().filter(|_| state.slide().is_none());
+    let lecture = if state.slide().is_none() { state.run().lecture() } else { None };
     let after_lesson = lecture.and_then(|lecture| Route::rush_after(&lecture));
     let is_first = state.is_at_title();
     let button = |name: &'static str, sign: Html, label: &'static str, does: Act| {

@@ -64,7 +64,9 @@ fn results(
     let table = |cohort: &&Cohort| {
         let (all, mut caption) = (hardest_first(results, cohort), cohort.title(lang));
         let mut rows = all.as_slice();
-        if let Some(slide) = slide.filter(|_| all.len() > ROWS_PER_SLIDE) {
+        if all.len() > ROWS_PER_SLIDE
+            && let Some(slide) = slide
+        {
             rows = all.chunks(ROWS_PER_SLIDE).nth(slide).unwrap_or_default();
             let slides = all.len().div_ceil(ROWS_PER_SLIDE);
             caption = fill(PAGE.say(lang), &[caption, (slide + 1).to_string(), slides.to_string()]);

@@ -40,8 +40,10 @@ pub(crate) fn slide(state: &State, slide: Slide, act: &Callback<Act>) -> Html {
 
 /// Draws a slide of plain text, if the lesson is such. Whoever reads it alone has the lesson's buttons.
 pub(crate) fn text_slide(state: &State, act: &Callback<Act>) -> Option<Html> {
-    let is_shown = state.shows_text() && state.slide().is_none() && !state.is_at_opening();
-    let (lang, lecture) = (state.lang, state.run().lecture().filter(|_| is_shown)?);
+    if !state.shows_text() || state.slide().is_some() || state.is_at_opening() {
+        return None;
+    }
+    let (lang, lecture) = (state.lang, state.run().lecture()?);
     let presents = state.guise == DisplayMode::Presented;
     Some(html! {
         <section class="slide text" aria-labelledby="slide-title">

@@ -158,7 +158,9 @@ fn captions(lang: Lang, run: &Run) -> Vec<(usize, String)> {
             captions.push((lecture.target(), lecture.key(lang, false).replace('`', "")));
         }
     }
-    if let Some(film) = Film::of(shown.lesson().id).filter(|_| shown.number() == 0) {
+    if shown.number() == 0
+        && let Some(film) = Film::of(shown.lesson().id)
+    {
         captions = film.captions(lang).chain(captions.pop()).collect();
     }
     captions

@@ -26,8 +26,11 @@ const LESSON: Text = Text::new("The lesson about that: ", "相关课程：");
 impl Screen<'_> {
     pub(super) fn answers(&self, attempt: &Attempt, because: &str, is_chosen: bool) -> Html {
         // A verdict waits for the run that shows it.
-        let to_come =
-            self.props.attempts.attack_to_come(&self.props.run.look()).filter(|_| is_chosen);
+        let to_come = if is_chosen {
+            self.props.attempts.attack_to_come(&self.props.run.look())
+        } else {
+            None
+        };
         let draw = |(round, answer): (usize, &Option<FixAnswer>)| {
             let is_broken = |answer: &&FixAnswer| answer.grade == Grade::Broken;
             let answer =
@@ -75,8 +78,11 @@ impl Screen<'_> {
         let is_small_print = has_reason && answer.grade == Grade::Holds;
         // The same run may break a law that is neither the goal nor about money.
         let is_same_run = answer.grade.works() && self.props.attempts.watched.is_none();
-        let beside_goal =
-            self.props.run.look().broken().first().map(|(law, _)| *law).filter(|_| is_same_run);
+        let beside_goal = if is_same_run {
+            self.props.run.look().broken().first().map(|(law, _)| *law)
+        } else {
+            None
+        };
         html! {
             <>
                 if has_reason { <p class="fix-because">{ self.explained(because) }</p> }

@@ -22,7 +22,7 @@ pub(crate) fn CodeDiff(DiffProps { change: (old, new), besides }: &DiffProps) ->
     let (lang, diff) = (use_lang(), diff(old, new));
     let heading = |title: &str| html! { <small>{ title }</small> };
     // Above changed lines, the protocol's name would only repeat the fix's title.
-    let protocol = diff.protocol.filter(|_| diff.roles.is_empty());
+    let protocol = if diff.roles.is_empty() { diff.protocol } else { None };
     let mut rows =
         Vec::from_iter(protocol.map(|entry| heading(protocol_title(lang, entry.arena, entry.id))));
     for (before, after) in &diff.settings {

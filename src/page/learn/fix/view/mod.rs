@@ -54,14 +54,14 @@ pub(crate) fn fix_it(state: &State, act: &Callback<Act>) -> Option<Html> {
 /// Names the run on the stage.
 pub(crate) fn run_label(state: &State) -> Option<Html> {
     let (attempts, lecture) = (state.attempts()?, state.run().lecture()?);
-    let label = match attempts.watched.filter(|_| !attempts.on_stage().is_some_and(Attempt::fails))
-    {
-        _ if !lecture.is_on_its_way() => Text::new("A run that you have changed", "你改动过的运行"),
-        Some(_) => Text::new("With the fix: the search’s attack", "修改后：搜索找到的攻击"),
-        None if attempts.chosen.is_some() => {
-            Text::new("With the fix: the lesson’s run again", "修改后：重放本课的运行")
-        }
-        None => Text::new("Without a fix: the lesson’s run", "修改前：本课的运行"),
+    let label = if !lecture.is_on_its_way() {
+        Text::new("A run that you have changed", "你改动过的运行")
+    } else if attempts.watched.is_some() && !attempts.on_stage().is_some_and(Attempt::fails) {
+        Text::new("With the fix: the search’s attack", "修改后：搜索找到的攻击")
+    } else if attempts.chosen.is_some() {
+        Text::new("With the fix: the lesson’s run again", "修改后：重放本课的运行")
+    } else {
+        Text::new("Without a fix: the lesson’s run", "修改前：本课的运行")
     };
     Some(html! { <p class="fix-run">{ label.say(state.lang) }</p> })
 }

@@ -54,7 +54,10 @@ pub(crate) fn reminder(state: &State) -> Option<Html> {
 
 /// Says in a review that its solution counts, and leads back.
 pub(crate) fn receipt(state: &State) -> Option<Html> {
-    let to = state.back_to_homework().filter(|_| state.has_solved_homework())?;
+    let to = state.back_to_homework()?;
+    if !state.has_solved_homework() {
+        return None;
+    }
     Some(
         html! { <p class="homework-link"><Link {to}>{ "✓ " }{ COUNTS.say(state.lang) }</Link></p> },
     )
