@@ -74,7 +74,9 @@ impl Film {
             palette,
             Some(UNCHANGED),
         );
-        (frame.left, frame.top, frame.dispose) = (left as u16, top as u16, DisposalMethod::Keep);
+        frame.left = left as u16;
+        frame.top = top as u16;
+        frame.dispose = DisposalMethod::Keep;
         frame.make_lzw_pre_encoded();
         Some(frame)
     }

@@ -23,7 +23,8 @@ impl ProgressLine {
         if !self.terminal || self.last.elapsed() < INTERVAL {
             return;
         }
-        (self.last, self.shown) = (Instant::now(), true);
+        self.last = Instant::now();
+        self.shown = true;
         let _ = write!(io::stderr(), "\r\x1b[K{}", say(self.start.elapsed().as_secs_f64()));
     }
 

@@ -93,7 +93,9 @@ impl State {
             earlier.play_out();
             self.change(Timeline::play_out);
         }
-        (self.playing, self.selected, self.fit) = (false, None, true);
+        self.playing = false;
+        self.selected = None;
+        self.fit = true;
         let (earlier, shown) = (Run::new(earlier), self.run().clone());
         let result = Run::new(shown.look().clone());
         self.comparison = Some(Rc::new(RunComparison {

@@ -90,6 +90,7 @@ impl State {
     pub(super) fn play_film(&mut self) {
         self.change(|run| run.seek(0));
         let is_lesson = self.run().lecture().is_some();
-        (self.playing, self.to_beat) = (true, is_lesson);
+        self.playing = true;
+        self.to_beat = is_lesson;
     }
 }

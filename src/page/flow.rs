@@ -113,7 +113,8 @@ impl Leg {
             let wait = if nth == 0 { step.wait } else { leg.wait + step.wait };
             let message = if let Action::Deliver(at) = step.action { Some(at) } else { None };
             if nth == 0 {
-                (leg.first_wait, leg.first) = (wait, message);
+                leg.first_wait = wait;
+                leg.first = message;
             }
             let arrives = |(at, left): &(InFlight, Span)| {
                 message.is_some_and(|it| (it.from, it.to) == (at.from, at.to)) && *left <= wait
@@ -123,7 +124,8 @@ impl Leg {
             if nth >= least && !is_together {
                 break;
             }
-            (leg.steps, leg.wait) = (nth + 1, wait);
+            leg.steps = nth + 1;
+            leg.wait = wait;
         }
         leg
     }
@@ -156,7 +158,9 @@ impl Leg {
 
     pub(super) fn set_tempo(&mut self, tempo: f64, now_ms: f64) {
         if tempo != self.tempo {
-            (self.done, self.since_ms, self.tempo) = (self.share(now_ms), now_ms, tempo);
+            self.done = self.share(now_ms);
+            self.since_ms = now_ms;
+            self.tempo = tempo;
         }
     }
 }
@@ -205,7 +209,8 @@ impl Pacer {
     /// Returns the full length of the shortest lease that is running out.
     fn draining(&mut self, run: &Timeline, repeats: usize) -> Option<Span> {
         if self.setup.as_ref() != Some(run.setup()) {
-            (self.setup, self.leases) = (Some(run.setup().clone()), Vec::new());
+            self.setup = Some(run.setup().clone());
+            self.leases = Vec::new();
         }
         let whole = |lease: Lease| {
             let at = self.leases.iter().position(|known| known.is(&lease)).unwrap_or_else(|| {

@@ -117,7 +117,11 @@ impl State {
             Message::ToggleCode => self.shows_code = Some(!self.shows_whole_code()),
             Message::ResetCode => self.shows_code = None,
             Message::ToggleMore => self.wants_more = !self.wants_more,
-            Message::View(view) => (self.view, self.comparison, self.selected) = (view, None, None),
+            Message::View(view) => {
+                self.view = view;
+                self.comparison = None;
+                self.selected = None;
+            }
         }
     }
 

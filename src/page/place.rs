@@ -205,8 +205,10 @@ impl State {
     pub(crate) fn go_home(&mut self, place: Place) {
         self.enter_place(place);
         self.stop_playing();
-        (self.screen.is_home, self.dialog) = (true, None);
-        (self.learn.table.hides_map, self.learn.shows_homework) = (false, false);
+        self.screen.is_home = true;
+        self.dialog = None;
+        self.learn.table.hides_map = false;
+        self.learn.shows_homework = false;
         if place == Place::Playground
             && let Some(rush) = &mut self.rush
         {
@@ -237,13 +239,18 @@ impl State {
         self.desks.push(left);
         let shown = desk.as_ref().and_then(|desk| self.index_of(desk.run.as_ref()?));
         self.at = shown.or(self.runs.iter().rposition(|run| run.place == place)).unwrap_or(self.at);
-        (self.screen, self.selected) = (Screen { place, is_home: true }, None);
-        (self.stage, self.slide_position) = (Stage::Begun, SlidePosition::Lesson);
+        self.screen = Screen { place, is_home: true };
+        self.selected = None;
+        self.stage = Stage::Begun;
+        self.slide_position = SlidePosition::Lesson;
         if shown.is_some()
             && let Some(desk) = desk
         {
-            (self.screen, self.node, self.fit) = (desk.screen, desk.node, desk.fit);
-            (self.stage, self.slide_position) = (desk.stage, desk.slide_position);
+            self.screen = desk.screen;
+            self.node = desk.node;
+            self.fit = desk.fit;
+            self.stage = desk.stage;
+            self.slide_position = desk.slide_position;
             self.resume_lab(desk.lab);
         } else {
             // The run that was shown may be closed, while the place's lesson still stands at a question.
@@ -257,7 +264,8 @@ impl State {
         if self.is_under_way() {
             self.runs[self.at].teach(lessons::LessonState::arrive);
         }
-        (self.playing, self.stepped) = (false, false);
+        self.playing = false;
+        self.stepped = false;
         self.notice.take_if(|notice| notice.is_of_a_run());
     }
 }

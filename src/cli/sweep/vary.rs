@@ -26,7 +26,8 @@ pub(super) fn vary(run: &Timeline, argument: &str) -> Result<Sweep, String> {
     let mut sweep = all[at].clone();
     if argument.contains('=') {
         let (least, most) = range(&sweep.dial, values).map_err(fail)?;
-        (sweep.least, sweep.most) = (least, most);
+        sweep.least = least;
+        sweep.most = most;
     }
     Ok(sweep)
 }

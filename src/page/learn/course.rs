@@ -20,7 +20,10 @@ impl State {
             Some(_) if answered == 0 => {}
             // Points for questions that are gone are not taken back.
             Some(score) if has_changed && right <= score.1 => {}
-            Some(score) => (score.1, score.2) = (right, questions),
+            Some(score) => {
+                score.1 = right;
+                score.2 = questions;
+            }
             None => self.learn.scores.push((id.into(), right, questions)),
         }
     }

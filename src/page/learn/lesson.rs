@@ -117,7 +117,8 @@ impl State {
             return;
         }
         self.show_run(at);
-        (self.stage, self.slide_position) = (Stage::Begun, SlidePosition::Lesson);
+        self.stage = Stage::Begun;
+        self.slide_position = SlidePosition::Lesson;
         let plays = self.runs[at].teach(|lecture| {
             let number = if onward { lecture.number() + 1 } else { lecture.number().max(2) - 1 };
             let goes_on = lecture.turn_to(number) && onward;
@@ -140,7 +141,9 @@ impl State {
             }
             plays
         });
-        (self.selected, self.to_beat, self.playing) = (None, true, plays == Some(true));
+        self.selected = None;
+        self.to_beat = true;
+        self.playing = plays == Some(true);
         self.note_turn();
     }
 
@@ -219,8 +222,10 @@ impl State {
             lecture.turn_to(number);
             lecture.arrive();
         });
-        (self.stage, self.slide_position) = (Stage::Begun, SlidePosition::Lesson);
-        (self.playing, self.fit) = (false, !self.tells_of_messages());
+        self.stage = Stage::Begun;
+        self.slide_position = SlidePosition::Lesson;
+        self.playing = false;
+        self.fit = !self.tells_of_messages();
     }
 
     /// Opens a recipe at its cover, or at the first part of its cure.
@@ -294,7 +299,10 @@ impl State {
             None => self.open(run),
         }
         self.recall_answers(id, LessonState::mark_new_questions);
-        (self.stage, self.slide_position) = (Stage::Begun, SlidePosition::Lesson);
-        (self.playing, self.to_beat, self.fit) = (!self.still, true, !self.tells_of_messages());
+        self.stage = Stage::Begun;
+        self.slide_position = SlidePosition::Lesson;
+        self.playing = !self.still;
+        self.to_beat = true;
+        self.fit = !self.tells_of_messages();
     }
 }

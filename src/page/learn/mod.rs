@@ -75,7 +75,10 @@ impl State {
     pub(super) fn update_learn(&mut self, message: LearnMessage) {
         let map = &mut self.learn.map;
         match message {
-            LearnMessage::Find(query) => (map.query, self.learn.opened) = (query, None),
+            LearnMessage::Find(query) => {
+                map.query = query;
+                self.learn.opened = None;
+            }
             LearnMessage::Unfold(id, is_open) => {
                 map.unfolded.retain(|unfolded| unfolded != id);
                 map.unfolded.extend(is_open.then(|| id.to_owned()));
@@ -86,7 +89,9 @@ impl State {
             LearnMessage::Grip(grip) => self.grip(grip),
             LearnMessage::DragLease(lease) => {
                 self.runs[self.at].teach(|lecture| lecture.drag_lease(lease));
-                (self.playing, self.selected, self.fit) = (false, None, true);
+                self.playing = false;
+                self.selected = None;
+                self.fit = true;
             }
             LearnMessage::Hint(is_shown) => {
                 self.runs[self.at].teach(|lecture| lecture.show_hint(is_shown));

@@ -71,7 +71,8 @@ impl State {
         if table.asked.is_none_or(|(number, _)| number != report.number) {
             return Some(report);
         }
-        (table.sheet, table.is_done) = (Rc::new(report.sheet), report.is_done);
+        table.sheet = Rc::new(report.sheet);
+        table.is_done = report.is_done;
         if report.is_done {
             // The table may have displaced that search.
             self.ask_for_par();
@@ -91,10 +92,12 @@ impl State {
             }
             None => self.open(run),
         }
-        (self.screen.is_home, self.fit) = (false, true);
+        self.screen.is_home = false;
+        self.fit = true;
         self.learn.table.outcome_step = cell.step as usize;
         self.perform(Act::Seek(if self.still { cell.step as usize } else { 0 }));
-        (self.playing, self.to_beat) = (!self.still, false);
+        self.playing = !self.still;
+        self.to_beat = false;
     }
 
     /// Counts the steps to a cell's outcome. `None` past it, and in any run but the cell's unchanged one.

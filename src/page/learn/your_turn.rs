@@ -28,7 +28,8 @@ impl State {
                 if !self.still
                     && self.runs[self.at].teach(LessonState::begin_hold) == Some(true) =>
             {
-                (self.playing, self.to_beat) = (true, true);
+                self.playing = true;
+                self.to_beat = true;
                 self.playback.gripped_ms = (grip == Grip::Down).then_some(now);
             }
             Grip::Up if since.is_some_and(|since| now - since >= PRESS_MS) => {
@@ -105,7 +106,8 @@ impl State {
     pub(crate) fn end_own_try(&mut self) {
         if self.run().lecture().is_some_and(|lecture| lecture.shows_own_try()) {
             self.runs[self.at].teach(LessonState::end_own_try);
-            (self.selected, self.playing) = (None, false);
+            self.selected = None;
+            self.playing = false;
         }
     }
 }

@@ -20,7 +20,8 @@ pub(super) fn around(
     let mut needed = line..=line;
     for other in wanted.iter().filter(|other| other.role == role).map(|other| other.line) {
         if function.contains(&other) && other.max(last) - other.min(first) < MOST_LINES {
-            (first, last) = (first.min(other), last.max(other));
+            first = first.min(other);
+            last = last.max(other);
             needed = first..=other.max(*needed.end());
         }
     }

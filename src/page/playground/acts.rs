@@ -92,7 +92,8 @@ impl State {
         let task = super::tasks(&self.run().look(), &guide).into_iter().next();
         if let Some(task @ Task::Closing(.., attack)) = &task {
             guide.task = Some(task.id().into());
-            (self.playing, self.playback.is_paused) = (false, false);
+            self.playing = false;
+            self.playback.is_paused = false;
             self.begin_with(attack.opening.clone(), guide);
         }
     }
@@ -112,7 +113,8 @@ impl State {
             let unused = self.runs.iter().find(|run| is_unused(run) && !run.can_undo()).cloned();
             self.open(Run::new(opening));
             unused.iter().for_each(|run| self.close_run(run));
-            (self.fit, self.selected) = (true, None);
+            self.fit = true;
+            self.selected = None;
         }
         self.runs[self.at].guide = guide;
     }
@@ -200,7 +202,8 @@ impl State {
         } else {
             self.open(run);
         }
-        (self.fit, self.selected) = (true, None);
+        self.fit = true;
+        self.selected = None;
     }
 
     /// Goes back to the run of a protocol that was shown last, or opens it.

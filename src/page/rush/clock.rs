@@ -42,7 +42,8 @@ impl Clock {
     pub(super) fn allow(&mut self, may_run: bool, now_ms: f64) {
         let runs = may_run && self.plays;
         if runs != self.is_running() {
-            (self.set_to, self.since_ms) = (self.read(now_ms), runs.then_some(now_ms));
+            self.set_to = self.read(now_ms);
+            self.since_ms = runs.then_some(now_ms);
         }
     }
 }

@@ -357,7 +357,8 @@ impl State {
             }
             None => self.open(run),
         }
-        (self.screen.is_home, self.fit) = (false, true);
+        self.screen.is_home = false;
+        self.fit = true;
     }
 
     /// Returns to the free play of a setup, or begins it.

@@ -61,8 +61,9 @@ pub(super) fn restore(
         state.enter_place(desk.screen.place);
         state.at = desk.run.unwrap_or(state.at);
         state.screen.is_home = desk.screen.is_home || desk.run.is_none() || !state.shows_own_run();
-        (state.node, state.fit, state.slide_position) =
-            (desk.node.map(NodeId), desk.fit, desk.slides_turned.position());
+        state.node = desk.node.map(NodeId);
+        state.fit = desk.fit;
+        state.slide_position = desk.slides_turned.position();
         state.note_stage(desk.stage);
     }
     state.notice = notice;

@@ -162,7 +162,9 @@ pub(super) fn menu(
     };
     if let Some(only) = for_goal(motion, run, target) {
         remark = if only.is_empty() { faults(motion).goal_remark() } else { None };
-        (choices, more, waiting) = (only, None, Vec::new());
+        choices = only;
+        more = None;
+        waiting = Vec::new();
     }
     let (chosen, timed) = (Rc::clone(touch), Rc::clone(touch));
     let choose = Callback::from(move |(act, by_key)| chosen.close(Some(act), by_key));

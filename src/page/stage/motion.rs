@@ -156,7 +156,8 @@ impl Motion {
             return true;
         }
         let (has_glided, is_new) = (self.glides, self.run != props.run);
-        (self.leg, self.glides) = (props.leg.clone(), props.is_playing && props.leg.is_some());
+        self.leg = props.leg.clone();
+        self.glides = props.is_playing && props.leg.is_some();
         let (from, is_changed) = (Rc::clone(&self.now), is_new || self.planned.1 != props.size);
         if is_changed {
             self.is_measured |= is_new;

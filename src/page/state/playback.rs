@@ -146,14 +146,17 @@ impl State {
         // A reload may have come in the middle of it.
         let is_before_damage = |it: &LessonState| it.is_on_its_way() && it.position() < it.target();
         if self.film().is_some() && self.run().lecture().is_some_and(|it| is_before_damage(&it)) {
-            (self.playing, self.to_beat) = (true, true);
+            self.playing = true;
+            self.to_beat = true;
         }
         let run = self.run().look();
         let goes_on = run.position() == run.len() && run.broken().is_empty();
         drop(run);
         let is_bare = self.screen.place == Place::Playground && self.run().script().is_none();
         if goes_on && is_bare && self.is_alive() && !self.has_ended() {
-            (self.playing, self.to_beat, self.playback.is_paused) = (true, false, false);
+            self.playing = true;
+            self.to_beat = false;
+            self.playback.is_paused = false;
         }
     }
 
@@ -169,7 +172,8 @@ impl State {
     /// Returns to the run's last step, and plays on from there.
     pub(in crate::page) fn go_live(&mut self) {
         self.change(|run| run.seek(run.len()));
-        (self.playing, self.playback.is_paused) = (!self.has_ended(), false);
+        self.playing = !self.has_ended();
+        self.playback.is_paused = false;
     }
 
     /// Slows free play down, or lets it go on. Anything else is paused: a touch takes over.
@@ -185,7 +189,8 @@ impl State {
     }
 
     pub(super) fn step(&mut self) {
-        (self.playing, self.playback.is_paused) = (false, true);
+        self.playing = false;
+        self.playback.is_paused = true;
         if let Err(ended) = self.change(run::step) {
             self.notice = Some(Notice::Ended(ended));
         }
@@ -198,7 +203,9 @@ impl State {
 
     /// Goes to the next key moment or the previous one, and after the last to the run's end or start.
     pub(in crate::page) fn go_to_key_moment(&mut self, onward: bool) {
-        (self.playback.is_paused, self.stepped, self.selected) = (true, false, None);
+        self.playback.is_paused = true;
+        self.stepped = false;
+        self.selected = None;
         let seen = self.run().seen();
         self.travel(|run| run::to_key_moment(run, onward, seen));
     }
@@ -227,7 +234,8 @@ impl State {
     }
 
     pub(super) fn toggle_play(&mut self) {
-        (self.playing, self.playback.is_paused) = (!self.playing, self.playing);
+        self.playback.is_paused = self.playing;
+        self.playing = !self.playing;
         self.to_beat = self.to_beat && self.is_short_of_its_beat();
         if self.playing && self.has_film_ended() {
             self.play_film();
@@ -250,7 +258,8 @@ impl State {
                 && run.is_undisturbed_from_here();
             drop(run);
             if is_unending {
-                (self.playing, self.notice) = (false, Some(Notice::Unending));
+                self.playing = false;
+                self.notice = Some(Notice::Unending);
             }
             if step >= last || steps == 1 || is_hurried && repeats == 0 {
                 break;

@@ -118,7 +118,10 @@ impl State {
                 self.swap_text(Dialog::Script, text.unwrap_or_default());
                 self.open_dialog(Dialog::Script);
             }
-            CourseAct::Plan(plan) => (self.teach.planned, self.plan) = (plan.clone(), plan),
+            CourseAct::Plan(plan) => {
+                self.teach.planned = plan.clone();
+                self.plan = plan;
+            }
             CourseAct::Present => self.present(self.plan.clone()),
             CourseAct::ForgetResults => {
                 self.teach.results.clear();
@@ -207,7 +210,8 @@ impl State {
         }
         self.shelve(lesson);
         self.go_home(Place::Teach);
-        (self.notice, self.teach.has_new_lesson) = (None, true);
+        self.notice = None;
+        self.teach.has_new_lesson = true;
     }
 
     pub(super) fn add_slide(&mut self, title: &str, body: &str) {

@@ -77,7 +77,8 @@ pub(crate) struct Exercises {
 
 impl Exercises {
     pub(super) fn begin_round(&mut self) {
-        (self.round, self.named) = (self.round.wrapping_add(1), None);
+        self.round = self.round.wrapping_add(1);
+        self.named = None;
     }
 }
 
@@ -96,7 +97,8 @@ impl State {
     pub(super) fn set_exercise(&mut self, kind: ExerciseKind) {
         self.come_back();
         let exercise = self.run().lecture().map(|lecture| Exercise::at(lecture.lesson(), kind));
-        (self.teach.exercises.unplanned, self.dialog) = (exercise, None);
+        self.teach.exercises.unplanned = exercise;
+        self.dialog = None;
     }
 
     pub(super) fn exercise(&self) -> Option<Exercise> {
@@ -169,7 +171,9 @@ impl State {
         self.teach.exercises.watched =
             Some(Watched { story, variation, run: run.clone(), lesson: self.run().clone() });
         self.open(run);
-        (self.playing, self.to_beat, self.fit) = (!self.still, false, true);
+        self.playing = !self.still;
+        self.to_beat = false;
+        self.fit = true;
     }
 
     /// Returns the run that is shown, or for a solution its lesson.
@@ -209,7 +213,9 @@ impl State {
         if self.runs.len() > 1 {
             self.runs.retain(|open| !open.is(&run));
         }
-        (self.at, self.playing, self.selected) = (self.index_of(&shown).unwrap_or(0), false, None);
+        self.at = self.index_of(&shown).unwrap_or(0);
+        self.playing = false;
+        self.selected = None;
         self.deselect();
         true
     }

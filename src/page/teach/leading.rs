@@ -169,8 +169,8 @@ impl State {
         if self.teach.cohort.number == 0 || self.teach.cohort.date != self.teach.today {
             let last =
                 self.teach.results.iter().map(|known| known.cohort.number).max().unwrap_or(0);
-            (self.teach.cohort.number, self.teach.cohort.date) =
-                (last.saturating_add(1), self.teach.today.clone());
+            self.teach.cohort.number = last.saturating_add(1);
+            self.teach.cohort.date = self.teach.today.clone();
             tally.cohort = self.teach.cohort.clone();
         }
         match self.teach.results.iter_mut().find(|known| known.counts_the_same(&tally)) {

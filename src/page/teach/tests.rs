@@ -142,7 +142,8 @@ fn an_exercise_comes_before_the_question_of_its_part() {
 
 /// Opens the own lesson on a date, and counts hands for the first choice of its question.
 fn count_hands(page: &mut State, date: &str, count: u32) {
-    (page.teach.today, page.counts) = (date.into(), true);
+    page.teach.today = date.into();
+    page.counts = true;
     page.act(Act::OpenLesson(page.teach.own[0]));
     page.act(Act::Vote { choice: 0, count });
 }

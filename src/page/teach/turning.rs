@@ -124,7 +124,8 @@ impl State {
     /// Goes to the first slide of a part of the open lesson.
     pub(super) fn begin_part(&mut self, number: usize) {
         self.runs[self.at].teach(|lecture| lecture.turn_to(number));
-        (self.slide_position, self.dialog) = (SlidePosition::Lesson, None);
+        self.slide_position = SlidePosition::Lesson;
+        self.dialog = None;
         self.enter(Stage::Begun);
     }
 

@@ -126,7 +126,8 @@ impl Notebook {
             attempts.follow_fixes(&offered);
             attempts.judge_again(lecture);
         }
-        (attempts.subject, attempts.offered) = (subject, offered);
+        attempts.subject = subject;
+        attempts.offered = offered;
         let older = self.0.iter_mut().rev().filter(|old| old.subject.place == place);
         older.skip(LESSONS_WITH_ANSWERS - 1).for_each(Attempts::forget_answers);
         let at = self.0.len();
@@ -164,7 +165,9 @@ impl Attempts {
     /// Puts a fix on the stage.
     pub(super) fn choose(&mut self, name: &str, program: Option<String>) {
         self.add(name, program);
-        (self.chosen, self.watched, self.earlier_attack) = (Some(name.into()), None, None);
+        self.chosen = Some(name.into());
+        self.watched = None;
+        self.earlier_attack = None;
     }
 
     /// Counts a fix among those tried. Another program has no answers yet.
@@ -187,7 +190,9 @@ impl Attempts {
 
     fn forget_answers(&mut self) {
         self.await_answers();
-        (self.chosen, self.watched, self.earlier_attack) = (None, None, None);
+        self.chosen = None;
+        self.watched = None;
+        self.earlier_attack = None;
     }
 
     fn await_answers(&mut self) {

@@ -141,7 +141,9 @@ impl State {
                     // The trainer may have skipped some.
                     fixes.iter().for_each(|fix| attempts.add(&fix.name, None));
                 }
-                (attempts.ballot.phase, attempts.chosen, attempts.watched) = (*phase, None, None);
+                attempts.ballot.phase = *phase;
+                attempts.chosen = None;
+                attempts.watched = None;
             }
             FixSlide::Fix(name) => attempts.choose(name, None),
         });

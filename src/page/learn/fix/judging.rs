@@ -28,7 +28,8 @@ struct Case {
 
 impl Judging {
     pub(crate) fn fail(&mut self) {
-        (self.case, self.has_failed) = (None, true);
+        self.case = None;
+        self.has_failed = true;
     }
 
     pub(super) fn stop(&mut self) {

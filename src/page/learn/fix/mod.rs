@@ -145,7 +145,10 @@ impl State {
             (FixMessage::Watch(round), Some(chosen)) if chosen.breaking_run(round).is_some() => {
                 attempts.watched = Some(round);
             }
-            (FixMessage::Back, _) => (attempts.chosen, attempts.watched) = (None, None),
+            (FixMessage::Back, _) => {
+                attempts.chosen = None;
+                attempts.watched = None;
+            }
             (FixMessage::Attack, Some(chosen)) if let Some(round) = chosen.next_round() => {
                 return attempts.note(&chosen.name, round, None);
             }
@@ -166,7 +169,10 @@ impl State {
         if plays {
             self.change(|run| run.seek(0));
         }
-        (self.playing, self.to_beat, self.stepped, self.fit) = (plays, true, false, true);
+        self.playing = plays;
+        self.to_beat = true;
+        self.stepped = false;
+        self.fit = true;
     }
 
     /// Gives a lesson the run of its chosen fix. Returns the run before, if the learner has changed it.

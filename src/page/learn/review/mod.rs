@@ -44,7 +44,10 @@ impl State {
             }
             Some(())
         });
-        (self.playing, self.stepped, self.selected, self.notice) = (false, false, None, None);
+        self.playing = false;
+        self.stepped = false;
+        self.selected = None;
+        self.notice = None;
     }
 
     /// Tells which of the open review's steps are won: mark, break and fix.
