@@ -17,7 +17,7 @@ mod worker {
     use wasm_bindgen::{JsCast, JsValue};
     use web_sys::{DedicatedWorkerGlobalScope, MessageChannel, MessageEvent, MessagePort};
 
-    struct Lab {
+    struct LabWorker {
         scope: DedicatedWorkerGlobalScope,
         runner: RefCell<Runner>,
         /// A message to itself starts the next slice of work, after the page's messages. A time-out would
@@ -29,7 +29,7 @@ mod worker {
         asks: Cell<u32>,
     }
 
-    impl Lab {
+    impl LabWorker {
         fn receive(&self, event: &MessageEvent) {
             if let Some(text) = event.data().as_string() {
                 self.asks.set(self.asks.get() + 1);
@@ -66,7 +66,7 @@ mod worker {
         faultline::interpreters::connect();
         let Ok(channel) = MessageChannel::new() else { return };
         let scope: DedicatedWorkerGlobalScope = js_sys::global().unchecked_into();
-        let lab = Rc::new(Lab {
+        let lab = Rc::new(LabWorker {
             scope,
             runner: RefCell::default(),
             next: channel.port1(),

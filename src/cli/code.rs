@@ -17,7 +17,7 @@ use crate::scripts::BUILT_IN;
 use crate::words::{Lang, narrate};
 
 #[derive(Args)]
-pub(super) struct Code {
+pub(super) struct CodeArgs {
     /// Protocol as `list` names it, a built-in script, a script file, or `-` for standard input
     #[arg(value_name = "PROTOCOL|LESSON|SCRIPT")]
     subject: String,
@@ -35,15 +35,15 @@ pub(super) struct Code {
     json: bool,
 }
 
-pub(super) struct Report {
+pub(super) struct CodeReport {
     protocol: String,
     /// The names of all machines.
     names: Vec<String>,
     listings: Listings,
 }
 
-impl Code {
-    pub(super) fn report(&self) -> Result<Report, String> {
+impl CodeArgs {
+    pub(super) fn report(&self) -> Result<CodeReport, String> {
         let mut setup = self.setup()?;
         set_all(&mut setup, &self.set)?;
         let (protocol, listings) = (guess::path(setup.entry), Listings::of(&setup));
@@ -51,7 +51,7 @@ impl Code {
             let why = refusal(&Timeline::new(setup.clone(), Vec::new()));
             return Err(why.unwrap_or_else(|| no_listing(&setup)));
         }
-        Ok(Report { protocol, names: setup.open().names(), listings })
+        Ok(CodeReport { protocol, names: setup.open().names(), listings })
     }
 
     fn setup(&self) -> Result<Setup, String> {
@@ -67,7 +67,7 @@ impl Code {
         }
     }
 
-    pub(super) fn write(&self, report: &Report, out: &mut impl Write) -> io::Result<()> {
+    pub(super) fn write(&self, report: &CodeReport, out: &mut impl Write) -> io::Result<()> {
         let lang = self.lang;
         if self.json {
             return write_json(out, &report.json(lang));
@@ -92,7 +92,7 @@ impl Code {
     }
 }
 
-impl Report {
+impl CodeReport {
     fn json(&self, lang: Lang) -> Value {
         let line = |line: &Line| {
             let comment = line.comment.map(|comment| comment.say(lang));

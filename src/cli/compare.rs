@@ -16,7 +16,7 @@ use crate::words::{self, Lang};
 const WIDTH: usize = 64;
 
 #[derive(Args)]
-pub(super) struct Compare {
+pub(super) struct CompareArgs {
     /// First run: a script file, `-` for standard input, a built-in script, or a protocol
     #[arg(value_name = "SCRIPT|LESSON")]
     left: String,
@@ -34,7 +34,7 @@ pub(super) struct Compare {
     json: bool,
 }
 
-pub(super) struct Show {
+pub(super) struct CompareOutput {
     left: Timeline,
     right: Timeline,
     comparison: Comparison,
@@ -47,7 +47,7 @@ pub(super) struct Show {
 struct CompareReport {
     alike: bool,
     /// In the order of the left run.
-    rows: Vec<RowReport>,
+    rows: Vec<CompareRowReport>,
     first_difference: Option<DifferenceReport>,
     /// The final totals of the bank's books, left and right.
     books: [String; 2],
@@ -56,7 +56,7 @@ struct CompareReport {
 }
 
 #[derive(Serialize)]
-struct RowReport {
+struct CompareRowReport {
     left: Option<u32>,
     right: Option<u32>,
     /// `same`, `reworded` or `differs`.
@@ -72,15 +72,15 @@ struct DifferenceReport {
     books: [String; 2],
 }
 
-impl Compare {
-    pub(super) fn compare(&self) -> Result<Show, String> {
+impl CompareArgs {
+    pub(super) fn compare(&self) -> Result<CompareOutput, String> {
         self.check()?;
         let left = Source::read(&self.left)?;
         let right = self.right.as_deref().map(Source::read).transpose()?;
         let (changed, _) = right.as_ref().unwrap_or(&left).with(&self.changes)?;
         let (left, right) = (play(&left.written)?, play(&changed)?);
         let comparison = Comparison::of(Side::of(&left), Side::of(&right));
-        Ok(Show { left, right, comparison, lang: self.lang, json: self.json })
+        Ok(CompareOutput { left, right, comparison, lang: self.lang, json: self.json })
     }
 
     fn check(&self) -> Result<(), String> {
@@ -98,7 +98,7 @@ impl Compare {
     }
 }
 
-impl Show {
+impl CompareOutput {
     pub(super) fn outcome(&self) -> Outcome {
         if self.comparison.first.is_none() { Outcome::Good } else { Outcome::Bad }
     }
@@ -152,7 +152,7 @@ impl Show {
     }
 
     fn report(&self) -> CompareReport {
-        let row = |row: &Row| RowReport {
+        let row = |row: &Row| CompareRowReport {
             left: row.left,
             right: row.right,
             alike: match row.alike {

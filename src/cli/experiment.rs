@@ -26,7 +26,7 @@ const COSTS: [&str; 5] =
     ["costs-lock", "costs-commit", "costs-queue", "costs-agree", "costs-cache"];
 
 #[derive(Args)]
-pub(super) struct Measure {
+pub(super) struct ExperimentArgs {
     /// What to measure: a chance, or what one payment costs under each protocol of an arena
     #[arg(value_parser = PossibleValuesParser::new(CHANCES.iter().map(|one| one.name).chain(COSTS)))]
     name: String,
@@ -54,7 +54,7 @@ pub(super) struct Measure {
 }
 
 /// The same in every format.
-pub(super) struct Found {
+pub(super) struct Measurements {
     text: String,
     csv: String,
     svg: String,
@@ -82,8 +82,8 @@ fn seeds(text: &str) -> Result<RangeInclusive<u64>, String> {
     range.ok_or_else(|| "write two numbers, the smaller one first, as in 1..200".into())
 }
 
-impl Measure {
-    pub(super) fn report(&self) -> Result<Found, String> {
+impl ExperimentArgs {
+    pub(super) fn report(&self) -> Result<Measurements, String> {
         let Some(experiment) = CHANCES.iter().find(|one| one.name == self.name) else {
             let arena = ARENAS.iter().find(|arena| self.name == format!("costs-{}", arena.id));
             let arena = arena.ok_or_else(|| format!("there is no experiment '{}'", self.name))?;
@@ -132,7 +132,7 @@ impl Measure {
         sum
     }
 
-    fn chances(&self, measured: &Measured) -> Found {
+    fn chances(&self, measured: &Measured) -> Measurements {
         let points = measured.points().map(|(curve, x, tally)| PointReport {
             curve: curve.name,
             x: x.to_string(),
@@ -140,7 +140,7 @@ impl Measure {
             hits: tally.hits,
             interval: Some(tally.interval()),
         });
-        Found {
+        Measurements {
             text: say::summary(self.lang, measured),
             csv: measured.to_csv(),
             svg: say::figure(self.lang, measured).draw().file(),
@@ -148,7 +148,7 @@ impl Measure {
         }
     }
 
-    fn costs(&self, arena: &Arena) -> Found {
+    fn costs(&self, arena: &Arena) -> Measurements {
         let costs = PaymentCost::all(arena);
         let points = costs.iter().flat_map(|(entry, cost)| {
             PaymentCost::NAMES.into_iter().zip(cost.values()).map(|(name, count)| PointReport {
@@ -160,7 +160,7 @@ impl Measure {
             })
         });
         let bars = say::costs(self.lang, arena, &costs);
-        Found {
+        Measurements {
             text: say::costs_text(self.lang, &bars),
             csv: costs::to_csv(arena, &costs),
             svg: bars.draw().file(),
@@ -168,7 +168,7 @@ impl Measure {
         }
     }
 
-    pub(super) fn write(&self, found: &Found, out: &mut impl Write) -> io::Result<()> {
+    pub(super) fn write(&self, found: &Measurements, out: &mut impl Write) -> io::Result<()> {
         if self.json {
             return write_json(out, &found.points);
         }

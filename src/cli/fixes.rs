@@ -21,11 +21,11 @@ pub(super) struct FixesReport {
     law: &'static str,
     attack: String,
     harder: bool,
-    fixes: Vec<FixReport>,
+    fixes: Vec<JudgedFixReport>,
 }
 
 #[derive(Serialize)]
-struct FixReport {
+struct JudgedFixReport {
     name: String,
     title: String,
     diff: Vec<String>,
@@ -62,7 +62,7 @@ impl FixesReport {
         let fixes = fix_it
             .fixes
             .iter()
-            .map(|fix| FixReport::of(script, &fix_it, fix, harder, lang))
+            .map(|fix| JudgedFixReport::of(script, &fix_it, fix, harder, lang))
             .collect();
         interrupt::forget();
         Ok(FixesReport {
@@ -101,7 +101,7 @@ impl FixesReport {
         }
         out.flush()?;
         for fix in self.fixes.iter().filter(|fix| fix.met == Some(false)) {
-            let (FixReport { title, answer, .. }, expected) =
+            let (JudgedFixReport { title, answer, .. }, expected) =
                 (fix, fix.expected.unwrap_or_default());
             complain(&format!(
                 "'answer {expected}' is not met for “{title}”; write 'answer {answer}', or change the fix or the attack"
@@ -111,14 +111,14 @@ impl FixesReport {
     }
 }
 
-impl FixReport {
-    fn of(lesson: &Script, fix_it: &FixIt, fix: &Fix, harder: bool, lang: Lang) -> FixReport {
+impl JudgedFixReport {
+    fn of(lesson: &Script, fix_it: &FixIt, fix: &Fix, harder: bool, lang: Lang) -> JudgedFixReport {
         let (setup, title) = (fix.setup(&lesson.setup), fix.title.say(lang));
         let ruling = finish(Trial::of_offered(lesson, fix_it, fix, harder), &fix.name, lang);
         let answer = ruling.grade().name();
         let expected = if harder { None } else { fix.expected.map(|answer| answer.name()) };
         let is_decided = ruling.grade() != Grade::Undecided;
-        FixReport {
+        JudgedFixReport {
             name: fix.name.clone(),
             title: title.to_owned(),
             diff: [

@@ -13,7 +13,7 @@ use crate::words::Lang;
 use crate::words::narrate::protocol_title;
 
 #[derive(Args)]
-pub(super) struct List {
+pub(super) struct ListArgs {
     /// List only this arena, or one protocol such as `lock/redis` with its settings
     #[arg(value_name = "ARENA|PROTOCOL", value_parser = names())]
     name: Option<String>,
@@ -102,7 +102,7 @@ impl QuantityListing {
     }
 }
 
-impl List {
+impl ListArgs {
     pub(super) fn write(&self, out: &mut impl Write) -> io::Result<()> {
         let is_wanted = |entry: &&'static Entry| {
             self.name

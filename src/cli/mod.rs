@@ -71,31 +71,31 @@ enum Command {
     /// Open the page in your browser; the same as no command at all
     Open,
     /// List the protocols, or one protocol's settings, laws and scripts
-    List(list::List),
+    List(list::ListArgs),
     /// Print the code that each role of a protocol runs
-    Code(code::Code),
+    Code(code::CodeArgs),
     /// Run a script and print every step
     #[command(after_help = text::LEGEND)]
-    Run(run::Run),
+    Run(run::RunArgs),
     /// Search all runs of a protocol, or of your own SQL or Python, for one that breaks a law
-    Explore(Box<explore::Explore>),
+    Explore(Box<explore::ExploreArgs>),
     /// Compare two scripts, or one script under two settings
-    Compare(compare::Compare),
+    Compare(compare::CompareArgs),
     /// Explain why a script breaks a law: the few steps that led to it
-    Why(why::Why),
+    Why(why::WhyArgs),
     /// Try other values of a script's numbers: how long may the pause be before it does harm?
     Sweep(sweep::SweepAll),
     /// Try one fault at every step of a run, and show where it would hurt
     #[command(after_help = weak_spots::EXIT_CODES)]
     WeakSpots(weak_spots::WeakSpots),
     /// Measure a chance over many seeds, as a curve
-    Experiment(experiment::Measure),
+    Experiment(experiment::ExperimentArgs),
     /// Run a thousand customers under the same faults, and count what becomes of them
-    RushHour(Box<rush_hour::Rush>),
+    RushHour(Box<rush_hour::RushArgs>),
     /// Run every protocol of an arena under the same faults
-    Trials(trials::Trials),
+    Trials(trials::TrialsArgs),
     /// Check whether a history of operations is linearizable
-    Linearizable(linearizable::Linearizable),
+    Linearizable(linearizable::LinearizableArgs),
     /// Serve the simulated Redis or memcached, or the built page, on a local port
     #[command(subcommand)]
     Serve(Serve),

@@ -27,7 +27,7 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 
 use crate::page::choices::DisplayMode;
-use class::Class;
+use class::ClassServer;
 use site::Site;
 
 /// Those that `make dist` puts beside the originals, the smallest first.
@@ -63,7 +63,7 @@ pub(super) fn serve_class(
 ) -> io::Result<()> {
     let site = Site::of(dir)?;
     let listener = super::bind(at, port)?;
-    let mut class = Class::new(listener.local_addr()?)?.with(options);
+    let mut class = ClassServer::new(listener.local_addr()?)?.with(options);
     match store::folder() {
         Some(folder) => class = class.kept_in(&folder, port != 0 && !options.new_class),
         None => super::complain("a restart would lose this class: set HOME or XDG_STATE_HOME"),
@@ -82,7 +82,7 @@ pub(super) fn open_page() -> io::Result<()> {
     serve(listener, site, None)
 }
 
-fn serve(listener: TcpListener, site: Site, class: Option<Class>) -> io::Result<()> {
+fn serve(listener: TcpListener, site: Site, class: Option<ClassServer>) -> io::Result<()> {
     let pages = get(answer).with_state(Arc::new(site));
     let class = class.map_or_else(Router::new, |class| class::routes(Arc::new(class)));
     let app = class.fallback_service(pages).layer(axum::middleware::map_response(secure));

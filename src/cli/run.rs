@@ -16,7 +16,7 @@ use crate::page::picture;
 use crate::words::{Lang, narrate};
 
 #[derive(Args)]
-pub(super) struct Run {
+pub(super) struct RunArgs {
     /// Script file, `-` for standard input, a built-in script, a protocol (`lock/redis`), or your own code (`lock.py`, `wallet.sql`)
     #[arg(value_name = "SCRIPT|LESSON")]
     script: String,
@@ -44,7 +44,7 @@ pub(super) struct Run {
     lang: Lang,
 }
 
-pub(super) struct Show {
+pub(super) struct RunOutput {
     script: Script,
     performance: Performance,
     /// Without --set or --seed, so that its expectations can be judged.
@@ -54,12 +54,12 @@ pub(super) struct Show {
     picture: Option<String>,
 }
 
-impl Run {
+impl RunArgs {
     pub(super) fn judge_fixes(&self) -> Result<FixesReport, String> {
         FixesReport::of(&Source::read_for(&self.script, &self.python)?, self.harder, self.lang)
     }
 
-    pub(super) fn play(&self) -> Result<Show, String> {
+    pub(super) fn play(&self) -> Result<RunOutput, String> {
         if self.lang != Lang::En && !self.svg && !self.mermaid {
             return Err("--lang: the steps are in English only. For Chinese, add --svg or --mermaid, or use `faultline why`".into());
         }
@@ -76,11 +76,11 @@ impl Run {
         } else {
             self.svg.then(|| picture::of(script.play().timeline, self.lang))
         };
-        Ok(Show { script, performance, as_written, json: self.json, picture })
+        Ok(RunOutput { script, performance, as_written, json: self.json, picture })
     }
 }
 
-impl Show {
+impl RunOutput {
     pub(super) fn outcome(&self) -> Outcome {
         let broken = |report: &LawReport| report.verdict == Verdict::Broken;
         if self.performance.error.is_some() || refusal(&self.performance.timeline).is_some() {

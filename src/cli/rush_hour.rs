@@ -16,7 +16,7 @@ use crate::parallel;
 use crate::words::{Lang, narrate, rush as words};
 
 #[derive(Args)]
-pub(super) struct Rush {
+pub(super) struct RushArgs {
     /// Protocol, such as `lock/redis`, or a script whose protocol and settings to take
     protocol: String,
     /// Change a setting
@@ -71,11 +71,11 @@ struct RushReport {
     /// What each customer does, in words.
     workload: String,
     /// The row as it is, and the one with the fix.
-    rows: Vec<RowReport>,
+    rows: Vec<RushRowReport>,
 }
 
 #[derive(Serialize)]
-struct RowReport {
+struct RushRowReport {
     protocol: String,
     faults: Vec<String>,
     paid_at_once: usize,
@@ -103,7 +103,7 @@ struct BreachReport {
     customers: Vec<usize>,
 }
 
-impl Rush {
+impl RushArgs {
     fn plan(&self) -> Result<RushHour, String> {
         let entry = self.protocol.split_once('/').and_then(|(arena, id)| catalog::find(arena, id));
         let setup = match entry {
@@ -153,7 +153,7 @@ impl Rush {
             Played::One(run, _) => write!(out, "{}", Script::of(run, "")),
             Played::All(plan, rows) if self.json => {
                 let workload = words::workload(self.lang, &rows[0].0);
-                let rows = rows.iter().map(|(row, dots)| RowReport::of(row, dots)).collect();
+                let rows = rows.iter().map(|(row, dots)| RushRowReport::of(row, dots)).collect();
                 let (customers, stopped_at_limit) = (plan.customers(), plan.is_cut_short());
                 write_json(out, &RushReport { customers, stopped_at_limit, workload, rows })
             }
@@ -173,8 +173,8 @@ impl Played {
     }
 }
 
-impl RowReport {
-    fn of(row: &Row, dots: &[Dot]) -> RowReport {
+impl RushRowReport {
+    fn of(row: &Row, dots: &[Dot]) -> RushRowReport {
         let counts = Counts::of(dots, None);
         let broken = counts.harmed().filter_map(|counter| {
             let Kind::Broken(law) = counter.kind else { return None };
@@ -184,7 +184,7 @@ impl RowReport {
         let in_us = |waits: [Option<Span>; 2]| waits.map(|wait| wait.map(Span::as_us));
         let [median_wait_us, p99_wait_us] = in_us(counts.waits_of_answered);
         let [median_wait_of_all_us, p99_wait_of_all_us] = in_us(counts.waits.unwrap_or_default());
-        RowReport {
+        RushRowReport {
             protocol: format!("{}/{}", row.setup.entry.arena.id, row.setup.entry.id),
             faults: row.faults.iter().map(ToString::to_string).collect(),
             paid_at_once: counts.customers(Kind::AtOnce),

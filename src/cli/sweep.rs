@@ -62,11 +62,11 @@ pub(super) struct SweepReport {
     number: String,
     /// In the script. Times are in microseconds.
     now: u64,
-    endings: Vec<EndingReport>,
+    endings: Vec<SweepEndingReport>,
 }
 
 #[derive(Serialize)]
-struct EndingReport {
+struct SweepEndingReport {
     from: u64,
     to: u64,
     broken: Vec<&'static str>,
@@ -105,7 +105,7 @@ impl SweepAll {
         let report = |mut sweep: Sweep| {
             while sweep.go_on(run) {}
             let stretches = sweep.stretches();
-            let endings = stretches.iter().map(|stretch| EndingReport {
+            let endings = stretches.iter().map(|stretch| SweepEndingReport {
                 from: stretch.from,
                 to: stretch.to,
                 broken: stretch.ending.broken.iter().map(|law| law.name).collect(),
@@ -132,7 +132,7 @@ impl SweepAll {
         }
         for report in reports {
             writeln!(out, "{}", report.number)?;
-            for EndingReport { range, ending, .. } in &report.endings {
+            for SweepEndingReport { range, ending, .. } in &report.endings {
                 writeln!(out, "  {range}: {ending}")?;
             }
         }

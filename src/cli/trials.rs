@@ -14,7 +14,7 @@ use crate::protocols::trial::{Column, Measure, Trial};
 use crate::words::{self, Lang};
 
 #[derive(Args)]
-pub(super) struct Trials {
+pub(super) struct TrialsArgs {
     /// Arena to run, such as `lock`
     arena: String,
     /// Output language: `en` or `zh`
@@ -32,7 +32,7 @@ pub(super) struct TrialsReport {
     /// The settings that differ from their defaults.
     set: BTreeMap<&'static str, String>,
     /// By trial; `null` where the protocol has nothing that the fault could hit.
-    trials: BTreeMap<&'static str, Option<EndingReport>>,
+    trials: BTreeMap<&'static str, Option<TrialEndingReport>>,
     /// With recommended settings, and with others that only cost differently.
     costs: Vec<CostsReport>,
     /// The cost of getting a free lock; `null` where there is no lock.
@@ -42,7 +42,7 @@ pub(super) struct TrialsReport {
 }
 
 #[derive(Serialize)]
-struct EndingReport {
+struct TrialEndingReport {
     /// `good`: done, and the customer was told; `broken`: a law was broken; `stuck`: it never ends.
     fate: &'static str,
     /// How often the payment was made.
@@ -79,7 +79,7 @@ enum CostReport {
     Count(u64),
 }
 
-impl Trials {
+impl TrialsArgs {
     pub(super) fn report(&self) -> Result<Vec<(Candidate, TrialsReport)>, String> {
         let arena = ARENAS.iter().find(|arena| arena.id == self.arena).ok_or_else(|| {
             let known: Vec<&str> = ARENAS.iter().map(|arena| arena.id).collect();
@@ -92,7 +92,7 @@ impl Trials {
         let arena = candidate.entry.arena;
         let ending = |trial: &Trial| {
             let ending = candidate.put_to(trial);
-            let ending = ending.map(|ending| EndingReport {
+            let ending = ending.map(|ending| TrialEndingReport {
                 fate: ending.fate.name(),
                 times: ending.payment.times(),
                 said: words::trials::ending(self.lang, arena, &ending),

@@ -37,7 +37,7 @@ const THEN_WHY: Text = Text::new(
 );
 
 #[derive(Args)]
-pub(super) struct Why {
+pub(super) struct WhyArgs {
     /// Script file, `-` for standard input, a built-in script, or a protocol
     ///
     /// For FILE.sql, explains the run that `explore` finds. WORKER.py is played once, without faults.
@@ -58,7 +58,7 @@ pub(super) struct Why {
     json: bool,
 }
 
-pub(super) struct Answer {
+pub(super) struct WhyAnswer {
     timeline: Timeline,
     title: String,
     law: Option<Law>,
@@ -127,8 +127,8 @@ struct LinkReport {
     note: String,
 }
 
-impl Why {
-    pub(super) fn answer(&self) -> Result<Answer, String> {
+impl WhyArgs {
+    pub(super) fn answer(&self) -> Result<WhyAnswer, String> {
         let (script, _) = Source::read_with(&self.script, &self.python, &self.changes.set)?
             .with(&self.changes)?;
         let laws = script.setup.open().laws();
@@ -153,7 +153,7 @@ impl Why {
             tried.notes.push(GOES_ON.say(self.lang).into());
         }
         let (title, lang, json) = (script.title.own, self.lang, self.json);
-        Ok(Answer { timeline, title, law, accounts, tried, lang, json })
+        Ok(WhyAnswer { timeline, title, law, accounts, tried, lang, json })
     }
 
     /// Returns the run that `explore` finds for a file of SQL, or else the file's own run.
@@ -181,7 +181,7 @@ fn law_named(name: &str, laws: &[Law]) -> Result<Law, String> {
     })
 }
 
-impl Answer {
+impl WhyAnswer {
     pub(super) fn outcome(&self) -> Outcome {
         match (self.accounts.is_empty(), self.timeline.undone().is_empty()) {
             (false, _) => Outcome::Bad,

@@ -7,7 +7,7 @@
 
 use yew::Callback;
 
-use super::stage::{Stage, StageProps};
+use super::stage::{StageView, StageViewProps};
 use super::state::State;
 use super::view::app::{App, AppProps};
 use super::view::written;
@@ -26,7 +26,7 @@ fn screen(lang: Lang) -> String {
     let mut page = written::<App>(AppProps { state: state.clone(), size: (0, 0) });
     let stages = STAGES.map(|size| {
         let run = state.run().clone();
-        let stage = written::<Stage>(yew::props!(StageProps {
+        let stage = written::<StageView>(yew::props!(StageViewProps {
             run,
             lang,
             size,

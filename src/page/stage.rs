@@ -34,7 +34,7 @@ use shapes::{layer, shapes};
 use touch::{Target, Touch};
 
 #[derive(Properties, PartialEq)]
-pub(crate) struct StageProps {
+pub(crate) struct StageViewProps {
     pub(crate) run: Run,
     pub(crate) lang: Lang,
     /// The size of its place, in pixels.
@@ -56,7 +56,7 @@ pub(crate) struct StageProps {
 }
 
 #[component]
-pub(crate) fn Stage(props: &StageProps) -> Html {
+pub(crate) fn StageView(props: &StageViewProps) -> Html {
     let redraw = use_force_update();
     let motion = use_mut_ref(|| Motion::new(props));
     let touch =
@@ -195,7 +195,7 @@ fn wire(nth: usize, wire: &Wire, survey: &StageNeeds, frame: &Frame, next: Optio
         class += " s-slow";
         tips.extend(wire.clock(slow.from));
     }
-    html! { <Link {nth} wire={wire.clone()} {class} {label} {tips} is_next={next == Some(Target::Wire(nth))} /> }
+    html! { <WireButton {nth} wire={wire.clone()} {class} {label} {tips} is_next={next == Some(Target::Wire(nth))} /> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -209,7 +209,7 @@ fn Grid(GridProps { grid }: &GridProps) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct LinkProps {
+struct WireButtonProps {
     nth: usize,
     wire: Wire,
     class: String,
@@ -219,7 +219,9 @@ struct LinkProps {
 }
 
 #[component]
-fn Link(LinkProps { nth, wire, class, label, tips, is_next }: &LinkProps) -> Html {
+fn WireButton(
+    WireButtonProps { nth, wire, class, label, tips, is_next }: &WireButtonProps,
+) -> Html {
     let lines = html! { <><path class="s-wire" d={wire.path()} /><path class="s-along" d={wire.path()} />{ shapes(tips) }</> };
     Target::Wire(*nth).button(class.clone(), label.clone(), lines, *is_next)
 }

@@ -7,7 +7,7 @@ use std::time::Instant;
 use serde::Serialize;
 
 use super::report::ExploreReport;
-use super::{Explore, survey};
+use super::{ExploreArgs, survey};
 use crate::catalog::Setup;
 use crate::checker::Why;
 use crate::cli::progress::ProgressLine;
@@ -122,7 +122,7 @@ impl WarningReport {
     }
 }
 
-impl Explore {
+impl ExploreArgs {
     pub(in crate::cli) fn grid(&self, file: &str) -> Result<GridReport, String> {
         let others = [
             ("--random", self.random.is_some()),

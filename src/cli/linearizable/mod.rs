@@ -21,7 +21,7 @@ use format::FORMAT;
 
 #[derive(Args)]
 #[command(after_long_help = FORMAT)]
-pub(super) struct Linearizable {
+pub(super) struct LinearizableArgs {
     /// What the history is about
     #[arg(long, value_name = "MODEL")]
     model: ModelName,
@@ -62,21 +62,21 @@ impl ModelName {
 }
 
 /// A verdict to be printed.
-pub(super) struct Show {
+pub(super) struct VerdictOutput {
     report: LinearizabilityReport,
     json: bool,
 }
 
-impl Linearizable {
+impl LinearizableArgs {
     /// An error says what is wrong and what to do.
-    pub(super) fn judge(&self) -> Result<Show, String> {
+    pub(super) fn judge(&self) -> Result<VerdictOutput, String> {
         let (name, bytes) = self.read()?;
         let begun = Instant::now();
         let most = self.seconds.map(|seconds| Duration::from_secs(seconds.into()));
         let go_on = || most.is_none_or(|most| begun.elapsed() < most);
         let report = models::judge(self.model, &bytes, &go_on)
             .map_err(|why| format!("{name} is no history of this kind\n{why}"))?;
-        Ok(Show { report, json: self.json })
+        Ok(VerdictOutput { report, json: self.json })
     }
 
     /// The history's name for messages, and its bytes.
@@ -95,7 +95,7 @@ impl Linearizable {
     }
 }
 
-impl Show {
+impl VerdictOutput {
     pub(super) fn outcome(&self) -> Outcome {
         match self.report.verdict {
             Judged::Linearizable => Outcome::Good,

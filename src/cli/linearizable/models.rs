@@ -17,7 +17,7 @@ pub(super) fn judge(
     bytes: &[u8],
     go_on: &dyn Fn() -> bool,
 ) -> Result<LinearizabilityReport, String> {
-    let task = Task { name, bytes, go_on };
+    let task = HistoryCheck { name, bytes, go_on };
     match name {
         ModelName::Register => task.judge_as(&Notation {
             model: Register::default(),
@@ -102,13 +102,13 @@ pub(super) fn judge(
     }
 }
 
-struct Task<'t> {
+struct HistoryCheck<'t> {
     name: ModelName,
     bytes: &'t [u8],
     go_on: &'t dyn Fn() -> bool,
 }
 
-impl Task<'_> {
+impl HistoryCheck<'_> {
     fn judge_as<M>(&self, notation: &Notation<M>) -> Result<LinearizabilityReport, String>
     where
         M: CompiledModel,

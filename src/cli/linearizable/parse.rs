@@ -60,7 +60,7 @@ where
     let pairs = pairs::pairs(notation, events.iter().map(|(_, event)| event));
     let (history, operations, lines) = (History::default(), Vec::new(), Vec::new());
     let parsed = Parsed { history, operations, lines, pairs };
-    let mut reader = Reader { notation, parsed, processes: HashMap::new() };
+    let mut reader = HistoryReader { notation, parsed, processes: HashMap::new() };
     for (number, mut event) in events {
         if pairs == Some(Pairs::Keys) {
             pairs::part(&mut event);
@@ -76,13 +76,13 @@ where
     }
 }
 
-struct Reader<'n, M: Model> {
+struct HistoryReader<'n, M: Model> {
     notation: &'n Notation<M>,
     parsed: Parsed<M>,
     processes: HashMap<Value, Process>,
 }
 
-impl<M: Model> Reader<'_, M>
+impl<M: Model> HistoryReader<'_, M>
 where
     M::Output: Default,
 {

@@ -24,14 +24,14 @@ use super::ClassOptions;
 use super::exercise::{self, Queue};
 use super::room::Room;
 use super::store::{Saved, Store};
-use crate::page::class::{Report, Shown, site_at};
+use crate::page::class::{ClassReport, Shown, site_at};
 
 /// Proxies end what lasts longer.
 const LONGEST_WAIT: Duration = Duration::from_secs(20);
 /// Of a message: the longest part of a lesson has some thousand bytes.
 const MOST_BYTES: usize = 64 * 1024;
 
-pub(super) struct Class {
+pub(super) struct ClassServer {
     secret: String,
     /// Tells this class from the one before.
     id: String,
@@ -48,28 +48,40 @@ pub(super) struct Class {
     is_resumed: bool,
 }
 
-impl Class {
+impl ClassServer {
     /// At this address, with the addresses that others have for it.
-    pub(super) fn new(at: SocketAddr) -> io::Result<Class> {
+    pub(super) fn new(at: SocketAddr) -> io::Result<ClassServer> {
         let random = || getrandom::u64().map(|it| format!("{it:016x}")).map_err(io::Error::other);
         let (secret, id) = (random()?, random()?);
         let students = students(at).iter().map(|host| format!("{host}:{}", at.port())).collect();
         let (begun, room, news) = (Instant::now(), Mutex::default(), watch::Sender::new(0));
         let (queue, options, store, is_resumed) = Default::default();
-        Ok(Class { secret, id, begun, room, queue, news, at, students, options, store, is_resumed })
+        Ok(ClassServer {
+            secret,
+            id,
+            begun,
+            room,
+            queue,
+            news,
+            at,
+            students,
+            options,
+            store,
+            is_resumed,
+        })
     }
 
-    pub(super) fn with(self, options: &ClassOptions) -> Class {
+    pub(super) fn with(self, options: &ClassOptions) -> ClassServer {
         let students = options.public_url.clone().map_or(self.students, |url| vec![url]);
-        Class { students, options: options.clone(), ..self }
+        ClassServer { students, options: options.clone(), ..self }
     }
 
     /// Saves the class in a folder from now on. With `may_resume`, a class that was interrupted there goes on.
-    pub(super) fn kept_in(mut self, folder: &Path, may_resume: bool) -> Class {
+    pub(super) fn kept_in(mut self, folder: &Path, may_resume: bool) -> ClassServer {
         let store = Store::new(folder, self.at);
         if may_resume && let Some(Saved { secret, id, room }) = store.interrupted() {
             self.news.send_replace(room.version);
-            self = Class { secret, id, room: Mutex::new(room), is_resumed: true, ..self };
+            self = ClassServer { secret, id, room: Mutex::new(room), is_resumed: true, ..self };
         }
         self.store = Some(Mutex::new(store));
         self.save();
@@ -164,7 +176,7 @@ fn students(at: SocketAddr) -> Vec<Ipv4Addr> {
     found.into_iter().map(|(_, address)| address).collect()
 }
 
-pub(super) fn routes(class: Arc<Class>) -> Router {
+pub(super) fn routes(class: Arc<ClassServer>) -> Router {
     Router::new()
         .route("/class", get(|| async { Redirect::temporary("static/class.html") }))
         .route("/class/", get(|| async { Redirect::temporary("../static/class.html") }))
@@ -178,7 +190,7 @@ pub(super) fn routes(class: Arc<Class>) -> Router {
 
 /// Holds an answer back until the class is saved, so that nothing is lost that a device was told is in.
 async fn save_before_answering(
-    State(class): State<Arc<Class>>,
+    State(class): State<Arc<ClassServer>>,
     request: Request,
     next: Next,
 ) -> Response {
@@ -203,7 +215,7 @@ struct Asked {
 
 /// The trainer's page gets the counts at once, a phone what is shown, as soon as that is new.
 async fn now(
-    State(class): State<Arc<Class>>,
+    State(class): State<Arc<ClassServer>>,
     Query(asked): Query<Asked>,
     headers: HeaderMap,
 ) -> Response {
@@ -211,7 +223,7 @@ async fn now(
     if class.is_trainer(&headers) {
         let counted = class.room().count(class.now());
         let standing = class.room().exercises().standing();
-        let told = Report {
+        let told = ClassReport {
             standing,
             server: class.id.clone(),
             counted,
@@ -248,7 +260,7 @@ pub(super) fn is_device(name: &str) -> bool {
 }
 
 async fn show(
-    State(class): State<Arc<Class>>,
+    State(class): State<Arc<ClassServer>>,
     headers: HeaderMap,
     Json(shown): Json<Shown>,
 ) -> StatusCode {
@@ -269,7 +281,7 @@ struct Vote {
     choice: usize,
 }
 
-async fn vote(State(class): State<Arc<Class>>, Json(vote): Json<Vote>) -> StatusCode {
+async fn vote(State(class): State<Arc<ClassServer>>, Json(vote): Json<Vote>) -> StatusCode {
     let Vote { device, question, choice } = vote;
     if !is_device(&device) {
         return StatusCode::BAD_REQUEST;

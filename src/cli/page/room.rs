@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::exercise::{Book, Progress};
+use super::exercise::{Book, DeviceProgress};
 use crate::page::class::{Both, Counted, Phase, Shown};
 
 /// No class has so many phones. Whoever makes phones up comes to an end here.
@@ -30,7 +30,7 @@ pub(super) struct Seen<'r> {
     truth: &'r [usize],
     why: &'r Both,
     #[serde(rename = "drill")]
-    exercise: Option<Progress<'r>>,
+    exercise: Option<DeviceProgress<'r>>,
     /// What this phone has chosen.
     mine: Option<usize>,
     /// Its right answers, and all that it has given.

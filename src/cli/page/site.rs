@@ -17,12 +17,12 @@ pub(super) enum Site {
     Inside,
 }
 
-pub(super) struct Found {
+pub(super) struct SiteFile {
     pub(super) bytes: Cow<'static, [u8]>,
     pub(super) changed: SystemTime,
 }
 
-impl Found {
+impl SiteFile {
     /// Differs for another version of the file.
     pub(super) fn tag(&self) -> String {
         let changed = self.changed.duration_since(UNIX_EPOCH).unwrap_or_default();
@@ -61,10 +61,15 @@ impl Site {
     }
 
     /// Tells a compressed form of the file `name` from one that an earlier build left.
-    pub(super) fn is_current(&self, name: &str, original: &Found, compressed: &Found) -> bool {
+    pub(super) fn is_current(
+        &self,
+        name: &str,
+        original: &SiteFile,
+        compressed: &SiteFile,
+    ) -> bool {
         // A copy may get its files in any order. A .gz ends with its original's checksum and length (RFC 1952); a .br has
         // none, and counts if it came with such a .gz.
-        let is_copied = |gzip: Found| {
+        let is_copied = |gzip: SiteFile| {
             let trailer = [crc32fast::hash(&original.bytes), original.bytes.len() as u32];
             gzip.bytes.ends_with(trailer.map(u32::to_le_bytes).as_flattened())
                 && compressed.changed + Duration::from_secs(60) >= gzip.changed
@@ -74,7 +79,7 @@ impl Site {
     }
 
     /// Only a plain file of the site: a link may lead elsewhere, and to open a pipe would take for ever.
-    pub(super) fn read(&self, name: &str) -> Option<Found> {
+    pub(super) fn read(&self, name: &str) -> Option<SiteFile> {
         match self {
             Site::Folder(dir) => {
                 let path = dir.join(name).canonicalize().ok()?;
@@ -83,13 +88,13 @@ impl Site {
                     return None;
                 }
                 let bytes = std::fs::read(path).ok()?.into();
-                Some(Found { bytes, changed: about.modified().ok()? })
+                Some(SiteFile { bytes, changed: about.modified().ok()? })
             }
             Site::Inside => {
                 let file = Inside::get(name)?;
                 let changed =
                     Duration::from_secs(file.metadata.last_modified().unwrap_or_default());
-                Some(Found { bytes: file.data, changed: UNIX_EPOCH + changed })
+                Some(SiteFile { bytes: file.data, changed: UNIX_EPOCH + changed })
             }
         }
     }

@@ -24,7 +24,7 @@ impl Served {
     pub(super) fn with_a_class() -> (Self, String) {
         let mut invitation = String::new();
         let served = Served::with(|at| {
-            let class = Class::new(at).unwrap();
+            let class = ClassServer::new(at).unwrap();
             invitation = class.invitation();
             Some(class)
         });
@@ -32,7 +32,7 @@ impl Served {
         (served, secret[..16].to_owned())
     }
 
-    fn with(class: impl FnOnce(std::net::SocketAddr) -> Option<Class>) -> Self {
+    fn with(class: impl FnOnce(std::net::SocketAddr) -> Option<ClassServer>) -> Self {
         static COUNT: AtomicUsize = AtomicUsize::new(0);
         let nth = COUNT.fetch_add(1, Ordering::Relaxed);
         let root =
@@ -308,7 +308,7 @@ fn the_trainers_link_leads_to_where_the_class_is_served() {
         ("0.0.0.0:80", "http://127.0.0.1:80/?present#"),
         ("10.1.2.3:80", "http://10.1.2.3:80/?present#"),
     ] {
-        let invitation = Class::new(at.parse().unwrap()).unwrap().invitation();
+        let invitation = ClassServer::new(at.parse().unwrap()).unwrap().invitation();
         assert!(invitation.contains(trainer), "{invitation}");
     }
 }

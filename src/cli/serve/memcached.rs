@@ -10,19 +10,19 @@ use crate::services::memcached::{Cache, Calendar, Connection};
 
 /// All clients share one cache. Never returns.
 pub fn serve_memcached_on(listener: &TcpListener) -> ! {
-    let server = Mutex::<Server>::default();
+    let server = Mutex::<MemcachedServer>::default();
     clients::serve(listener, PATIENCE, move |stream, _| converse(stream, &server))
 }
 
 #[derive(Default)]
-struct Server {
+struct MemcachedServer {
     cache: Cache,
     calendar: Calendar,
 }
 
-impl Server {
+impl MemcachedServer {
     fn receive(&mut self, connection: &mut Connection, bytes: &[u8]) -> Vec<u8> {
-        let Server { cache, calendar } = self;
+        let MemcachedServer { cache, calendar } = self;
         calendar.set_now(unix_ms());
         while let Some(key) = calendar.take_due() {
             cache.expire(&key);
@@ -31,7 +31,7 @@ impl Server {
     }
 }
 
-fn converse(mut stream: TcpStream, server: &Mutex<Server>) -> io::Result<()> {
+fn converse(mut stream: TcpStream, server: &Mutex<MemcachedServer>) -> io::Result<()> {
     let mut connection = Connection::default();
     let mut input = [0; INPUT_BUFFER];
     while !connection.is_closed() {

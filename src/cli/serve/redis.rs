@@ -20,19 +20,19 @@ const LOOK_UP: Duration = Duration::from_millis(20);
 
 /// All clients share one keyspace. Never returns.
 pub fn serve_redis_on(listener: &TcpListener) -> ! {
-    let server = Server::default();
+    let server = RedisServer::default();
     clients::serve(listener, PATIENCE, move |stream, id| server.serve(stream, Connection::new(id)))
 }
 
 #[derive(Default)]
-struct Server {
-    store: Mutex<Store>,
+struct RedisServer {
+    store: Mutex<RedisStore>,
     /// Somebody who waited for a list has a reply.
     served: Condvar,
 }
 
 #[derive(Default)]
-struct Store {
+struct RedisStore {
     keyspace: Keyspace,
     calendar: Calendar,
     scripts: ScriptCache,
@@ -41,7 +41,7 @@ struct Store {
     replies: Vec<(u64, Reply)>,
 }
 
-impl Store {
+impl RedisStore {
     /// Moves the clock to now, and expires what is due.
     fn advance(&mut self) {
         self.calendar.set_now(unix_ms());
@@ -51,13 +51,13 @@ impl Store {
     }
 
     fn execute(&mut self, client: u64, request: &Request) {
-        let Store { keyspace, calendar, scripts, waiting, replies } = self;
+        let RedisStore { keyspace, calendar, scripts, waiting, replies } = self;
         let request = scripts.resolve(request);
         replies.extend(waiting.perform(keyspace, calendar, client, &request).replies);
     }
 
     fn transact(&mut self, client: u64, requests: &[Request]) {
-        let Store { keyspace, calendar, scripts, waiting, replies } = self;
+        let RedisStore { keyspace, calendar, scripts, waiting, replies } = self;
         let requests: Vec<Request> = requests.iter().map(|it| scripts.resolve(it)).collect();
         replies.extend(waiting.transact(keyspace, calendar, client, &requests).replies);
     }
@@ -72,7 +72,7 @@ impl Store {
     }
 }
 
-impl Server {
+impl RedisServer {
     fn serve(&self, mut stream: TcpStream, mut connection: Connection) -> io::Result<()> {
         let mut parser = RequestParser::default();
         let mut input = [0; INPUT_BUFFER];
@@ -82,7 +82,7 @@ impl Server {
                 return Ok(());
             }
             parser.feed(&input[..length]);
-            if self.answer_all(&mut parser, &mut connection, &mut stream)? == State::Closed {
+            if self.answer_all(&mut parser, &mut connection, &mut stream)? == ClientState::Closed {
                 return Ok(());
             }
         }
@@ -94,24 +94,24 @@ impl Server {
         parser: &mut RequestParser,
         connection: &mut Connection,
         stream: &mut TcpStream,
-    ) -> io::Result<State> {
+    ) -> io::Result<ClientState> {
         let mut output = Vec::new();
         let state = loop {
             match parser.next_request() {
                 Ok(Some(request)) => {
                     let (reply, state) = self.answer(connection, &request);
                     output.extend(reply.iter().flat_map(Reply::to_resp));
-                    if state == State::Waiting {
+                    if state == ClientState::Waiting {
                         stream.write_all(&output)?;
                         output = self.wait(connection.id(), &request, stream)?.to_resp();
-                    } else if state == State::Closed {
+                    } else if state == ClientState::Closed {
                         break state;
                     }
                 }
-                Ok(None) => break State::Open,
+                Ok(None) => break ClientState::Open,
                 Err(error) => {
                     output.extend(error.reply().to_resp());
-                    break State::Closed;
+                    break ClientState::Closed;
                 }
             }
             if output.len() > OUTPUT_BUFFER {
@@ -123,12 +123,16 @@ impl Server {
         Ok(state)
     }
 
-    fn answer(&self, connection: &mut Connection, request: &Request) -> (Option<Reply>, State) {
+    fn answer(
+        &self,
+        connection: &mut Connection,
+        request: &Request,
+    ) -> (Option<Reply>, ClientState) {
         let mut store = self.store();
         store.advance();
         match connection.handle(request, || store.statistics()) {
-            Outcome::Reply(reply) => (Some(reply), State::Open),
-            Outcome::Close(reply) => (reply, State::Closed),
+            Outcome::Reply(reply) => (Some(reply), ClientState::Open),
+            Outcome::Close(reply) => (reply, ClientState::Closed),
             Outcome::ForKeyspace => {
                 store.execute(connection.id(), request);
                 self.reply(store, connection)
@@ -141,10 +145,14 @@ impl Server {
     }
 
     /// Others may have been served, too.
-    fn reply(&self, mut store: MutexGuard<'_, Store>, to: &Connection) -> (Option<Reply>, State) {
+    fn reply(
+        &self,
+        mut store: MutexGuard<'_, RedisStore>,
+        to: &Connection,
+    ) -> (Option<Reply>, ClientState) {
         self.served.notify_all();
         let reply = store.take_reply(to.id());
-        let state = if reply.is_some() { State::Open } else { State::Waiting };
+        let state = if reply.is_some() { ClientState::Open } else { ClientState::Waiting };
         (reply, state)
     }
 
@@ -170,7 +178,7 @@ impl Server {
     }
 
     /// A poisoned lock is fine: commands do not panic, so the store is never left half-changed.
-    fn store(&self) -> MutexGuard<'_, Store> {
+    fn store(&self) -> MutexGuard<'_, RedisStore> {
         self.store.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
@@ -183,7 +191,7 @@ fn has_hung_up(stream: &TcpStream) -> bool {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum State {
+enum ClientState {
     Open,
     /// For an element of a list.
     Waiting,

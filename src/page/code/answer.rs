@@ -39,7 +39,7 @@ impl Opened {
 }
 
 #[derive(Clone, PartialEq)]
-pub(super) struct Answer {
+pub(super) struct EditorAnswer {
     /// The text that was asked about.
     pub(super) text: String,
     pub(super) run: Run,
@@ -63,7 +63,7 @@ fn is_changed_by_hand(run: &Run) -> bool {
 
 impl State {
     /// Returns an editor's answer, unless its run was closed.
-    pub(super) fn answer_in(&self, editor: Editor) -> Option<&Answer> {
+    pub(super) fn answer_in(&self, editor: Editor) -> Option<&EditorAnswer> {
         self.editors.answers[editor as usize]
             .as_ref()
             .filter(|answer| self.index_of(&answer.run).is_some())
@@ -102,7 +102,8 @@ impl State {
     pub(super) fn answer_beside(&mut self, opened: Opened) {
         self.watch(&opened);
         self.screen.is_home = true;
-        let answer = Answer { text: opened.text, run: self.run().clone(), sheet: Lab::default() };
+        let answer =
+            EditorAnswer { text: opened.text, run: self.run().clone(), sheet: Lab::default() };
         // Runs would pile up otherwise, one for each press.
         if let Some(old) = self.editors.answers[opened.editor as usize].replace(answer) {
             let is_exercise = self.editors.exercise.as_ref().is_some_and(|run| run.is(&old.run));
@@ -116,7 +117,7 @@ impl State {
     /// Puts the answer beside the editor that is shown, and asks the laboratory if it has no sheet yet.
     pub(crate) fn show_answer(&mut self) {
         let Some(editor) = self.editor_shown() else { return };
-        let Some(Answer { run, sheet, .. }) = self.answer_in(editor).cloned() else { return };
+        let Some(EditorAnswer { run, sheet, .. }) = self.answer_in(editor).cloned() else { return };
         let Some(at) = self.index_of(&run) else { return };
         match editor.question() {
             // A run that was changed in the player stays, since Forward leads to it.

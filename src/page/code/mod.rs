@@ -18,7 +18,7 @@ use super::state::{Act, Dialog, State};
 use crate::lab::Command;
 use crate::protocols::program::Language;
 use crate::protocols::settings::Setting;
-use answer::Answer;
+use answer::EditorAnswer;
 pub(crate) use answer::Opened;
 
 /// The state of Your code. The typed script and program and the spare texts are public fields of [`State`].
@@ -30,7 +30,7 @@ pub(crate) struct Editors {
     copies: [Option<String>; 3],
     /// For each editor, the settings that came with a twin.
     settings: [Vec<Setting>; 3],
-    answers: [Option<Answer>; 3],
+    answers: [Option<EditorAnswer>; 3],
     /// The run whose Python program is to be cured.
     exercise: Option<Run>,
     /// A link that is opened once the parser for its SQL has loaded.

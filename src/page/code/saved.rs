@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::Answer;
+use super::EditorAnswer;
 use super::twin::read_settings;
 use crate::page::place::Editor;
 use crate::page::run::Run;
@@ -52,7 +52,7 @@ impl SavedEditors {
 
     /// `run` finds a saved run among the open ones.
     pub(crate) fn restore(self, run: impl Fn(usize) -> Option<Run>, state: &mut State) {
-        let answer = |(text, at)| Some(Answer { text, run: run(at)?, sheet: Lab::default() });
+        let answer = |(text, at)| Some(EditorAnswer { text, run: run(at)?, sheet: Lab::default() });
         state.editors.settings =
             Editor::ALL.map(|editor| read_settings(editor, &self.settings[editor as usize]));
         state.editors.copies = self.copies;

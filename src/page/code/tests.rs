@@ -17,15 +17,16 @@ const OLDER: &str = "about an earlier text";
 const NO_KEY: &str = "import bank\n\ndef pay(order):\n    bank.charge(order)\n";
 
 /// The page, with a laboratory that answers at once.
-struct Page {
+struct CodePage {
     state: State,
     lab: Runner,
     told: u32,
 }
 
-impl Page {
-    fn at(editor: Editor) -> Page {
-        let mut page = Page { state: State::new(Lang::En, true), lab: Runner::default(), told: 0 };
+impl CodePage {
+    fn at(editor: Editor) -> CodePage {
+        let mut page =
+            CodePage { state: State::new(Lang::En, true), lab: Runner::default(), told: 0 };
         page.go_to(editor);
         page
     }
@@ -64,7 +65,7 @@ impl Page {
 
     fn reload(&mut self) {
         let state = restore(&save(&self.state), State::new(Lang::En, true)).unwrap();
-        *self = Page { state, lab: Runner::default(), told: 0 };
+        *self = CodePage { state, lab: Runner::default(), told: 0 };
         self.act(Act::Rest);
     }
 
@@ -88,7 +89,7 @@ fn every_example_runs() {
 
 #[test]
 fn a_twin_keeps_its_settings_and_the_typed_text_through_a_reload() {
-    let mut page = Page::at(Editor::Python);
+    let mut page = CodePage::at(Editor::Python);
     page.act(Act::Code(NO_KEY.into()));
     page.send(Message::Go(Route::lesson("whose-lock-did-you-delete")));
     page.send(Message::Code(CodeMessage::EditTwin));
@@ -96,7 +97,7 @@ fn a_twin_keeps_its_settings_and_the_typed_text_through_a_reload() {
     assert!(page.shows("redis.delete(k)") && page.shows("Workers: 3"));
     assert_eq!(page.state.spare, [(Dialog::Program, NO_KEY.into())]);
 
-    let has_third_worker = |page: &mut Page| {
+    let has_third_worker = |page: &mut CodePage| {
         page.press(CodeMessage::Watch);
         page.state.run().look().world().names().contains(&"worker-c".into())
     };
@@ -108,7 +109,7 @@ fn a_twin_keeps_its_settings_and_the_typed_text_through_a_reload() {
 
 #[test]
 fn a_cell_opens_the_player_and_the_grid_is_there_on_return() {
-    let mut page = Page::at(Editor::Sql);
+    let mut page = CodePage::at(Editor::Sql);
     page.press(CodeMessage::Ask);
     assert!(page.state.screen.is_home && page.shows(GRID));
     page.act(Act::Lab(LabAct::Visit(sheet::Place { run: 4, step: 3 })));
@@ -123,7 +124,7 @@ fn a_cell_opens_the_player_and_the_grid_is_there_on_return() {
 
 #[test]
 fn each_editor_keeps_its_answer_and_knows_the_text_that_it_is_about() {
-    let mut page = Page::at(Editor::Sql);
+    let mut page = CodePage::at(Editor::Sql);
     page.press(CodeMessage::Ask);
     page.act(Act::Sql("-- something else".into()));
     page.go_to(Editor::Python);
@@ -141,7 +142,7 @@ fn each_editor_keeps_its_answer_and_knows_the_text_that_it_is_about() {
 
 #[test]
 fn a_verdict_is_searched_for_again_only_in_another_language() {
-    let mut page = Page::at(Editor::Sql);
+    let mut page = CodePage::at(Editor::Sql);
     page.press(CodeMessage::Ask);
     let verdict = page.state.lab.sheet().cloned().unwrap();
     page.press(CodeMessage::Watch);
@@ -155,7 +156,7 @@ fn a_verdict_is_searched_for_again_only_in_another_language() {
 
 #[test]
 fn why_explains_the_run_that_was_found_in_the_player() {
-    let mut page = Page::at(Editor::Python);
+    let mut page = CodePage::at(Editor::Python);
     page.act(Act::Code(NO_KEY.into()));
     page.press(CodeMessage::Ask);
     page.act(Act::Lab(LabAct::Ask(Command::Why("an_order_is_charged_once".into()), Some(1))));
@@ -166,7 +167,7 @@ fn why_explains_the_run_that_was_found_in_the_player() {
 
 #[test]
 fn asking_again_replaces_the_run() {
-    let mut page = Page::at(Editor::Script);
+    let mut page = CodePage::at(Editor::Script);
     page.press(CodeMessage::Ask);
     page.press(CodeMessage::Ask);
     assert!(page.state.runs.len() == 2 && page.shows("Order 42 charged twice"));
@@ -174,7 +175,7 @@ fn asking_again_replaces_the_run() {
 
 #[test]
 fn the_script_of_a_run_sets_aside_only_what_was_typed() {
-    let mut page = Page::at(Editor::Script);
+    let mut page = CodePage::at(Editor::Script);
     page.act(Editor::Script.write("# mine".into()));
     for protocol in ["agree/raft", "lock/none"] {
         page.act(Act::Follow(format!("playground/{protocol}")));
@@ -192,7 +193,7 @@ fn the_script_of_a_run_sets_aside_only_what_was_typed() {
 fn a_cure_meets_the_faults_of_its_exercise_until_one_leaves_it() {
     let faults = "at 0s submit order 42\nwhen bank charges crash worker-a 1s\nplay until quiet";
     let exercise = format!("run lock/python\nchallenge cure\n{faults}\nprogram\n{NO_KEY}");
-    let mut page = Page::at(Editor::Python);
+    let mut page = CodePage::at(Editor::Python);
     page.press(CodeMessage::Watch);
     page.act(Act::Follow("playground".into()));
     page.act(Act::Open(OpenRun(scripts::open(Lang::En, &exercise).unwrap().0)));
@@ -215,7 +216,7 @@ fn a_cure_meets_the_faults_of_its_exercise_until_one_leaves_it() {
 
 #[test]
 fn a_spare_text_is_offered_by_the_line_that_was_typed_into_it() {
-    let mut page = Page::at(Editor::Sql);
+    let mut page = CodePage::at(Editor::Sql);
     let example = examples(Editor::Sql, Lang::En)[0].text;
     for typed in ["-- mine", "-- mine\n-- and more"] {
         page.act(Act::Sql(format!("{example}\n{typed}")));
@@ -228,7 +229,7 @@ fn a_spare_text_is_offered_by_the_line_that_was_typed_into_it() {
 
 #[test]
 fn a_scripts_run_keeps_its_changed_settings_through_back_and_forward() {
-    let mut page = Page::at(Editor::Script);
+    let mut page = CodePage::at(Editor::Script);
     page.press(CodeMessage::Ask);
     let player = Route::of_run(page.state.screen.place, page.state.run());
     page.send(Message::Go(player.clone()));
@@ -247,7 +248,7 @@ const GREEN: &str = "class=\"panel board\"";
 
 #[test]
 fn a_fault_that_never_happens_is_named_while_typing_and_gets_no_tick() {
-    let mut page = Page::at(Editor::Script);
+    let mut page = CodePage::at(Editor::Script);
     page.act(Editor::Script.write(TOO_EARLY.into()));
     assert!(page.shows("data-troubles=\"4 “drop") && page.shows("worker-a sends it later"));
     page.press(CodeMessage::Watch);
@@ -258,7 +259,7 @@ fn a_fault_that_never_happens_is_named_while_typing_and_gets_no_tick() {
     page.act(Act::NextLang);
     assert!(page.shows("worker-a 要到第 10 步才发出它"));
 
-    let mut page = Page::at(Editor::Script);
+    let mut page = CodePage::at(Editor::Script);
     page.act(Editor::Script.write(TOO_EARLY.replace("drop worker-a -> gateway", "pause bank 1s")));
     assert!(!page.shows("never happened"));
     page.press(CodeMessage::Watch);
@@ -270,7 +271,7 @@ fn a_link_names_its_fault_that_never_happens() {
     let printed = Script::parse(TOO_EARLY).unwrap().to_string();
     for (text, line) in [(TOO_EARLY, 4), (&printed, 5)] {
         let end = End::of(&Script::parse(text).unwrap().play().timeline);
-        let mut page = Page::at(Editor::Sql);
+        let mut page = CodePage::at(Editor::Sql);
         page.act(Act::Follow("playground".into()));
         let link = scripts::link(text, None, &end).unwrap();
         let Ok(scripts::Linked::Run(run, None)) = scripts::open_link(Lang::En, &link) else {
@@ -285,7 +286,7 @@ fn a_link_names_its_fault_that_never_happens() {
 fn a_lesson_whose_rule_never_fires_says_so_while_typing_and_at_its_end() {
     let lesson = "run lock/redis\nat 0s submit order 42\nwhen bank charges #9 crash bank\n\
         play until quiet\nsay All is well.\n";
-    let mut page = Page::at(Editor::Script);
+    let mut page = CodePage::at(Editor::Script);
     page.act(Editor::Script.write(lesson.into()));
     assert!(page.shows("“bank charges” occurred only once"));
     page.press(CodeMessage::Watch);
@@ -308,7 +309,7 @@ fn a_cure_may_prevent_a_fault_that_follows_the_damage_but_not_dodge_an_earlier_o
 
 #[test]
 fn sql_whose_race_was_not_tested_is_not_green_in_either_search() {
-    let mut page = Page::at(Editor::Sql);
+    let mut page = CodePage::at(Editor::Sql);
     page.act(Act::Sql(include_str!("../../../tests/data/sql/pasted/django.sql").into()));
     page.press(CodeMessage::Ask);
     assert!(page.shows("Not tested: the SQL lacks") && !page.shows("class=\"good"));

@@ -11,7 +11,7 @@ use crate::protocols::wallet;
 
 /// A spare text as its editor offers it.
 #[derive(Clone, PartialEq)]
-pub(super) struct Offer {
+pub(super) struct SpareText {
     /// The text's index in [`State::spare`].
     pub(super) nth: usize,
     pub(super) lines: usize,
@@ -34,7 +34,7 @@ impl State {
     }
 
     /// Lists an editor's spare texts, the latest first. Most begin like an example, or like each other.
-    pub(super) fn offers(&self, editor: Editor) -> Vec<Offer> {
+    pub(super) fn offers(&self, editor: Editor) -> Vec<SpareText> {
         const MOST_LINES: usize = 300;
         let examples = examples(editor, self.lang);
         let offer = |nth, text: &str| {
@@ -49,7 +49,11 @@ impl State {
             });
             let line =
                 only_here.or_else(|| typed.next()).or(lines.clone().next()).unwrap_or_default();
-            Offer { nth, lines: text.lines().count(), own_line: line.chars().take(200).collect() }
+            SpareText {
+                nth,
+                lines: text.lines().count(),
+                own_line: line.chars().take(200).collect(),
+            }
         };
         let spare = self.spare.iter().enumerate().rev();
         spare

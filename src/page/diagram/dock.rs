@@ -38,7 +38,7 @@ pub(crate) struct DockProps {
 
 /// The content of the dock. Each choice has the step at which its fault is made.
 #[derive(Default)]
-struct Offer {
+struct DockContent {
     title: String,
     /// The step whose changes are listed.
     changed: Option<usize>,
@@ -49,20 +49,21 @@ struct Offer {
     has_length: bool,
 }
 
-impl Offer {
-    fn of(menu: &FaultMenu<'_>, selected: &Selection, length: Span) -> Option<Offer> {
+impl DockContent {
+    fn of(menu: &FaultMenu<'_>, selected: &Selection, length: Span) -> Option<DockContent> {
         let (run, said) = (menu.run.look(), diagram(menu.lang));
         let (here, names) = (run.position(), run.world().names());
         Some(match *selected {
-            Selection::Node(node) => Offer::of_node(menu, node, length)?,
+            Selection::Node(node) => DockContent::of_node(menu, node, length)?,
             Selection::Timer { node, ref name } => {
-                let mut offer = Offer::of_node(menu, node, length)?;
+                let mut offer = DockContent::of_node(menu, node, length)?;
                 offer.usual.splice(..0, at_step(here, menu.for_timers(node, Some(name))));
                 offer
             }
             Selection::Message(number) => {
                 let flight = flight_of(&run, number)?;
-                let mut offer = Offer::of_message(menu, (flight.at, &flight.text), here, length);
+                let mut offer =
+                    DockContent::of_message(menu, (flight.at, &flight.text), here, length);
                 match flight.deliverable {
                     Ok(()) => offer.usual.push((
                         here,
@@ -79,14 +80,14 @@ impl Offer {
             Selection::Step(step) => {
                 let record = run.record(step)?;
                 let Some(arrived) = &record.arrived else {
-                    return Offer::of_node(
+                    return DockContent::of_node(
                         menu,
                         record.node.or(record.moved.map(|(at, _)| at.from))?,
                         length,
                     );
                 };
                 let mut offer =
-                    Offer::of_message(menu, (arrived.at, &arrived.text), step - 1, length);
+                    DockContent::of_message(menu, (arrived.at, &arrived.text), step - 1, length);
                 let (to, crash) = (arrived.at.to, Action::Crash { node: arrived.at.to, keep: 0 });
                 for (step, text) in [(step - 1, words::CRASH_BEFORE), (step, words::CRASH_AFTER)] {
                     if run.branch().world(step).world().may(&crash).is_ok() {
@@ -97,7 +98,7 @@ impl Offer {
                     }
                 }
                 offer.usual.extend(at_step(here, menu.restarts()));
-                Offer {
+                DockContent {
                     changed: Some(step),
                     more: at_step(step - 1, menu.within_step(&run, step)),
                     ..offer
@@ -107,7 +108,7 @@ impl Offer {
     }
 
     /// Leaves only the fault of a lesson's goal. `None` where no goal is open.
-    fn for_goal(&self, menu: &FaultMenu<'_>, selected: &Selection) -> Option<Offer> {
+    fn for_goal(&self, menu: &FaultMenu<'_>, selected: &Selection) -> Option<DockContent> {
         let (run, hits_messages) =
             (menu.run.look(), menu.run.lecture()?.goal()?.fault.hits_messages());
         let (step, target) = match *selected {
@@ -129,16 +130,16 @@ impl Offer {
             if usual.is_empty() { Vec::from_iter(menu.goal_remark()) } else { Vec::new() };
         // The dock covers the goal's words.
         let remarks = [remarks, vec![menu.run.lecture()?.key(menu.lang, false).into()]].concat();
-        Some(Offer {
+        Some(DockContent {
             title: self.title.clone(),
             changed: self.changed,
             usual,
             remarks,
-            ..Offer::default()
+            ..DockContent::default()
         })
     }
 
-    fn of_node(menu: &FaultMenu<'_>, node: NodeId, length: Span) -> Option<Offer> {
+    fn of_node(menu: &FaultMenu<'_>, node: NodeId, length: Span) -> Option<DockContent> {
         let run = menu.run.look();
         // Whoever sees what a step has sent may want it not to have left.
         let has_acted = run.index().node(run.position()) == Some(node)
@@ -150,7 +151,7 @@ impl Offer {
             run.position(),
             ahead.into_iter().chain(menu.more_for_node(node)).collect(),
         ));
-        Some(Offer {
+        Some(DockContent {
             title: run.world().names().get(node.index())?.clone(),
             changed: (1..=run.position()).rfind(|step| run.index().node(*step) == Some(node)),
             usual: at_step(run.position(), menu.for_node(node, length)),
@@ -166,18 +167,18 @@ impl Offer {
         (at, text): (InFlight, &str),
         step: usize,
         length: Span,
-    ) -> Offer {
+    ) -> DockContent {
         let (world, said) = (menu.run.look().branch().world(step), diagram(menu.lang));
         let (names, mut usual) =
             (world.names(), at_step(step, menu.for_message(at, length).into()));
         let never_twice =
             world.world().may(&Action::Duplicate(at)).err().inspect(|_| _ = usual.pop());
-        Offer {
+        DockContent {
             title: fill(said.message, &[&names[at.from.index()], &names[at.to.index()], text]),
             usual,
             remarks: Vec::from_iter(never_twice.map(|why| said.why_not(&names, why))),
             has_length: true,
-            ..Offer::default()
+            ..DockContent::default()
         }
     }
 }
@@ -196,7 +197,7 @@ pub(crate) fn Dock(DockProps { run, lang, selected, act }: &DockProps) -> Html {
     });
     let chosen = use_state(|| None);
     let length = chosen.unwrap_or_else(|| menu.a_while(timers.longest()));
-    let Some(offer) = Offer::of(&menu, selected, length) else { return Html::default() };
+    let Some(offer) = DockContent::of(&menu, selected, length) else { return Html::default() };
     let offer = offer.for_goal(&menu, selected).unwrap_or(offer);
     // A message is known by its place in a queue, which another may have after a click. So each drawing allows only one.
     let (is_spent, here) = (Rc::new(Cell::new(false)), run.look().position());

@@ -36,7 +36,7 @@ pub(super) struct LaidOut {
 
 /// All that tells one course of a run from another, however far each has been played.
 #[derive(PartialEq)]
-struct Course {
+struct RunIdentity {
     setup: Setup,
     branch: BranchId,
     /// The part of a lesson, its run, and the number of a tryout.
@@ -50,7 +50,7 @@ pub(super) struct TimelineLayout {
     pub(super) zoom: Zoom,
     pub(super) folded: Vec<NodeId>,
     lanes: Vec<NodeId>,
-    shown: Option<(Run, Course)>,
+    shown: Option<(Run, RunIdentity)>,
     /// The playhead, and the furthest that it has been on this course.
     position: usize,
     furthest: usize,
@@ -153,7 +153,7 @@ impl TimelineLayout {
     /// Begins anew for another course. Lanes stay as they are as long as the machines are the same.
     fn note_course(&mut self, props: &TimelineProps, width: f64) {
         let run = props.run.look();
-        let course = Course {
+        let course = RunIdentity {
             setup: run.setup().clone(),
             branch: run.current(),
             part: props

@@ -17,7 +17,7 @@ const FORMAT: &str = "faultline-progress";
 const VERSION: u32 = 1;
 
 #[derive(Serialize, Deserialize)]
-struct Progress {
+struct ProgressFile {
     format: String,
     version: u32,
     done: Vec<String>,
@@ -26,7 +26,7 @@ struct Progress {
 
 /// The one field that is read in a file of any version.
 #[derive(Deserialize)]
-struct Version {
+struct FileVersion {
     version: u32,
 }
 
@@ -53,7 +53,7 @@ pub(crate) fn is_progress(text: &str) -> bool {
     text.trim_start().starts_with('{') && text.contains(FORMAT)
 }
 
-fn read(bytes: Vec<u8>) -> Result<Progress, FileError> {
+fn read(bytes: Vec<u8>) -> Result<ProgressFile, FileError> {
     if bytes.len() > MOST_BYTES {
         return Err(FileError::TooLarge);
     }
@@ -61,7 +61,7 @@ fn read(bytes: Vec<u8>) -> Result<Progress, FileError> {
     let text = String::from_utf8_lossy(&bytes);
     match json::read(&text) {
         _ if !is_progress(&text) => Err(FileError::NoProgress),
-        Some(Version { version }) if version > VERSION => Err(FileError::Newer),
+        Some(FileVersion { version }) if version > VERSION => Err(FileError::Newer),
         _ => json::read(&text).ok_or(FileError::Damaged),
     }
 }
@@ -69,7 +69,7 @@ fn read(bytes: Vec<u8>) -> Result<Progress, FileError> {
 impl State {
     pub(super) fn progress_file(&self) -> String {
         let (done, stops) = (self.done.clone(), self.learn.stops.clone());
-        json::write(&Progress { format: FORMAT.into(), version: VERSION, done, stops }) + "\n"
+        json::write(&ProgressFile { format: FORMAT.into(), version: VERSION, done, stops }) + "\n"
     }
 
     /// Adds a file's progress to this browser's, and shows the result on the map.
@@ -80,7 +80,7 @@ impl State {
         self.go_home(Place::Learn);
     }
 
-    fn add_progress(&mut self, progress: Progress) -> Added {
+    fn add_progress(&mut self, progress: ProgressFile) -> Added {
         let before = self.learn.stops.clone();
         self.learn.stops.add(progress.stops);
         let mut added = Added::default();

@@ -6,15 +6,15 @@ use crate::page::run::Run;
 use crate::protocols::simulation::Health;
 
 /// A lesson with its code.
-struct Reader {
+struct LessonWithCode {
     run: Run,
     follower: Follower,
 }
 
-impl Reader {
-    fn of(lesson: &str) -> Reader {
+impl LessonWithCode {
+    fn of(lesson: &str) -> LessonWithCode {
         let run = Run::of_lesson(LessonState::new(lessons::find(lesson).unwrap().clone()).unwrap());
-        Reader { follower: Follower::new(&run), run }
+        LessonWithCode { follower: Follower::new(&run), run }
     }
 
     fn turn_to(&mut self, part: usize) {
@@ -40,7 +40,7 @@ impl Reader {
 
 #[test]
 fn a_paused_worker_keeps_its_line_and_its_lock_becomes_untrue() {
-    let mut reader = Reader::of("the-lock-that-expired");
+    let mut reader = LessonWithCode::of("the-lock-that-expired");
     reader.turn_to(3);
     let badges = reader.row("is_paid").badges;
     assert_eq!((badges[0].name.as_str(), badges[0].health), ("worker-a", Health::Paused));
@@ -52,7 +52,7 @@ fn a_paused_worker_keeps_its_line_and_its_lock_becomes_untrue() {
 
 #[test]
 fn the_charge_is_blamed_at_the_damage_and_changed_by_the_cure() {
-    let mut reader = Reader::of("the-lock-that-expired");
+    let mut reader = LessonWithCode::of("the-lock-that-expired");
     reader.turn_to(5);
     assert!(!reader.row("charge").is_to_blame);
     reader.turn_to(6);
@@ -64,7 +64,7 @@ fn the_charge_is_blamed_at_the_damage_and_changed_by_the_cure() {
 
 #[test]
 fn a_removed_cure_is_marked_as_a_mistake_and_no_mark_enters_a_lesson() {
-    let mut reader = Reader::of("the-lock-that-expired");
+    let mut reader = LessonWithCode::of("the-lock-that-expired");
     let (lesson, unfenced) = (reader.run.clone(), reader.run.look().setup().clone());
     let mut fenced = unfenced.clone();
     fenced.settings.set("fencing", "on").unwrap();
@@ -79,7 +79,7 @@ fn a_removed_cure_is_marked_as_a_mistake_and_no_mark_enters_a_lesson() {
 #[test]
 fn a_cure_opens_and_closes_with_its_changed_line_in_sight() {
     let id = "did-the-charge-go-through";
-    let mut reader = Reader::of(id);
+    let mut reader = LessonWithCode::of(id);
     let last = reader.run.lecture().unwrap().count();
     for part in [lessons::find(id).unwrap().part_named("cure").unwrap(), last] {
         reader.turn_to(part);
@@ -90,7 +90,7 @@ fn a_cure_opens_and_closes_with_its_changed_line_in_sight() {
 
 #[test]
 fn a_line_leads_to_each_step_that_runs_it_and_then_to_the_first_again() {
-    let mut reader = Reader::of("the-lock-that-expired");
+    let mut reader = LessonWithCode::of("the-lock-that-expired");
     reader.turn_to(1);
     let charge = reader.line("charge");
     let steps = [(); 3].map(|()| {
@@ -103,7 +103,7 @@ fn a_line_leads_to_each_step_that_runs_it_and_then_to_the_first_again() {
 
 #[test]
 fn why_marks_the_lines_of_its_steps() {
-    let mut reader = Reader::of("the-lock-that-expired");
+    let mut reader = LessonWithCode::of("the-lock-that-expired");
     reader.turn_to(7);
     let rows = reader.follower.rows(&reader.run, &[4, 11, 18, 27]);
     assert_eq!(rows.of_roles[0][reader.line("charge").line].causes, [18, 27]);

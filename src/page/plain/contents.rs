@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::files::{Address, Content};
+use super::files::{Content, PagePath};
 use crate::lessons::chapters::{CHAPTERS, Listed};
 use crate::lessons::find;
 use crate::page::view::crumb::ALL_LESSONS;
@@ -14,7 +14,7 @@ const ABOUT: Text = Text::new(
     "锁、事务和消息是怎样出错的，又该怎样修复。每一课都是一次真实的运行，你可以随时上手操作。",
 );
 
-pub(super) fn content(address: Address) -> Content {
+pub(super) fn content(address: PagePath) -> Content {
     let lang = address.lang;
     let entry = |listed: &Listed| {
         let lesson = find(listed.id)?;

@@ -14,12 +14,12 @@ const PREVIEW: (u32, u32) = (1200, 630);
 
 /// A page's place in the site: its language, and its lesson unless it is the index.
 #[derive(Clone, Copy)]
-pub(super) struct Address {
+pub(super) struct PagePath {
     pub(super) lang: Lang,
     lesson: Option<&'static str>,
 }
 
-impl Address {
+impl PagePath {
     fn path(self) -> String {
         path(self.lang, self.lesson)
     }
@@ -59,13 +59,13 @@ pub(crate) fn all(site: Option<&str>) -> impl Iterator<Item = (String, String)> 
     site.map(|site| ("sitemap.xml".into(), sitemap(site))).into_iter().chain(pages)
 }
 
-fn addresses() -> impl Iterator<Item = Address> {
+fn addresses() -> impl Iterator<Item = PagePath> {
     let lessons = [None].into_iter().chain(chapters::all().map(|listed| Some(listed.id)));
-    lessons.flat_map(|lesson| Lang::ALL.map(|lang| Address { lang, lesson }))
+    lessons.flat_map(|lesson| Lang::ALL.map(|lang| PagePath { lang, lesson }))
 }
 
 fn sitemap(site: &str) -> String {
-    let paths = [String::new()].into_iter().chain(addresses().map(Address::path));
+    let paths = [String::new()].into_iter().chain(addresses().map(PagePath::path));
     let entries: Vec<String> =
         paths.map(|path| format!("<url><loc>{}{path}</loc></url>\n", escaped(site))).collect();
     format!(
@@ -75,11 +75,11 @@ fn sitemap(site: &str) -> String {
     )
 }
 
-fn document(address: Address, content: Content, site: Option<&str>) -> String {
-    let (Address { lang, .. }, Content { title, description, main }) = (address, content);
+fn document(address: PagePath, content: Content, site: Option<&str>) -> String {
+    let (PagePath { lang, .. }, Content { title, description, main }) = (address, content);
     let public =
         |path: &str| site.map_or_else(|| address.link(path), |site| format!("{site}{path}"));
-    let versions = Lang::ALL.map(|lang| Address { lang, ..address });
+    let versions = Lang::ALL.map(|lang| PagePath { lang, ..address });
     let mut preview = vec![
         ("og:type", "article".to_owned()),
         ("og:site_name", "Faultline".to_owned()),

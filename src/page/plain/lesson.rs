@@ -4,12 +4,12 @@ use std::sync::Arc;
 
 use yew::prelude::*;
 
-use super::files::{Address, Content};
+use super::files::{Content, PagePath};
 use crate::engine::script::TryKind;
 use crate::lessons::{Lesson, LessonState, chapters, find};
 use crate::page::diagram::{Diagram, DiagramProps};
 use crate::page::run::Run;
-use crate::page::stage::{Stage, StageProps};
+use crate::page::stage::{StageView, StageViewProps};
 use crate::page::teach::view::printed_code::{printed_blame, printed_cure, printed_fixes};
 use crate::page::view::prose::prose;
 use crate::page::view::written;
@@ -31,7 +31,7 @@ const NARROW: (i32, i32) = (400, 470);
 /// So many parts share a picture.
 const PARTS_OF_SCENE: usize = 2;
 
-pub(super) fn content(address: Address, lesson: &Arc<Lesson>) -> Option<Content> {
+pub(super) fn content(address: PagePath, lesson: &Arc<Lesson>) -> Option<Content> {
     let (lang, id) = (address.lang, lesson.id);
     let mut run = Run::of_lesson(LessonState::new(Arc::clone(lesson)).ok()?);
     let mut listed = chapters::all().skip_while(|listed| listed.id != id);
@@ -153,7 +153,8 @@ fn picture(lang: Lang, run: &Run, size: (i32, i32)) -> Html {
     let laws = run.look().broken().into_iter().map(|(law, _)| law);
     let (verdict, is_bad) = narrate::news_of_run(lang, &run.look(), laws);
     let (run, act) = (run.clone(), Callback::noop());
-    let stage = written::<Stage>(yew::props!(StageProps { run, lang, size, motion_ms: 0, act }));
+    let stage =
+        written::<StageView>(yew::props!(StageViewProps { run, lang, size, motion_ms: 0, act }));
     html! {
         <figure class={classes!(is_bad.then_some("harmed"))}>
             <div inert=true>{ Html::from_html_unchecked(stage.into()) }</div>

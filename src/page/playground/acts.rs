@@ -1,6 +1,6 @@
 //! Free play: opening a protocol, its customers' requests, and changes to the list of faults.
 
-use super::{Button, Guide, Press, Task};
+use super::{Guide, RequestAction, RequestButton, Task};
 use crate::catalog::Entry;
 use crate::engine::interference::{self, Interference};
 use crate::engine::{Lapse, Timeline, cures, replay, turns};
@@ -236,13 +236,13 @@ impl State {
     pub(crate) fn request(&mut self, nth: usize, replica: Option<NodeId>) {
         self.playback.is_paused = false;
         let (old, wait) = (self.run().look(), self.wait_for_fault());
-        let button = Button::all(old.setup()).into_iter().nth(nth);
+        let button = RequestButton::all(old.setup()).into_iter().nth(nth);
         match button.and_then(|button| button.press_at(&old, replica).ok()) {
-            Some(Press::Give(instruction)) => {
+            Some(RequestAction::Give(instruction)) => {
                 drop(old);
                 self.give(&[instruction], None);
             }
-            Some(Press::Grow(setup, instruction)) => {
+            Some(RequestAction::Grow(setup, instruction)) => {
                 let (mut new, lapses) = interference::retrace(&old, setup);
                 drop(old);
                 let wait = new.next_in().map_or(wait, |next| next.min(wait));
@@ -282,17 +282,17 @@ impl State {
         if run.position() < run.len() || since < BETWEEN_DEPOSITS || open() >= MOST_WAITING {
             return;
         }
-        let press = Button::all(run.setup()).first().map(|button| button.press(&run));
+        let press = RequestButton::all(run.setup()).first().map(|button| button.press(&run));
         drop(run);
         match press {
             // These are no moves to undo one by one.
-            Some(Ok(Press::Give(deposit))) => {
+            Some(Ok(RequestAction::Give(deposit))) => {
                 self.notice = self
                     .change(|run| run.give(Span::ZERO, &deposit, None))
                     .err()
                     .map(Notice::Refused);
             }
-            Some(Err(obstacle)) if !Button::is_limit(&obstacle) => {}
+            Some(Err(obstacle)) if !RequestButton::is_limit(&obstacle) => {}
             _ => self.playback.streams = false,
         }
     }

@@ -19,7 +19,7 @@ use crate::kernel::{Action, Span};
 use crate::lessons::{self, Closing, Lesson};
 use crate::protocols::playground::Playground;
 use crate::protocols::settings::Value;
-pub(crate) use requests::{Button, Press};
+pub(crate) use requests::{RequestAction, RequestButton};
 pub(crate) use tasks::{Attack, Task, tasks};
 
 /// The lesson and the task that free play follows.

@@ -17,7 +17,7 @@ const NOT_RUNNING: Text = Text::new("{} is not running", "{} 未在运行");
 const REPEATS: Text = Text::new("Repeats the request", "重发同一请求，相当于再点一次");
 
 #[derive(Clone, Debug)]
-pub(crate) struct Button {
+pub(crate) struct RequestButton {
     pub(crate) label: Phrase,
     /// The commands of the largest workload, in order, as scripts write them.
     commands: Vec<String>,
@@ -26,15 +26,15 @@ pub(crate) struct Button {
 
 /// The meaning of a press.
 #[derive(Debug, PartialEq)]
-pub(crate) enum Press {
+pub(crate) enum RequestAction {
     Give(Instruction),
     /// The instruction is one of another workload.
     Grow(Setup, Instruction),
 }
 
-impl Button {
+impl RequestButton {
     /// Lists the buttons of a setup. They stay the same while its workload grows.
-    pub(crate) fn all(setup: &Setup) -> Vec<Button> {
+    pub(crate) fn all(setup: &Setup) -> Vec<RequestButton> {
         let (world, mut buttons) = (setup.open(), Vec::new());
         for request @ &Request { label, further, .. } in requests(setup) {
             if matches!(further, Further::Retry) && !world.world().protocol().may_repeat(0) {
@@ -42,13 +42,13 @@ impl Button {
             }
             let own = commands(&largest(setup, further), request);
             let commands = own.map(|command| command.text).collect();
-            let button = Button { label: label.into(), commands, further };
+            let button = RequestButton { label: label.into(), commands, further };
             buttons.extend(Some(button).filter(|button| !button.commands.is_empty()));
         }
         for CommandView { nth, text, .. } in world.commands() {
             if buttons.iter().all(|button| !button.commands.contains(&text)) {
                 let (label, further) = (world.command_label(nth), Further::None);
-                buttons.push(Button { label, commands: vec![text], further });
+                buttons.push(RequestButton { label, commands: vec![text], further });
             }
         }
         buttons
@@ -80,7 +80,7 @@ impl Button {
     ///
     /// # Errors
     /// Says why it does nothing.
-    pub(crate) fn press(&self, run: &Timeline) -> Result<Press, Phrase> {
+    pub(crate) fn press(&self, run: &Timeline) -> Result<RequestAction, Phrase> {
         self.press_at(run, None)
     }
 
@@ -89,10 +89,10 @@ impl Button {
         &self,
         run: &Timeline,
         replica: Option<NodeId>,
-    ) -> Result<Press, Phrase> {
+    ) -> Result<RequestAction, Phrase> {
         let (used, mut obstacle) = (self.used(run), None);
         if let Further::Added { trim } = self.further {
-            return Button::add(run, replica, &used, trim);
+            return RequestButton::add(run, replica, &used, trim);
         }
         for nth in (0..self.commands.len()).filter(|nth| !used.contains(nth)) {
             let mut setup = run.setup().clone();
@@ -102,8 +102,8 @@ impl Button {
             let Some(command) = known.find(|known| known.text == self.commands[nth]) else { break };
             let instruction = Instruction::Do(Action::Command(command.nth));
             match check_running(run, &world.names()[command.node.index()]) {
-                Ok(()) if setup == *run.setup() => return Ok(Press::Give(instruction)),
-                Ok(()) => return Ok(Press::Grow(setup, instruction)),
+                Ok(()) if setup == *run.setup() => return Ok(RequestAction::Give(instruction)),
+                Ok(()) => return Ok(RequestAction::Grow(setup, instruction)),
                 Err(why) => obstacle = obstacle.or(Some(why)),
             }
         }
@@ -119,7 +119,7 @@ impl Button {
         replica: Option<NodeId>,
         used: &[usize],
         trim: fn(&mut Settings, usize),
-    ) -> Result<Press, Phrase> {
+    ) -> Result<RequestAction, Phrase> {
         let (world, replicas) = (run.world(), run.world().nodes_as(Role::Replica));
         let running = replicas.iter().copied().find(|it| world.health(*it) == Some(Health::Up));
         let replica = replica.or_else(|| cluster::leader(run)).or(running);
@@ -136,9 +136,9 @@ impl Button {
             trim(&mut setup.settings, used.last().map_or(0, |last| last + 1));
         }
         Ok(if setup == *run.setup() {
-            Press::Give(instruction)
+            RequestAction::Give(instruction)
         } else {
-            Press::Grow(setup, instruction)
+            RequestAction::Grow(setup, instruction)
         })
     }
 
@@ -154,14 +154,14 @@ impl Button {
     }
 
     /// Gives the request again, before or after its answer.
-    fn repeat(&self, run: &Timeline) -> Result<Press, Phrase> {
+    fn repeat(&self, run: &Timeline) -> Result<RequestAction, Phrase> {
         let world = run.world();
         let most = || USED_UP.with([(1 + world.world().protocol().most_further_commands()).into()]);
         let command = world.commands().into_iter().find(|known| known.text == self.commands[0]);
         let CommandView { nth, node, .. } = command.ok_or_else(most)?;
         check_running(run, &world.names()[node.index()])?;
         world.world().may(&Action::Command(nth)).map_err(|_| most())?;
-        Ok(Press::Give(Instruction::Do(Action::Command(nth))))
+        Ok(RequestAction::Give(Instruction::Do(Action::Command(nth))))
     }
 }
 

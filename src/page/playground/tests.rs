@@ -50,7 +50,7 @@ impl Page {
     }
 
     fn press(&mut self, label: &str) {
-        let buttons = Button::all(self.run().setup());
+        let buttons = RequestButton::all(self.run().setup());
         let nth = buttons.iter().position(|it| narrate::phrase(Lang::En, &it.label) == label);
         self.play(PlayAct::Request(nth.unwrap_or_else(|| panic!("no {label} in {buttons:?}"))));
     }

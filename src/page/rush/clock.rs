@@ -6,7 +6,7 @@ use crate::kernel::Span;
 const SPEED: f64 = 4.0;
 
 #[derive(Clone, Copy, PartialEq)]
-pub(super) struct Clock {
+pub(super) struct RushClock {
     /// The time when it was last set. `None`: the end of all runs.
     set_to: Option<Span>,
     plays: bool,
@@ -14,16 +14,16 @@ pub(super) struct Clock {
     since_ms: Option<f64>,
 }
 
-impl Clock {
-    pub(super) const ENDED: Clock = Clock { set_to: None, plays: false, since_ms: None };
+impl RushClock {
+    pub(super) const ENDED: RushClock = RushClock { set_to: None, plays: false, since_ms: None };
 
-    pub(super) fn stopped(time: Span) -> Clock {
-        Clock { set_to: Some(time), ..Clock::ENDED }
+    pub(super) fn stopped(time: Span) -> RushClock {
+        RushClock { set_to: Some(time), ..RushClock::ENDED }
     }
 
     /// Makes a clock that runs as soon as it is allowed to.
-    pub(super) fn playing(time: Span) -> Clock {
-        Clock { plays: true, ..Clock::stopped(time) }
+    pub(super) fn playing(time: Span) -> RushClock {
+        RushClock { plays: true, ..RushClock::stopped(time) }
     }
 
     pub(super) fn plays(self) -> bool {

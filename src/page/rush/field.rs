@@ -13,7 +13,7 @@ const LARGEST_RADIUS: i32 = 8 * UNITS;
 const FINGER: i32 = 14 * UNITS;
 
 #[derive(Clone, Copy, PartialEq)]
-pub(super) struct Field {
+pub(super) struct DotLayout {
     pub(super) width: i32,
     pub(super) height: i32,
     /// The dots of a column.
@@ -22,12 +22,12 @@ pub(super) struct Field {
     customers: usize,
 }
 
-impl Field {
+impl DotLayout {
     /// Spreads the customers over a place, whose size is in pixels.
-    pub(super) fn new(customers: usize, (width, height): (i32, i32)) -> Field {
+    pub(super) fn new(customers: usize, (width, height): (i32, i32)) -> DotLayout {
         let (width, height) = (width.max(1) * UNITS, height.max(1) * UNITS);
         let lines = (customers * height as usize / width as usize).isqrt().max(1);
-        Field { width, height, lines, columns: customers.div_ceil(lines), customers }
+        DotLayout { width, height, lines, columns: customers.div_ceil(lines), customers }
     }
 
     pub(super) fn centre(&self, nth: usize) -> (i32, i32) {

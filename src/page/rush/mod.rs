@@ -29,7 +29,7 @@ use crate::lab::Command;
 use crate::lab::rush::{RushAsk, RushReport};
 use crate::words::text::fill;
 use crate::words::{Text, rush as words};
-use clock::Clock;
+use clock::RushClock;
 
 const CUSTOMER: Text = Text::new("Customer {}", "第 {} 位用户");
 /// After the end, a fault is shown from so long before it.
@@ -40,7 +40,7 @@ const LEAD: Span = Span::s(4);
 pub(crate) struct Rush {
     plan: Rc<RushHour>,
     rows: Vec<PlayedRow>,
-    clock: Clock,
+    clock: RushClock,
     /// Whether the Playground's home shows it.
     pub(crate) hides_protocols: bool,
     /// The latest request, which replaces all before it. `view::worker` delivers it.
@@ -96,7 +96,7 @@ impl Rush {
         Rush {
             rows: plan.rows().into_iter().map(unplayed).collect(),
             plan: Rc::new(plan),
-            clock: if still { Clock::ENDED } else { Clock::playing(Span::ZERO) },
+            clock: if still { RushClock::ENDED } else { RushClock::playing(Span::ZERO) },
             hides_protocols: true,
             request: None,
             number: 0,
@@ -269,7 +269,7 @@ impl State {
                 let (mut added, at) = (Ok(()), at.min(rush.plan.length()));
                 rush.replan(|plan| added = plan.add(Fault { at, ..fault }));
                 if added.is_ok() && (now.is_some() || !self.still) {
-                    rush.clock = Clock::playing(now.unwrap_or(at.minus(LEAD)));
+                    rush.clock = RushClock::playing(now.unwrap_or(at.minus(LEAD)));
                 }
                 self.notice = added.err().map(|why| Notice::Link(words::refusal(self.lang, &why)));
             }
@@ -286,21 +286,21 @@ impl State {
                 rush.replan(|plan| plan.change(&[change]));
                 if !self.still {
                     let fault = rush.plan.faults.last().map(|fault| fault.at);
-                    rush.clock = Clock::playing(fault.unwrap_or_default().minus(LEAD));
+                    rush.clock = RushClock::playing(fault.unwrap_or_default().minus(LEAD));
                 }
             }
             RushMessage::Fix(changes) => rush.replan(|plan| plan.fix = changes),
             RushMessage::TogglePlay => {
                 rush.clock = match now {
-                    Some(now) if rush.clock.plays() => Clock::stopped(now),
-                    _ => Clock::playing(now.unwrap_or_default()),
+                    Some(now) if rush.clock.plays() => RushClock::stopped(now),
+                    _ => RushClock::playing(now.unwrap_or_default()),
                 };
                 // The worker may have failed.
                 if !rush.is_computed() {
                     rush.replan(|_| {});
                 }
             }
-            RushMessage::Skip => rush.clock = Clock::ENDED,
+            RushMessage::Skip => rush.clock = RushClock::ENDED,
             RushMessage::Watch(row, nth) => watched = Some((row, nth)),
             RushMessage::WatchNext(row, kind) => {
                 watched = rush.next(now, |other_row, other| (other_row, other) == (row, kind));

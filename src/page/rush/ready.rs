@@ -66,7 +66,7 @@ const READY: [Ready; 4] = [
 ];
 
 /// A button's text and message.
-pub(super) type Offer = (Text, RushMessage);
+pub(super) type SuggestedStep = (Text, RushMessage);
 
 impl Route {
     /// Returns the route to a lesson's rush hour, on its last screen.
@@ -95,7 +95,7 @@ impl Rush {
 
     /// Offers the protocol's fault until it is made or somebody is harmed. If it ends without harm, offers to turn a
     /// cure off. Only harm leads to the fix.
-    pub(super) fn offer(&self, now: Option<Span>) -> Option<Offer> {
+    pub(super) fn offer(&self, now: Option<Span>) -> Option<SuggestedStep> {
         let Ready { fault, mistakes, fix, .. } = self.ready()?;
         let is_harmed =
             self.dots(0, now).iter().any(|dot| matches!(dot.kind(now), Kind::Broken(_)));

@@ -1,6 +1,6 @@
 use proptest::prelude::*;
 
-use super::field::Field;
+use super::field::DotLayout;
 use super::*;
 use crate::engine::rush::Counts;
 use crate::lab::Runner;
@@ -13,21 +13,21 @@ const LINK: &str = "playground/lock/redis/rush-hour?set=fencing=off&rate=2\
     &fault=at+20s+pause+worker-a+40s&fix=key=per-order";
 
 /// The page and its worker.
-struct Visitor {
+struct RushPage {
     page: State,
     delivered: Option<Rc<str>>,
 }
 
-impl Visitor {
-    fn at(address: &str, still: bool) -> Visitor {
-        let mut visitor = Visitor { page: State::new(Lang::En, still), delivered: None };
+impl RushPage {
+    fn at(address: &str, still: bool) -> RushPage {
+        let mut visitor = RushPage { page: State::new(Lang::En, still), delivered: None };
         visitor.send(Message::Act(Act::Follow(address.into())));
         visitor
     }
 
-    fn at_end_of(lesson: &str, still: bool) -> Visitor {
+    fn at_end_of(lesson: &str, still: bool) -> RushPage {
         let lesson = lessons::find(lesson).unwrap();
-        let mut visitor = Visitor::at(&format!("learn/{}", lesson.id), still);
+        let mut visitor = RushPage::at(&format!("learn/{}", lesson.id), still);
         let last = visitor.page.run().lecture().unwrap().count();
         visitor.page.open_part(lesson.id, last);
         visitor
@@ -81,7 +81,7 @@ impl Visitor {
 #[test]
 #[ignore = "thorough"]
 fn a_pause_that_is_made_now_harms_later_and_the_clock_waits_while_a_run_is_watched() {
-    let mut visitor = Visitor::at_end_of("the-lock-that-expired", false);
+    let mut visitor = RushPage::at_end_of("the-lock-that-expired", false);
     visitor.enter_rush_hour();
     visitor.wait(5.0);
     visitor.press(visitor.offered().unwrap());
@@ -112,7 +112,7 @@ fn a_clicker_makes_each_lessons_damage_then_its_fix_and_returns_to_the_lesson() 
     for lesson in
         ["the-lock-that-expired", "double-spend", "did-the-charge-go-through", "in-doubt-for-ever"]
     {
-        let mut visitor = Visitor::at_end_of(lesson, false);
+        let mut visitor = RushPage::at_end_of(lesson, false);
         let ending = visitor.page.route();
         visitor.page.guise = DisplayMode::Presented;
         visitor.enter_rush_hour();
@@ -130,7 +130,7 @@ fn a_clicker_makes_each_lessons_damage_then_its_fix_and_returns_to_the_lesson() 
 #[test]
 fn a_fault_after_the_end_is_put_early_and_shown_from_just_before() {
     for (still, now) in [(false, Some(Span::s(16))), (true, None)] {
-        let mut visitor = Visitor::at("playground/lock/redis/rush-hour?rate=1", still);
+        let mut visitor = RushPage::at("playground/lock/redis/rush-hour?rate=1", still);
         visitor.wait(60.0);
         visitor.press(visitor.offered().unwrap());
         assert_eq!((visitor.rush().plan.faults[0].at, visitor.now()), (Span::s(20), now));
@@ -140,7 +140,7 @@ fn a_fault_after_the_end_is_put_early_and_shown_from_just_before() {
 #[test]
 fn the_main_button_shows_harm_before_it_offers_a_fix() {
     for protocol in ["lock/redis", "commit/card"] {
-        let mut visitor = Visitor::at(&format!("playground/{protocol}/rush-hour?rate=1"), true);
+        let mut visitor = RushPage::at(&format!("playground/{protocol}/rush-hour?rate=1"), true);
         let mut harmed = Vec::new();
         while let Some(offer) = visitor.offered() {
             visitor.press(offer);
@@ -154,14 +154,14 @@ fn the_main_button_shows_harm_before_it_offers_a_fix() {
 fn after_a_fault_that_harms_nobody_the_harmful_one_is_still_offered() {
     let link =
         "playground/lock/redis/rush-hour?set=fencing=off&rate=1&fault=at+20s+pause+worker-b+40s";
-    let visitor = Visitor::at(link, true);
+    let visitor = RushPage::at(link, true);
     assert!(visitor.harmed(0) == 0 && matches!(visitor.offered(), Some(RushMessage::Strike(_))));
 }
 
 #[test]
 #[ignore = "thorough"]
 fn a_worker_that_is_woken_before_its_lease_ends_harms_nobody() {
-    let mut visitor = Visitor::at(LINK, false);
+    let mut visitor = RushPage::at(LINK, false);
     visitor.wait(7.0);
     let outage = visitor.rush().outage("worker-a", visitor.now()).unwrap();
     visitor.press(RushMessage::Mend(visitor.rush().planned(outage).unwrap()));
@@ -174,20 +174,20 @@ fn a_worker_that_is_woken_before_its_lease_ends_harms_nobody() {
 fn the_address_restores_it_also_as_a_chat_escapes_it() {
     let escaped = LINK.replace('=', "%3D").replace('&', "%26").replace('+', "%20");
     for address in [LINK, &escaped] {
-        let mut visitor = Visitor::at(address, true);
+        let mut visitor = RushPage::at(address, true);
         assert_eq!(visitor.page.route().to_string(), LINK);
         assert!(visitor.harmed(0) > 0 && visitor.rush().is_computed());
         visitor.send(Message::Go(Route::Home(Place::Learn)));
         assert_eq!(visitor.page.ways()[1].to_string(), LINK);
     }
-    let wrong = Visitor::at("playground/lock/redis/rush-hour?rate=0", true).page;
+    let wrong = RushPage::at("playground/lock/redis/rush-hour?rate=0", true).page;
     assert_eq!(wrong.route(), Route::Home(Place::Playground));
     assert!(matches!(wrong.notice, Some(Notice::Link(why)) if why.contains("from 1 to 100")));
 }
 
 #[test]
 fn one_order_and_the_search_have_the_rows_settings_and_lead_back() {
-    let mut visitor = Visitor::at(LINK, true);
+    let mut visitor = RushPage::at(LINK, true);
     visitor.press(RushMessage::OneOrder);
     let setup = visitor.page.run().look().setup().clone();
     assert_eq!(visitor.page.rush_of(&setup).unwrap().to_string(), LINK);
@@ -204,7 +204,7 @@ fn a_finger_beside_a_small_bad_dot_means_that_dot_and_a_mouse_on_a_large_one_doe
     let mut kinds = vec![Kind::AtOnce; 1000];
     kinds[500] = Kind::Broken(0);
     for (size, meant) in [((356, 124), 500), ((1060, 200), 501)] {
-        let field = Field::new(kinds.len(), size);
+        let field = DotLayout::new(kinds.len(), size);
         let (x, y) = field.centre(501);
         assert_eq!(field.aim(&kinds, (x / 10, y / 10)), Some(meant));
     }
@@ -231,6 +231,6 @@ proptest! {
 fn released_links_harm_as_many_as_they_did() {
     let lines = include_str!("../../../tests/data/released/9e5a4c9/links.tsv").lines();
     let mut links = lines.filter_map(|line| line.split_once("\trush\t")?.1.split('\t').next());
-    let [lock, wallet] = [links.next(), links.next()].map(|link| Visitor::at(link.unwrap(), true));
+    let [lock, wallet] = [links.next(), links.next()].map(|link| RushPage::at(link.unwrap(), true));
     assert_eq!([lock.harmed(0), lock.harmed(1), wallet.harmed(0)], [0, 20, 172]);
 }

@@ -287,12 +287,12 @@ proptest! {
 }
 
 /// A browser's tab: its page, and the session that it had last.
-struct Tab(State, String);
+struct BrowserTab(State, String);
 
-impl Tab {
-    fn open(shared: &str) -> Tab {
+impl BrowserTab {
+    fn open(shared: &str) -> BrowserTab {
         let fresh = State::new(Lang::En, true);
-        Tab(restore(shared, fresh.clone()).unwrap_or(fresh), shared.to_owned())
+        BrowserTab(restore(shared, fresh.clone()).unwrap_or(fresh), shared.to_owned())
     }
 
     fn does(&mut self, act: Act, shared: &mut String) {
@@ -306,7 +306,7 @@ impl Tab {
 #[test]
 fn no_tab_deletes_what_another_has_saved() {
     let mut shared = save(&State::new(Lang::En, true));
-    let (mut first, mut second) = (Tab::open(&shared), Tab::open(&shared));
+    let (mut first, mut second) = (BrowserTab::open(&shared), BrowserTab::open(&shared));
     let own = "title Mine\nrun lock/none\nat 0s submit order 42\nsay Look.\n";
     first.does(Act::Open(OpenRun(scripts::open(Lang::En, own).unwrap().0)), &mut shared);
     first.0.done.push("the-herd".into());
@@ -315,7 +315,7 @@ fn no_tab_deletes_what_another_has_saved() {
         first.does(Act::Step, &mut shared);
         second.does(Act::Code(text.to_uppercase()), &mut shared);
     }
-    let mut third = Tab::open(&shared);
+    let mut third = BrowserTab::open(&shared);
     let scripts: Vec<_> =
         third.0.runs.iter().map(|run| run.script().map(|it| it.source.to_string())).collect();
     assert_eq!(scripts, [None, Some(own.to_owned())]);
@@ -329,7 +329,7 @@ fn no_tab_deletes_what_another_has_saved() {
         (Some("abc"), &[(Dialog::Program, "ABC".to_owned())][..])
     );
     third.does(Act::CloseRun(OpenRun(third.0.runs[1].clone())), &mut shared);
-    assert_eq!(Tab::open(&shared).0.runs.len(), 1, "what a tab closes is closed");
+    assert_eq!(BrowserTab::open(&shared).0.runs.len(), 1, "what a tab closes is closed");
 }
 
 #[test]

@@ -17,7 +17,7 @@ use crate::page::menu::goal::GoalTarget;
 use crate::page::menu::lengths::Timers;
 use crate::page::menu::{FaultMenu, MenuChoice};
 use crate::page::message::Message;
-use crate::page::playground::{Button, cluster};
+use crate::page::playground::{RequestButton, cluster};
 use crate::page::selection::Selection;
 use crate::page::state::Act;
 use crate::protocols::simulation::Health;
@@ -66,7 +66,7 @@ fn for_goal(motion: &Motion, run: &Timeline, target: Target) -> Option<Vec<MenuC
 
 /// Tells whether free play can send a deposit to this node.
 fn takes_deposit(motion: &Motion, run: &Timeline, node: NodeId) -> bool {
-    let buttons = || Button::all(run.setup());
+    let buttons = || RequestButton::all(run.setup());
     motion.run.lecture().is_none()
         && cluster::replicas(run.world()).contains(&node)
         && buttons().first().is_some_and(|button| button.adds() && button.press(run).is_ok())

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use yew::UseForceUpdateHandle;
 
-use super::{StageProps, plan};
+use super::{StageViewProps, plan};
 use crate::catalog::Setup;
 use crate::kernel::Span;
 use crate::page::flow::{Leg, NOTICED};
@@ -95,7 +95,7 @@ impl Picture {
 }
 
 /// Lays the stage out. Machines keep the places that they had `before`, unless the stage has a very different width.
-fn lay_out(cast: &Cast, props: &StageProps, before: Option<&Motion>) -> Layout {
+fn lay_out(cast: &Cast, props: &StageViewProps, before: Option<&Motion>) -> Layout {
     let room = |(width, height): (i32, i32)| (width.into(), height.into());
     let is_near = |width: i32| 3 * width.min(props.size.0) > 2 * width.max(props.size.0) - 60;
     match (before, props.usual_size) {
@@ -110,11 +110,11 @@ fn lay_out(cast: &Cast, props: &StageProps, before: Option<&Motion>) -> Layout {
 }
 
 impl Motion {
-    pub(super) fn new(props: &StageProps) -> Motion {
+    pub(super) fn new(props: &StageViewProps) -> Motion {
         Motion::after(None, props)
     }
 
-    fn after(before: Option<&Motion>, props: &StageProps) -> Motion {
+    fn after(before: Option<&Motion>, props: &StageViewProps) -> Motion {
         let run = props.run.look();
         let mut survey = plan::survey(&props.run, props.lang);
         // Cards that have grown stay so when a fault is changed or taken back.
@@ -146,7 +146,7 @@ impl Motion {
     }
 
     /// Sets out for where the run stands now. Returns whether anything has changed.
-    pub(super) fn follow(&mut self, props: &StageProps) -> bool {
+    pub(super) fn follow(&mut self, props: &StageViewProps) -> bool {
         let run = props.run.look();
         let is_same = self.run.is(&props.run) && self.tryout == props.run.tryout_number();
         if !is_same || self.setup != *run.setup() || self.survey.lang != props.lang {

@@ -11,17 +11,17 @@ pub(crate) fn shapes(shapes: &[Shape]) -> Html {
 
 /// Draws a group that is left alone while its shapes stay the same.
 pub(super) fn layer(class: &'static str, shapes: Vec<Shape>) -> Html {
-    html! { <Layer {class} {shapes} /> }
+    html! { <ShapeLayer {class} {shapes} /> }
 }
 
 #[derive(Properties, PartialEq)]
-struct LayerProps {
+struct ShapeLayerProps {
     class: &'static str,
     shapes: Vec<Shape>,
 }
 
 #[component]
-fn Layer(props: &LayerProps) -> Html {
+fn ShapeLayer(props: &ShapeLayerProps) -> Html {
     html! { <g class={props.class}>{ shapes(&props.shapes) }</g> }
 }
 

@@ -13,8 +13,8 @@ pub(super) const DESKTOP: (i32, i32) = (1069, 489);
 /// The stage's place on a phone: at a lesson's cover, and above a question.
 pub(super) const PHONE: [(i32, i32); 2] = [(390, 510), (390, 350)];
 
-pub(super) fn props(run: &Run, size: (i32, i32)) -> StageProps {
-    yew::props!(StageProps {
+pub(super) fn props(run: &Run, size: (i32, i32)) -> StageViewProps {
+    yew::props!(StageViewProps {
         run: run.clone(),
         lang: Lang::En,
         size,

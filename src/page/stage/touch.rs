@@ -77,7 +77,7 @@ impl Target {
 }
 
 #[derive(Clone, Copy)]
-struct Press {
+struct PointerPress {
     target: Option<Target>,
     from: Point,
     /// The pointer, once it has moved beyond the slack.
@@ -90,9 +90,9 @@ pub(super) struct Touch {
     pub(super) open: Cell<Option<Target>>,
     /// The length that was chosen in that menu.
     pub(super) length: Cell<Option<Span>>,
-    press: Cell<Option<Press>>,
+    press: Cell<Option<PointerPress>>,
     /// The last press, for the click that follows it.
-    released: Cell<Option<Press>>,
+    released: Cell<Option<PointerPress>>,
     /// The place to which a mouse has been moved.
     mouse: Cell<Option<Point>>,
     /// The step at which time was stopped.
@@ -181,7 +181,7 @@ impl Touch {
 
     pub(super) fn press(&self, event: &PointerEvent) {
         let (target, from) = (Target::of(event), self.point(event));
-        self.press.set((event.is_primary() && event.button() == 0).then_some(Press {
+        self.press.set((event.is_primary() && event.button() == 0).then_some(PointerPress {
             target,
             from,
             to: None,
@@ -202,7 +202,7 @@ impl Touch {
             // It fails only for a pointer that is gone.
             let _ =
                 self.drawing.cast::<Element>().map(|it| it.set_pointer_capture(event.pointer_id()));
-            self.press.set(Some(Press { to: Some(to), ..press }));
+            self.press.set(Some(PointerPress { to: Some(to), ..press }));
             self.show(None);
         }
     }
@@ -246,8 +246,10 @@ impl Touch {
         // A screen reader clicks without a press.
         let is_by_pointer = event.detail() > 0;
         match self.released.take() {
-            Some(Press { to: Some(_), .. }) if is_by_pointer => {}
-            Some(Press { target: Some(target), .. }) if is_by_pointer => self.show(Some(target)),
+            Some(PointerPress { to: Some(_), .. }) if is_by_pointer => {}
+            Some(PointerPress { target: Some(target), .. }) if is_by_pointer => {
+                self.show(Some(target))
+            }
             _ => self.choose(Target::of(event)),
         }
     }

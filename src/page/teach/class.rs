@@ -4,7 +4,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::exercise::Standing;
+use super::exercise::SolutionCounts;
 use crate::words::Lang;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -112,12 +112,12 @@ pub struct Shown {
 
 /// The server's answer to the trainer's page.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Report {
+pub(crate) struct ClassReport {
     /// The id that tells the server's class from the one before.
     #[serde(default)]
     pub(crate) server: String,
     pub(crate) counted: Counted,
-    pub(crate) standing: Option<Standing>,
+    pub(crate) standing: Option<SolutionCounts>,
     /// The addresses at which students find the class.
     pub(crate) students: Vec<String>,
     /// The URL of a lasting copy of the site.

@@ -25,7 +25,7 @@ const SOLUTION: Text = Text::new("From the class: {}. {}", "学员的解法：{}
 
 /// The server's count of the latest exercise.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Standing {
+pub(crate) struct SolutionCounts {
     /// The [`Exercises::round`] in which it was set.
     pub(crate) round: u32,
     /// The groups of solutions as right choices, the largest first. The last choice is for those who have only begun.
@@ -37,7 +37,7 @@ pub(crate) struct Standing {
     pub(crate) effort: Tally,
 }
 
-impl Standing {
+impl SolutionCounts {
     pub(super) fn count(&self, lang: Lang) -> String {
         let counts = [self.tally.voters(), self.tally.right_votes()].map(|count| count.to_string());
         fill(COUNT.say(lang), &counts)
@@ -71,7 +71,7 @@ pub(crate) struct Exercises {
     pub(crate) round: u32,
     /// The exercise whose groups of solutions show their names. Earlier, those would help the students who still work.
     pub(super) named: Option<Exercise>,
-    standing: Option<Standing>,
+    standing: Option<SolutionCounts>,
     pub(crate) watched: Option<Watched>,
 }
 
@@ -106,18 +106,18 @@ impl State {
     }
 
     /// Returns the count of the exercise whose slide is shown.
-    pub(super) fn standing(&self) -> Option<&Standing> {
+    pub(super) fn standing(&self) -> Option<&SolutionCounts> {
         let (id, Exercises { standing, round, .. }) =
             (self.exercise()?.id(), &self.teach.exercises);
         standing.as_ref().filter(|known| known.round == *round && known.tally.question == id)
     }
 
     /// Takes the server's count into the results, also that of solutions which come after the slide.
-    pub(super) fn hear_standing(&mut self, standing: Option<Standing>) {
+    pub(super) fn hear_standing(&mut self, standing: Option<SolutionCounts>) {
         let before = std::mem::replace(&mut self.teach.exercises.standing, standing.clone());
         // After a reload, the first count may be yesterday's.
         let is_news = before != standing && (before.is_some() || self.standing().is_some());
-        if let Some(Standing { round, tally, effort, .. }) = standing
+        if let Some(SolutionCounts { round, tally, effort, .. }) = standing
             && round == self.teach.exercises.round
             && is_news
         {
@@ -128,7 +128,7 @@ impl State {
     }
 
     pub(super) fn watch_solution(&mut self, group: usize) -> Option<()> {
-        let Standing { tally, runs, .. } = self.standing()?;
+        let SolutionCounts { tally, runs, .. } = self.standing()?;
         let timeline = Script::parse(runs.get(group)?).ok()?.play().timeline;
         let name = tally.choices.get(group)?;
         let exercise = self.exercise()?;

@@ -1,6 +1,6 @@
 //! The class votes, the votes stand there, the run answers: one press each.
 
-use super::class::{Both, Class, Counted, Phase, Report, Shown, Stage};
+use super::class::{Both, Class, ClassReport, Counted, Phase, Shown, Stage};
 use super::course::course_link;
 use super::results::{Cohort, Tally};
 use crate::engine::link;
@@ -89,9 +89,9 @@ impl State {
         self.enter(stage);
     }
 
-    /// Takes in the server's [`Report`]. Anything else means that it has begun another class.
+    /// Takes in the server's [`ClassReport`]. Anything else means that it has begun another class.
     pub(crate) fn hear_class(&mut self, told: &str) {
-        let Report { server, counted, standing, students, take_home } =
+        let ClassReport { server, counted, standing, students, take_home } =
             json::read(told).unwrap_or_default();
         let Counted { phones, question: asked, counts: votes, closed } = counted;
         let closed = self.class.as_ref().map_or(closed, |class| class.closed);

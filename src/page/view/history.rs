@@ -8,14 +8,14 @@ use crate::page::route::Route;
 use crate::page::state::{DisplayMode, State};
 
 #[derive(Clone, PartialEq)]
-struct Address {
+struct HistoryEntry {
     route: Route,
     /// Whether the query has `present`.
     presents: bool,
     title: String,
 }
 
-impl Address {
+impl HistoryEntry {
     fn is_in_bar(&self) -> bool {
         browser::fragment() == self.route.in_bar()
             && self.presents == (browser::guise() == DisplayMode::Presented)
@@ -29,7 +29,7 @@ impl Address {
 }
 
 thread_local! {
-    static SHOWN: RefCell<Option<Address>> = const { RefCell::new(None) };
+    static SHOWN: RefCell<Option<HistoryEntry>> = const { RefCell::new(None) };
 }
 
 /// Notes where the page starts. That adds no entry.
@@ -47,7 +47,7 @@ pub(super) fn note(state: &State) {
     } else {
         state.title() + " · Faultline"
     };
-    let new = Address { route, presents: state.guise == DisplayMode::Presented, title };
+    let new = HistoryEntry { route, presents: state.guise == DisplayMode::Presented, title };
     let old = SHOWN.replace(Some(new.clone()));
     if old.as_ref() == Some(&new) {
         return;

@@ -26,7 +26,7 @@ fn is_phone() -> bool {
 
 /// How much of the code is shown.
 #[derive(Clone, PartialEq)]
-pub(super) enum Code {
+pub(super) enum CodeExtent {
     Hidden,
     /// A few lines: see [`Show::Code`].
     Excerpt(String),
@@ -40,7 +40,7 @@ pub(super) struct Panes {
     pub(super) is_called: bool,
     /// Whether a lesson's before and after have the stage's place.
     pub(super) is_ending: bool,
-    pub(super) code: Code,
+    pub(super) code: CodeExtent,
     /// Whether the story is a band below the picture, and not a column beside it.
     pub(super) has_band: bool,
     hide_timeline: Callback<MouseEvent>,
@@ -104,12 +104,12 @@ pub(super) fn use_panes(state: &State) -> Panes {
         lecture.ends() && !lecture.lesson().is_own() && lecture.lesson().is_introduction()
     });
     let code = match show {
-        _ if state.shows_whole_code() => Code::Whole,
-        _ if is_told && run.review_task() == Some(ReviewTask::Mark) => Code::Whole,
+        _ if state.shows_whole_code() => CodeExtent::Whole,
+        _ if is_told && run.review_task() == Some(ReviewTask::Mark) => CodeExtent::Whole,
         // Only the advice behind More speaks of the code.
-        _ if (is_at_ending || is_summary) && !state.shows_more() => Code::Hidden,
-        Show::Code(text) => Code::Excerpt(text),
-        _ => Code::Hidden,
+        _ if (is_at_ending || is_summary) && !state.shows_more() => CodeExtent::Hidden,
+        Show::Code(text) => CodeExtent::Excerpt(text),
+        _ => CodeExtent::Hidden,
     };
     // Putting it away in a lesson must not take it from the Playground.
     let without = (!is_told || of_script.is_some()).then_some(View::Stage);
@@ -121,7 +121,7 @@ pub(super) fn use_panes(state: &State) -> Panes {
         },
     );
     let is_watched = state.teach.exercises.watched.is_some() && !state.lab.is_open();
-    let has_band = (is_told || is_watched) && code != Code::Whole && !state.is_at_fix();
+    let has_band = (is_told || is_watched) && code != CodeExtent::Whole && !state.is_at_fix();
     Panes { view, is_called, is_ending, code, has_band, hide_timeline }
 }
 
@@ -143,7 +143,7 @@ impl Panes {
     pub(super) fn buttons(&self, state: &State, has_timeline: bool) -> Html {
         let has_tools = state.guise == DisplayMode::Whole && state.run().review_task().is_none();
         html! {
-            <Buttons has_code={state.shows_whole_code()} view={self.view} {has_timeline} is_lesson={state.run().lecture().is_some()}
+            <PaneButtons has_code={state.shows_whole_code()} view={self.view} {has_timeline} is_lesson={state.run().lecture().is_some()}
                 compares={(state.has_left_a_run() || state.comparison.is_some()).then_some(state.comparison.is_some())}
                 shows_tools={has_tools.then(|| !state.hides_tools())} hide_timeline={self.hide_timeline.clone()} />
         }
@@ -151,7 +151,7 @@ impl Panes {
 }
 
 #[derive(Properties, PartialEq)]
-struct ButtonsProps {
+struct PaneButtonsProps {
     has_code: bool,
     view: Option<View>,
     has_timeline: bool,
@@ -164,7 +164,7 @@ struct ButtonsProps {
 }
 
 #[component]
-fn Buttons(props: &ButtonsProps) -> Html {
+fn PaneButtons(props: &PaneButtonsProps) -> Html {
     let (lang, send) = (use_lang(), use_send());
     use_sight_of_tools(props.shows_tools);
     let sends = |message: Message| send.reform(move |_: MouseEvent| message.clone());

@@ -11,7 +11,7 @@ use super::lab::lab_sheet;
 use super::laws::laws;
 use super::named::point_out;
 use super::node::{InspectorProps, inspector};
-use super::panes::{Code, use_panes};
+use super::panes::{CodeExtent, use_panes};
 use super::rule::use_sources;
 use super::runs::{RunsProps, runs};
 use super::stage::{dock, lanes_place, stage_place, use_sight_of_lane};
@@ -112,9 +112,11 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
     });
     let causes = state.lab.causes(&run).unwrap_or_default();
     let code = match &panes.code {
-        Code::Hidden => Html::default(),
-        Code::Excerpt(text) => html! { <CodePanel run={run.clone()} excerpt={text.clone()} /> },
-        Code::Whole => html! { <CodePanel run={run.clone()} {causes} /> },
+        CodeExtent::Hidden => Html::default(),
+        CodeExtent::Excerpt(text) => {
+            html! { <CodePanel run={run.clone()} excerpt={text.clone()} /> }
+        }
+        CodeExtent::Whole => html! { <CodePanel run={run.clone()} {causes} /> },
     };
     let has_head = state.map_behind_undo().is_some()
         || state.is_free()

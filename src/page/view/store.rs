@@ -15,13 +15,13 @@ use crate::page::state::{Act, State};
 use crate::page::teach::view::speaker::open_window;
 use crate::scripts;
 
-struct Store {
+struct StateStore {
     state: Rc<State>,
     /// The messages that wait for the lessons' texts.
     waiting: Vec<Message>,
 }
 
-impl Store {
+impl StateStore {
     fn dispatch(&mut self, message: Message) {
         let state = Rc::make_mut(&mut self.state);
         let before = state.kept_parts();
@@ -46,7 +46,7 @@ impl Store {
 /// Returns the current state, and the context through which components change it.
 #[hook]
 pub(super) fn use_store(first: &State) -> (Rc<State>, Shell) {
-    let store = use_mut_ref(|| Store { state: Rc::new(first.clone()), waiting: Vec::new() });
+    let store = use_mut_ref(|| StateStore { state: Rc::new(first.clone()), waiting: Vec::new() });
     let (state, waiting) = (Rc::clone(&store.borrow().state), store.borrow().waiting.len());
     let redraw = use_force_update();
     let send = use_callback((), move |message: Message, ()| {

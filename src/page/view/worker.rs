@@ -15,7 +15,7 @@ use crate::page::state::{Act, Lab, LabAct};
 /// Starts the laboratory.
 pub(super) const STARTER: &str = "static/lab.js";
 
-struct Connection {
+struct WorkerConnection {
     worker: Worker,
     /// Whether it failed or could not be loaded.
     dead: Rc<Cell<bool>>,
@@ -25,8 +25,8 @@ struct Connection {
     _fail: Closure<dyn FnMut(Event)>,
 }
 
-impl Connection {
-    fn open(act: &Callback<Act>) -> Option<Connection> {
+impl WorkerConnection {
+    fn open(act: &Callback<Act>) -> Option<WorkerConnection> {
         let worker = Worker::new(STARTER).ok()?;
         let dead = Rc::new(Cell::new(false));
         let answered = act.reform(|text| Act::Lab(LabAct::Answered(text)));
@@ -50,11 +50,11 @@ impl Connection {
         });
         worker.set_onmessage(Some(hear.as_ref().unchecked_ref()));
         worker.set_onerror(Some(fail.as_ref().unchecked_ref()));
-        Some(Connection { worker, dead, asks, _hear: hear, _fail: fail })
+        Some(WorkerConnection { worker, dead, asks, _hear: hear, _fail: fail })
     }
 }
 
-impl Drop for Connection {
+impl Drop for WorkerConnection {
     fn drop(&mut self) {
         self.worker.terminate();
     }
@@ -70,7 +70,7 @@ pub fn use_worker(lab: &Lab, act: &Callback<Act>) {
 #[hook]
 pub(super) fn use_worker_for(lab: &Lab, requests: [Option<Rc<str>>; 3], act: &Callback<Act>) {
     let [fix, rush, spots] = requests;
-    let (connection, act) = (use_mut_ref(|| None::<Connection>), act.clone());
+    let (connection, act) = (use_mut_ref(|| None::<WorkerConnection>), act.clone());
     let send = move |text: Rc<str>| {
         if tell(&mut connection.borrow_mut(), &text, &act).is_none() {
             act.emit(Act::Lab(LabAct::Failed));
@@ -91,11 +91,11 @@ pub(super) fn use_worker_for(lab: &Lab, requests: [Option<Rc<str>>; 3], act: &Ca
 }
 
 /// Starts the worker if there is none. `None` if that fails.
-fn tell(connection: &mut Option<Connection>, text: &str, act: &Callback<Act>) -> Option<()> {
+fn tell(connection: &mut Option<WorkerConnection>, text: &str, act: &Callback<Act>) -> Option<()> {
     if connection.as_ref().is_none_or(|old| old.dead.get()) {
-        *connection = Connection::open(act);
+        *connection = WorkerConnection::open(act);
     }
-    let Connection { worker, asks, .. } = connection.as_ref()?;
+    let WorkerConnection { worker, asks, .. } = connection.as_ref()?;
     worker.post_message(&JsValue::from_str(text)).ok()?;
     asks.borrow_mut().push(Busy::with(Activity::Computing));
     Some(())

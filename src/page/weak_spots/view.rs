@@ -22,7 +22,7 @@ use crate::page::teach::view::class::links_are_local;
 use crate::page::view::context::{use_lang, use_send};
 use crate::page::view::export::{Export, Format, use_exports};
 use crate::page::view::laws::ask;
-use crate::page::view::share::{Copied, LOCAL, Link, qr, use_link};
+use crate::page::view::share::{Copied, LOCAL, ShareLink, qr, use_link};
 use crate::scene::Viewport;
 use crate::sorted;
 use crate::words::stage::HOW_LONG;
@@ -302,7 +302,7 @@ pub(crate) fn ShareMap(MapProps { shown, .. }: &MapProps) -> Html {
         whole
     });
     let made = use_link(&whole);
-    let link = if let Link::Made(link) = &made {
+    let link = if let ShareLink::Made(link) = &made {
         format!("{link}{}", shown.link_tail())
     } else {
         String::new()
@@ -314,7 +314,7 @@ pub(crate) fn ShareMap(MapProps { shown, .. }: &MapProps) -> Html {
         <div class="share">
             if links_are_local() { <p class="local">{ LOCAL.say(lang) }</p> }
             <Copied id="share-link" title={LINK.say(lang)} button={ui.copy} text={link.clone()} />
-            if made == Link::TooLong { <small class="wrong">{ ui.link_too_long }</small> } else { { qr(lang, &link) } }
+            if made == ShareLink::TooLong { <small class="wrong">{ ui.link_too_long }</small> } else { { qr(lang, &link) } }
             if shown.map.is_done { { exports } }
         </div>
     }

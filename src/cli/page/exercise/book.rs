@@ -9,7 +9,7 @@ use crate::cli::page::room::MOST_PHONES;
 use crate::lessons;
 use crate::lessons::exercise::{Exercise, ExerciseKind};
 use crate::page::class::{Both, Shown};
-use crate::page::teach::exercise::{Standing, Work};
+use crate::page::teach::exercise::{SolutionCounts, Work};
 use crate::page::teach::judge::{Solution, is_known_to_work};
 use crate::page::teach::results::Tally;
 use crate::words::Text;
@@ -33,11 +33,11 @@ const UNSOLVED: Text = Text::new("begun, not solved", "已开始，未完成");
 
 /// The exercises that were set, the latest last. That one takes solutions, also after its slide.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(in crate::cli::page) struct Book(Vec<Sheet>);
+pub(in crate::cli::page) struct Book(Vec<ExerciseRecord>);
 
 /// One exercise in one class.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-struct Sheet {
+struct ExerciseRecord {
     id: String,
     round: u32,
     /// The devices that have begun, each with the group of its first solution.
@@ -51,7 +51,7 @@ struct Sheet {
 
 /// A device's view of the latest exercise.
 #[derive(Debug, Serialize)]
-pub(in crate::cli::page) struct Progress<'b> {
+pub(in crate::cli::page) struct DeviceProgress<'b> {
     id: &'b str,
     /// Whether its slide is shown.
     open: bool,
@@ -67,14 +67,15 @@ impl Book {
         }
         let known =
             self.0.extract_if(.., |sheet| (&sheet.id, sheet.round) == (exercise, *round)).next();
-        let new = || Sheet { id: exercise.clone(), round: *round, ..Sheet::default() };
+        let new =
+            || ExerciseRecord { id: exercise.clone(), round: *round, ..ExerciseRecord::default() };
         self.0.push(known.unwrap_or_else(new));
         self.0.drain(..self.0.len().saturating_sub(MOST_EXERCISES));
     }
 
     /// Notes a device's work, and tells whether it has solved the exercise. `None`: the exercise is over, or full.
     pub(super) fn begin(&mut self, work: &Work, device: &str) -> Option<bool> {
-        let Sheet { devices, efforts, .. } =
+        let ExerciseRecord { devices, efforts, .. } =
             self.0.last_mut().filter(|sheet| sheet.id == work.exercise)?;
         if devices.len() >= MOST_PHONES && !devices.contains_key(device) {
             return None;
@@ -112,14 +113,19 @@ impl Book {
         &self,
         device: &str,
         shown: &Shown,
-    ) -> Option<Progress<'_>> {
-        let Sheet { id, devices, .. } = self.0.last()?;
+    ) -> Option<DeviceProgress<'_>> {
+        let ExerciseRecord { id, devices, .. } = self.0.last()?;
         let (open, own) = (shown.exercise == *id, devices.get(device));
-        Some(Progress { id, open, begun: own.is_some(), solved: matches!(own, Some(Some(_))) })
+        Some(DeviceProgress {
+            id,
+            open,
+            begun: own.is_some(),
+            solved: matches!(own, Some(Some(_))),
+        })
     }
 
-    pub(in crate::cli::page) fn standing(&self) -> Option<Standing> {
-        let Sheet { id, round, devices, groups, efforts } = self.0.last()?;
+    pub(in crate::cli::page) fn standing(&self) -> Option<SolutionCounts> {
+        let ExerciseRecord { id, round, devices, groups, efforts } = self.0.last()?;
         let exercise = Exercise::with_id(id)?;
         let review = lessons::find(exercise.review)?;
         let both = |text: Text| Both::of(|lang| text.say(lang).into());
@@ -157,6 +163,6 @@ impl Book {
             .map(|nth| efforts.values().filter(|own| **own == nth).count() as u32);
         let (question, votes) = (format!("{id}#effort"), votes.collect());
         let effort = Tally { question, asks: both(asks), choices, truth, votes, ..tally.clone() };
-        Some(Standing { round: *round, tally, runs, effort })
+        Some(SolutionCounts { round: *round, tally, runs, effort })
     }
 }

@@ -15,12 +15,12 @@ use axum::extract::State;
 use axum::http::StatusCode;
 use serde::Deserialize;
 
-use super::class::{Class, is_device};
+use super::class::{ClassServer, is_device};
 use crate::engine::fix::Trial;
 use crate::lessons::{self, exercise::Exercise};
 use crate::page::teach::exercise::Work;
 use crate::page::teach::judge::{MOST_BYTES, Solution, judge};
-pub(super) use book::{Book, Progress};
+pub(super) use book::{Book, DeviceProgress};
 
 /// The answers of the search by review and fix, so that each is searched once.
 #[derive(Default)]
@@ -60,7 +60,7 @@ pub(super) struct HandIn {
 }
 
 pub(super) async fn hand_in(
-    State(class): State<Arc<Class>>,
+    State(class): State<Arc<ClassServer>>,
     Json(sent): Json<HandIn>,
 ) -> StatusCode {
     if !is_device(&sent.device) {
@@ -90,7 +90,7 @@ pub(super) async fn hand_in(
         .unwrap_or(StatusCode::INTERNAL_SERVER_ERROR)
 }
 
-async fn take_turn(class: Arc<Class>, exercise: Exercise, sent: HandIn) -> StatusCode {
+async fn take_turn(class: Arc<ClassServer>, exercise: Exercise, sent: HandIn) -> StatusCode {
     let mut judge = Arc::clone(&class.queue.judge).lock_owned().await;
     let solution = sent.work.solution;
     let judged = tokio::task::spawn_blocking(move || judge.judge(exercise, &solution)).await;

@@ -8,8 +8,8 @@ use crate::kernel::Span;
 use crate::lessons::chapters::CHAPTERS;
 use crate::lessons::exercise::Exercise;
 use crate::lessons::{self, LessonState};
-use crate::page::class::{Report, Shown};
-use crate::page::teach::exercise::Standing;
+use crate::page::class::{ClassReport, Shown};
+use crate::page::teach::exercise::SolutionCounts;
 use crate::words::Lang;
 
 const BREAK: &str = "review-locks/break";
@@ -46,10 +46,10 @@ impl Classroom {
         status(&self.0.tell("POST /class/solution", "", &sent)).into()
     }
 
-    fn standing(&self) -> Standing {
+    fn standing(&self) -> SolutionCounts {
         let answer = self.0.get("/class/now", &format!("Authorization: Bearer {}\r\n", self.1));
         let (_, body) = answer.split_once("\r\n\r\n").unwrap();
-        serde_json::from_str::<Report>(body).unwrap().standing.unwrap()
+        serde_json::from_str::<ClassReport>(body).unwrap().standing.unwrap()
     }
 }
 

@@ -1,19 +1,19 @@
 use std::time::SystemTime;
 
 use super::*;
-use crate::cli::page::class::Class;
+use crate::cli::page::class::ClassServer;
 use crate::page::class::{Both, Phase, Shown};
 
 /// A temporary folder for classes.
-struct Folder(PathBuf);
+struct TempFolder(PathBuf);
 
-impl Folder {
-    fn new(name: &str) -> Folder {
-        Folder(env::temp_dir().join(format!("faultline-class-{}-{name}", std::process::id())))
+impl TempFolder {
+    fn new(name: &str) -> TempFolder {
+        TempFolder(env::temp_dir().join(format!("faultline-class-{}-{name}", std::process::id())))
     }
 
-    fn start(&self, may_resume: bool) -> Class {
-        Class::new("127.0.0.1:8080".parse().unwrap()).unwrap().kept_in(&self.0, may_resume)
+    fn start(&self, may_resume: bool) -> ClassServer {
+        ClassServer::new("127.0.0.1:8080".parse().unwrap()).unwrap().kept_in(&self.0, may_resume)
     }
 
     fn resumes(&self) -> bool {
@@ -25,7 +25,7 @@ impl Folder {
     }
 }
 
-impl Drop for Folder {
+impl Drop for TempFolder {
     fn drop(&mut self) {
         let _ = fs::remove_dir_all(&self.0);
     }
@@ -36,13 +36,13 @@ fn asking(question: &str) -> Shown {
     Shown { question: question.into(), phase: Phase::Open, choices, ..Shown::default() }
 }
 
-fn link(class: &Class) -> String {
+fn link(class: &ClassServer) -> String {
     class.invitation().lines().next().unwrap().into()
 }
 
 #[test]
 fn a_class_goes_on_with_its_link_votes_and_scores_unless_a_new_one_is_asked_for() {
-    let (folder, now) = (Folder::new("goes-on"), Duration::ZERO);
+    let (folder, now) = (TempFolder::new("goes-on"), Duration::ZERO);
     let before = folder.start(true);
     before.room().show(asking("one"));
     before.room().vote("phone", "one", 1, now);
@@ -62,7 +62,7 @@ fn a_class_goes_on_with_its_link_votes_and_scores_unless_a_new_one_is_asked_for(
 
 #[test]
 fn each_change_is_written_and_a_poll_is_not() {
-    let (folder, now) = (Folder::new("changes"), Duration::ZERO);
+    let (folder, now) = (TempFolder::new("changes"), Duration::ZERO);
     let class = folder.start(true);
     let writes = |request: &dyn Fn(&mut Room)| {
         let _ = fs::remove_file(folder.file());
@@ -81,12 +81,12 @@ fn each_change_is_written_and_a_poll_is_not() {
 
 #[test]
 fn a_new_class_names_the_port_on_which_it_goes_on() {
-    assert!(Folder::new("port").start(false).invitation().ends_with("with --port 8080.\n"));
+    assert!(TempFolder::new("port").start(false).invitation().ends_with("with --port 8080.\n"));
 }
 
 #[test]
 fn a_class_is_over_after_its_last_slide_or_a_long_pause() {
-    let folder = Folder::new("over");
+    let folder = TempFolder::new("over");
     for (afterwards, resumes) in [(Shown::default(), false), (asking("one more"), true)] {
         let class = folder.start(false);
         class.room().show(Shown { ends: true, ..Shown::default() });
@@ -101,7 +101,7 @@ fn a_class_is_over_after_its_last_slide_or_a_long_pause() {
 
 #[test]
 fn a_damaged_file_gives_way_to_a_new_class_and_an_unwritable_one_stops_nothing() {
-    let folder = Folder::new("damaged");
+    let folder = TempFolder::new("damaged");
     folder.start(true);
     let whole = fs::read(folder.file()).unwrap();
     for damaged in [&whole[..whole.len() / 2], b"", b"{}", b"\xff\0"] {
@@ -109,14 +109,14 @@ fn a_damaged_file_gives_way_to_a_new_class_and_an_unwritable_one_stops_nothing()
         fs::write(folder.file().with_extension("new"), damaged).unwrap();
         assert_eq!([folder.resumes(), folder.resumes()], [false, true]);
     }
-    assert!(!Folder(folder.file().join("below a file")).resumes());
+    assert!(!TempFolder(folder.file().join("below a file")).resumes());
 }
 
 #[cfg(unix)]
 #[test]
 fn only_its_user_can_read_a_class() {
     use std::os::unix::fs::MetadataExt;
-    let folder = Folder::new("private");
+    let folder = TempFolder::new("private");
     folder.start(true);
     let modes = [&folder.0, &folder.file()].map(|path| path.metadata().unwrap().mode() & 0o777);
     assert_eq!(modes, [0o700, 0o600]);

@@ -11,7 +11,7 @@ use super::markers::Markers;
 use super::outline::Outline;
 use super::snippets::Snippets;
 use crate::page::code::examples::examples;
-use crate::page::code::texts::Offer;
+use crate::page::code::texts::SpareText;
 use crate::page::code::{CodeMessage, Opened, own};
 use crate::page::learn::fix::FixMessage;
 use crate::page::message::Message;
@@ -47,10 +47,10 @@ const TRY_FIX: Text = Text::new("Try it in the lesson", "在这一课里检验")
 const LEAVE: Text = Text::new("Leave the exercise", "退出练习");
 
 #[derive(Properties, PartialEq)]
-pub(super) struct FrameProps {
+pub(super) struct EditorFrameProps {
     pub(super) editor: Editor,
     pub(super) text: AttrValue,
-    pub(super) spare: Vec<Offer>,
+    pub(super) spare: Vec<SpareText>,
     pub(super) is_exercise: bool,
     pub(super) settings: Vec<Setting>,
     /// The title and address of the lesson that waits for the text as a fix.
@@ -62,7 +62,7 @@ pub(super) struct FrameProps {
 }
 
 #[component]
-pub(super) fn Frame(props: &FrameProps) -> Html {
+pub(super) fn EditorFrame(props: &EditorFrameProps) -> Html {
     let (editor, text, words) = (props.editor, &props.text, props.editor.words());
     let (lang, act, send) = (use_lang(), use_act(), use_send().reform(Message::Code));
     let (area, answer, main_button) = (use_node_ref(), use_node_ref(), use_shortcut());
@@ -158,7 +158,7 @@ struct Refusal {
 
 /// Handles a press that runs the text. A mistake is selected in it.
 fn open(
-    props: &FrameProps,
+    props: &EditorFrameProps,
     lang: Lang,
     area: NodeRef,
     refused: UseStateSetter<Option<Refusal>>,
@@ -235,7 +235,7 @@ fn tabs(open: Editor, lang: Lang) -> Html {
     }
 }
 
-fn example_buttons(props: &FrameProps, lang: Lang, send: &Callback<CodeMessage>) -> Html {
+fn example_buttons(props: &EditorFrameProps, lang: Lang, send: &Callback<CodeMessage>) -> Html {
     let editor = props.editor;
     html! {
         <div class="code-examples" role="group" aria-label={EXAMPLES.say(lang)}>
@@ -250,7 +250,7 @@ fn example_buttons(props: &FrameProps, lang: Lang, send: &Callback<CodeMessage>)
 
 /// Names the exercise and the settings, and offers the spare texts, the latest first.
 fn notes(
-    props: &FrameProps,
+    props: &EditorFrameProps,
     lang: Lang,
     act: &Callback<Act>,
     send: &Callback<CodeMessage>,
@@ -273,7 +273,7 @@ fn notes(
             if !settings.is_empty() {
                 { note(fill(SETTINGS.say(lang), &[settings]), DEFAULTS, CodeMessage::DefaultSettings(props.editor)) }
             }
-            for Offer { nth, lines, own_line } in &props.spare {
+            for SpareText { nth, lines, own_line } in &props.spare {
                 <p class="code-spare">
                     { fill(if *lines == 1 { SPARE_LINE } else { SPARE }.say(lang), &[lines.to_string()]) }
                     <code title={own_line.clone()}>{ own_line }</code>

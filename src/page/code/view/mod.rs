@@ -16,7 +16,7 @@ use yew::prelude::*;
 use crate::page::place::Editor;
 use crate::page::route::Route;
 use crate::page::state::{Act, State};
-use frame::Frame;
+use frame::EditorFrame;
 
 pub(crate) fn home(editor: Editor, state: &State, act: &Callback<Act>) -> Html {
     let spare = state.offers(editor);
@@ -29,8 +29,8 @@ pub(crate) fn home(editor: Editor, state: &State, act: &Callback<Act>) -> Html {
     let [learn, ..] = state.ways();
     let way_back = matches!(learn, Route::Lesson { .. }).then_some(learn);
     html! {
-        <Frame key={editor as usize} {editor} text={state.text_in(editor).to_owned()} {spare} {is_exercise} {settings} {lesson} {way_back}>
+        <EditorFrame key={editor as usize} {editor} text={state.text_in(editor).to_owned()} {spare} {is_exercise} {settings} {lesson} {way_back}>
             { answer::answer(editor, state, act) }
-        </Frame>
+        </EditorFrame>
     }
 }

@@ -23,11 +23,11 @@ fn reviews() -> impl Iterator<Item = &'static Lesson> {
     CHAPTERS.iter().map(|chapter| &**lessons::find(chapter.review()).unwrap())
 }
 
-struct Learner(State);
+struct Reviewer(State);
 
-impl Learner {
-    fn at(address: &str) -> Learner {
-        let mut learner = Learner(State::new(Lang::En, true));
+impl Reviewer {
+    fn at(address: &str) -> Reviewer {
+        let mut learner = Reviewer(State::new(Lang::En, true));
         learner.acts([Act::Follow(format!("learn/{address}"))]);
         learner
     }
@@ -70,7 +70,7 @@ impl Learner {
 #[test]
 fn every_review_is_won_by_its_line_its_hints_and_a_fix_that_holds() {
     for review in reviews().take(by_tier(1, usize::MAX)) {
-        let mut learner = Learner::at(review.id);
+        let mut learner = Reviewer::at(review.id);
         learner.sends(Mark(learner.sees(|shown| shown.listings.to_blame(review.id)).unwrap()));
         learner.acts([NEXT]);
         learner.follows_the_hints();
@@ -87,7 +87,7 @@ fn every_review_is_won_by_its_line_its_hints_and_a_fix_that_holds() {
 #[test]
 fn no_review_is_won_by_doing_nothing() {
     for review in reviews() {
-        let mut learner = Learner::at(review.id);
+        let mut learner = Reviewer::at(review.id);
         learner.acts([NEXT, Act::ToEnd]);
         assert!(learner.0.run().look().is_quiet(), "{}", review.id);
         assert_eq!(learner.0.run().look().broken(), [], "{}", review.id);
@@ -130,7 +130,7 @@ fn a_miss_can_be_tried_again_and_another_way_wins_too() {
     let pause = |seconds| {
         Act::Give(vec![Instruction::Do(Action::Pause(NodeId(1)))], Some(Span::s(seconds)))
     };
-    let mut learner = Learner::at("review-locks/break");
+    let mut learner = Reviewer::at("review-locks/break");
     learner.acts([pause(1), Act::ToEnd]);
     assert!(!learner.sees(|review| review.has_broken));
     learner.sends(GoToMoment);
@@ -142,12 +142,12 @@ fn a_miss_can_be_tried_again_and_another_way_wins_too() {
 
 #[test]
 fn progress_survives_a_reload_and_another_lesson() {
-    let (mut learner, line) = (Learner::at("review-queues"), LineId { role: 0, line: 1 });
+    let (mut learner, line) = (Reviewer::at("review-queues"), LineId { role: 0, line: 1 });
     learner.sends(Mark(line));
     learner.acts([NEXT]);
     learner.sends(Hint);
     learner.follows_the_hints();
-    let mut later = Learner(restore(&save(&learner.0), State::new(Lang::En, true)).unwrap());
+    let mut later = Reviewer(restore(&save(&learner.0), State::new(Lang::En, true)).unwrap());
     assert_eq!(later.0.run().look().fingerprint(), learner.0.run().look().fingerprint());
     later.acts([Act::OpenLesson("double-spend")]);
     later.0.update(Message::Go(later.0.way_into("review-queues")));
@@ -189,7 +189,7 @@ fn rule_at_event(script: &str) -> Option<&str> {
 #[ignore = "thorough"]
 fn the_hints_are_those_of_the_run_that_a_fresh_search_finds() {
     for review in reviews() {
-        let (found, learner) = (script_found(review), Learner::at(review.id));
+        let (found, learner) = (script_found(review), Reviewer::at(review.id));
         let run = Script::parse(&found).unwrap().play().timeline;
         let derived = BreakIt::new(&run, review.fix_it().unwrap().goal.law).hints(Lang::En);
         let shown = learner.sees(|review| review.break_it.hints(Lang::En));

@@ -115,7 +115,7 @@ pub(crate) fn task(lang: Lang, lecture: &LessonState, is_stepping: bool) -> Opti
             <div aria-live="polite">
                 for (class, text) in said { <p {class}>{ coloured(lecture.timeline().world(), &text) }</p> }
             </div>
-            for (label, message) in buttons { <Button {label} {message} /> }
+            for (label, message) in buttons { <ReviewButton {label} {message} /> }
         </div>
     })
 }
@@ -133,13 +133,13 @@ fn answer_to_mark(lang: Lang, id: &str, review: &Review) -> Option<(&'static str
 }
 
 #[derive(Properties, PartialEq)]
-struct ButtonProps {
+struct ReviewButtonProps {
     label: Text,
     message: ReviewMessage,
 }
 
 #[component]
-fn Button(&ButtonProps { label, message }: &ButtonProps) -> Html {
+fn ReviewButton(&ReviewButtonProps { label, message }: &ReviewButtonProps) -> Html {
     let (lang, send) = (use_lang(), use_send());
     html! { <button type="button" onclick={send.reform(move |_| Message::Review(message))}>{ label.say(lang) }</button> }
 }

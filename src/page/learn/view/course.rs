@@ -57,17 +57,17 @@ pub(super) fn course(state: &State) -> Html {
 }
 
 fn button(label: Text, message: Message) -> Html {
-    html! { <Button {label} {message} /> }
+    html! { <CourseButton {label} {message} /> }
 }
 
 #[derive(Properties, PartialEq)]
-struct ButtonProps {
+struct CourseButtonProps {
     label: Text,
     message: Message,
 }
 
 #[component]
-fn Button(props: &ButtonProps) -> Html {
+fn CourseButton(props: &CourseButtonProps) -> Html {
     let (lang, send, message) = (use_lang(), use_send(), props.message.clone());
     let onclick = send.reform(move |_| message.clone());
     html! { <button type="button" class="small" {onclick}>{ props.label.say(lang) }</button> }

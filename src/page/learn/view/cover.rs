@@ -22,14 +22,14 @@ thread_local! {
 }
 
 #[derive(Properties, PartialEq)]
-pub(super) struct PictureProps {
+pub(super) struct ChapterPictureProps {
     pub(super) cover: &'static Cover,
     /// The picture's place in the order of drawing, from 1.
     pub(super) turn: u32,
 }
 
 #[component]
-pub(super) fn Picture(&PictureProps { cover, turn }: &PictureProps) -> Html {
+pub(super) fn ChapterPicture(&ChapterPictureProps { cover, turn }: &ChapterPictureProps) -> Html {
     let (lang, redraw) = (use_lang(), use_force_update());
     let wanted = (cover, lang);
     let drawn =

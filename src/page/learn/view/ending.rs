@@ -89,7 +89,7 @@ pub(super) fn ways_on(
             if has_cure || invites {
                 <div class="buttons-row">
                     if let Some(closing) = lesson.closing() {
-                        <Challenge text={closing.text.say(lang).to_owned()} />
+                        <ClosingChallenge text={closing.text.say(lang).to_owned()} />
                     } else if invites || lesson.script.task.challenge.is_none() && !lesson.is_own() {
                         <button type="button" onclick={on_press(act, Act::Play(PlayAct::BeginAgain))}>{ icon(Icon::Bolt) }{ BREAK_IT.say(lang) }</button>
                     } else {
@@ -109,12 +109,12 @@ pub(super) fn ways_on(
 }
 
 #[derive(Properties, PartialEq)]
-struct ChallengeProps {
+struct ClosingChallengeProps {
     text: String,
 }
 
 #[component]
-fn Challenge(ChallengeProps { text }: &ChallengeProps) -> Html {
+fn ClosingChallenge(ClosingChallengeProps { text }: &ClosingChallengeProps) -> Html {
     let (lang, send) = (use_lang(), use_send());
     let onclick = send.reform(|_| Message::Learn(LearnMessage::TakeClosing));
     html! {

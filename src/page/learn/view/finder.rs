@@ -51,14 +51,14 @@ pub(crate) fn finder(state: &State, query: &str, otherwise: impl FnOnce() -> Htm
         });
     html! {
         <>
-            <Field place={Place::Learn} query={query.to_owned()} {count} meant={found.as_ref().and_then(|found| found.meant)} />
+            <SearchField place={Place::Learn} query={query.to_owned()} {count} meant={found.as_ref().and_then(|found| found.meant)} />
             <div class="map-body">{ found.map_or_else(otherwise, |found| results(state, &tables, &found)) }</div>
         </>
     }
 }
 
 #[derive(Properties, PartialEq)]
-pub(crate) struct FieldProps {
+pub(crate) struct SearchFieldProps {
     /// Learn or the Playground. Each has its own query.
     pub(crate) place: Place,
     pub(crate) query: String,
@@ -68,7 +68,9 @@ pub(crate) struct FieldProps {
 }
 
 #[component]
-pub(crate) fn Field(FieldProps { place, query, count, meant }: &FieldProps) -> Html {
+pub(crate) fn SearchField(
+    SearchFieldProps { place, query, count, meant }: &SearchFieldProps,
+) -> Html {
     let lang = use_lang();
     let is_map = *place == Place::Learn;
     let label = if is_map { LABEL } else { PROTOCOL_LABEL }.say(lang);

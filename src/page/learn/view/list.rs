@@ -55,20 +55,20 @@ pub(super) fn row(state: &State, lesson: &'static Lesson, more: Html) -> Html {
                     <span class="map-tick" />
                 }
             </Link>
-            if lesson.script.task.challenge.is_some() && !lesson.is_own() { <Challenge {id} title={lesson.title(lang)} /> }
+            if lesson.script.task.challenge.is_some() && !lesson.is_own() { <ChallengeButton {id} title={lesson.title(lang)} /> }
             { more }
         </li>
     }
 }
 
 #[derive(Properties, PartialEq)]
-struct ChallengeProps {
+struct ChallengeButtonProps {
     id: &'static str,
     title: &'static str,
 }
 
 #[component]
-fn Challenge(&ChallengeProps { id, title }: &ChallengeProps) -> Html {
+fn ChallengeButton(&ChallengeButtonProps { id, title }: &ChallengeButtonProps) -> Html {
     let (lang, act) = (use_lang(), use_act());
     let label = Ui::of(lang).challenge_take;
     html! {

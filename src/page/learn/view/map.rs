@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::advice::advice;
 use super::appendix::recipes;
 use super::course::course;
-use super::cover::Picture;
+use super::cover::ChapterPicture;
 use super::list::{fold, rows};
 use super::{progress, table};
 use crate::lessons::chapters::{CHAPTERS, Chapter};
@@ -56,7 +56,7 @@ fn chapter(state: &State, chapter: &'static Chapter) -> Html {
     html! {
         <section class="map-chapter">
             <h3><span>{ chapter.number() }</span>{ " " }{ chapter.title.say(lang) }</h3>
-            <Picture cover={&chapter.cover} turn={chapter.number() as u32} />
+            <ChapterPicture cover={&chapter.cover} turn={chapter.number() as u32} />
             <p>{ chapter.line.say(lang) }</p>
             <div>{ rows(state, &core) }{ table::row(state, chapter) }{ fold(state, chapter.id, summary, rows(state, &further)) }</div>
         </section>

@@ -18,7 +18,7 @@ use crate::words::terms::Term;
 const MARGIN: f64 = 8.0;
 
 #[derive(Properties, PartialEq)]
-pub(super) struct MarkProps {
+pub(super) struct TermMarkProps {
     pub(super) term: &'static Term,
     pub(super) lang: Lang,
     pub(super) children: Html,
@@ -27,7 +27,7 @@ pub(super) struct MarkProps {
 /// Words that open their explanation. A `<button>` would not wrap with its line, so the text would jump when the
 /// glossary arrives.
 #[component]
-pub(super) fn Mark(MarkProps { term, lang, children }: &MarkProps) -> Html {
+pub(super) fn TermMark(TermMarkProps { term, lang, children }: &TermMarkProps) -> Html {
     let (mark, card, open) = (use_node_ref(), use_node_ref(), use_state_eq(|| false));
     let (is_open, set_open) = (*open, open.setter());
     // The next text may reuse this component.

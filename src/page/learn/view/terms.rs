@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::term_card::Mark;
+use super::term_card::TermMark;
 use crate::lessons::LessonState;
 use crate::page::view::named::coloured;
 use crate::page::view::prose::prose;
@@ -25,7 +25,7 @@ pub(crate) fn terms_of(lecture: &LessonState, lang: Lang, labels: &[&str]) -> Ht
     let mut marks = Vec::new();
     for mention in lecture.new_terms(lang, labels) {
         marks.push(
-            html! { <Mark term={mention.term} {lang}>{ mention.term.name.say(lang) }</Mark> },
+            html! { <TermMark term={mention.term} {lang}>{ mention.term.name.say(lang) }</TermMark> },
         );
     }
     if marks.is_empty() {
@@ -40,7 +40,7 @@ fn marked(lecture: &LessonState, lang: Lang, text: &str, draw: &dyn Fn(&str) -> 
         pieces.push(draw(&text[drawn..mention.bytes.start]));
         drawn = mention.bytes.end;
         pieces
-            .push(html! { <Mark term={mention.term} {lang}>{ draw(&text[mention.bytes]) }</Mark> });
+            .push(html! { <TermMark term={mention.term} {lang}>{ draw(&text[mention.bytes]) }</TermMark> });
     }
     pieces.push(draw(&text[drawn..]));
     pieces.into_iter().collect()

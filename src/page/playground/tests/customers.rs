@@ -16,7 +16,7 @@ impl Page {
 
     /// Reads the line below the first button: `Err` if the button is disabled.
     pub(super) fn note(&self) -> Result<String, String> {
-        let button = Button::all(self.run().setup()).remove(0);
+        let button = RequestButton::all(self.run().setup()).remove(0);
         let said = |phrase| narrate::phrase(Lang::En, &phrase);
         button.press(&self.run()).map(|_| said(button.limit(&self.run()))).map_err(said)
     }
@@ -93,7 +93,7 @@ fn a_disabled_button_says_why() {
 fn every_button_works_up_to_its_limit_under_the_setup_of_every_lesson() {
     for lesson in sweep(crate::lessons::LESSONS.iter()) {
         let setup = &lesson.script.setup;
-        for (nth, button) in Button::all(setup).iter().enumerate() {
+        for (nth, button) in RequestButton::all(setup).iter().enumerate() {
             let mut page = Page::of("lock/redis");
             page.0.runs[page.0.at] = Run::new(Timeline::new(setup.clone(), Vec::new()));
             let mut presses = 0;

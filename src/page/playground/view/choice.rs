@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::catalog::{self, Entry, Setup};
 use crate::lessons::chapters::{CHAPTERS, Chapter};
 use crate::page::find;
-use crate::page::learn::view::finder::Field;
+use crate::page::learn::view::finder::SearchField;
 use crate::page::message::Message;
 use crate::page::place::Place;
 use crate::page::playground::choice::{Choice, WELL_KNOWN, guarantee, protocols_in};
@@ -48,7 +48,7 @@ pub(crate) fn home(state: &State, _: &Callback<Act>) -> Html {
                     <ul>{ for state.played().rev().map(|(at, run)| open_run(lang, at, run)) }</ul>
                 </section>
             }
-            <Field place={Place::Playground} {query} count={(!shows_all).then_some(shown.len())} meant={found.meant} />
+            <SearchField place={Place::Playground} {query} count={(!shows_all).then_some(shown.len())} meant={found.meant} />
             <div>
                 if shows_all {
                     <nav class="hub-jumps" aria-label={BY_CHAPTER.say(lang)}>

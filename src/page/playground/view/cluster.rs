@@ -26,12 +26,12 @@ const STEADY: Text = Text::new("Steady deposits", "持续存款");
 const CRASH_LEADER: Text = Text::new("Crash the leader", "让领导者崩溃");
 
 #[derive(Properties, PartialEq)]
-pub(crate) struct BarProps {
+pub(crate) struct ClusterBarProps {
     pub(crate) run: Run,
 }
 
 #[component]
-pub(crate) fn ClusterBar(BarProps { run }: &BarProps) -> Html {
+pub(crate) fn ClusterBar(ClusterBarProps { run }: &ClusterBarProps) -> Html {
     let (lang, act, send, run) = (use_lang(), use_act(), use_send(), run.look());
     let heals = run.world().cuts().into_iter().map(|(from, to)| Action::Heal(from, to));
     let heals: Vec<_> = heals.map(Instruction::Do).collect();
@@ -71,14 +71,14 @@ pub(crate) fn ClusterBar(BarProps { run }: &BarProps) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-pub(super) struct ButtonsProps {
+pub(super) struct ClusterButtonsProps {
     pub(super) run: Run,
     pub(super) streams: bool,
     pub(super) can_deposit: bool,
 }
 
 #[component]
-pub(super) fn ClusterButtons(props: &ButtonsProps) -> Html {
+pub(super) fn ClusterButtons(props: &ClusterButtonsProps) -> Html {
     let (lang, act, send, run) = (use_lang(), use_act(), use_send(), props.run.look());
     let crash = cluster::leader(&run).map(|node| Instruction::Do(Action::Crash { node, keep: 0 }));
     html! {

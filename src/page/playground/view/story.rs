@@ -15,7 +15,7 @@ use crate::page::code::view::sql;
 use crate::page::learn::view::lesson::task;
 use crate::page::place::Place;
 use crate::page::playground;
-use crate::page::playground::{Button, cluster};
+use crate::page::playground::{RequestButton, cluster};
 use crate::page::route::Route;
 use crate::page::run::Run;
 use crate::page::state::{Act, PlayAct, State};
@@ -120,10 +120,10 @@ struct CustomersProps {
 #[component]
 fn Customers(&CustomersProps { ref run, streams }: &CustomersProps) -> Html {
     let (lang, act) = (use_lang(), &use_act());
-    let buttons: Rc<Vec<Button>> = use_memo(run.look().setup().clone(), Button::all);
+    let buttons: Rc<Vec<RequestButton>> = use_memo(run.look().setup().clone(), RequestButton::all);
     let now = run.look();
     // The line below a button states its limit, or says why it is disabled.
-    let request = |(nth, button): (usize, &Button)| {
+    let request = |(nth, button): (usize, &RequestButton)| {
         let (id, obstacle) = (format!("request-{nth}"), button.press(&now).err());
         html! {
             <>
@@ -131,7 +131,7 @@ fn Customers(&CustomersProps { ref run, streams }: &CustomersProps) -> Html {
                     <button type="button" disabled={obstacle.is_some()} aria-describedby={id.clone()}
                         onclick={on_click(act, Act::Play(PlayAct::Request(nth)))}>{ phrase(lang, &button.label) }</button>
                     <small {id}>{ phrase(lang, &obstacle.clone().unwrap_or_else(|| button.limit(&now))) }</small>
-                    if obstacle.as_ref().is_some_and(Button::is_limit) {
+                    if obstacle.as_ref().is_some_and(RequestButton::is_limit) {
                         <button type="button" class="link" onclick={on_click(act, Act::Play(PlayAct::BeginAgain))}>{ Ui::of(lang).challenge_again }</button>
                     }
                 </div>

@@ -6,7 +6,7 @@ use super::story::use_in_sight;
 use crate::catalog::Setup;
 use crate::engine::Timeline;
 use crate::page::learn::view::lesson::on_press;
-use crate::page::playground::{self, Attack, Button, Task};
+use crate::page::playground::{self, Attack, RequestButton, Task};
 use crate::page::run::Run;
 use crate::page::state::{Act, PlayAct};
 use crate::page::view::context::{use_act, use_lang};
@@ -174,7 +174,7 @@ fn next(
         let label = fill(NOW.say(lang), &[narrate::suggestion(lang, &run, &fault)]);
         (label, Act::Give(fault.instructions, fault.lasts))
     } else if task.is_due(&run) {
-        let buttons = Button::all(run.setup());
+        let buttons = RequestButton::all(run.setup());
         if let Some(button) = buttons.first().filter(|button| button.press(&run).is_ok()) {
             let asked = fill(ASK.say(lang), &[narrate::phrase(lang, &button.label)]);
             return Some(html! { <p class="gloss">{ asked }</p> });

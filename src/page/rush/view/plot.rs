@@ -9,7 +9,7 @@ use crate::engine::rush::{Fault, Kind, Row};
 use crate::kernel::Span;
 use crate::page::diagram::use_size;
 use crate::page::rush::CUSTOMER;
-use crate::page::rush::field::{Field, UNITS};
+use crate::page::rush::field::{DotLayout, UNITS};
 use crate::page::view::context::use_lang;
 use crate::words::text::{fill, labelled};
 use crate::words::{Text, rush as words};
@@ -37,7 +37,7 @@ pub(super) struct PlotProps {
 pub(super) fn Plot(props: &PlotProps) -> Html {
     let PlotProps { row, kinds, watched, watch, .. } = props;
     let (lang, place) = (use_lang(), use_node_ref());
-    let field = Field::new(props.customers, use_size(&place, (0, 0)));
+    let field = DotLayout::new(props.customers, use_size(&place, (0, 0)));
     let aimed = use_state_eq(|| None::<usize>);
 
     let aim = {

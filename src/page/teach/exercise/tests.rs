@@ -6,7 +6,7 @@ use crate::page::message::Message;
 use crate::page::saved;
 use crate::page::state::Act;
 use crate::page::teach::TeachMessage;
-use crate::page::teach::class::Report;
+use crate::page::teach::class::ClassReport;
 use crate::page::teach::course::built_in;
 use crate::page::teach::results::{cohorts, csv};
 use crate::page::teach::speaker::prompt;
@@ -19,7 +19,7 @@ fn turn(page: &mut State, onward: bool) {
 /// Presents the short course up to the last part of a lesson.
 fn at_the_end_of(lesson: &str) -> State {
     let mut page = State::new(Lang::En, true);
-    page.act(Act::Class(json::write(&Report::default())));
+    page.act(Act::Class(json::write(&ClassReport::default())));
     page.update(Message::Teach(TeachMessage::Present(built_in().next().unwrap().1)));
     page.open_part(lesson, crate::lessons::find(lesson).unwrap().script.task.parts.len());
     page.dialog = None;
@@ -33,8 +33,12 @@ fn hear_solutions(page: &mut State) {
     let (truth, votes) = (vec![0], vec![3, 1]);
     let tally = Tally { question: shown.exercise, choices, truth, votes, ..Tally::default() };
     let runs = vec!["run lock/row\nat 0s submit order 42\nplay 5 steps".into()];
-    let standing = Some(Standing { round: shown.round, tally, runs, ..Standing::default() });
-    page.update(Message::Act(Act::Class(json::write(&Report { standing, ..Report::default() }))));
+    let standing =
+        Some(SolutionCounts { round: shown.round, tally, runs, ..SolutionCounts::default() });
+    page.update(Message::Act(Act::Class(json::write(&ClassReport {
+        standing,
+        ..ClassReport::default()
+    }))));
 }
 
 fn reloaded(page: &State) -> State {

@@ -51,12 +51,12 @@ pub(crate) struct Marking {
     /// For each judged hand-in, the solutions that count, by the ids of their exercises.
     #[serde(skip)]
     marks: Vec<Vec<(String, Solution)>>,
-    pub(super) troubles: Vec<Trouble>,
+    pub(super) troubles: Vec<HandInError>,
 }
 
 /// A text or a code that gave no row. Each names its file first, or is empty there.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub(super) enum Trouble {
+pub(super) enum HandInError {
     NoCode(String),
     /// The code's number in that text, and its name.
     Damaged(String, usize, String),
@@ -64,7 +64,7 @@ pub(super) enum Trouble {
 }
 
 /// A student's result in one exercise.
-pub(super) struct Mark<'a> {
+pub(super) struct ExerciseResult<'a> {
     pub(super) exercise: Exercise,
     work: Option<&'a Work>,
     pub(super) solution: Option<&'a Solution>,
@@ -90,12 +90,14 @@ impl Marking {
     pub(super) fn collect(&mut self, file: &str, text: &str) {
         let codes = read_all(text);
         if codes.is_empty() {
-            self.complain(Trouble::NoCode(file.into()));
+            self.complain(HandInError::NoCode(file.into()));
         }
         for (number, code) in (1..).zip(codes) {
             match code {
                 Ok(hand_in) => self.add(hand_in),
-                Err(Damaged(name)) => self.complain(Trouble::Damaged(file.into(), number, name)),
+                Err(Damaged(name)) => {
+                    self.complain(HandInError::Damaged(file.into(), number, name))
+                }
             }
         }
     }
@@ -105,12 +107,12 @@ impl Marking {
             return;
         }
         if self.hand_ins.len() == MOST_HAND_INS {
-            return self.complain(Trouble::Full);
+            return self.complain(HandInError::Full);
         }
         self.hand_ins.push(hand_in);
     }
 
-    fn complain(&mut self, trouble: Trouble) {
+    fn complain(&mut self, trouble: HandInError) {
         if !self.troubles.contains(&trouble) && self.troubles.len() < MOST_HAND_INS {
             self.troubles.push(trouble);
         }
@@ -152,14 +154,14 @@ impl Marking {
     }
 
     /// Lists the judged hand-ins: the name, and a mark for each column.
-    pub(super) fn rows(&self, lang: Lang) -> Vec<(&str, Vec<Mark<'_>>)> {
+    pub(super) fn rows(&self, lang: Lang) -> Vec<(&str, Vec<ExerciseResult<'_>>)> {
         let columns = self.columns();
         let mut rows = Vec::new();
         for (hand_in, solutions) in self.hand_ins.iter().zip(&self.marks) {
             let marks = columns.iter().map(|&exercise| {
                 let id = exercise.id();
                 let solution = solutions.iter().find(|(solved, _)| *solved == id);
-                Mark {
+                ExerciseResult {
                     exercise,
                     work: hand_in.work_on(&id),
                     solution: solution.map(|(_, one)| one),
@@ -193,7 +195,7 @@ impl Marking {
     }
 }
 
-pub(super) fn solved(marks: &[Mark<'_>]) -> usize {
+pub(super) fn solved(marks: &[ExerciseResult<'_>]) -> usize {
     marks.iter().filter(|mark| mark.solution.is_some()).count()
 }
 
@@ -201,7 +203,7 @@ fn effort(exercise: Exercise) -> Text {
     if exercise.kind == ExerciseKind::Break { HINTS } else { FIRST_PICK }
 }
 
-impl Mark<'_> {
+impl ExerciseResult<'_> {
     /// Names the solution's faults or fix, or says why there is none.
     pub(super) fn outcome(&self, lang: Lang) -> &str {
         match self.solution {
@@ -231,12 +233,12 @@ impl Mark<'_> {
     }
 }
 
-impl Trouble {
+impl HandInError {
     pub(super) fn say(&self, lang: Lang) -> String {
         let (names, text) = match self {
-            Trouble::Full => return fill(FULL.say(lang), &[MOST_HAND_INS.to_string()]),
-            Trouble::NoCode(file) => (["", file], NO_CODE.say(lang).into()),
-            Trouble::Damaged(file, number, name) => {
+            HandInError::Full => return fill(FULL.say(lang), &[MOST_HAND_INS.to_string()]),
+            HandInError::NoCode(file) => (["", file], NO_CODE.say(lang).into()),
+            HandInError::Damaged(file, number, name) => {
                 ([name.as_str(), file], fill(DAMAGED.say(lang), &[number.to_string()]))
             }
         };

@@ -73,9 +73,9 @@ pub(crate) fn course_choice(state: &State) -> Html {
 }
 
 /// A label, and the buttons that follow it.
-type Buttons = (Text, Vec<(String, TeachMessage)>);
+type ButtonGroup = (Text, Vec<(String, TeachMessage)>);
 
-fn jumps(state: &State, has_agenda: bool, buttons: Option<Buttons>) -> Html {
+fn jumps(state: &State, has_agenda: bool, buttons: Option<ButtonGroup>) -> Html {
     let here = if has_agenda { state.agenda_item() } else { None };
     html! { <Jumps plan={state.course().clone()} {here} {buttons} /> }
 }
@@ -85,7 +85,7 @@ struct JumpsProps {
     plan: Plan,
     /// The current row of the agenda. `None` leaves the agenda out.
     here: Option<Item>,
-    buttons: Option<Buttons>,
+    buttons: Option<ButtonGroup>,
 }
 
 #[component]

@@ -17,7 +17,7 @@ use yew::prelude::*;
 
 use crate::json;
 use crate::page::state::Act;
-use crate::page::teach::class::{Report, Shown};
+use crate::page::teach::class::{ClassReport, Shown};
 use crate::page::view::context::{use_act, use_lang};
 use crate::words::{Text, Ui};
 
@@ -40,13 +40,13 @@ pub(crate) fn is_trainer() -> bool {
 type Untold = RefCell<Vec<Rc<Shown>>>;
 
 #[derive(Properties, PartialEq)]
-pub(crate) struct ConnectionProps {
+pub(crate) struct ClassConnectionProps {
     pub(crate) shown: Option<Shown>,
 }
 
 /// Talks to the server while it is in the page, and warns when that does not answer.
 #[component]
-pub(crate) fn Connection(ConnectionProps { shown }: &ConnectionProps) -> Html {
+pub(crate) fn ClassConnection(ClassConnectionProps { shown }: &ClassConnectionProps) -> Html {
     let (act, untold, is_away) = (use_act(), use_mut_ref(Vec::new), use_state_eq(|| false));
     let (queue, set_away) = (Rc::downgrade(&untold), is_away.setter());
     use_effect_with((), move |()| spawn_local(keep_in_touch(queue, act, set_away)));
@@ -65,7 +65,7 @@ async fn keep_in_touch(untold: Weak<Untold>, act: Callback<Act>, set_away: UseSt
     let heard = Rc::new(RefCell::new(None));
     let pass_on = Callback::from({
         let heard = Rc::clone(&heard);
-        move |report: Report| {
+        move |report: ClassReport| {
             if heard.replace(Some(report.clone())).as_ref() != Some(&report) {
                 act.emit(Act::Class(json::write(&report)));
             }
@@ -96,7 +96,7 @@ async fn keep_in_touch(untold: Weak<Untold>, act: Callback<Act>, set_away: UseSt
 }
 
 /// Sends the untold screens, and asks for the votes. `None`: the server is away, even if a proxy answers in its place.
-async fn exchange(untold: &Untold) -> Option<Report> {
+async fn exchange(untold: &Untold) -> Option<ClassReport> {
     let screens = untold.borrow().clone();
     for shown in screens {
         match request(Some(&shown)).await?.status() {
@@ -113,7 +113,7 @@ async fn exchange(untold: &Untold) -> Option<Report> {
     }
     let response = request(None).await?;
     if response.status() == 403 {
-        return Some(Report::default()); // another class has begun
+        return Some(ClassReport::default()); // another class has begun
     }
     json::read(&response.text().ok()?.await.ok()?.as_string()?)
 }

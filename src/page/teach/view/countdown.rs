@@ -19,16 +19,16 @@ const MORE: Text = Text::new("One minute more", "增加一分钟");
 const TICK_MS: u32 = 250;
 
 pub(super) fn countdown(state: &State) -> Option<Html> {
-    Some(html! { <Clock ends_ms={state.countdown()?.ends_ms} /> })
+    Some(html! { <CountdownClock ends_ms={state.countdown()?.ends_ms} /> })
 }
 
 #[derive(Properties, PartialEq)]
-struct ClockProps {
+struct CountdownClockProps {
     ends_ms: u64,
 }
 
 #[component]
-fn Clock(&ClockProps { ends_ms }: &ClockProps) -> Html {
+fn CountdownClock(&CountdownClockProps { ends_ms }: &CountdownClockProps) -> Html {
     let (lang, send) = (use_lang(), use_send());
     // The seconds that are left, and the time of day at their end.
     let reading = use_state_eq(|| (0, String::new()));

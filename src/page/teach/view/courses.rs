@@ -49,7 +49,7 @@ pub(super) fn courses(state: &State) -> Html {
     html! {
         <div class="courses">
             for (name, plan) in all {
-                <Course {name} title={if name == LINKED { state.teach.title_of(&plan) } else { "" }.to_owned()} {plan} />
+                <CourseOutline {name} title={if name == LINKED { state.teach.title_of(&plan) } else { "" }.to_owned()} {plan} />
             }
             { next(state) }
         </div>
@@ -116,7 +116,7 @@ fn Start(StartProps { label, subject, message }: &StartProps) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-pub(super) struct CourseProps {
+pub(super) struct CourseOutlineProps {
     pub name: Text,
     /// The title that its trainer has given it, or empty.
     pub title: String,
@@ -129,8 +129,8 @@ pub(super) struct CourseProps {
 }
 
 #[component]
-pub(super) fn Course(
-    CourseProps { name, title, plan, is_planned, children }: &CourseProps,
+pub(super) fn CourseOutline(
+    CourseOutlineProps { name, title, plan, is_planned, children }: &CourseOutlineProps,
 ) -> Html {
     let (lang, send) = (use_lang(), use_send());
     let change = |sign: &'static str, label: String, plan: Plan| {

@@ -13,7 +13,7 @@ use crate::lessons::plan::{Plan, Slide};
 use crate::lessons::{LessonState, find};
 use crate::page::listing::CodePanel;
 use crate::page::run::Run;
-use crate::page::stage::Stage;
+use crate::page::stage::StageView;
 use crate::page::teach::speaker::{ANSWER, HINTS, REASON, SOLUTION};
 use crate::page::view::context::Shell;
 use crate::page::view::prose::prose;
@@ -28,7 +28,7 @@ const MORE: Text = Text::new("In full", "详细");
 const STAGE: (i32, i32) = (740, 500);
 
 #[derive(Clone, Copy)]
-enum Screen {
+enum DeckSlide {
     Title,
     Part { number: usize, asks: bool },
     Fixes,
@@ -41,7 +41,7 @@ struct Cursor {
     has_notes: bool,
     lessons_begun: usize,
     run: Option<Run>,
-    ahead: Vec<Screen>,
+    ahead: Vec<DeckSlide>,
 }
 
 impl Cursor {
@@ -57,7 +57,7 @@ impl Cursor {
             }
         }
         let (screen, run) = (self.ahead.remove(0), self.run.as_mut()?);
-        if let Screen::Part { number, asks } = screen {
+        if let DeckSlide::Part { number, asks } = screen {
             run.teach(|lecture| {
                 lecture.turn_to(number);
                 lecture.show_question(asks);
@@ -67,13 +67,15 @@ impl Cursor {
         let lecture = run.lecture()?;
         let lesson = lecture.lesson();
         let (class, title, content) = match screen {
-            Screen::Title => ("deck-title", lesson.title(lang), Html::default()),
-            Screen::Part { .. } if lesson.is_text() => {
+            DeckSlide::Title => ("deck-title", lesson.title(lang), Html::default()),
+            DeckSlide::Part { .. } if lesson.is_text() => {
                 ("deck-after", lesson.title(lang), row("deck-text", lecture.text(lang).join("\n")))
             }
-            Screen::Part { asks, .. } => ("deck-part", lesson.title(lang), part(lang, run, asks)?),
-            Screen::Fixes => ("deck-fixes", lesson.title(lang), printed_fixes(lang, &lecture)?),
-            Screen::After(slide) => {
+            DeckSlide::Part { asks, .. } => {
+                ("deck-part", lesson.title(lang), part(lang, run, asks)?)
+            }
+            DeckSlide::Fixes => ("deck-fixes", lesson.title(lang), printed_fixes(lang, &lecture)?),
+            DeckSlide::After(slide) => {
                 let text = row("deck-text", plan.slide_text(slide, lang));
                 let content = course_content(lang, plan, Some(lesson), slide);
                 let code = if let Slide::Exercise(exercise) = slide {
@@ -90,16 +92,16 @@ impl Cursor {
 }
 
 /// Draws what the speaker's window has for a slide.
-fn notes(lang: Lang, lecture: &LessonState, screen: Screen) -> Html {
+fn notes(lang: Lang, lecture: &LessonState, screen: DeckSlide) -> Html {
     let mut notes: Vec<(Text, String)> = Vec::new();
     match screen {
-        Screen::Part { asks: true, .. } => {
+        DeckSlide::Part { asks: true, .. } => {
             notes.extend(
                 lecture.question(lang).map(|asked| (ANSWER, lecture.foretold(&asked, lang))),
             );
             notes.push((REASON, lecture.foretold_reason(lang)));
         }
-        Screen::Part { asks: false, .. } => {
+        DeckSlide::Part { asks: false, .. } => {
             notes.extend(lecture.notes(lang).into_iter().map(|note| (NOTE, note.to_owned())));
             notes.extend(
                 lecture.variations().iter().map(|one| (VARIATION, one.text.say(lang).to_owned())),
@@ -108,12 +110,12 @@ fn notes(lang: Lang, lecture: &LessonState, screen: Screen) -> Html {
                 (!lecture.lesson().is_text()).then(|| (MORE, lecture.text(lang).join(" "))),
             );
         }
-        Screen::After(Slide::Exercise(exercise)) => {
+        DeckSlide::After(Slide::Exercise(exercise)) => {
             notes
                 .extend(exercise.answer().map(|(_, told)| (SOLUTION, told[lang as usize].clone())));
             notes.push((HINTS, exercise.hints(lang).join(" ")));
         }
-        Screen::Title | Screen::Fixes | Screen::After(_) => {}
+        DeckSlide::Title | DeckSlide::Fixes | DeckSlide::After(_) => {}
     }
     notes.retain(|(_, text)| !text.is_empty());
     html! {
@@ -121,21 +123,21 @@ fn notes(lang: Lang, lecture: &LessonState, screen: Screen) -> Html {
     }
 }
 
-fn screens(lecture: &mut LessonState, plan: &Plan) -> Vec<Screen> {
-    let mut screens = Vec::from_iter((!lecture.lesson().is_text()).then_some(Screen::Title));
+fn screens(lecture: &mut LessonState, plan: &Plan) -> Vec<DeckSlide> {
+    let mut screens = Vec::from_iter((!lecture.lesson().is_text()).then_some(DeckSlide::Title));
     for number in 1..=lecture.count() {
         lecture.turn_to(number);
-        screens.push(Screen::Part { number, asks: false });
+        screens.push(DeckSlide::Part { number, asks: false });
         if lecture.fix_page() == Some(number) {
-            screens.push(Screen::Fixes);
+            screens.push(DeckSlide::Fixes);
         }
         if lecture.question(Lang::En).is_some() {
-            screens.push(Screen::Part { number, asks: true });
+            screens.push(DeckSlide::Part { number, asks: true });
         }
     }
     for slide in plan.slides_after(lecture.lesson()) {
         if slide != Slide::Results {
-            screens.push(Screen::After(slide));
+            screens.push(DeckSlide::After(slide));
         }
     }
     screens
@@ -159,7 +161,7 @@ fn part(lang: Lang, run: &Run, asks: bool) -> Option<Html> {
         <>
             <header>{ rows }</header>
             <CodePanel run={run.clone()} />
-            <figure><Stage run={run.clone()} {lang} size={STAGE} motion_ms=0 act={Callback::noop()} /></figure>
+            <figure><StageView run={run.clone()} {lang} size={STAGE} motion_ms=0 act={Callback::noop()} /></figure>
         </>
     })
 }

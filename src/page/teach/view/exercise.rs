@@ -7,7 +7,7 @@ use crate::lessons::exercise::Exercise;
 use crate::page::message::Message;
 use crate::page::state::{Act, State};
 use crate::page::teach::TeachMessage;
-use crate::page::teach::exercise::Standing;
+use crate::page::teach::exercise::SolutionCounts;
 use crate::page::teach::results::GROUP;
 use crate::page::view::context::use_send;
 use crate::page::view::prose::prose;
@@ -20,8 +20,8 @@ const BACK: Text = Text::new("Back to the exercise", "返回练习");
 
 /// Draws the counts, and a button for each group of solutions.
 pub(super) fn progress(state: &State, exercise: Exercise, act: &Callback<Act>) -> Html {
-    let (lang, none) = (state.lang, Standing::default());
-    let standing @ Standing { tally, runs, effort, .. } = state.standing().unwrap_or(&none);
+    let (lang, none) = (state.lang, SolutionCounts::default());
+    let standing @ SolutionCounts { tally, runs, effort, .. } = state.standing().unwrap_or(&none);
     let is_named = state.teach.exercises.named == Some(exercise);
     let mut groups = Vec::new();
     for (nth, (name, count)) in tally.choices.iter().zip(&tally.votes).enumerate() {
@@ -55,18 +55,18 @@ pub(crate) fn solution(state: &State) -> Option<Html> {
 }
 
 pub(super) fn button(label: String, message: Option<Message>) -> Html {
-    html! { <Button {label} {message} /> }
+    html! { <ExerciseButton {label} {message} /> }
 }
 
 #[derive(Properties, PartialEq)]
-struct ButtonProps {
+struct ExerciseButtonProps {
     label: String,
     /// `None` disables it.
     message: Option<Message>,
 }
 
 #[component]
-fn Button(ButtonProps { label, message }: &ButtonProps) -> Html {
+fn ExerciseButton(ExerciseButtonProps { label, message }: &ExerciseButtonProps) -> Html {
     let send = use_send();
     let onclick = message.clone().map(|message| send.reform(move |_: MouseEvent| message.clone()));
     html! { <button type="button" disabled={message.is_none()} {onclick}>{ label }</button> }

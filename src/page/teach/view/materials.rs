@@ -30,11 +30,14 @@ const GLOSS: Text = Text::new(
     "打开链接的人会按这套课程的顺序学习。",
 );
 const LINK: Text = Text::new("Link to the course", "课程链接");
-const EXPORTS: [(Choice, Text); 4] = [
-    (Choice::Plan, Text::new("Print the plan", "打印安排")),
-    (Choice::Lessons, Text::new("Print the hand-out", "打印课程讲义")),
-    (Choice::Slides { has_notes: false }, Text::new("Print the slides", "打印幻灯片")),
-    (Choice::Slides { has_notes: true }, Text::new("Print slides and notes", "打印幻灯片和备注")),
+const EXPORTS: [(MaterialsExport, Text); 4] = [
+    (MaterialsExport::Plan, Text::new("Print the plan", "打印安排")),
+    (MaterialsExport::Lessons, Text::new("Print the hand-out", "打印课程讲义")),
+    (MaterialsExport::Slides { has_notes: false }, Text::new("Print the slides", "打印幻灯片")),
+    (
+        MaterialsExport::Slides { has_notes: true },
+        Text::new("Print slides and notes", "打印幻灯片和备注"),
+    ),
 ];
 const CAUSE: Text = Text::new("What happened", "经过与原因");
 const CURE: Text = Text::new("The same run, cured", "修复之后");
@@ -42,7 +45,7 @@ const PROBLEM: Text = Text::new("The problem", "要解决的问题");
 const SOLUTION: Text = Text::new("How it works", "工作原理");
 
 #[derive(Clone, Copy)]
-enum Choice {
+enum MaterialsExport {
     Plan,
     Lessons,
     Slides { has_notes: bool },
@@ -66,14 +69,14 @@ pub(super) fn Materials(MaterialsProps { name, title, plan }: &MaterialsProps) -
         <>
             <button type="button" class="link" aria-label={label} onclick={move |_| open.set(true)}>{ TITLE.say(lang) }</button>
             if *is_open {
-                <Modal title={name.say(lang)} {lang} on_close={move |()| close.set(false)}><Sheet name={*name} title={title.clone()} plan={plan.clone()} /></Modal>
+                <Modal title={name.say(lang)} {lang} on_close={move |()| close.set(false)}><MaterialsDialog name={*name} title={title.clone()} plan={plan.clone()} /></Modal>
             }
         </>
     }
 }
 
 #[component]
-fn Sheet(MaterialsProps { plan, title, .. }: &MaterialsProps) -> Html {
+fn MaterialsDialog(MaterialsProps { plan, title, .. }: &MaterialsProps) -> Html {
     let lang = use_lang();
     let link = use_link(plan, title);
     let local = links_are_local().then(|| html! { <p class="local">{ LOCAL.say(lang) }</p> });
@@ -92,11 +95,13 @@ fn Sheet(MaterialsProps { plan, title, .. }: &MaterialsProps) -> Html {
         }
     };
     let export = |choice| match choice {
-        Choice::Plan => Export::Handout(agenda(plan.own_lessons().next().is_none())),
-        Choice::Lessons => Export::Handout(
+        MaterialsExport::Plan => Export::Handout(agenda(plan.own_lessons().next().is_none())),
+        MaterialsExport::Lessons => Export::Handout(
             plan.lessons.iter().filter_map(|id| page(lang, plan, find(id)?)).collect(),
         ),
-        Choice::Slides { has_notes } => Export::Slides(agenda(false), plan.clone(), has_notes),
+        MaterialsExport::Slides { has_notes } => {
+            Export::Slides(agenda(false), plan.clone(), has_notes)
+        }
     };
     let exports = use_exports(lang, &EXPORTS, &export);
     html! {

@@ -3,7 +3,7 @@
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use super::courses::{Course, YOURS};
+use super::courses::{CourseOutline, YOURS};
 use super::{OWN_LESSONS, own_lessons, rehearsal, sending};
 use crate::lessons::chapters::CHAPTERS;
 use crate::lessons::find;
@@ -36,10 +36,10 @@ const CLEAR: Text = Text::new("Clear", "清空");
 struct Group {
     id: &'static str,
     title: String,
-    lessons: Vec<Offer>,
+    lessons: Vec<OfferedLesson>,
 }
 
-struct Offer {
+struct OfferedLesson {
     id: &'static str,
     subtitle: &'static str,
     is_core: bool,
@@ -48,7 +48,7 @@ struct Offer {
 fn groups(lang: Lang, own: &[&'static str]) -> Vec<Group> {
     let mut groups = Vec::new();
     for chapter in CHAPTERS.iter() {
-        let lessons = chapter.lessons.iter().map(|lesson| Offer {
+        let lessons = chapter.lessons.iter().map(|lesson| OfferedLesson {
             id: lesson.id,
             subtitle: lesson.subtitle.say(lang),
             is_core: lesson.is_core,
@@ -57,7 +57,8 @@ fn groups(lang: Lang, own: &[&'static str]) -> Vec<Group> {
         groups.push(Group { id: chapter.id, title, lessons: lessons.collect() });
     }
     if !own.is_empty() {
-        let lessons = own.iter().map(|id| Offer { id, subtitle: "", is_core: false }).collect();
+        let lessons =
+            own.iter().map(|id| OfferedLesson { id, subtitle: "", is_core: false }).collect();
         groups.push(Group { id: OWN_LESSONS, title: own_lessons::TITLE.say(lang).into(), lessons });
     }
     groups
@@ -91,7 +92,7 @@ pub(super) fn Planner(PlannerProps { plan, title, chapter, own }: &PlannerProps)
             </button>
         }
     };
-    let tick = |offer: &Offer| {
+    let tick = |offer: &OfferedLesson| {
         html! {
             <li key={offer.id}>
                 <label>
@@ -141,7 +142,7 @@ pub(super) fn Planner(PlannerProps { plan, title, chapter, own }: &PlannerProps)
                     </div>
                 </div>
             } else {
-                <Course name={YOURS} title={title.trim().to_owned()} plan={plan.clone()} is_planned=true>
+                <CourseOutline name={YOURS} title={title.trim().to_owned()} plan={plan.clone()} is_planned=true>
                     <label class="field wide">{ TITLE.say(lang) }
                         <input type="text" maxlength={LONGEST_TITLE.to_string()} value={title.clone()} oninput={name} />
                     </label>
@@ -151,7 +152,7 @@ pub(super) fn Planner(PlannerProps { plan, title, chapter, own }: &PlannerProps)
                             value={shown_minutes(plan)} placeholder={AUTOMATIC.say(lang)} onchange={pace} />
                     </label>
                     <button type="button" class="link" onclick={set(Plan::default())}>{ CLEAR.say(lang) }</button>
-                </Course>
+                </CourseOutline>
             }
         </div>
     }

@@ -13,7 +13,7 @@ use crate::key_moments::KeyMoment;
 use crate::lessons::{LessonState, chapters};
 use crate::page::film::Film;
 use crate::page::run::Run;
-use crate::page::stage::{MOVE_END, Stage, StageProps};
+use crate::page::stage::{MOVE_END, StageView, StageViewProps};
 use crate::page::view::{busy, dom};
 use crate::words::{Lang, narrate};
 
@@ -55,20 +55,20 @@ const END_MS: u32 = 4_000;
 
 /// The texts around the stage.
 #[derive(Default)]
-struct Titles {
+struct FilmTitles {
     heading: String,
     verdict: String,
     is_bad: bool,
     words: String,
 }
 
-impl Titles {
-    fn of(lang: Lang, run: &Timeline, title: &str, captions: &[(usize, String)]) -> Titles {
+impl FilmTitles {
+    fn of(lang: Lang, run: &Timeline, title: &str, captions: &[(usize, String)]) -> FilmTitles {
         let laws = run.broken().into_iter().map(|(law, _)| law);
         let (verdict, is_bad) = narrate::news_of_run(lang, run, laws);
         let caption = captions.iter().rfind(|(from, _)| *from <= run.position());
         let words = caption.map(|(_, words)| words.clone()).unwrap_or_default();
-        Titles {
+        FilmTitles {
             heading: format!("{title} · {}", narrate::span(lang, run.now())),
             verdict,
             is_bad,
@@ -95,18 +95,19 @@ pub(super) async fn save(
     place.append_child(&easel)?;
     let props = |run: &Run, share: f64| {
         let (run, act) = (run.clone(), Callback::noop());
-        yew::props!(StageProps { run, lang, size: STAGE, motion_ms: 1, act, held_at: share })
+        yew::props!(StageViewProps { run, lang, size: STAGE, motion_ms: 1, act, held_at: share })
     };
     let mut stage =
-        yew::Renderer::<Stage>::with_root_and_props(easel.clone(), props(&run, MOVE_END)).render();
+        yew::Renderer::<StageView>::with_root_and_props(easel.clone(), props(&run, MOVE_END))
+            .render();
     let frames = (MOST_FRAMES / last.max(1)).clamp(1, FRAMES_OF_MOVE);
     let recorded: Result<(), JsValue> = async {
-        let mut before = Titles::default();
+        let mut before = FilmTitles::default();
         for step in (0..last).step_by(last.div_ceil(MOST_FRAMES).max(1)).chain([last]) {
             let done = step as f64 / last.max(1) as f64;
             tell_percent((100.0 * done) as usize);
             run.change(|timeline| timeline.seek(step));
-            let after = Titles::of(lang, &run.look(), title, &captions);
+            let after = FilmTitles::of(lang, &run.look(), title, &captions);
             let is_repeat = run.look().index().repeats(step) > 0;
             for frame in if step == 0 || is_repeat { frames } else { 1 }..=frames {
                 stage.update(props(&run, MOVE_END * (frame as f64 / frames as f64)));
@@ -115,7 +116,7 @@ pub(super) async fn save(
                 let drawing = drawing.ok_or("stopped")?;
                 let ends = step == last && frame == frames;
                 // Words come when their event has happened.
-                let (Titles { heading, verdict, is_bad, words }, ms) = match frame == frames {
+                let (FilmTitles { heading, verdict, is_bad, words }, ms) = match frame == frames {
                     true if ends => (&after, END_MS),
                     true if after.words != before.words => (&after, reading_ms(&after.words)),
                     true if is_repeat => (&after, FRAME_MS),

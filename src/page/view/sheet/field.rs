@@ -8,12 +8,12 @@ use crate::page::state::{Act, LabAct};
 use crate::page::view::context::use_act;
 
 #[derive(Properties, PartialEq)]
-pub(super) struct FieldProps {
+pub(super) struct SheetFieldProps {
     pub field: Field,
 }
 
 #[component]
-pub(super) fn SheetField(props: &FieldProps) -> Html {
+pub(super) fn SheetField(props: &SheetFieldProps) -> Html {
     let Field { name, label, kind, value } = props.field.clone();
     let filled = name.clone();
     let fill = use_act().reform(move |value| Act::Lab(LabAct::Fill(filled.clone(), value)));

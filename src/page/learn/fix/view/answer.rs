@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::{Attempt, FixMessage, OWN, Screen};
+use super::{Attempt, CardContext, FixMessage, OWN};
 use crate::engine::fix::Grade;
 use crate::lab::fix::FixAnswer;
 use crate::lessons;
@@ -23,7 +23,7 @@ const EDIT: Text = Text::new("Edit your fix", "修改你的方案");
 const BOUNDS: Text = Text::new("What was searched", "搜索范围");
 const LESSON: Text = Text::new("The lesson about that: ", "相关课程：");
 
-impl Screen<'_> {
+impl CardContext<'_> {
     pub(super) fn answers(&self, attempt: &Attempt, because: &str, is_chosen: bool) -> Html {
         // A verdict waits for the run that shows it.
         let to_come = if is_chosen {

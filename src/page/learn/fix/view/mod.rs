@@ -90,7 +90,7 @@ struct Card<'a> {
 }
 
 /// The context that all cards share.
-struct Screen<'a> {
+struct CardContext<'a> {
     lang: Lang,
     props: &'a FixesProps,
     send: Callback<Message>,
@@ -99,7 +99,7 @@ struct Screen<'a> {
 #[component]
 fn Fixes(props: &FixesProps) -> Html {
     let (lang, attempts) = (use_lang(), &props.attempts);
-    let screen = Screen { lang, props, send: use_send() };
+    let screen = CardContext { lang, props, send: use_send() };
     let lecture = props.run.lecture();
     let setup = lecture.as_ref().map(|lecture| lecture.lesson().script.setup.clone());
     let twin = use_memo((setup.clone(), lang), |(setup, lang)| twin(setup.as_ref()?, *lang));
@@ -153,7 +153,7 @@ fn Fixes(props: &FixesProps) -> Html {
     }
 }
 
-impl Screen<'_> {
+impl CardContext<'_> {
     /// Ignores the second press of a double click, as another button has moved under it.
     fn sends(&self, message: FixMessage) -> Callback<MouseEvent> {
         let send = self.send.clone();

@@ -2,12 +2,12 @@
 
 use yew::prelude::*;
 
-use super::Screen;
+use super::CardContext;
 use crate::page::learn::view::question::{bar, hands_field};
 use crate::page::message::Message;
 use crate::page::teach::class::Phase;
 
-impl Screen<'_> {
+impl CardContext<'_> {
     /// Draws the field for a fix's hands, or its votes once voting is over.
     pub(super) fn votes(&self, nth: usize, title: &str) -> Option<Html> {
         let ballot = &self.props.attempts.ballot;

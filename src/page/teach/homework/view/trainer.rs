@@ -11,7 +11,7 @@ use crate::lessons::exercise::{Exercise, ExerciseKind};
 use crate::page::message::Message;
 use crate::page::route::Route;
 use crate::page::teach::homework::HomeworkMessage;
-use crate::page::teach::homework::marking::{Mark, Marking, NAME, SOLVED, solved};
+use crate::page::teach::homework::marking::{ExerciseResult, Marking, NAME, SOLVED, solved};
 use crate::page::teach::view::class::{link_for_others, links_are_local};
 use crate::page::teach::view::own_lessons::read_files;
 use crate::page::view::busy;
@@ -143,7 +143,7 @@ fn choices(
 
 fn table(lang: Lang, marking: &Marking, send: &Callback<HomeworkMessage>) -> Option<Html> {
     let rows = marking.rows(lang);
-    let cell = |row: usize, mark: &Mark<'_>| {
+    let cell = |row: usize, mark: &ExerciseResult<'_>| {
         let watch = HomeworkMessage::Watch(row, mark.exercise.id());
         let outcome = mark.outcome(lang).to_owned();
         html! {
@@ -157,7 +157,7 @@ fn table(lang: Lang, marking: &Marking, send: &Callback<HomeworkMessage>) -> Opt
             </td>
         }
     };
-    let row = |(nth, (name, marks)): (usize, &(&str, Vec<Mark<'_>>))| {
+    let row = |(nth, (name, marks)): (usize, &(&str, Vec<ExerciseResult<'_>>))| {
         html! {
             <tr>
                 <th scope="row"><bdi>{ name.to_string() }</bdi></th>
