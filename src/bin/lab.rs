@@ -34,7 +34,7 @@ mod worker {
             if let Some(text) = event.data().as_string() {
                 self.asks.set(self.asks.get() + 1);
                 let answer = self.runner.borrow_mut().ask(&text);
-                self.tell(answer);
+                self.post(answer);
             }
             self.go_on();
         }
@@ -42,11 +42,11 @@ mod worker {
         fn work(&self) {
             self.goes_on.set(false);
             let answer = self.runner.borrow_mut().work(js_sys::Date::now);
-            self.tell(answer);
+            self.post(answer);
             self.go_on();
         }
 
-        fn tell(&self, answer: Option<String>) {
+        fn post(&self, answer: Option<String>) {
             if let Some(answer) = answer {
                 // Strings can always be sent.
                 let _ = self.scope.post_message(&JsValue::from_str(&answer));

@@ -127,7 +127,7 @@ impl CompareOutput {
         }
         writeln!(out)?;
         if let Some(difference) = self.difference() {
-            let [title, ..] = self.told().unwrap_or_default();
+            let [title, ..] = self.descriptions().unwrap_or_default();
             let DifferenceReport { left, right, books, .. } = difference;
             writeln!(out, "{title}\n  {left}\n  {right}\n  {} | {}\n", books[0], books[1])?;
         }
@@ -138,14 +138,14 @@ impl CompareOutput {
         writeln!(out, "{left} | {right}")
     }
 
-    fn told(&self) -> Option<[String; 3]> {
+    fn descriptions(&self) -> Option<[String; 3]> {
         let (left, right) = self.sides();
         words::compare::first_difference(self.lang, left, right, &self.comparison)
     }
 
     fn difference(&self) -> Option<DifferenceReport> {
         let row = self.comparison.first?;
-        let [_, of_left, of_right] = self.told()?;
+        let [_, of_left, of_right] = self.descriptions()?;
         let (left, right) = self.sides();
         let books = words::compare::books(self.lang, left, right, self.comparison.place(row));
         Some(DifferenceReport { row, left: of_left, right: of_right, books })

@@ -242,7 +242,7 @@ fn with_tip(mut error: clap::Error) -> clap::Error {
 pub fn main() -> ExitCode {
     let line = CommandLine::try_parse().unwrap_or_else(|error| with_tip(error).exit());
     let command = line.command.unwrap_or(Command::Open);
-    let mut out = Inert(BufWriter::new(io::stdout().lock()));
+    let mut out = SanitizingWriter(BufWriter::new(io::stdout().lock()));
     let done = match &command {
         Command::List(list) => Ok((Outcome::Good, list.write(&mut out))),
         Command::Code(code) => {
@@ -322,13 +322,13 @@ fn counted(number: u64, what: &str) -> String {
 
 fn complain(message: &str) {
     // Not `eprintln`, which panics if stderr is closed.
-    let _ = writeln!(Inert(io::stderr()), "faultline: {message}");
+    let _ = writeln!(SanitizingWriter(io::stderr()), "faultline: {message}");
 }
 
 /// Keeps a terminal from obeying what scripts and histories say.
-struct Inert<W>(W);
+struct SanitizingWriter<W>(W);
 
-impl<W: Write> Write for Inert<W> {
+impl<W: Write> Write for SanitizingWriter<W> {
     fn write(&mut self, text: &[u8]) -> io::Result<usize> {
         let commands = |c: char| c.is_control() && !matches!(c, '\n' | '\t');
         // `write!` hands over whole characters.

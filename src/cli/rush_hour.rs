@@ -57,7 +57,7 @@ pub(super) struct RushArgs {
     lang: Lang,
 }
 
-pub(super) enum Played {
+pub(super) enum RushOutput {
     All(RushHour, Vec<(Row, Vec<Dot>)>),
     One(Box<Timeline>, Dot),
 }
@@ -128,7 +128,7 @@ impl RushArgs {
         RushHour::with_options(&setup, &options).map_err(|why| words::refusal(self.lang, &why))
     }
 
-    pub(super) fn play(&self) -> Result<Played, String> {
+    pub(super) fn play(&self) -> Result<RushOutput, String> {
         let plan = self.plan()?;
         let (rows, customers) = (plan.rows(), plan.customers());
         if let Some((number, row)) = self.customer.zip(rows.last()) {
@@ -136,7 +136,7 @@ impl RushArgs {
                 return Err(format!("--customer {number}: the customers are 1 to {customers}"));
             }
             let (run, dot) = row.play(number - 1);
-            return Ok(Played::One(Box::new(run), dot));
+            return Ok(RushOutput::One(Box::new(run), dot));
         }
         let play = |row: Row| {
             let dots = vec![OnceLock::new(); customers];
@@ -145,29 +145,29 @@ impl RushArgs {
             });
             (row, dots.into_iter().filter_map(OnceLock::into_inner).collect())
         };
-        Ok(Played::All(plan, rows.into_iter().map(play).collect()))
+        Ok(RushOutput::All(plan, rows.into_iter().map(play).collect()))
     }
 
-    pub(super) fn write(&self, played: &Played, out: &mut impl Write) -> io::Result<()> {
+    pub(super) fn write(&self, played: &RushOutput, out: &mut impl Write) -> io::Result<()> {
         match played {
-            Played::One(run, _) => write!(out, "{}", Script::of(run, "")),
-            Played::All(plan, rows) if self.json => {
+            RushOutput::One(run, _) => write!(out, "{}", Script::of(run, "")),
+            RushOutput::All(plan, rows) if self.json => {
                 let workload = words::workload(self.lang, &rows[0].0);
                 let rows = rows.iter().map(|(row, dots)| RushRowReport::of(row, dots)).collect();
                 let (customers, stopped_at_limit) = (plan.customers(), plan.is_cut_short());
                 write_json(out, &RushReport { customers, stopped_at_limit, workload, rows })
             }
-            Played::All(plan, rows) => write_text(self.lang, plan, rows, out),
+            RushOutput::All(plan, rows) => write_text(self.lang, plan, rows, out),
         }
     }
 }
 
-impl Played {
+impl RushOutput {
     /// Judges the last row.
     pub(super) fn outcome(&self) -> Outcome {
         let dots = match self {
-            Played::All(_, rows) => rows.last().map_or(&[][..], |(_, dots)| dots),
-            Played::One(_, dot) => std::slice::from_ref(dot),
+            RushOutput::All(_, rows) => rows.last().map_or(&[][..], |(_, dots)| dots),
+            RushOutput::One(_, dot) => std::slice::from_ref(dot),
         };
         if dots.iter().any(|dot| dot.kind(None).is_harm()) { Outcome::Bad } else { Outcome::Good }
     }

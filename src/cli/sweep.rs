@@ -41,7 +41,7 @@ pub(super) struct SweepAll {
     svg: bool,
 }
 
-pub(super) enum Swept {
+pub(super) enum SweepOutput {
     Numbers(Vec<SweepReport>),
     Map { names: [String; 2], map: figure::Map },
 }
@@ -76,7 +76,7 @@ struct SweepEndingReport {
 }
 
 impl SweepAll {
-    pub(super) fn report(&self) -> Result<Swept, String> {
+    pub(super) fn report(&self) -> Result<SweepOutput, String> {
         let (script, _) = Source::read(&self.script)?.with(&self.changes)?;
         let run = play(&script)?;
         let varied = self.vary.iter().map(|one| vary(&run, one)).collect::<Result<Vec<_>, _>>()?;
@@ -86,17 +86,17 @@ impl SweepAll {
                 let names = [x, y].map(|sweep| sweep.dial.name(&run));
                 let map = Map::of(&run, x, y);
                 let map = say::map(self.lang, &script.title.own, &run, [&x.dial, &y.dial], &map);
-                Ok(Swept::Map { names, map })
+                Ok(SweepOutput::Map { names, map })
             }
             [_, _, _, ..] => Err("a map has two numbers: give --vary at most twice".into()),
             _ if self.csv || self.svg => Err("a map needs two numbers: give --vary twice, as in \
                 --vary pause=0s..60s --vary lease=10s..60s"
                 .into()),
-            [] => Ok(Swept::Numbers(self.numbers(&run, widened(Sweep::all(&run))))),
+            [] => Ok(SweepOutput::Numbers(self.numbers(&run, widened(Sweep::all(&run))))),
             _ if !self.vary[0].contains('=') => {
-                Ok(Swept::Numbers(self.numbers(&run, widened(varied))))
+                Ok(SweepOutput::Numbers(self.numbers(&run, widened(varied))))
             }
-            _ => Ok(Swept::Numbers(self.numbers(&run, varied))),
+            _ => Ok(SweepOutput::Numbers(self.numbers(&run, varied))),
         }
     }
 
@@ -122,10 +122,10 @@ impl SweepAll {
         sweeps.into_iter().map(report).collect()
     }
 
-    pub(super) fn write(&self, swept: &Swept, out: &mut impl Write) -> io::Result<()> {
+    pub(super) fn write(&self, swept: &SweepOutput, out: &mut impl Write) -> io::Result<()> {
         let reports = match swept {
-            Swept::Numbers(reports) => reports,
-            Swept::Map { names, map } => return self.write_map(names, map, out),
+            SweepOutput::Numbers(reports) => reports,
+            SweepOutput::Map { names, map } => return self.write_map(names, map, out),
         };
         if self.json {
             return write_json(out, &reports);

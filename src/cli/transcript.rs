@@ -15,17 +15,17 @@ const GAP: usize = 2;
 #[derive(Serialize)]
 pub(super) struct TranscriptReport {
     #[serde(flatten)]
-    told: Told,
+    transcript: Told,
     markdown: String,
 }
 
 impl TranscriptReport {
-    pub(super) fn of(told: Told) -> TranscriptReport {
-        TranscriptReport { markdown: told.markdown(), told }
+    pub(super) fn of(transcript: Told) -> TranscriptReport {
+        TranscriptReport { markdown: transcript.markdown(), transcript }
     }
 
     pub(super) fn lines(&self) -> Vec<String> {
-        let Told { heading, start, calls, steps, findings, notes } = &self.told;
+        let Told { heading, start, calls, steps, findings, notes } = &self.transcript;
         let widest_head = calls.iter().map(|call| width(call)).max().unwrap_or(0);
         let most = (WIDTH / calls.len() - GAP).max(widest_head);
         let mut body = Vec::new();

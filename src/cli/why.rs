@@ -63,14 +63,14 @@ pub(super) struct WhyAnswer {
     title: String,
     law: Option<Law>,
     accounts: Vec<Account>,
-    tried: Tried,
+    tried: AnswerScope,
     lang: Lang,
     json: bool,
 }
 
 /// The scope of an answer that is about more, or less, than one whole run.
 #[derive(Default)]
-struct Tried {
+struct AnswerScope {
     notes: Vec<String>,
     /// Why a search has no verdict, as `explore --json` names it.
     no_verdict: Option<&'static str>,
@@ -137,7 +137,7 @@ impl WhyArgs {
             && self.changes.seed.is_none()
             && law.is_none_or(|law| law != Law::EVERY_STATEMENT_IS_SIMULATED);
         let (timeline, mut tried) =
-            if searches { self.search(&script)? } else { (play(&script)?, Tried::default()) };
+            if searches { self.search(&script)? } else { (play(&script)?, AnswerScope::default()) };
         let asked = judge(&timeline).into_iter();
         let asked = asked.filter(|report| law.is_none_or(|law| report.law == law));
         let broken = asked.filter(|report| report.verdict == Verdict::Broken);
@@ -157,11 +157,11 @@ impl WhyArgs {
     }
 
     /// Returns the run that `explore` finds for a file of SQL, or else the file's own run.
-    fn search(&self, script: &Script) -> Result<(Timeline, Tried), String> {
+    fn search(&self, script: &Script) -> Result<(Timeline, AnswerScope), String> {
         let cells = cells_until_broken(script.setup.clone(), &names_set(&self.changes.set));
         if let Some(cell) = cells.iter().find(|cell| cell.verdict().is_broken()) {
             let notes = vec![words::grid::run_found(self.lang, cell)];
-            return Ok((cell.worst().run(), Tried { notes, ..Tried::default() }));
+            return Ok((cell.worst().run(), AnswerScope { notes, ..AnswerScope::default() }));
         }
         let no_verdict = Some(verdict_of(&cells)).filter(|verdict| *verdict != "holds");
         let mut notes =
@@ -169,7 +169,7 @@ impl WhyArgs {
         notes.extend(words::grid::notes(self.lang, &cells).into_iter().map(|note| note.text));
         notes.push(words::grid::scope(self.lang, &cells));
         let anomalous = cells.iter().find_map(|cell| cell.beside()?.anomalous_run());
-        Ok((play(script)?, Tried { notes, no_verdict, anomalous }))
+        Ok((play(script)?, AnswerScope { notes, no_verdict, anomalous }))
     }
 }
 
@@ -198,7 +198,10 @@ impl WhyAnswer {
             writeln!(out, "{}\n", self.title)?;
         }
         let mut columns = self.transcript().map(|transcript| transcript.lines().join("\n"));
-        if let Some(columns) = columns.take_if(|_| is_for_a_person() && !self.accounts.is_empty()) {
+        if is_for_a_person()
+            && !self.accounts.is_empty()
+            && let Some(columns) = columns.take()
+        {
             writeln!(out, "{columns}\n\n{}\n", SAME_RUN.say(self.lang))?;
         }
         if self.accounts.is_empty() && self.tried.no_verdict.is_none() {
@@ -215,8 +218,10 @@ impl WhyAnswer {
     }
 
     fn transcript(&self) -> Option<TranscriptReport> {
-        let is_told = !self.accounts.is_empty() && self.timeline.setup().entry.id == wallet::OWN;
-        let run = if is_told { &self.timeline } else { self.tried.anomalous.as_ref()? };
+        let has_own_transcript =
+            !self.accounts.is_empty() && self.timeline.setup().entry.id == wallet::OWN;
+        let run =
+            if has_own_transcript { &self.timeline } else { self.tried.anomalous.as_ref()? };
         transcript::tell(self.lang, run).map(TranscriptReport::of)
     }
 

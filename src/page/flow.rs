@@ -61,7 +61,7 @@ pub(crate) enum Hold {
 
 /// The kind of pace, which decides how long a leg takes.
 #[derive(Clone, Copy)]
-pub(super) enum Mood {
+pub(super) enum Pacing {
     /// Step by step, with time to read what matters.
     Watched,
     /// The same for a cluster that goes on for ever. It has this long for a flight.
@@ -167,13 +167,13 @@ impl Leg {
 
 impl Pacer {
     /// Plans the next leg, of at `most` so many steps.
-    pub(super) fn leg(&mut self, run: &Timeline, mood: Mood, most: usize) -> Leg {
+    pub(super) fn leg(&mut self, run: &Timeline, pacing: Pacing, most: usize) -> Leg {
         let (repeats, shortest) = (run.index().repeats(run.position()), f64::from(SHORTEST_MS));
-        let lease = self.draining(run, repeats);
-        let least = match mood {
-            Mood::Watched => repeats / 2,
-            Mood::Live(_) => 1,
-            Mood::Timed { steps, ms } => (steps as f64 * shortest / ms).ceil() as usize,
+        let lease = self.expiring_lease(run, repeats);
+        let least = match pacing {
+            Pacing::Watched => repeats / 2,
+            Pacing::Live(_) => 1,
+            Pacing::Timed { steps, ms } => (steps as f64 * shortest / ms).ceil() as usize,
         };
         let most = most.clamp(1, MOST_STEPS.max(least));
         let mut leg = Leg::of(run, least.clamp(1, most), most);
@@ -184,30 +184,30 @@ impl Pacer {
         self.legs_since_wait = if leg.wait < NOTICED { self.legs_since_wait + 1 } else { 0 };
         let waited = 90.0 * f64::from((leg.wait.as_ms() + 1).ilog2().min(16));
         let taken = std::mem::replace(&mut self.position, run.position()) + 1..=run.position();
-        let is_at_key_moment = matches!(mood, Mood::Watched)
+        let is_at_key_moment = matches!(pacing, Pacing::Watched)
             && taken.rev().take(MOST_STEPS).any(|step| KeyMoment::at(run, step).is_some());
-        let usual = match mood {
-            Mood::Watched if is_at_key_moment => KEY_MOMENT_MS.max(waited),
-            Mood::Watched if repeats > 0 => shortest,
-            Mood::Watched => if run.is_at_news() { NEWS_MS } else { ROUTINE_MS }.max(waited),
-            Mood::Live(flight) => {
+        let usual = match pacing {
+            Pacing::Watched if is_at_key_moment => KEY_MOMENT_MS.max(waited),
+            Pacing::Watched if repeats > 0 => shortest,
+            Pacing::Watched => if run.is_at_news() { NEWS_MS } else { ROUTINE_MS }.max(waited),
+            Pacing::Live(flight) => {
                 let hurry = f64::from(self.legs_since_wait.max(CALM_LEGS)) / f64::from(CALM_LEGS);
                 let flight = if leg.first.is_some() { flight / hurry } else { 0.0 };
                 flight.max((leg.wait.as_s() * 1000.0 * CLUSTER_SLOWER).min(LONGEST_WAIT_MS))
             }
-            Mood::Timed { steps, ms } => ms * leg.steps as f64 / steps as f64,
+            Pacing::Timed { steps, ms } => ms * leg.steps as f64 / steps as f64,
         };
         let drained =
             lease.map_or(0.0, |whole| LEASE_MS * (leg.wait.as_s() / whole.as_s()).min(1.0));
         // A lease sets the pace of the waits that it outlasts, so it drains evenly.
         let is_even = drained >= 2.0 * shortest && leg.first.is_none() && !is_at_key_moment;
         leg.ms = if is_even { drained } else { usual.max(drained).max(shortest) };
-        leg.is_hurried = matches!(mood, Mood::Watched) && least > 1;
+        leg.is_hurried = matches!(pacing, Pacing::Watched) && least > 1;
         leg
     }
 
     /// Returns the full length of the shortest lease that is running out.
-    fn draining(&mut self, run: &Timeline, repeats: usize) -> Option<Span> {
+    fn expiring_lease(&mut self, run: &Timeline, repeats: usize) -> Option<Span> {
         if self.setup.as_ref() != Some(run.setup()) {
             self.setup = Some(run.setup().clone());
             self.leases = Vec::new();

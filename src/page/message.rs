@@ -150,7 +150,7 @@ impl State {
         self.note_run();
         // The clocks. A leg is planned for the run as it is now, and any later change would void it.
         self.start_countdown();
-        self.wind_rush_clock();
+        self.update_rush_clock();
         self.keep_flowing();
     }
 }

@@ -1,6 +1,6 @@
 //! The four places, and going from one to another.
 //!
-//! There is one player, [`State`]. Each open run belongs to a place, and a place that is left keeps on its [`Desk`] what
+//! There is one player, [`State`]. Each open run belongs to a place, and a place that is left keeps on its [`PlaceState`] what
 //! the player showed there.
 
 use serde::{Deserialize, Serialize};
@@ -77,7 +77,7 @@ pub(crate) struct Screen {
 
 /// A place as it was left.
 #[derive(Clone, PartialEq)]
-pub(crate) struct Desk {
+pub(crate) struct PlaceState {
     pub(crate) screen: Screen,
     pub(crate) run: Option<Run>,
     pub(crate) lab: Lab,
@@ -226,7 +226,7 @@ impl State {
             return;
         }
         self.stop_playing();
-        let left = Desk {
+        let left = PlaceState {
             screen: self.screen,
             run: self.shows_own_run().then(|| self.run().clone()),
             lab: self.lab.park(),

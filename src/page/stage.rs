@@ -2,10 +2,10 @@
 
 mod clock;
 mod hint;
+mod irrelevant;
 mod menu;
 mod motion;
 mod plan;
-mod quiet;
 pub(super) mod shapes;
 #[cfg(test)]
 mod tests;
@@ -29,7 +29,7 @@ use crate::stage::{CardDrawing, Envelope, GridDrawing, Post, StageNeeds, Wire, d
 use crate::words::text::{fill, labelled};
 use crate::words::{Lang, narrate, stage as words};
 pub(crate) use motion::END as MOVE_END;
-use motion::{Frame, Motion, Moving};
+use motion::{Frame, Motion, MovingEnvelope};
 use shapes::{layer, shapes};
 use touch::{Target, Touch};
 
@@ -90,7 +90,7 @@ pub(crate) fn StageView(props: &StageViewProps) -> Html {
         !*is_known.borrow() && !frame.is_moving && matches!(next, None | Some(Target::Message(_)));
     let hint = hints.then(|| hint::at_an_envelope(props.lang, layout, &frame, next)).flatten();
     let cards = CardDrawing::all(survey, layout, moment, frame.passed).into_iter();
-    let quiet = quiet::machines(&props.run, survey, moment);
+    let quiet = irrelevant::machines(&props.run, survey, moment);
     let cards = cards.map(|mut card| {
         if viewpoint.is_some_and(|own| own != card.node) {
             return veil::card(survey, layout, card.node).unwrap_or_default();
@@ -227,15 +227,15 @@ fn WireButton(
 }
 
 /// Ties an envelope that rests beside its wire to its place on it.
-fn thread(Moving { envelope, at: (x, y), .. }: &Moving) -> Option<Html> {
+fn thread(MovingEnvelope { envelope, at: (x, y), .. }: &MovingEnvelope) -> Option<Html> {
     let (dx, dy) = Some(envelope.aside).filter(|aside| *aside != (0.0, 0.0))?;
     Some(
         html! { <line class={classes!("s-thread", envelope.colour)} x1={tenths(x - dx)} y1={tenths(y - dy)} x2={tenths(*x)} y2={tenths(*y)} /> },
     )
 }
 
-fn envelope(moving: &Moving, touch: &Touch, motion: &Motion, next: Option<Target>) -> Html {
-    let (survey, Moving { envelope, at, size, is_dot }) = (&motion.survey, moving);
+fn envelope(moving: &MovingEnvelope, touch: &Touch, motion: &Motion, next: Option<Target>) -> Html {
+    let (survey, MovingEnvelope { envelope, at, size, is_dot }) = (&motion.survey, moving);
     let Envelope { number, short, wire, .. } = envelope;
     let ((x, y), remark) = match touch.pulled(*number) {
         Some(to) => (to, Some(menu::for_pull(motion, envelope, to).text)),

@@ -46,14 +46,14 @@ impl Run {
                 (&script.rules[..], is_changed.then(|| origin.aftermath().to_vec()))
             }
             (None, None) if self.place == Place::Code(Editor::Script) => (run.rules(), None),
-            (None, None) => return unstruck(lang, &run),
+            (None, None) => return pending_crashes(lang, &run),
         };
         list(lang, &run, written, &aftermath.unwrap_or_default())
     }
 }
 
 /// Lists the crashes that were armed by hand, and have not struck.
-fn unstruck(lang: Lang, run: &Timeline) -> Vec<Untested> {
+fn pending_crashes(lang: Lang, run: &Timeline) -> Vec<Untested> {
     let is_armed =
         |fault: &Undone| matches!(fault.instruction, Instruction::Do(Action::CrashSending { .. }));
     let untested = |fault: Undone| Untested {

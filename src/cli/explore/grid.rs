@@ -288,7 +288,7 @@ impl ExploreArgs {
             (search.setup.settings.choice_of(&ROW_COUNT), name_of(cell, &search.verdict))
         };
         let both = if cell.searches.len() > 1 { &cell.searches[..] } else { &[] };
-        let told = match cell.verdict() {
+        let transcript = match cell.verdict() {
             _ if cell.beside().is_some() => cell
                 .beside()
                 .and_then(Search::anomalous_run)
@@ -314,7 +314,7 @@ impl ExploreArgs {
             row_counts: both.iter().map(count).collect(),
             states: cell.states(),
             script,
-            transcript: told.map(TranscriptReport::of),
+            transcript: transcript.map(TranscriptReport::of),
             text,
         })
     }
@@ -422,9 +422,10 @@ impl GridReport {
         lines.extend(rows.first().map(|row| line("", row, |it| it.isolation)));
         lines.extend(rows.iter().map(|row| line(row[0].engine, row, |it| &it.text)));
         lines.push(String::new());
-        let told = self.cells.iter().find(|cell| cell.verdict == "broken" || self.cells.len() == 1);
-        let told = told.or_else(|| self.cells.iter().find(|cell| cell.anomaly.is_some()));
-        if let Some(transcript) = told.and_then(|cell| cell.transcript.as_ref()) {
+        let featured =
+            self.cells.iter().find(|cell| cell.verdict == "broken" || self.cells.len() == 1);
+        let featured = featured.or_else(|| self.cells.iter().find(|cell| cell.anomaly.is_some()));
+        if let Some(transcript) = featured.and_then(|cell| cell.transcript.as_ref()) {
             lines.extend(transcript.lines());
             lines.push(String::new());
         }

@@ -223,14 +223,14 @@ async fn now(
     if class.is_trainer(&headers) {
         let counted = class.room().count(class.now());
         let standing = class.room().exercises().standing();
-        let told = ClassReport {
+        let reply = ClassReport {
             standing,
             server: class.id.clone(),
             counted,
             students: class.students.clone(),
             take_home: class.options.take_home_url.clone(),
         };
-        return (fresh, Json(told)).into_response();
+        return (fresh, Json(reply)).into_response();
     }
     if headers.contains_key(AUTHORIZATION) {
         return StatusCode::FORBIDDEN.into_response();
@@ -250,8 +250,8 @@ async fn now(
     let mut room = class.room();
     let tag = format!("{}-{}", class.id, room.version);
     let (seen, take_home) = (room.see(&asked.device, class.now()), &class.options.take_home_url);
-    let told = serde_json::json!({ "tag": tag, "seen": seen, "takeHome": take_home });
-    (fresh, Json(told)).into_response()
+    let reply = serde_json::json!({ "tag": tag, "seen": seen, "takeHome": take_home });
+    (fresh, Json(reply)).into_response()
 }
 
 /// A random name that a phone has made for itself.

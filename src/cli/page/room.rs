@@ -8,8 +8,8 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::exercise::{Book, DeviceProgress};
-use crate::page::class::{Both, Counted, Phase, Shown};
+use super::exercise::{DeviceProgress, Gradebook};
+use crate::page::class::{Bilingual, Phase, Shown, VoteCounts};
 
 /// No class has so many phones. Whoever makes phones up comes to an end here.
 pub(super) const MOST_PHONES: usize = 500;
@@ -18,17 +18,17 @@ const HERE: Duration = Duration::from_secs(45);
 
 /// A phone's view of [`Shown`], without what only the trainer may know.
 #[derive(Debug, Serialize)]
-pub(super) struct Seen<'r> {
+pub(super) struct PhoneView<'r> {
     question: &'r str,
     phase: Phase,
     link: &'r str,
     course: &'r str,
-    title: &'r Both,
-    text: &'r Both,
-    asks: &'r Both,
-    choices: &'r [Both],
+    title: &'r Bilingual,
+    text: &'r Bilingual,
+    asks: &'r Bilingual,
+    choices: &'r [Bilingual],
     truth: &'r [usize],
-    why: &'r Both,
+    why: &'r Bilingual,
     #[serde(rename = "drill")]
     exercise: Option<DeviceProgress<'r>>,
     /// What this phone has chosen.
@@ -63,18 +63,18 @@ pub(super) struct Room {
     pub(super) version: u64,
     phones: HashMap<String, Phone>,
     #[serde(rename = "drills")]
-    exercises: Book,
+    exercises: Gradebook,
     /// The number of changes to what is saved, since the server started.
     #[serde(skip)]
     pub(super) changes: u64,
 }
 
 impl Room {
-    pub(super) fn exercises(&self) -> &Book {
+    pub(super) fn exercises(&self) -> &Gradebook {
         &self.exercises
     }
 
-    pub(super) fn exercises_mut(&mut self) -> &mut Book {
+    pub(super) fn exercises_mut(&mut self) -> &mut Gradebook {
         self.changes += 1;
         &mut self.exercises
     }
@@ -83,7 +83,7 @@ impl Room {
     pub(super) fn show(&mut self, mut shown: Shown) -> bool {
         // Lessons mark code with backticks, and phones show plain text.
         let texts = [&mut shown.title, &mut shown.text, &mut shown.asks, &mut shown.why];
-        for Both { en, zh } in texts.into_iter().chain(&mut shown.choices) {
+        for Bilingual { en, zh } in texts.into_iter().chain(&mut shown.choices) {
             [en, zh].into_iter().for_each(|text| text.retain(|letter| letter != '`'));
         }
         if shown == self.shown {
@@ -152,7 +152,7 @@ impl Room {
     }
 
     /// `None`: no further phone is let in.
-    pub(super) fn see(&mut self, device: &str, now: Duration) -> Option<Seen<'_>> {
+    pub(super) fn see(&mut self, device: &str, now: Duration) -> Option<PhoneView<'_>> {
         let Phone { choice, answers, .. } = self.phone(device, now)?;
         let (mine, score) = (*choice, [answers.values().filter(|it| **it).count(), answers.len()]);
         let is_over = matches!(self.shown.phase, Phase::Counted | Phase::Answered);
@@ -162,7 +162,7 @@ impl Room {
         });
         let Shown { question, phase, link, course, title, text, asks, choices, truth, why, .. } =
             &self.shown;
-        Some(Seen {
+        Some(PhoneView {
             question,
             phase: *phase,
             link,
@@ -191,11 +191,11 @@ impl Room {
         votes
     }
 
-    pub(super) fn count(&self, now: Duration) -> Counted {
+    pub(super) fn count(&self, now: Duration) -> VoteCounts {
         let here = self.phones.values().filter(|phone| phone.is_here(now));
         let question = self.shown.question.clone();
         let closed = self.shown.closed;
-        Counted { phones: here.count() as u32, question, counts: self.votes(), closed }
+        VoteCounts { phones: here.count() as u32, question, counts: self.votes(), closed }
     }
 }
 
@@ -208,14 +208,14 @@ mod tests {
     const NOW: Duration = Duration::ZERO;
 
     fn shown(question: &str, phase: Phase) -> Shown {
-        let choices = vec![Both::default(); 3];
+        let choices = vec![Bilingual::default(); 3];
         Shown { question: question.to_owned(), phase, choices, ..Shown::default() }
     }
 
     #[test]
     fn a_phone_sees_code_without_its_backticks() {
         let mut room = Room::default();
-        room.show(Shown { text: Both::of(|_| "Send `DEL`.".into()), ..Shown::default() });
+        room.show(Shown { text: Bilingual::of(|_| "Send `DEL`.".into()), ..Shown::default() });
         assert_eq!(room.see("a", NOW).unwrap().text.zh, "Send DEL.");
     }
 

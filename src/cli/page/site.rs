@@ -9,7 +9,7 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 #[derive(rust_embed::Embed)]
 #[folder = "dist"]
 #[allow_missing = true]
-struct Inside;
+struct EmbeddedSite;
 
 #[derive(Debug)]
 pub(super) enum Site {
@@ -35,7 +35,7 @@ impl Site {
     pub(super) fn of(dir: Option<&Path>) -> io::Result<Site> {
         let missing = |message| io::Error::new(io::ErrorKind::NotFound, message);
         let Some(dir) = dir else {
-            return match Inside::get("index.html") {
+            return match EmbeddedSite::get("index.html") {
                 Some(_) => Ok(Site::Inside),
                 None => super::first_start::built_page().map(Site::Folder),
             };
@@ -55,7 +55,7 @@ impl Site {
             Site::Inside => {
                 let within =
                     |file: &str| file.strip_prefix(name).is_some_and(|rest| rest.starts_with('/'));
-                Inside::iter().any(|file| within(&file))
+                EmbeddedSite::iter().any(|file| within(&file))
             }
         }
     }
@@ -91,7 +91,7 @@ impl Site {
                 Some(SiteFile { bytes, changed: about.modified().ok()? })
             }
             Site::Inside => {
-                let file = Inside::get(name)?;
+                let file = EmbeddedSite::get(name)?;
                 let changed =
                     Duration::from_secs(file.metadata.last_modified().unwrap_or_default());
                 Some(SiteFile { bytes: file.data, changed: UNIX_EPOCH + changed })

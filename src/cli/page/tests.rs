@@ -276,13 +276,13 @@ fn two_hundred_phones_wait_and_vote_and_one_of_them_a_thousand_times() {
         let path = format!("/class/now?after={after}&device=phone{nth:05}");
         site.begin(&format!("GET {path} HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"))
     };
-    let told = |answer: &str| serde_json::from_str::<serde_json::Value>(body(answer)).unwrap();
-    let first = told(&answer(ask(0, "")));
+    let json_of = |answer: &str| serde_json::from_str::<serde_json::Value>(body(answer)).unwrap();
+    let first = json_of(&answer(ask(0, "")));
     assert_eq!(first["seen"]["phase"], "reading");
     let waiting: Vec<_> = (0..PHONES).map(|nth| ask(nth, first["tag"].as_str().unwrap())).collect();
     assert_eq!(status(&site.tell("PUT /class/now", &secret, &shown("open"))), "204");
     for phone in waiting {
-        let seen = told(&answer(phone));
+        let seen = json_of(&answer(phone));
         assert_eq!(
             (&seen["seen"]["phase"], &seen["seen"]["counts"]),
             (&"open".into(), &serde_json::Value::Null)
@@ -297,7 +297,7 @@ fn two_hundred_phones_wait_and_vote_and_one_of_them_a_thousand_times() {
         assert_eq!((vote(nth, 0), vote(nth, nth % 2)), ("204".into(), "204".into()));
     }
     (0..1_000).for_each(|nth| assert_eq!(vote(7, nth % 2), "204"));
-    let counted = told(&site.tell("GET /class/now", &secret, &serde_json::Value::Null));
+    let counted = json_of(&site.tell("GET /class/now", &secret, &serde_json::Value::Null));
     let expected = serde_json::json!({ "phones": PHONES, "question": "lesson/4", "counts": [100, 100], "closed": false });
     assert_eq!(counted["counted"], expected);
 }

@@ -11,7 +11,7 @@ use crate::services::memcached::{Cache, Calendar, Connection};
 /// All clients share one cache. Never returns.
 pub fn serve_memcached_on(listener: &TcpListener) -> ! {
     let server = Mutex::<MemcachedServer>::default();
-    clients::serve(listener, PATIENCE, move |stream, _| converse(stream, &server))
+    clients::serve(listener, PATIENCE, move |stream, _| serve_client(stream, &server))
 }
 
 #[derive(Default)]
@@ -31,7 +31,7 @@ impl MemcachedServer {
     }
 }
 
-fn converse(mut stream: TcpStream, server: &Mutex<MemcachedServer>) -> io::Result<()> {
+fn serve_client(mut stream: TcpStream, server: &Mutex<MemcachedServer>) -> io::Result<()> {
     let mut connection = Connection::default();
     let mut input = [0; INPUT_BUFFER];
     while !connection.is_closed() {

@@ -20,13 +20,13 @@ const NO_KEY: &str = "import bank\n\ndef pay(order):\n    bank.charge(order)\n";
 struct CodePage {
     state: State,
     lab: Runner,
-    told: u32,
+    last_sent: u32,
 }
 
 impl CodePage {
     fn at(editor: Editor) -> CodePage {
         let mut page =
-            CodePage { state: State::new(Lang::En, true), lab: Runner::default(), told: 0 };
+            CodePage { state: State::new(Lang::En, true), lab: Runner::default(), last_sent: 0 };
         page.go_to(editor);
         page
     }
@@ -34,8 +34,8 @@ impl CodePage {
     fn send(&mut self, message: Message) {
         self.state.update(message);
         let mut answers: Vec<_> =
-            self.state.lab.outgoing(self.told).map(|ask| self.lab.ask(&ask)).collect();
-        self.told = self.state.lab.number();
+            self.state.lab.outgoing(self.last_sent).map(|ask| self.lab.ask(&ask)).collect();
+        self.last_sent = self.state.lab.number();
         answers.push(self.lab.work(|| 0.0));
         for answer in answers.into_iter().flatten() {
             self.state.act(Act::Lab(LabAct::Answered(answer)));
@@ -65,7 +65,7 @@ impl CodePage {
 
     fn reload(&mut self) {
         let state = restore(&save(&self.state), State::new(Lang::En, true)).unwrap();
-        *self = CodePage { state, lab: Runner::default(), told: 0 };
+        *self = CodePage { state, lab: Runner::default(), last_sent: 0 };
         self.act(Act::Rest);
     }
 

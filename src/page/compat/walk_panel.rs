@@ -33,7 +33,7 @@ pub fn walk_panel(state: &State, walk: &Walk, act: &Callback<Act>) -> Html {
     let Some(standing) = walk.standing(state.run()) else { return Html::default() };
     let (at, count) = (standing.at, way.stops().len());
     let stop = way.stops()[at];
-    let told = way.told(lang, at);
+    let narration = way.told(lang, at);
     let place = (way.number(at) + 1, way.presses(stop.run) + 1);
     let (breaks, ends) = (way.breaks(at), at + 1 == count);
     let note = if breaks { "revealed bad" } else { "revealed right" };
@@ -50,12 +50,12 @@ pub fn walk_panel(state: &State, walk: &Walk, act: &Callback<Act>) -> Html {
                 if stop.step > 0 {
                     <p class="gloss">{ (ui.clock)(&say::seconds(way.time(&stop))) }{ " · " }{ (ui.step_of)(stop.step, steps) }</p>
                 }
-                { for told.said.iter().map(|said| html! { <p class="lesson-text">{ said }</p> }) }
-                if !told.note.is_empty() {
+                { for narration.said.iter().map(|said| html! { <p class="lesson-text">{ said }</p> }) }
+                if !narration.note.is_empty() {
                     if breaks || ends || stop.run == Side::Cure {
-                        <div class={note}><p class="truth">{ icon(if breaks { Icon::Bad } else { Icon::Good }) }<span>{ &told.note }</span></p></div>
+                        <div class={note}><p class="truth">{ icon(if breaks { Icon::Bad } else { Icon::Good }) }<span>{ &narration.note }</span></p></div>
                     } else {
-                        <p class="gloss">{ &told.note }</p>
+                        <p class="gloss">{ &narration.note }</p>
                     }
                 }
             </div>

@@ -75,7 +75,7 @@ impl FigureProps {
             each(lanes, |lane| {
                 path("diagram-lane", way((-8.0, lane.line), (frame.width, lane.line)))
             }),
-            each(&scene.badges, |badge| self.pole(badge)),
+            each(&scene.badges, |badge| self.badge_line(badge)),
             each(&scene.bars, |one| bar(one)),
             each(folds, |fold| {
                 let area = Rect {
@@ -167,7 +167,7 @@ impl FigureProps {
     }
 
     /// Leads from a key moment's number to its step. An expiry and a broken law cross all lanes.
-    fn pole(&self, badge: &KeyBadge) -> Html {
+    fn badge_line(&self, badge: &KeyBadge) -> Html {
         let (frame, (x, y)) = (&self.scene.frame, badge.target);
         let crosses = matches!(badge.kind, KeyKind::Expiry | KeyKind::Damage);
         let [from, bend, top] = [badge.at, (badge.at.0, frame.top - 4.0), (x, frame.top + 2.0)];

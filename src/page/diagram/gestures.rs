@@ -30,14 +30,14 @@ const OPENED_STEP: f64 = 24.0;
 
 /// A message that is being dragged to the right.
 #[derive(Clone, Copy)]
-pub(super) struct Pull {
+pub(super) struct DraggedMessage {
     pub(super) number: u32,
     pub(super) by: f64,
     /// The way that is left to the drawing's edge.
     room: f64,
 }
 
-impl Pull {
+impl DraggedMessage {
     pub(super) fn delay(self) -> Span {
         Ahead { start: 0.0, width: self.room.clamp(32.0, LONGEST_PULL) }.span(self.by)
     }
@@ -50,7 +50,7 @@ struct Finger {
 }
 
 /// A drag. It keeps the scene that it began on, which moves under it.
-struct Grab {
+struct Drag {
     scene: Rc<Scene>,
     target: Option<TimelineTarget>,
     fingers: Vec<Finger>,
@@ -60,7 +60,7 @@ pub(super) struct Gestures {
     pub(super) room: NodeRef,
     pub(super) drawing: NodeRef,
     pub(super) layout: RefCell<TimelineLayout>,
-    grab: RefCell<Option<Grab>>,
+    grab: RefCell<Option<Drag>>,
     /// Whether the last grab has moved, so that the click after it means nothing.
     has_moved: Cell<bool>,
     act: RefCell<Callback<Act>>,
@@ -175,7 +175,7 @@ impl Gestures {
         };
         fingers.push(Finger { id: event.pointer_id(), from: x, to: x });
         self.has_moved.set(target == Some(TimelineTarget::Axis));
-        self.grab.replace(Some(Grab { scene, target, fingers }));
+        self.grab.replace(Some(Drag { scene, target, fingers }));
         self.drag(event);
     }
 
@@ -184,7 +184,7 @@ impl Gestures {
             return;
         }
         let mut held = self.grab.borrow_mut();
-        let Some(Grab { scene, target, fingers }) = held.as_mut() else { return };
+        let Some(Drag { scene, target, fingers }) = held.as_mut() else { return };
         let finger = fingers.iter_mut().find(|finger| finger.id == event.pointer_id());
         let Some((finger, (_, x, _))) = finger.zip(self.point(event)) else { return };
         finger.to = x;
@@ -215,14 +215,14 @@ impl Gestures {
         }
     }
 
-    pub(super) fn pulled(&self) -> Option<Pull> {
+    pub(super) fn pulled(&self) -> Option<DraggedMessage> {
         let grab = self.grab.borrow();
-        let Grab { scene, target: Some(TimelineTarget::Grip(number)), fingers } = grab.as_ref()?
+        let Drag { scene, target: Some(TimelineTarget::Grip(number)), fingers } = grab.as_ref()?
         else {
             return None;
         };
         let Finger { from, to, .. } = fingers.first()?;
-        (to - from >= SLACK).then(|| Pull {
+        (to - from >= SLACK).then(|| DraggedMessage {
             number: *number,
             by: to - from,
             room: scene.frame.width - from,

@@ -79,26 +79,29 @@ impl TimelineLayout {
         let (viewport, factor) = Viewport::enlarged((width.into(), height.into()), props.lang);
         self.note_course(props, viewport.width);
         self.furthest = self.furthest.max(run.position());
-        let told = if props.is_live {
+        let last_drawn = if props.is_live {
             props.run.seen().max(self.furthest).min(run.len())
         } else {
             run.position()
         };
-        self.keep_in_sight(run.position(), told);
+        self.keep_in_sight(run.position(), last_drawn);
         let mut sight = Sight {
             focus: focus(props),
             zoom: self.zoom,
             folded: self.folded.clone(),
             lanes: self.lanes.clone(),
-            ..Sight::up_to(told, viewport)
+            ..Sight::up_to(last_drawn, viewport)
         };
         if let Some((known, laid)) = &self.laid {
-            let may_lag = props.is_playing && told > LONG_RUN && self.zoom == Zoom::Whole;
-            let told =
-                if may_lag && told.abs_diff(known.told) < told / 50 { known.told } else { told };
+            let may_lag = props.is_playing && last_drawn > LONG_RUN && self.zoom == Zoom::Whole;
+            let last_drawn = if may_lag && last_drawn.abs_diff(known.told) < last_drawn / 50 {
+                known.told
+            } else {
+                last_drawn
+            };
             if *known
                 == (Sight {
-                    told,
+                    told: last_drawn,
                     horizon: known.horizon,
                     lanes: known.lanes.clone(),
                     ..sight.clone()
@@ -111,7 +114,7 @@ impl TimelineLayout {
             Some(comparison) => {
                 let earlier = comparison.earlier.look();
                 let scenes = Scene::compared(&earlier, &run, &sight);
-                let steps = first_difference([(&earlier, earlier.len()), (&run, told)]);
+                let steps = first_difference([(&earlier, earlier.len()), (&run, last_drawn)]);
                 let parting = scenes
                     .iter()
                     .zip(steps)
@@ -122,10 +125,10 @@ impl TimelineLayout {
             }
             None if props.is_live
                 && props.run.lecture().is_none()
-                && told <= LONG_RUN
+                && last_drawn <= LONG_RUN
                 && viewport.height >= Frame::STRIP =>
             {
-                let forecast = self.foresee(&run);
+                let forecast = self.play_ahead(&run);
                 sight.horizon = forecast.len();
                 (Scene::in_sight(forecast, &sight), None, None)
             }
@@ -188,7 +191,7 @@ impl TimelineLayout {
     }
 
     /// Keeps a zoomed view on its steps while the run grows, and turns the page when the playhead leaves it.
-    fn keep_in_sight(&mut self, position: usize, told: usize) {
+    fn keep_in_sight(&mut self, position: usize, last_drawn: usize) {
         let has_moved = std::mem::replace(&mut self.position, position) != position;
         if self.zoom == Zoom::Whole {
             return;
@@ -206,13 +209,13 @@ impl TimelineLayout {
         if has_moved && !is_in_sight {
             let first = (here - count * if here > first { 0.25 } else { 0.75 }).max(0.0);
             self.zoom = Zoom::Steps(first, first + count);
-        } else if told != scene.position {
+        } else if last_drawn != scene.position {
             self.zoom = Zoom::Steps(first, first + count);
         }
     }
 
     /// Plays a copy of the run on to where Play would stop, unless the last copy still goes its way.
-    fn foresee(&mut self, run: &Timeline) -> &Timeline {
+    fn play_ahead(&mut self, run: &Timeline) -> &Timeline {
         self.forecast.take_if(|forecast| !forecast.branch().log().starts_with(run.branch().log()));
         self.forecast.get_or_insert_with(|| {
             let mut ahead = run.clone();

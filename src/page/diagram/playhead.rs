@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::TimelineProps;
 use super::figure::each;
-use super::gestures::Pull;
+use super::gestures::DraggedMessage;
 use super::shapes::{curve, disc, path, plate, px, rectangle, shift, text, way};
 use super::target::TimelineTarget;
 use crate::page::comparison::RunComparison;
@@ -68,7 +68,7 @@ pub(super) fn names(scene: &Scene) -> Html {
     each(lanes(scene), |lane| name(lane, &scene.frame))
 }
 
-pub(super) fn controls(scene: &Scene, props: &TimelineProps, pull: Option<Pull>) -> Html {
+pub(super) fn controls(scene: &Scene, props: &TimelineProps, pull: Option<DraggedMessage>) -> Html {
     let (run, frame, words) = (props.run.look(), &scene.frame, diagram(props.lang));
     let (step, top) = (run.position(), if frame.is_strip { 0.0 } else { frame.axis });
     let x = scene.x(step.min(scene.position));
@@ -155,7 +155,7 @@ fn head(lane: &Lane, frame: &Frame, props: &TimelineProps) -> Html {
 }
 
 /// Draws a grip on each message that is under way at the playhead.
-fn grips(scene: &Scene, props: &TimelineProps, pull: Option<Pull>) -> Html {
+fn grips(scene: &Scene, props: &TimelineProps, pull: Option<DraggedMessage>) -> Html {
     let (run, words) = (props.run.look(), diagram(props.lang));
     let known =
         scene.arrows.iter().filter(|arrow| (arrow.sent..arrow.step).contains(&run.position()));

@@ -8,11 +8,11 @@ const FILLERS: &str =
 
 /// A text in lower case, with one space before and after each word. Each Chinese character is a word.
 #[derive(PartialEq)]
-pub(super) struct Plain(String);
+pub(super) struct NormalizedText(String);
 
-impl Plain {
+impl NormalizedText {
     /// Drops the differences between `Double-Spend`, `double spend` and `ｄｏｕｂｌｅ spend`.
-    pub(super) fn of(texts: &[&str]) -> Plain {
+    pub(super) fn of(texts: &[&str]) -> NormalizedText {
         let mut plain = String::from(" ");
         for letter in texts.iter().flat_map(|text| text.chars().chain([' '])).map(narrow) {
             if letter.is_ascii_alphanumeric() {
@@ -26,7 +26,7 @@ impl Plain {
                 plain.extend([letter, ' ']);
             }
         }
-        Plain(plain)
+        NormalizedText(plain)
     }
 
     /// Tells whether the text has a word, with any ending that grammar gives it.
@@ -54,7 +54,7 @@ fn stem(word: &str) -> &str {
 }
 
 pub(super) struct Query {
-    pub(super) text: Plain,
+    pub(super) text: NormalizedText,
     /// English words, and runs of Chinese characters.
     pub(super) words: Vec<String>,
     /// Whether the beginning of a word is enough, as while somebody types it.
@@ -65,7 +65,7 @@ impl Query {
     pub(super) fn new(typed: &str) -> Query {
         let mut words = Vec::new();
         for piece in typed.split(|letter: char| !letter.is_alphanumeric()) {
-            let plain = Plain::of(&[piece]);
+            let plain = NormalizedText::of(&[piece]);
             let parts: Vec<_> = plain.0.split_whitespace().collect();
             let runs = parts.chunk_by(|one, next| !one.is_ascii() && !next.is_ascii());
             words.extend(runs.map(|run| run.join(" ")));
@@ -74,7 +74,7 @@ impl Query {
         if words.iter().any(counts) {
             words.retain(counts);
         }
-        Query { text: Plain::of(&[typed]), words, is_unfinished: false }
+        Query { text: NormalizedText::of(&[typed]), words, is_unfinished: false }
     }
 
     /// Reads what somebody has typed, with the lessons' names in place of other ones.
@@ -84,14 +84,17 @@ impl Query {
     }
 
     /// Returns the query's text, and the topics' words for what it says in others: "again" adds "twice".
-    pub(super) fn with_synonyms(&self) -> Plain {
+    pub(super) fn with_synonyms(&self) -> NormalizedText {
         let mut texts = vec![self.text.0.as_str()];
         for (word, phrases) in synonyms::ALL {
-            if phrases.split(", ").any(|phrase| self.text.has(Plain::of(&[phrase]).0.trim())) {
+            if phrases
+                .split(", ")
+                .any(|phrase| self.text.has(NormalizedText::of(&[phrase]).0.trim()))
+            {
                 texts.push(word);
             }
         }
-        Plain::of(&texts)
+        NormalizedText::of(&texts)
     }
 
     /// Lists the longer English words, and each pair of Chinese characters: no spaces mark the words there.
@@ -105,13 +108,13 @@ impl Query {
     }
 
     /// Tells whether a text has every word of the query.
-    pub(super) fn is_in(&self, text: &Plain) -> bool {
+    pub(super) fn is_in(&self, text: &NormalizedText) -> bool {
         let begins = |word| self.is_unfinished && text.0.contains(&format!(" {word}"));
         self.words.iter().all(|word| text.has(word) || begins(word))
     }
 
     pub(super) fn is_among(&self, texts: &[&str]) -> bool {
-        self.is_in(&Plain::of(texts))
+        self.is_in(&NormalizedText::of(texts))
     }
 
     /// Tells whether the query has every word of a name, perhaps within a sentence.

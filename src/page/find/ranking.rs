@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::sync::{Arc, LazyLock};
 
-use super::query::{Plain, Query};
+use super::query::{NormalizedText, Query};
 use super::{tables, topics};
 use crate::lessons::{self, Lesson, chapters};
 use crate::words::Lang;
@@ -13,13 +13,13 @@ use crate::{catalog, sorted};
 struct Indexed {
     id: &'static str,
     is_core: bool,
-    titles: [Plain; 2],
+    titles: [NormalizedText; 2],
     /// Title and subtitle.
-    heading: Plain,
+    heading: NormalizedText,
     /// The heading with the names of protocol and chapter.
-    subject: Plain,
-    teaser: Plain,
-    parts: Vec<Plain>,
+    subject: NormalizedText,
+    teaser: NormalizedText,
+    parts: Vec<NormalizedText>,
 }
 
 /// All lessons, the core first.
@@ -41,12 +41,12 @@ impl Indexed {
         Some(Indexed {
             id: listed.id,
             is_core: listed.is_core,
-            titles: Lang::ALL.map(|lang| Plain::of(&[lesson.title(lang)])),
-            heading: Plain::of(&heading),
-            subject: Plain::of(&[heading, names, vec![protocol.id]].concat()),
-            teaser: Plain::of(&Lang::ALL.map(|lang| lesson.teaser(lang))),
+            titles: Lang::ALL.map(|lang| NormalizedText::of(&[lesson.title(lang)])),
+            heading: NormalizedText::of(&heading),
+            subject: NormalizedText::of(&[heading, names, vec![protocol.id]].concat()),
+            teaser: NormalizedText::of(&Lang::ALL.map(|lang| lesson.teaser(lang))),
             parts: parts
-                .map(|part| Plain::of(&Lang::ALL.map(|lang| part.text.say(lang))))
+                .map(|part| NormalizedText::of(&Lang::ALL.map(|lang| part.text.say(lang))))
                 .collect(),
         })
     }

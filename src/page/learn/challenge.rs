@@ -6,7 +6,7 @@ use crate::page::state::State;
 
 impl State {
     /// Starts a challenge in a new run, restarts it in its run, or ends it.
-    pub(crate) fn take_up(&mut self, lesson: Option<&'static str>) {
+    pub(crate) fn set_challenge(&mut self, lesson: Option<&'static str>) {
         let old = self.challenge.take();
         let lesson = lesson.and_then(lessons::find);
         let Some(taken) = lesson.and_then(|lesson| Challenge::begin(lesson)) else { return };

@@ -37,7 +37,7 @@ impl State {
     }
 
     /// Where the whole run is in sight, only news are drawn.
-    fn tells_of_messages(&self) -> bool {
+    fn needs_messages_drawn(&self) -> bool {
         self.run().lecture().is_some_and(|it| it.number() > 0 && it.lesson().is_about_messages())
             && !self.calls_timeline()
     }
@@ -149,7 +149,7 @@ impl State {
 
     /// Follows the lesson to another part.
     pub(super) fn note_turn(&mut self) {
-        self.fit = self.calls_timeline() || self.fit && !self.tells_of_messages();
+        self.fit = self.calls_timeline() || self.fit && !self.needs_messages_drawn();
         self.note_done();
     }
 
@@ -225,7 +225,7 @@ impl State {
         self.stage = Stage::Begun;
         self.slide_position = SlidePosition::Lesson;
         self.playing = false;
-        self.fit = !self.tells_of_messages();
+        self.fit = !self.needs_messages_drawn();
     }
 
     /// Opens a recipe at its cover, or at the first part of its cure.
@@ -303,6 +303,6 @@ impl State {
         self.slide_position = SlidePosition::Lesson;
         self.playing = !self.still;
         self.to_beat = true;
-        self.fit = !self.tells_of_messages();
+        self.fit = !self.needs_messages_drawn();
     }
 }

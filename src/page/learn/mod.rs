@@ -35,7 +35,7 @@ pub(crate) struct Learn {
     /// The answers in lessons that have given way to another, by lesson.
     pub(crate) answers: Vec<(String, Bookmark)>,
     pub(crate) scores: Vec<course::Score>,
-    pub(crate) fixes: fix::Notebook,
+    pub(crate) fixes: fix::AttemptsByLesson,
     pub(crate) table: table::Table,
     pub(crate) homework: Homework,
     /// Whether the home shows the homework in place of the map.

@@ -66,7 +66,7 @@ impl State {
     }
 
     /// Takes the laboratory's report if it is about the table, and returns any other.
-    pub(crate) fn hear_table(&mut self, report: Report) -> Option<Report> {
+    pub(crate) fn receive_table_report(&mut self, report: Report) -> Option<Report> {
         let table = &mut self.learn.table;
         if table.asked.is_none_or(|(number, _)| number != report.number) {
             return Some(report);

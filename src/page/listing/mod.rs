@@ -6,7 +6,7 @@ mod excerpt;
 mod line;
 mod panel;
 mod rows;
-mod sight;
+mod scroll;
 #[cfg(test)]
 mod tests;
 

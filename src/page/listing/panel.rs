@@ -5,8 +5,8 @@ use yew::prelude::*;
 
 use super::excerpt;
 use super::line::CodeLine;
-use super::rows::{Follower, Row, Rows};
-use super::sight::{move_focus, scroll_to};
+use super::rows::{ListingTracker, Row, Rows};
+use super::scroll::{move_focus, scroll_to};
 use crate::engine::{By, Instruction, Timeline};
 use crate::kernel::{Action, NodeId, Span};
 use crate::lessons::ReviewTask;
@@ -72,13 +72,13 @@ struct Selected {
 }
 
 /// The panel's memory between frames.
-struct Kept {
-    follower: Follower,
+struct PanelState {
+    follower: ListingTracker,
     run: Run,
     selected: Option<Selected>,
 }
 
-impl Kept {
+impl PanelState {
     /// Selects a line, and returns the step to go to. A line that has just run keeps the playhead, at the first press.
     fn select(&mut self, line: LineId) -> usize {
         let timeline = self.run.look();
@@ -102,8 +102,11 @@ impl Kept {
 #[component]
 pub(crate) fn CodePanel(PanelProps { run, causes, excerpt }: &PanelProps) -> Html {
     let (lang, act, send) = (use_lang(), use_act(), use_send());
-    let kept =
-        use_mut_ref(|| Kept { follower: Follower::new(run), run: run.clone(), selected: None });
+    let kept = use_mut_ref(|| PanelState {
+        follower: ListingTracker::new(run),
+        run: run.clone(),
+        selected: None,
+    });
     let edit = send.reform(|_| Message::Code(CodeMessage::EditTwin));
     let is_marking = run.review_task() == Some(ReviewTask::Mark);
     let on_select = use_callback((send, is_marking), {
@@ -243,11 +246,11 @@ fn section(
 
 /// Draws the servers' settings that matter to the code.
 fn settings(lang: Lang, listings: &Listings) -> Option<Html> {
-    let told = |setting: &Setting| match setting.value {
+    let describe = |setting: &Setting| match setting.value {
         Value::Choice(choice) => labelled(lang, setting.title.say(lang), choice.title.say(lang)),
         value => labelled(lang, setting.title.say(lang), &value.to_string()),
     };
-    let all: Vec<String> = listings.settings.iter().map(told).collect();
+    let all: Vec<String> = listings.settings.iter().map(describe).collect();
     (!all.is_empty()).then(|| html! { <p class="code-settings">{ all.join(" · ") }</p> })
 }
 

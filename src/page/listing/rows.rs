@@ -65,7 +65,7 @@ pub(super) struct Rows {
 }
 
 /// The listings of whichever run the player shows.
-pub(super) struct Follower {
+pub(super) struct ListingTracker {
     pub(super) tracker: Tracker,
     /// The lesson that the run belongs to.
     lesson: Option<&'static str>,
@@ -94,8 +94,8 @@ fn lesson_of(run: &Run) -> Option<&'static str> {
     run.lecture().map(|lecture| lecture.lesson().id)
 }
 
-impl Follower {
-    pub(super) fn new(run: &Run) -> Follower {
+impl ListingTracker {
+    pub(super) fn new(run: &Run) -> ListingTracker {
         let tracker = Tracker::new(&run.look());
         let uncured = run.lecture().map(|lecture| {
             // An introduction's runs cure nothing, so none of their lines counts as changed.
@@ -106,14 +106,14 @@ impl Follower {
             let change = if is_cure { Change::Cure } else { Change::Other };
             (Rc::new(Listings::of(lecture.timeline_of(side).setup())), change)
         });
-        Follower { tracker, lesson: lesson_of(run), before: uncured }
+        ListingTracker { tracker, lesson: lesson_of(run), before: uncured }
     }
 
     /// Marks the lines. `causes` are the steps of an open "Why?".
     pub(super) fn rows(&mut self, run: &Run, causes: &[usize]) -> Rows {
         let timeline = run.look();
         if self.tracker.setup() != timeline.setup() || self.lesson != lesson_of(run) {
-            let old = std::mem::replace(self, Follower::new(run)).tracker;
+            let old = std::mem::replace(self, ListingTracker::new(run)).tracker;
             if old.setup().entry.id == timeline.setup().entry.id {
                 let change = Change::between(old.setup(), timeline.setup());
                 self.before.get_or_insert_with(|| (old.listings().clone(), change));

@@ -1,4 +1,4 @@
-use super::rows::{Change, Follower, Row};
+use super::rows::{Change, ListingTracker, Row};
 use crate::engine::Timeline;
 use crate::lessons::{self, LessonState};
 use crate::listings::LineId;
@@ -8,13 +8,13 @@ use crate::protocols::simulation::Health;
 /// A lesson with its code.
 struct LessonWithCode {
     run: Run,
-    follower: Follower,
+    follower: ListingTracker,
 }
 
 impl LessonWithCode {
     fn of(lesson: &str) -> LessonWithCode {
         let run = Run::of_lesson(LessonState::new(lessons::find(lesson).unwrap().clone()).unwrap());
-        LessonWithCode { follower: Follower::new(&run), run }
+        LessonWithCode { follower: ListingTracker::new(&run), run }
     }
 
     fn turn_to(&mut self, part: usize) {

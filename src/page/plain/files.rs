@@ -121,18 +121,18 @@ fn document(address: PagePath, content: Content, site: Option<&str>) -> String {
             </body>
         </html>
     };
-    format!("<!DOCTYPE html>\n{}\n", written::<Whole>(WholeProps { page }))
+    format!("<!DOCTYPE html>\n{}\n", written::<PlainPage>(PlainPageProps { page }))
 }
 
 const NAVIGATION: Text = Text::new("Site", "站点");
 
 #[derive(Properties, PartialEq)]
-struct WholeProps {
+struct PlainPageProps {
     page: Html,
 }
 
 #[component]
-fn Whole(WholeProps { page }: &WholeProps) -> Html {
+fn PlainPage(PlainPageProps { page }: &PlainPageProps) -> Html {
     page.clone()
 }
 

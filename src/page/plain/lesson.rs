@@ -44,7 +44,7 @@ pub(super) fn content(address: PagePath, lesson: &Arc<Lesson>) -> Option<Content
         parts.push((turn_to(&mut run, number)?, number));
     }
     let mut sections = Vec::new();
-    for (nth, told) in parts.chunk_by(|one, next| one.0 == next.0).enumerate() {
+    for (nth, of_run) in parts.chunk_by(|one, next| one.0 == next.0).enumerate() {
         let lecture = run.lecture()?;
         let (blame, fixes) = (printed_blame(lang, &lecture), printed_fixes(lang, &lecture));
         let (heading, before, after) = match nth {
@@ -57,8 +57,11 @@ pub(super) fn content(address: PagePath, lesson: &Arc<Lesson>) -> Option<Content
             _ => (None, None, None),
         };
         drop(lecture);
-        let scenes: Option<Html> =
-            told.rchunks(PARTS_OF_SCENE).rev().map(|parts| scene(lang, &mut run, parts)).collect();
+        let scenes: Option<Html> = of_run
+            .rchunks(PARTS_OF_SCENE)
+            .rev()
+            .map(|parts| scene(lang, &mut run, parts))
+            .collect();
         sections.push(html! {
             <>if let Some(heading) = heading { <h2>{ heading.say(lang) }</h2> }{ before }{ scenes? }{ timeline(lang, &run) }{ after }</>
         });
@@ -105,12 +108,12 @@ fn turn_to(run: &mut Run, number: usize) -> Option<usize> {
 
 /// Draws the words of some parts beside the picture of the last.
 fn scene(lang: Lang, run: &mut Run, parts: &[(usize, usize)]) -> Option<Html> {
-    let mut told = Vec::new();
+    let mut texts = Vec::new();
     for (_, number) in parts {
         turn_to(run, *number)?;
-        told.push(words(lang, &*run.lecture()?));
+        texts.push(words(lang, &*run.lecture()?));
     }
-    Some(html! { <div class="scene"><div>{ told }</div>{ picture(lang, run, NARROW) }</div> })
+    Some(html! { <div class="scene"><div>{ texts }</div>{ picture(lang, run, NARROW) }</div> })
 }
 
 /// Draws a part's event, and of its text the sentences that do not repeat that.

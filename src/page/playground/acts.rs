@@ -108,7 +108,7 @@ impl State {
             let is_unused = |run: &Run| {
                 guide.lesson.is_some()
                     && run.guide.lesson == guide.lesson
-                    && is_as(&run.look(), &opening)
+                    && is_unchanged_since(&run.look(), &opening)
             };
             let unused = self.runs.iter().find(|run| is_unused(run) && !run.can_undo()).cloned();
             self.open(Run::new(opening));
@@ -137,7 +137,7 @@ impl State {
                 task.moment(&opening)
             };
             let run = self.run().look();
-            let is_ready = is_as(&run, &opening) && run.len() == opening.len();
+            let is_ready = is_unchanged_since(&run, &opening) && run.len() == opening.len();
             drop(run);
             if !is_ready {
                 self.revise((opening, Vec::new()));
@@ -344,11 +344,11 @@ pub(crate) fn seek_result(run: &mut Timeline) {
 }
 
 fn is_untouched(run: &Timeline) -> bool {
-    is_as(run, &super::opening(run.setup().entry))
+    is_unchanged_since(run, &super::opening(run.setup().entry))
 }
 
 /// Tells whether a run has only been played since an opening.
-fn is_as(run: &Timeline, opening: &Timeline) -> bool {
+fn is_unchanged_since(run: &Timeline, opening: &Timeline) -> bool {
     let list = |run: &Timeline| {
         interference::list(run, run.len()).into_iter().map(|it| it.instructions).collect::<Vec<_>>()
     };

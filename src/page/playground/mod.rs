@@ -88,13 +88,13 @@ fn defaults(entry: &'static Entry) -> Setup {
 
 /// Takes back the numbers that only a protocol's story needs, such as an empty account.
 pub(crate) fn without_story(setup: &Setup) -> Setup {
-    let (told, mut plain) = (defaults(setup.entry).settings, setup.clone());
+    let (default_settings, mut plain) = (defaults(setup.entry).settings, setup.clone());
     for usual in Setup::of(setup.entry)
         .settings
         .iter()
         .filter(|usual| !matches!(usual.value, Value::Choice(_)))
     {
-        if setup.settings.get(usual.name) == told.get(usual.name) {
+        if setup.settings.get(usual.name) == default_settings.get(usual.name) {
             // It is the default.
             let _ = plain.settings.set(usual.name, &usual.value.to_string());
         }

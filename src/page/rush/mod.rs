@@ -4,8 +4,8 @@
 //! are not over yet.
 
 mod clock;
-mod field;
-mod ready;
+mod dot_layout;
+mod presets;
 pub(crate) mod saved;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
@@ -240,7 +240,7 @@ impl State {
         }
     }
 
-    pub(crate) fn hear_rush(&mut self, report: RushReport) {
+    pub(crate) fn receive_rush_report(&mut self, report: RushReport) {
         let Some(rush) = self.rush.as_mut().filter(|rush| rush.number == report.number) else {
             return;
         };
@@ -250,7 +250,7 @@ impl State {
     }
 
     /// Lets the clock run only while the rush hour is in sight, and once the worker has answered.
-    pub(crate) fn wind_rush_clock(&mut self) {
+    pub(crate) fn update_rush_clock(&mut self) {
         let has_dots = |rush: &Rush| rush.clock.is_running() || !rush.rows[0].dots.is_empty();
         let may_run = self.rush_shown().is_some_and(has_dots) && !self.playback.is_hidden;
         if let Some(rush) = &mut self.rush {

@@ -1,6 +1,6 @@
 use proptest::prelude::*;
 
-use super::field::DotLayout;
+use super::dot_layout::DotLayout;
 use super::*;
 use crate::engine::rush::Counts;
 use crate::lab::Runner;

@@ -2,12 +2,12 @@
 
 use super::format::{SavedDesk, SlidesTurned, Workspace};
 use crate::kernel::NodeId;
-use crate::page::place::{Desk, Screen};
+use crate::page::place::{PlaceState, Screen};
 use crate::page::state::State;
 use crate::page::teach::class::Stage;
 
 pub(super) fn save(state: &State) -> Vec<SavedDesk> {
-    let saved = |desk: &Desk| SavedDesk {
+    let saved = |desk: &PlaceState| SavedDesk {
         screen: desk.screen,
         run: desk.run.as_ref().and_then(|run| state.index_of(run)),
         node: desk.node.map(|node| node.0),

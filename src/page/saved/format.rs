@@ -13,7 +13,7 @@ use crate::lessons::Bookmark;
 use crate::page::code::saved::SavedEditors;
 use crate::page::learn::Map;
 use crate::page::learn::course::Score;
-use crate::page::learn::fix::Notebook;
+use crate::page::learn::fix::AttemptsByLesson;
 use crate::page::learn::progress::Stops;
 use crate::page::notice::{Part, Unreadable};
 use crate::page::pace::Speed;
@@ -184,8 +184,8 @@ pub(super) struct Workspace {
     pub lesson_answers: Vec<(String, Bookmark)>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub lesson_scores: Vec<Score>,
-    #[serde(default, skip_serializing_if = "Notebook::is_empty")]
-    pub fixes: Notebook,
+    #[serde(default, skip_serializing_if = "AttemptsByLesson::is_empty")]
+    pub fixes: AttemptsByLesson,
     /// The places that were left.
     #[serde(default)]
     pub desks: Vec<SavedDesk>,

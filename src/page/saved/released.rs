@@ -48,14 +48,14 @@ impl Session {
     pub(super) fn join_recipe(&mut self) -> Option<()> {
         let workspace = self.workspace()?;
         let SavedRecipe { id, published, cured } = workspace.recipe.clone()?;
-        let (side, told, other) = if workspace.shown == cured {
+        let (side, current, other) = if workspace.shown == cured {
             (Side::Cure, cured, published)
         } else {
             (Side::Mistake, published, cured)
         };
         let lecture = LessonState::new(Arc::clone(lessons::find(&id)?)).ok()?;
         let run = self.records.iter_mut().find_map(|record| match record {
-            Record::Run(at, run) if *at == told && told != other => Some(run),
+            Record::Run(at, run) if *at == current && current != other => Some(run),
             _ => None,
         })?;
         let part = lecture.lesson().part_name(lecture.page_at(side, run.timeline.position)?);
@@ -64,7 +64,7 @@ impl Session {
             if let Record::Run(at, run) = record
                 && *at == other
             {
-                *record = Record::OtherSide(told, run.timeline.clone());
+                *record = Record::OtherSide(current, run.timeline.clone());
             }
         }
         Some(())

@@ -59,7 +59,7 @@ pub(crate) struct SavedBranch {
 
 /// The share of a run's moves that could be made again. After a correction of its model, some may not fit.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Fit {
+pub(crate) enum Replayed {
     Partly,
     Whole,
 }
@@ -70,10 +70,10 @@ impl SavedRun {
             id: lecture.lesson().id.to_owned(),
             bookmark: lecture.bookmark(),
         });
-        let told = run.teach_aside(|lecture| save_timeline(lecture.told_mut()));
+        let of_lesson = run.teach_aside(|lecture| save_timeline(lecture.told_mut()));
         SavedRun {
             lesson,
-            timeline: told.unwrap_or_else(|| run.survey(save_timeline)),
+            timeline: of_lesson.unwrap_or_else(|| run.survey(save_timeline)),
             guide: run.guide.clone(),
             place: Some(run.place),
             undo: save_undo(run),
@@ -98,18 +98,18 @@ impl SavedRun {
         &self,
         own: Option<Arc<Lesson>>,
         displaced: &mut Vec<Timeline>,
-    ) -> Option<(Run, Fit)> {
+    ) -> Option<(Run, Replayed)> {
         let (timeline, mut fit) = restore_timeline(&self.timeline)?;
         let mut undo = &self.undo[..];
         let mut lecture = self.lesson.as_ref().and_then(|saved| saved.restore(own.as_ref()));
-        let told = lecture.as_mut().map(|lecture| lecture.told_mut().setup().clone());
+        let lesson_setup = lecture.as_mut().map(|lecture| lecture.told_mut().setup().clone());
         // If the lesson is gone, the run is still good.
         let mut run = match (lecture, own) {
-            (Some(mut lecture), _) if told.as_ref() != Some(timeline.setup()) => {
+            (Some(mut lecture), _) if lesson_setup.as_ref() != Some(timeline.setup()) => {
                 if has_own_moves(&timeline, lecture.timeline()) {
                     displaced.push(timeline);
                 } else {
-                    fit = Fit::Whole;
+                    fit = Replayed::Whole;
                 }
                 undo = &[];
                 lecture.arrive();
@@ -177,7 +177,7 @@ pub(super) fn restore_other_side(
     run: &Run,
     displaced: &mut Vec<Timeline>,
 ) -> Option<()> {
-    let (kept, Fit::Whole) = restore_timeline(saved)? else { return None };
+    let (kept, Replayed::Whole) = restore_timeline(saved)? else { return None };
     run.teach_aside(|lecture| match lecture.aside_mut() {
         Some(other) if other.setup() == kept.setup() => *other = kept,
         Some(other) if has_own_moves(&kept, other) => displaced.push(kept),
@@ -208,7 +208,7 @@ fn save_branch(timeline: &Timeline) -> SavedBranch {
     }
 }
 
-pub(crate) fn restore_timeline(run: &SavedTimeline) -> Option<(Timeline, Fit)> {
+pub(crate) fn restore_timeline(run: &SavedTimeline) -> Option<(Timeline, Replayed)> {
     let (trunk, others) = run.branches.split_first()?;
     let script = parse(trunk)?;
     let mut timeline = script.timeline();
@@ -220,7 +220,7 @@ pub(crate) fn restore_timeline(run: &SavedTimeline) -> Option<(Timeline, Fit)> {
         timeline.seek(step);
         // `fork` first: otherwise the director would continue the parent branch.
         timeline.fork();
-        fit = fit.min(make_all(&mut timeline, beyond(parse(branch)?, step).iter()));
+        fit = fit.min(make_all(&mut timeline, moves_after(parse(branch)?, step).iter()));
         if timeline.current() != BranchId(number) {
             return None;
         }
@@ -236,7 +236,7 @@ fn parse(branch: &SavedBranch) -> Option<Script> {
 }
 
 /// The moves of a script after its first `steps` steps.
-fn beyond(script: Script, steps: usize) -> Vec<Move> {
+fn moves_after(script: Script, steps: usize) -> Vec<Move> {
     let mut skip = u32::try_from(steps).unwrap_or(u32::MAX);
     let moves = script.moves.into_iter().filter_map(|one| match one.what {
         Move::Play(Until::Steps(played)) => {
@@ -253,6 +253,6 @@ fn beyond(script: Script, steps: usize) -> Vec<Move> {
     moves.collect()
 }
 
-fn make_all<'m>(timeline: &mut Timeline, mut moves: impl Iterator<Item = &'m Move>) -> Fit {
-    moves.try_for_each(|one| timeline.make(one)).map_or(Fit::Partly, |()| Fit::Whole)
+fn make_all<'m>(timeline: &mut Timeline, mut moves: impl Iterator<Item = &'m Move>) -> Replayed {
+    moves.try_for_each(|one| timeline.make(one)).map_or(Replayed::Partly, |()| Replayed::Whole)
 }

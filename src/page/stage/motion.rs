@@ -66,11 +66,11 @@ struct Move {
 pub(super) struct Frame {
     pub(super) picture: Rc<Picture>,
     pub(super) passed: Span,
-    pub(super) envelopes: Vec<Moving>,
+    pub(super) envelopes: Vec<MovingEnvelope>,
     pub(super) is_moving: bool,
 }
 
-pub(super) struct Moving {
+pub(super) struct MovingEnvelope {
     pub(super) envelope: Envelope,
     pub(super) at: Point,
     pub(super) size: f64,
@@ -225,7 +225,7 @@ impl Motion {
                 if is_flying { 0.0 } else { (1.0 - 4.0 * (share - envelope.share).abs()).max(0.0) };
             envelope.aside = (envelope.aside.0 * rests, envelope.aside.1 * rests);
             let at = (at.0 + envelope.aside.0, at.1 + envelope.aside.1);
-            Some(Moving { envelope, at, size: if is_dot { 1.0 } else { size }, is_dot })
+            Some(MovingEnvelope { envelope, at, size: if is_dot { 1.0 } else { size }, is_dot })
         };
         let frame = Frame {
             picture: Rc::clone(picture),

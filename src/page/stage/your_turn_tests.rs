@@ -56,7 +56,7 @@ fn has_gone_on(page: &State, task: usize) -> bool {
 }
 
 /// Presses what the stage points at, and picks from its menu what "How?" says, or else Resume or Restart.
-fn as_told(page: &State, size: (i32, i32)) -> Option<Act> {
+fn scripted_gesture(page: &State, size: (i32, i32)) -> Option<Act> {
     let motion = Motion::new(&props(page.run(), size));
     let (survey, layout, length) = (&motion.survey, &motion.layout, menu::a_while(&motion));
     let target = hint::your_turn(page.run(), layout, &motion.now)?;
@@ -109,7 +109,7 @@ fn each_task_is_solved_through_the_menus_of_the_stage() {
                 if page.run().lecture().unwrap().lease_slider().is_some() {
                     continue;
                 }
-                as_told(&page, size).into_iter().for_each(|act| page.act(act));
+                scripted_gesture(&page, size).into_iter().for_each(|act| page.act(act));
                 if !has_gone_on(&page, task) {
                     unsolved.push((id, task, size));
                 }
@@ -166,7 +166,7 @@ fn every_kind_of_scripted_fault_has_a_gesture() {
         let lecture = LessonState::new(lessons::Lesson::new("", script).unwrap().into()).unwrap();
         let mut page = State::new(Lang::En, true);
         page.runs[0] = Run::of_lesson(lecture);
-        page.act(as_told(&page, PHONE[1]).expect(fault));
+        page.act(scripted_gesture(&page, PHONE[1]).expect(fault));
         assert!(has_gone_on(&page, 1), "{fault}");
     }
 }

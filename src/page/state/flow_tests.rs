@@ -55,17 +55,21 @@ fn each_film_tells_its_beats_slowly_enough_and_rests_on_the_damage_within_20_sec
 
 #[test]
 fn the_beats_of_the_first_film_begin_with_what_they_tell() {
-    let (mut page, mut told) = (at(""), Vec::<(&str, String)>::new());
+    let (mut page, mut captions) = (at(""), Vec::<(&str, String)>::new());
     while let Some((beat, ..)) = page.beat() {
-        if told.last().is_none_or(|(words, _)| *words != beat.words.en) {
-            told.push((beat.words.en, caption(Lang::En, &page.run().look()).unwrap_or_default()));
+        if captions.last().is_none_or(|(words, _)| *words != beat.words.en) {
+            captions
+                .push((beat.words.en, caption(Lang::En, &page.run().look()).unwrap_or_default()));
         }
         page.act(Act::Tick);
     }
     let cues =
         ["", "lock", "paused", "bank", "deletes the lock", "worker-b", "charges", "worker-a"];
-    assert_eq!(told.len(), cues.len());
-    assert!(told.iter().zip(cues).all(|((_, caption), cue)| caption.contains(cue)), "{told:#?}");
+    assert_eq!(captions.len(), cues.len());
+    assert!(
+        captions.iter().zip(cues).all(|((_, caption), cue)| caption.contains(cue)),
+        "{captions:#?}"
+    );
 }
 
 #[test]

@@ -13,11 +13,11 @@ pub(super) enum PressedBy {
 }
 
 impl State {
-    /// Goes one screen on, or back. `is_told`: the last press has stopped at a question without an answer.
+    /// Goes one screen on, or back. `was_warned`: the last press has stopped at a question without an answer.
     ///
     /// Screens lie on top of each other, and the uppermost takes the press: an exercise, the course's slides,
     /// interludes, Fix it, the votes, the lesson's parts.
-    pub(super) fn go_next(&mut self, onward: bool, by: PressedBy, is_told: bool) {
+    pub(super) fn go_next(&mut self, onward: bool, by: PressedBy, was_warned: bool) {
         if self.click_weak_spots(onward) {
             return;
         }
@@ -38,7 +38,7 @@ impl State {
         if presents && self.return_to_slide(onward) || self.turn_within_part(onward) {
             return;
         }
-        let is_told = is_told || presents && !self.leads();
+        let was_warned = was_warned || presents && !self.leads();
         let screen =
             |state: &State| (state.run().lecture().map(|lecture| lecture.part_name()), state.stage);
         let left = screen(self);
@@ -52,14 +52,14 @@ impl State {
         } else if presents && self.slide().is_some() {
             self.open_next();
         } else if let Some(slide) = self.fix_slide(onward) {
-            self.lead_fix(slide, onward, is_told);
+            self.lead_fix(slide, onward, was_warned);
         } else if self.passes_fix(onward) {
             self.pass_fix(onward);
         } else if presents && self.is_at_end() {
             self.open_next();
         } else if self.leads() {
-            self.lead(onward, is_told);
-        } else if clicks_on && self.is_asking() && !is_told {
+            self.lead(onward, was_warned);
+        } else if clicks_on && self.is_asking() && !was_warned {
             self.notice = Some(Notice::Asking);
         } else if clicks_on && self.is_at_end() {
             self.open_next();

@@ -4,7 +4,7 @@ use super::{DisplayMode, Notice, State};
 use crate::engine::{PlayError, Timeline};
 use crate::kernel::Span;
 use crate::lessons::LessonState;
-use crate::page::flow::{Hold, Leg, Mood, Pacer};
+use crate::page::flow::{Hold, Leg, Pacer, Pacing};
 use crate::page::pace::SHORTEST_MS;
 use crate::page::place::Place;
 use crate::page::playground::cluster;
@@ -77,8 +77,8 @@ impl State {
     /// Plans the next leg if the run plays, and sets its speed. It follows every message.
     pub(in crate::page) fn keep_flowing(&mut self) {
         if self.leg().is_none() {
-            let (run, mood, most) = (self.run().clone(), self.mood(), self.steps_to_beat());
-            let leg = self.playing.then(|| self.playback.pacer.leg(&run.look(), mood, most));
+            let (run, pacing, most) = (self.run().clone(), self.pacing(), self.steps_to_beat());
+            let leg = self.playing.then(|| self.playback.pacer.leg(&run.look(), pacing, most));
             self.playback.leg = leg.map(|leg| (leg, run));
         }
         let tempo = match self.playback.hold {
@@ -93,15 +93,17 @@ impl State {
         }
     }
 
-    fn mood(&self) -> Mood {
+    fn pacing(&self) -> Pacing {
         let part = if self.to_beat { self.run().lecture() } else { None };
         // An attack is new to the learner, and has no text.
         let most = if self.watches_attack() { 2.0 * TO_NEXT_PART_MS } else { TO_NEXT_PART_MS };
         match (self.beat(), part.map(|lecture| lecture.steps())) {
-            (Some((_, steps, ms)), _) => Mood::Timed { steps, ms },
-            (_, Some(steps)) => Mood::Timed { steps, ms: most.min(STEP_OF_PART_MS * steps as f64) },
-            _ if !self.is_endless() || self.waits_for_rule() => Mood::Watched,
-            _ => Mood::Live(if self.playback.streams { BUSY_FLIGHT_MS } else { FLIGHT_MS }),
+            (Some((_, steps, ms)), _) => Pacing::Timed { steps, ms },
+            (_, Some(steps)) => {
+                Pacing::Timed { steps, ms: most.min(STEP_OF_PART_MS * steps as f64) }
+            }
+            _ if !self.is_endless() || self.waits_for_rule() => Pacing::Watched,
+            _ => Pacing::Live(if self.playback.streams { BUSY_FLIGHT_MS } else { FLIGHT_MS }),
         }
     }
 
@@ -162,9 +164,10 @@ impl State {
 
     /// Goes on after a fault or a request, unless that has broken a law.
     pub(in crate::page) fn react(&mut self) {
-        let is_told = self.run().lecture().is_some_and(|lecture| lecture.review_task().is_none())
-            && !self.run().look().world().interleaves();
-        let may = !self.still && !self.playback.is_paused && (is_told || self.is_alive());
+        let is_narrated =
+            self.run().lecture().is_some_and(|lecture| lecture.review_task().is_none())
+                && !self.run().look().world().interleaves();
+        let may = !self.still && !self.playback.is_paused && (is_narrated || self.is_alive());
         self.to_beat = false;
         self.playing = may && !self.has_just_broken() && !self.has_ended();
     }
@@ -220,10 +223,10 @@ impl State {
         if !has_arrived {
             self.notice = Some(Notice::Unending);
         }
-        self.tell_if_it_goes_round();
+        self.warn_if_unending();
     }
 
-    fn tell_if_it_goes_round(&mut self) {
+    fn warn_if_unending(&mut self) {
         // The caption explains a blocked run, and a notice would cover it.
         let goes_round = |run: &Timeline| {
             run.world().horizon().is_some() && run.is_quiet() && run.broken().is_empty()
@@ -288,7 +291,7 @@ impl State {
                 let stops = to_outcome.map_or_else(|| self.has_just_broken(), |steps| steps == 0);
                 self.playing = !stops && !has_ended;
                 if has_ended {
-                    self.tell_if_it_goes_round();
+                    self.warn_if_unending();
                 }
             }
             Err(PlayError::StandsStill) => self.playing = false,

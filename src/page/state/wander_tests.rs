@@ -1,6 +1,6 @@
 //! Whatever somebody does at the page, in whatever order, nothing panics and nothing is lost.
 
-mod whims;
+mod random_messages;
 
 use std::collections::HashSet;
 use std::mem::discriminant;
@@ -79,7 +79,7 @@ fn random_messages_lose_nothing_and_leave_nothing_to_settle() {
             let done = page.done.clone();
             page.still = rng.random_bool(0.5);
             page.playback.now_ms += 300.0;
-            if let Some(message) = whims::whim(&mut rng, &page) {
+            if let Some(message) = random_messages::message(&mut rng, &page) {
                 kinds.insert(discriminant(&message));
                 page.update(message);
                 let settled = page.clone();
@@ -96,5 +96,9 @@ fn random_messages_lose_nothing_and_leave_nothing_to_settle() {
             }
         }
     }
-    assert!(kinds.len() >= by_tier(10, whims::KINDS), "only {} kinds were sent", kinds.len());
+    assert!(
+        kinds.len() >= by_tier(10, random_messages::KINDS),
+        "only {} kinds were sent",
+        kinds.len()
+    );
 }

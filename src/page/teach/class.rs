@@ -61,14 +61,14 @@ impl Phase {
 
 /// A text in every language; the phone picks its own.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Both {
+pub(crate) struct Bilingual {
     pub(crate) en: String,
     pub(crate) zh: String,
 }
 
-impl Both {
-    pub(crate) fn of(say: impl Fn(Lang) -> String) -> Both {
-        Both { en: say(Lang::En), zh: say(Lang::Zh) }
+impl Bilingual {
+    pub(crate) fn of(say: impl Fn(Lang) -> String) -> Bilingual {
+        Bilingual { en: say(Lang::En), zh: say(Lang::Zh) }
     }
 
     pub(crate) fn say(&self, lang: Lang) -> &str {
@@ -94,13 +94,13 @@ pub struct Shown {
     /// The number that tells this class's exercises from those of an earlier class.
     #[serde(default)]
     pub(crate) round: u32,
-    pub(crate) title: Both,
-    pub(crate) text: Both,
-    pub(crate) asks: Both,
-    pub(crate) choices: Vec<Both>,
+    pub(crate) title: Bilingual,
+    pub(crate) text: Bilingual,
+    pub(crate) asks: Bilingual,
+    pub(crate) choices: Vec<Bilingual>,
     /// The places of the right choices, once the run has answered.
     pub(crate) truth: Vec<usize>,
-    pub(crate) why: Both,
+    pub(crate) why: Bilingual,
     /// Those that the trainer has counted, for each choice.
     pub(crate) hands: Vec<u32>,
     /// Whether this slide closes the course. A server that starts after it begins a new class.
@@ -116,7 +116,7 @@ pub(crate) struct ClassReport {
     /// The id that tells the server's class from the one before.
     #[serde(default)]
     pub(crate) server: String,
-    pub(crate) counted: Counted,
+    pub(crate) counted: VoteCounts,
     pub(crate) standing: Option<SolutionCounts>,
     /// The addresses at which students find the class.
     pub(crate) students: Vec<String>,
@@ -126,7 +126,7 @@ pub(crate) struct ClassReport {
 
 /// The phones that are here, and their votes on the current question.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Counted {
+pub(crate) struct VoteCounts {
     pub(crate) phones: u32,
     pub(crate) question: String,
     /// Votes for each choice, without the hands.

@@ -208,7 +208,7 @@ impl State {
         if let Some(older) = self.teach.own.iter().copied().find(is_older) {
             self.replace_lesson(older, Some(lesson.id));
         }
-        self.shelve(lesson);
+        self.keep_own_lesson(lesson);
         self.go_home(Place::Teach);
         self.notice = None;
         self.teach.has_new_lesson = true;
@@ -217,7 +217,7 @@ impl State {
     pub(super) fn add_slide(&mut self, title: &str, body: &str) {
         match check(self.lang, &text::script(title, body)) {
             Ok(slide) => {
-                self.shelve(slide);
+                self.keep_own_lesson(slide);
                 if !self.teach.planned.lessons.contains(&slide.id) {
                     self.teach.planned.lessons.push(slide.id);
                 }
@@ -236,7 +236,7 @@ impl State {
         self.in_course(CourseAct::Edit(copy.unwrap_or(lesson.id)));
     }
 
-    pub(in crate::page) fn shelve(&mut self, lesson: &Lesson) {
+    pub(in crate::page) fn keep_own_lesson(&mut self, lesson: &Lesson) {
         if !self.teach.own.contains(&lesson.id) {
             self.teach.own.push(lesson.id);
         }
@@ -268,7 +268,7 @@ impl State {
                 Err(why) => Err(narrate::link_error(self.lang, &why)),
             };
             match lesson {
-                Ok(lesson) => self.shelve(lesson),
+                Ok(lesson) => self.keep_own_lesson(lesson),
                 Err(why) => trouble = Some(Notice::Linked(why)),
             }
         }

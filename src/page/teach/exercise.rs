@@ -8,7 +8,7 @@ mod tests;
 
 use serde::{Deserialize, Serialize};
 
-use super::class::Both;
+use super::class::Bilingual;
 use super::results::Tally;
 use super::turning::SlidePosition;
 use crate::engine::script::Variation;
@@ -72,7 +72,7 @@ pub(crate) struct Exercises {
     /// The exercise whose groups of solutions show their names. Earlier, those would help the students who still work.
     pub(super) named: Option<Exercise>,
     standing: Option<SolutionCounts>,
-    pub(crate) watched: Option<Watched>,
+    pub(crate) watched: Option<ProjectedRun>,
 }
 
 impl Exercises {
@@ -84,8 +84,8 @@ impl Exercises {
 
 /// A run on the projector beside the course: a student's solution, the review's own, or a part's variation.
 #[derive(Clone, PartialEq)]
-pub(crate) struct Watched {
-    pub(super) story: Both,
+pub(crate) struct ProjectedRun {
+    pub(super) story: Bilingual,
     /// The place of the variation that it is.
     pub(super) variation: Option<usize>,
     run: Run,
@@ -113,7 +113,7 @@ impl State {
     }
 
     /// Takes the server's count into the results, also that of solutions which come after the slide.
-    pub(super) fn hear_standing(&mut self, standing: Option<SolutionCounts>) {
+    pub(super) fn receive_solution_counts(&mut self, standing: Option<SolutionCounts>) {
         let before = std::mem::replace(&mut self.teach.exercises.standing, standing.clone());
         // After a reload, the first count may be yesterday's.
         let is_news = before != standing && (before.is_some() || self.standing().is_some());
@@ -132,7 +132,7 @@ impl State {
         let timeline = Script::parse(runs.get(group)?).ok()?.play().timeline;
         let name = tally.choices.get(group)?;
         let exercise = self.exercise()?;
-        let story = Both::of(|lang| {
+        let story = Bilingual::of(|lang| {
             fill(SOLUTION.say(lang), &[name.say(lang), &exercise.reason(lang, &name.en)])
         });
         self.teach.exercises.named = self.exercise();
@@ -148,7 +148,7 @@ impl State {
             nth.or(shown.map(|shown| shown + 1)).unwrap_or(0).checked_rem(variations.len())?;
         self.close_solution();
         self.come_back();
-        let story = Both::of(|lang| variations[nth].text.say(lang).into());
+        let story = Bilingual::of(|lang| variations[nth].text.say(lang).into());
         self.play_solution(variations[nth].play(), story, Some(nth));
         Some(())
     }
@@ -163,13 +163,18 @@ impl State {
         }
     }
 
-    fn play_solution(&mut self, mut timeline: Timeline, story: Both, variation: Option<usize>) {
+    fn play_solution(
+        &mut self,
+        mut timeline: Timeline,
+        story: Bilingual,
+        variation: Option<usize>,
+    ) {
         if !self.still {
             timeline.seek(0);
         }
         let run = Run::new(timeline);
         self.teach.exercises.watched =
-            Some(Watched { story, variation, run: run.clone(), lesson: self.run().clone() });
+            Some(ProjectedRun { story, variation, run: run.clone(), lesson: self.run().clone() });
         self.open(run);
         self.playing = !self.still;
         self.to_beat = false;
@@ -179,7 +184,7 @@ impl State {
     /// Returns the run that is shown, or for a solution its lesson.
     pub(crate) fn addressed_run(&self) -> &Run {
         match &self.teach.exercises.watched {
-            Some(Watched { run, lesson, .. }) if run.is(self.run()) => lesson,
+            Some(ProjectedRun { run, lesson, .. }) if run.is(self.run()) => lesson,
             _ => self.run(),
         }
     }
@@ -209,7 +214,9 @@ impl State {
     /// Closes the solution on the projector. `false`: there is none.
     pub(crate) fn close_solution(&mut self) -> bool {
         let shown = self.addressed_run().clone();
-        let Some(Watched { run, .. }) = self.teach.exercises.watched.take() else { return false };
+        let Some(ProjectedRun { run, .. }) = self.teach.exercises.watched.take() else {
+            return false;
+        };
         if self.runs.len() > 1 {
             self.runs.retain(|open| !open.is(&run));
         }
@@ -227,7 +234,7 @@ impl State {
         }
         if onward && let Some((run, [en, zh])) = self.unsolved_exercise().and_then(Exercise::answer)
         {
-            self.play_solution(run, Both { en, zh }, None);
+            self.play_solution(run, Bilingual { en, zh }, None);
             return true;
         }
         if onward && self.names_solutions() == Some(true) && self.watch_solution(0).is_some() {

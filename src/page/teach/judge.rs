@@ -4,7 +4,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::class::Both;
+use super::class::Bilingual;
 use super::exercise::Work;
 use crate::engine::fix::same_run;
 use crate::engine::news::is_fault;
@@ -29,7 +29,7 @@ const MORE: Text = Text::new("more", "其他故障");
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Solution {
     /// The solution's faults or fix. Solutions with the same name are a group.
-    pub(crate) name: Both,
+    pub(crate) name: Bilingual,
     /// The script for the projector.
     pub(crate) run: String,
 }
@@ -51,7 +51,7 @@ pub(crate) fn judge(
     let fix = exercise.fixes().iter().find(|fix| fix.name == text).filter(|fix| works(fix))?;
     let mut run = same_run(&review.script, &fix.setup(&review.script.setup));
     run.seek(run.len());
-    let name = Both::of(|lang| fix.title.say(lang).into());
+    let name = Bilingual::of(|lang| fix.title.say(lang).into());
     Some(Solution { name, run: Script::of(&run, "").to_string() })
 }
 
@@ -90,15 +90,15 @@ fn read_moves(start: &Timeline, text: &str) -> Option<Vec<Move>> {
 }
 
 /// Names a run's faults, whatever their order, moments and lengths.
-fn name_faults(run: &Timeline) -> Both {
-    let mut faults: Vec<Both> = interference::list(run, run.position())
+fn name_faults(run: &Timeline) -> Bilingual {
+    let mut faults: Vec<Bilingual> = interference::list(run, run.position())
         .iter()
         .filter(|gesture| gesture.action().is_some_and(is_fault) && !gesture.is_repair())
-        .map(|fault| Both::of(|lang| narrate::interference(lang, run, fault)))
+        .map(|fault| Bilingual::of(|lang| narrate::interference(lang, run, fault)))
         .collect();
     faults.sort_by(|one, other| one.en.cmp(&other.en));
     faults.dedup();
-    Both::of(|lang: Lang| {
+    Bilingual::of(|lang: Lang| {
         let mut names: Vec<&str> =
             faults.iter().take(MOST_NAMED).map(|fault| fault.say(lang)).collect();
         names.extend((faults.len() > MOST_NAMED).then_some(MORE.say(lang)));

@@ -6,7 +6,6 @@ pub(crate) mod course;
 pub(crate) mod exercise;
 pub(crate) mod homework;
 pub(crate) mod judge;
-mod leading;
 pub(crate) mod results;
 pub mod speaker;
 #[cfg(test)]
@@ -14,6 +13,7 @@ mod tests;
 pub(crate) mod titles;
 pub(crate) mod turning;
 pub(crate) mod view;
+mod voting;
 
 use super::route::Route;
 use super::state::{Dialog, State};

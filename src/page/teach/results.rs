@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::class::Both;
+use super::class::Bilingual;
 use crate::lessons::exercise::Exercise;
 use crate::sorted;
 use crate::words::text::fill;
@@ -46,9 +46,9 @@ pub(crate) struct Tally {
     pub(crate) cohort: Cohort,
     /// Tells questions apart.
     pub(crate) question: String,
-    pub(crate) title: Both,
-    pub(crate) asks: Both,
-    pub(crate) choices: Vec<Both>,
+    pub(crate) title: Bilingual,
+    pub(crate) asks: Bilingual,
+    pub(crate) choices: Vec<Bilingual>,
     /// The places of the right choices; none in a poll.
     pub(crate) truth: Vec<usize>,
     pub(crate) votes: Vec<u32>,
@@ -195,7 +195,7 @@ mod tests {
     use super::*;
 
     fn tally(asks: &str, choices: &[&str], truth: &[usize], votes: &[u32]) -> Tally {
-        let both = |text: &str| Both::of(|_| text.to_owned());
+        let both = |text: &str| Bilingual::of(|_| text.to_owned());
         let (title, choices) = (both("Mine"), choices.iter().copied().map(both).collect());
         Tally {
             title,

@@ -49,12 +49,12 @@ pub fn prompt(state: &State) -> Vec<String> {
     let run = state.run();
     let Some(lecture) = run.lecture() else { return head(NO_LESSON.say(lang)) };
     let (lesson, slide) = (lecture.lesson(), state.slide());
-    let mut told = head(
+    let mut texts = head(
         &slide.map_or_else(|| state.opening_title(lang), |slide| slide.title().say(lang).into()),
     );
     let mut add = |heading: &str, text: String| {
         if !text.is_empty() {
-            told.extend([heading.to_owned(), text]);
+            texts.extend([heading.to_owned(), text]);
         }
     };
     if let Some(slide) = slide {
@@ -71,7 +71,7 @@ pub fn prompt(state: &State) -> Vec<String> {
                     SOLUTION.say(lang),
                     exercise
                         .answer()
-                        .map(|(_, told)| told[lang as usize].clone())
+                        .map(|(_, solution)| solution[lang as usize].clone())
                         .unwrap_or_default(),
                 );
                 add(HINTS.say(lang), exercise.hints(lang).join("\n"));
@@ -85,15 +85,15 @@ pub fn prompt(state: &State) -> Vec<String> {
             }
             add(NEXT.say(lang), if is_unsolved { SAMPLE.say(lang).into() } else { next });
         }
-        return told;
+        return texts;
     }
     if state.is_at_title() {
         add(NEXT.say(lang), lesson.title(lang).into());
-        return told;
+        return texts;
     }
     if state.is_at_opening() && !state.is_at_prologue() {
         add(NEXT.say(lang), lecture.key(lang, false).into());
-        return told;
+        return texts;
     }
     add(ON_PROJECTOR.say(lang), variation.clone().unwrap_or_default());
     add(SO_FAR.say(lang), votes(state, &lecture));
@@ -137,7 +137,7 @@ pub fn prompt(state: &State) -> Vec<String> {
         NEXT.say(lang),
         variation.map_or_else(|| next(state, &lecture), |_| RETURNS.say(lang).into()),
     );
-    told
+    texts
 }
 
 /// Lists each choice with its votes, while a class is at a question or at Fix it.
@@ -205,9 +205,9 @@ mod tests {
         for _ in 0..5 {
             page.act(Act::Lesson { onward: true });
         }
-        let told = prompt(&page).join("\n");
+        let texts = prompt(&page).join("\n");
         for part in ["The lock that expired", "Part 5 of 9", "One right after the check"] {
-            assert!(told.contains(part), "{part} is not in {told}");
+            assert!(texts.contains(part), "{part} is not in {texts}");
         }
     }
 }

@@ -45,13 +45,13 @@ fn counted(lang: Lang, arena: &Arena, books: &Books, broken: impl Iterator<Item 
         fill(Text::new("{} {}", "{} 笔{}").say(lang), &[&count.to_string(), outcome])
     });
     let breach = broken.take(1).map(|law| law.breach.say(lang).to_owned());
-    let told = counts.chain(breach).collect::<Vec<_>>().join(Text::new("; ", "；").say(lang));
+    let summary = counts.chain(breach).collect::<Vec<_>>().join(Text::new("; ", "；").say(lang));
     let what = Playground::of(arena).map_or(REQUESTS, |playground| playground.counted_as);
-    labelled(lang, what.say(lang), &told)
+    labelled(lang, what.say(lang), &summary)
 }
 
 /// A headline in which only what went wrong has the colour of errors.
-pub(crate) fn told(
+pub(crate) fn marked_headline(
     lang: Lang,
     arena: &Arena,
     calls: &[String],
@@ -113,7 +113,7 @@ pub fn board(props: &BoardProps) -> Html {
             <h2 id="board-title">{ title }</h2>
             <p class="headline" role="status">
                 { icon(drawing) }
-                <span>{ told(props.lang, arena, calls, &books, &headline) }</span>
+                <span>{ marked_headline(props.lang, arena, calls, &books, &headline) }</span>
             </p>
             <p class="headline-link">
                 if let Some(&(law, step)) = broken {

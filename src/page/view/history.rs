@@ -54,7 +54,7 @@ pub(super) fn note(state: &State) {
     }
     gloo::utils::document().set_title(&new.title);
     if let Some(old) = old
-        && !memory::brings(&browser::fragment())
+        && !memory::is_run_or_course_link(&browser::fragment())
     {
         // A presentation has one entry, so that Back leaves it.
         let goes_on = old.presents && new.presents && old.route.place() == new.route.place();

@@ -78,15 +78,15 @@ pub(super) fn use_panes(state: &State) -> Panes {
             send.emit(Message::ResetCode);
         }
     });
-    let is_told = lecture.is_some() && !state.lab.is_open();
+    let is_narrated = lecture.is_some() && !state.lab.is_open();
     let show = match &lecture {
-        Some(lecture) if is_told => lecture.show(),
+        Some(lecture) if is_narrated => lecture.show(),
         _ => Show::Stage,
     };
 
     let chosen = state.view.or(of_script);
     let lacks_timeline = lecture.is_some() && chosen.is_none_or(|view| view == View::Stage);
-    let calls = is_told && lecture.as_ref().is_some_and(|lecture| lecture.calls_timeline());
+    let calls = is_narrated && lecture.as_ref().is_some_and(|lecture| lecture.calls_timeline());
     let is_called = lacks_timeline && calls && *dismissed != part;
     let view = match lacks_timeline {
         _ if state.comparison.is_some() => Some(View::Timeline),
@@ -94,25 +94,26 @@ pub(super) fn use_panes(state: &State) -> Panes {
         _ if matches!(show, Show::Only(_)) => Some(View::Stage),
         true if is_called => Some(View::Timeline),
         // "Why?" and its like point at the timeline.
-        true if !is_told => chosen,
+        true if !is_narrated => chosen,
         true => Some(View::Stage),
         false => chosen,
     };
-    let is_at_ending = is_told && lecture.as_ref().is_some_and(|lecture| lecture.is_at_ending());
+    let is_at_ending =
+        is_narrated && lecture.as_ref().is_some_and(|lecture| lecture.is_at_ending());
     let is_ending = is_at_ending && view == Some(View::Stage) && state.is_at_end();
     let is_summary = lecture.as_ref().is_some_and(|lecture| {
         lecture.ends() && !lecture.lesson().is_own() && lecture.lesson().is_introduction()
     });
     let code = match show {
         _ if state.shows_whole_code() => CodeExtent::Whole,
-        _ if is_told && run.review_task() == Some(ReviewTask::Mark) => CodeExtent::Whole,
+        _ if is_narrated && run.review_task() == Some(ReviewTask::Mark) => CodeExtent::Whole,
         // Only the advice behind More speaks of the code.
         _ if (is_at_ending || is_summary) && !state.shows_more() => CodeExtent::Hidden,
         Show::Code(text) => CodeExtent::Excerpt(text),
         _ => CodeExtent::Hidden,
     };
     // Putting it away in a lesson must not take it from the Playground.
-    let without = (!is_told || of_script.is_some()).then_some(View::Stage);
+    let without = (!is_narrated || of_script.is_some()).then_some(View::Stage);
     let hide_timeline = use_callback(
         (part, without, dismissed.setter(), send),
         |_, (part, without, dismissed, send)| {
@@ -121,7 +122,7 @@ pub(super) fn use_panes(state: &State) -> Panes {
         },
     );
     let is_watched = state.teach.exercises.watched.is_some() && !state.lab.is_open();
-    let has_band = (is_told || is_watched) && code != CodeExtent::Whole && !state.is_at_fix();
+    let has_band = (is_narrated || is_watched) && code != CodeExtent::Whole && !state.is_at_fix();
     Panes { view, is_called, is_ending, code, has_band, hide_timeline }
 }
 
@@ -183,7 +184,7 @@ fn PaneButtons(props: &PaneButtonsProps) -> Html {
     let picture = |view: View, sign, label| {
         let onclick = match view {
             View::Stage => props.hide_timeline.clone(),
-            _ => displacing(&choose(view), props.has_code.then_some(&code)),
+            _ => closing_other_pane(&choose(view), props.has_code.then_some(&code)),
         };
         toggle(view.name(), sign, label, shown == Some(view), onclick)
     };
@@ -208,7 +209,7 @@ fn PaneButtons(props: &PaneButtonsProps) -> Html {
                 { picture(View::Both, sign("M2 2.5h12v11H2zM2 9h12"), words::BOTH) }
                 { picture(View::Timeline, icons::timeline(), words::TIMELINE) }
             </div>
-            { toggle("code", icons::code(), CODE, props.has_code, displacing(&code, displaced)) }
+            { toggle("code", icons::code(), CODE, props.has_code, closing_other_pane(&code, displaced)) }
             if let Some(is_shown) = props.shows_tools {
                 <button type="button" class="toolbox" name="tools" aria-expanded={is_shown.to_string()}
                     onclick={sends(Message::ToggleTools)}>{ icon(Icon::Settings) }<span>{ tools }</span></button>
@@ -233,7 +234,7 @@ pub(crate) fn CompareButton(&CompareButtonProps { with }: &CompareButtonProps) -
 }
 
 /// Wraps a pane's button, so that on a phone it also closes the `other` pane: both need the stage's place.
-fn displacing(
+fn closing_other_pane(
     own: &Callback<MouseEvent>,
     other: Option<&Callback<MouseEvent>>,
 ) -> Callback<MouseEvent> {

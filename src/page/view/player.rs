@@ -83,7 +83,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
     if !state.dragged {
         *beside = None;
     }
-    let Beside { story, caption, panels } = beside.get_or_insert_with(|| Beside {
+    let SidePanels { story, caption, panels } = beside.get_or_insert_with(|| SidePanels {
         story: frozen(if state.lab.is_open() {
             lab_sheet(state, &act)
         } else {
@@ -206,7 +206,7 @@ pub(crate) fn story(state: &State, act: &Callback<Act>) -> Html {
 }
 
 /// The panels beside the diagram, as they were drawn when the playhead last rested.
-struct Beside {
+struct SidePanels {
     story: Html,
     caption: Html,
     panels: Html,

@@ -55,7 +55,7 @@ pub(super) fn under_stage(state: &State, props: &BoardProps) -> Html {
         None => Some(KeyMoment::latest(&run)?.sentence(&run, props.lang)),
     };
     let Some(text) = state.playing.then(held).flatten() else {
-        return step_told(props, !state.playing);
+        return step_caption(props, !state.playing);
     };
     html! {
         <div class="step-told">
@@ -65,7 +65,7 @@ pub(super) fn under_stage(state: &State, props: &BoardProps) -> Html {
 }
 
 /// Draws the caption, with the step's messages a tap away. One that is not shown is still read aloud.
-pub(crate) fn step_told(props: &BoardProps, is_shown: bool) -> Html {
+pub(crate) fn step_caption(props: &BoardProps, is_shown: bool) -> Html {
     let run = props.run.look();
     let names = run.world().names();
     let record = if is_shown { run.record(run.position()) } else { None };

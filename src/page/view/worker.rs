@@ -72,7 +72,7 @@ pub(super) fn use_worker_for(lab: &Lab, requests: [Option<Rc<str>>; 3], act: &Ca
     let [fix, rush, spots] = requests;
     let (connection, act) = (use_mut_ref(|| None::<WorkerConnection>), act.clone());
     let send = move |text: Rc<str>| {
-        if tell(&mut connection.borrow_mut(), &text, &act).is_none() {
+        if post(&mut connection.borrow_mut(), &text, &act).is_none() {
             act.emit(Act::Lab(LabAct::Failed));
         }
     };
@@ -82,16 +82,16 @@ pub(super) fn use_worker_for(lab: &Lab, requests: [Option<Rc<str>>; 3], act: &Ca
     use_effect_with(fix, send_request.clone());
     use_effect_with(spots, send_request.clone());
     use_effect_with(rush, send_request);
-    let told = use_mut_ref(|| 0);
-    let outgoing: Vec<_> = lab.outgoing(*told.borrow()).collect();
+    let last_sent = use_mut_ref(|| 0);
+    let outgoing: Vec<_> = lab.outgoing(*last_sent.borrow()).collect();
     use_effect_with(lab.number(), move |number| {
-        told.replace(*number);
+        last_sent.replace(*number);
         outgoing.into_iter().for_each(send);
     });
 }
 
 /// Starts the worker if there is none. `None` if that fails.
-fn tell(connection: &mut Option<WorkerConnection>, text: &str, act: &Callback<Act>) -> Option<()> {
+fn post(connection: &mut Option<WorkerConnection>, text: &str, act: &Callback<Act>) -> Option<()> {
     if connection.as_ref().is_none_or(|old| old.dead.get()) {
         *connection = WorkerConnection::open(act);
     }

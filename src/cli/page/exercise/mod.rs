@@ -3,7 +3,7 @@
 //! Solutions are judged in turn, off the thread that answers requests. A device has one place in that queue, and each
 //! replay is bounded, so no student can hold up the others.
 
-mod book;
+mod gradebook;
 #[cfg(test)]
 mod tests;
 
@@ -20,7 +20,7 @@ use crate::engine::fix::Trial;
 use crate::lessons::{self, exercise::Exercise};
 use crate::page::teach::exercise::Work;
 use crate::page::teach::judge::{MOST_BYTES, Solution, judge};
-pub(super) use book::{Book, DeviceProgress};
+pub(super) use gradebook::{DeviceProgress, Gradebook};
 
 /// The answers of the search by review and fix, so that each is searched once.
 #[derive(Default)]

@@ -2,7 +2,7 @@ use std::time::SystemTime;
 
 use super::*;
 use crate::cli::page::class::ClassServer;
-use crate::page::class::{Both, Phase, Shown};
+use crate::page::class::{Bilingual, Phase, Shown};
 
 /// A temporary folder for classes.
 struct TempFolder(PathBuf);
@@ -32,7 +32,7 @@ impl Drop for TempFolder {
 }
 
 fn asking(question: &str) -> Shown {
-    let choices = vec![Both::default(); 2];
+    let choices = vec![Bilingual::default(); 2];
     Shown { question: question.into(), phase: Phase::Open, choices, ..Shown::default() }
 }
 

@@ -77,8 +77,8 @@ fn part(lang: Lang, one: &Outlined, headline: Option<&(String, bool)>) -> Html {
     html! {
         <li>
             { for one.text.lines().map(|line| html! { <p>{ line.to_owned() }</p> }) }
-            if let Some((told, is_bad)) = headline {
-                <p class={classes!("gloss", is_bad.then_some("wrong"))}>{ labelled(lang, RUN.say(lang), told) }</p>
+            if let Some((sentence, is_bad)) = headline {
+                <p class={classes!("gloss", is_bad.then_some("wrong"))}>{ labelled(lang, RUN.say(lang), sentence) }</p>
             }
             if let Some(asked) = &one.asked {
                 <p><b>{ &asked.text }</b>{ " " }{ &asked.moment }</p>

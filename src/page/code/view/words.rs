@@ -3,7 +3,7 @@
 use crate::page::place::Editor;
 use crate::words::{Lang, Text, Ui};
 
-pub(super) struct Words {
+pub(super) struct EditorTexts {
     pub(super) tab: Text,
     /// The text area's name for screen readers.
     pub(super) label: Text,
@@ -16,7 +16,7 @@ pub(super) struct Words {
 }
 
 impl Editor {
-    pub(super) fn words(self) -> &'static Words {
+    pub(super) fn words(self) -> &'static EditorTexts {
         match self {
             Editor::Sql => &SQL,
             Editor::Python => &PYTHON,
@@ -35,7 +35,7 @@ impl Editor {
 
 // In the longer texts, code stands between backticks.
 
-static SQL: Words = Words {
+static SQL: EditorTexts = EditorTexts {
     tab: Text::new("SQL", "SQL"),
     label: Text::new("Your SQL", "你的 SQL"),
     other_button: Text::new("Schedule it by hand", "手动调度"),
@@ -60,7 +60,7 @@ static SQL: Words = Words {
     ),
 };
 
-static PYTHON: Words = Words {
+static PYTHON: EditorTexts = EditorTexts {
     tab: Text::new("Python", "Python"),
     label: Text::new("Your worker in Python", "你的 Python worker"),
     other_button: Text::new("Watch it run", "看它运行"),
@@ -86,7 +86,7 @@ static PYTHON: Words = Words {
     ),
 };
 
-static SCRIPT: Words = Words {
+static SCRIPT: EditorTexts = EditorTexts {
     tab: Text::new("Script", "脚本"),
     label: Text::new("Your script", "你的脚本"),
     other_button: Text::new("Keep under Teach", "保存到“教学”"),

@@ -21,7 +21,7 @@ const LESSONS_WITH_ANSWERS: usize = 4;
 
 /// The attempts in all lessons, the latest lesson last.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Notebook(Vec<Attempts>);
+pub(crate) struct AttemptsByLesson(Vec<Attempts>);
 
 /// A lesson in a place: a trainer's class must not see what the trainer tried in Learn.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -82,7 +82,7 @@ impl Subject {
     }
 }
 
-impl Notebook {
+impl AttemptsByLesson {
     pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
@@ -229,8 +229,10 @@ impl Attempts {
 
     /// Replaces the earlier attack on a fix by that of its new answer. Returns whether the stage needs another run.
     pub(super) fn renew_attack(&mut self, name: &str) -> bool {
-        let is_chosen = self.chosen.as_deref() == Some(name);
-        let Some(earlier) = self.earlier_attack.take_if(|_| is_chosen) else { return false };
+        if self.chosen.as_deref() != Some(name) {
+            return false;
+        }
+        let Some(earlier) = self.earlier_attack.take() else { return false };
         let is_outdated = self.watched.is_some() && self.watched_run() != Some(&earlier);
         if self.watched_run().is_none() {
             self.watched = None;

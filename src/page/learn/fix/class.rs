@@ -10,7 +10,7 @@ use crate::engine::script::fix_it::Expected;
 use crate::lab::fix::FixAnswer;
 use crate::page::notice::Notice;
 use crate::page::state::{DisplayMode, State};
-use crate::page::teach::class::{Both, Phase, Shown};
+use crate::page::teach::class::{Bilingual, Phase, Shown};
 use crate::page::teach::results::Tally;
 use crate::words::text::labelled;
 use crate::words::{Text, fix as words};
@@ -120,13 +120,13 @@ impl State {
         slides.get(if onward { here + 1 } else { here.checked_sub(1)? }).cloned()
     }
 
-    /// Takes a press of the slide clicker. `is_told`: that the last one has stopped at the open vote.
-    pub(crate) fn lead_fix(&mut self, slide: FixSlide, onward: bool, is_told: bool) {
+    /// Takes a press of the slide clicker. `was_warned`: that the last one has stopped at the open vote.
+    pub(crate) fn lead_fix(&mut self, slide: FixSlide, onward: bool, was_warned: bool) {
         let is_unanswered =
             |attempts: &Attempts| attempts.phase() == Phase::Open && attempts.ballot.voters() == 0;
         if onward && self.is_under_way() {
             self.come_back();
-        } else if !is_told && self.attempts().is_some_and(is_unanswered) {
+        } else if !was_warned && self.attempts().is_some_and(is_unanswered) {
             // Some clickers send two presses for one.
             self.notice = Some(Notice::Asking);
         } else {
@@ -202,11 +202,11 @@ impl State {
             cohort: self.teach.cohort.clone(),
             // No question of a script can have this name.
             question: lecture.vote_id("#fix"),
-            title: Both::of(|lang| lesson.title(lang).to_owned()),
-            asks: Both::of(|lang| QUESTION.say(lang).to_owned()),
+            title: Bilingual::of(|lang| lesson.title(lang).to_owned()),
+            asks: Bilingual::of(|lang| QUESTION.say(lang).to_owned()),
             choices: fixes
                 .iter()
-                .map(|fix| Both::of(|lang| fix.title.say(lang).to_owned()))
+                .map(|fix| Bilingual::of(|lang| fix.title.say(lang).to_owned()))
                 .collect(),
             truth: (0..fixes.len())
                 .filter(|nth| is_known && works(&fixes[*nth]) == Some(true))
@@ -220,7 +220,7 @@ impl State {
         let (attempts, lecture) = (self.attempts()?, self.run().lecture()?);
         let (setup, fix_it) = (&lecture.lesson().script.setup, lecture.fix_it()?);
         let Tally { question, asks, choices, truth, .. } = self.fix_tally()?;
-        let text = Both::of(|lang| {
+        let text = Bilingual::of(|lang| {
             [
                 super::view::GOAL.say(lang),
                 &words::goal(lang, fix_it),
@@ -235,7 +235,7 @@ impl State {
             match (shown.phase, attempts.answer(fix)) {
                 (Phase::Open, _) => {
                     let diff = listings::diff(setup, &fix.setup(setup));
-                    *choice = Both::of(|lang| {
+                    *choice = Bilingual::of(|lang| {
                         let lines = [
                             diff.lines_under_a_title(lang),
                             Vec::from_iter(words::restart(lang, fix)),
@@ -244,8 +244,10 @@ impl State {
                     });
                 }
                 (Phase::Answered, Some(answer)) => {
-                    let told = |lang| labelled(lang, choice.say(lang), answer.headline(lang));
-                    shown.why = Both::of(|lang| [shown.why.say(lang), &told(lang)].join("\n"));
+                    let verdict_line =
+                        |lang| labelled(lang, choice.say(lang), answer.headline(lang));
+                    shown.why =
+                        Bilingual::of(|lang| [shown.why.say(lang), &verdict_line(lang)].join("\n"));
                 }
                 _ => {}
             }

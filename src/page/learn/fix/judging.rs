@@ -82,7 +82,7 @@ impl State {
     }
 
     /// Takes a report of the worker. Its lesson may have been left meanwhile.
-    pub(crate) fn hear_judge(&mut self, report: FixReport) {
+    pub(crate) fn receive_fix_report(&mut self, report: FixReport) {
         if report.number != self.judging.number {
             return;
         }
@@ -94,7 +94,7 @@ impl State {
         {
             attempts.note(&attempt.name, attempt.rounds.len() - 1, report.answer);
             if attempts.renew_attack(&attempt.name) {
-                self.restage(&subject);
+                self.reload_fix_run(&subject);
             }
             // Only there does an answer change the results. Elsewhere an earlier day's ballot would count again.
             if self.run().lecture().is_some_and(|lecture| lecture.lesson().is_own()) {

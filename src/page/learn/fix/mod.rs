@@ -18,7 +18,7 @@ use crate::page::place::{Editor, Place};
 use crate::page::run::Run;
 use crate::page::state::State;
 use crate::page::teach::class::{Phase, Stage};
-pub(crate) use attempts::{Attempts, Notebook};
+pub(crate) use attempts::{Attempts, AttemptsByLesson};
 use attempts::{OWN, Subject};
 pub(crate) use class::FixSlide;
 pub(crate) use judging::Judging;
@@ -183,7 +183,7 @@ impl State {
     }
 
     /// Gives a lesson the run of its chosen fix again, also while the learner is elsewhere.
-    fn restage(&mut self, subject: &Subject) {
+    fn reload_fix_run(&mut self, subject: &Subject) {
         let is_it =
             |run| self.attempts_in(run).is_some_and(|attempts| attempts.subject == *subject);
         let changed = self.runs.iter().position(is_it).and_then(|at| self.stage_attempt(at));

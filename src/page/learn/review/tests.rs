@@ -111,11 +111,11 @@ fn every_lesson_with_a_goal_opens_healthy_unless_its_requests_do_the_damage() {
     ];
     for lesson in sweep(lessons::LESSONS.iter()) {
         let Some(fix_it) = lesson.fix_it() else { continue };
-        let told = lesson.script.play().timeline;
-        let task = BreakIt::new(&told, fix_it.goal.law);
+        let scripted = lesson.script.play().timeline;
+        let task = BreakIt::new(&scripted, fix_it.goal.law);
         let mut left_alone = task.opening();
         left_alone.play_out();
-        assert!(task.is_won_by(&told), "{}", lesson.id);
+        assert!(task.is_won_by(&scripted), "{}", lesson.id);
         assert_eq!(
             task.is_won_by(&left_alone),
             need_no_fault.contains(&lesson.id),

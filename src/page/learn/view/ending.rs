@@ -10,7 +10,7 @@ use crate::page::learn::LearnMessage;
 use crate::page::message::Message;
 use crate::page::route::Route;
 use crate::page::state::{Act, PlayAct, State};
-use crate::page::view::board::told;
+use crate::page::view::board::marked_headline;
 use crate::page::view::context::{use_lang, use_send};
 use crate::page::view::icons::{Icon, icon};
 use crate::page::view::on_click;
@@ -61,7 +61,7 @@ pub(crate) fn comparison(
             <div class={classes!(bad.then_some("bad"))}>
                 { heads.get(nth).cloned() }
                 <small>{ &side.label }</small>
-                <p>{ icon(if bad { Icon::Bad } else { unharmed }) }{ " " }{ told(lang, arena, &[], &side.books, &side.headline) }</p>
+                <p>{ icon(if bad { Icon::Bad } else { unharmed }) }{ " " }{ marked_headline(lang, arena, &[], &side.books, &side.headline) }</p>
                 <dl>
                     for (name, balance) in &side.accounts { <div><dt>{ name }</dt><dd>{ balance.to_string() }</dd></div> }
                     if cost { <div class="cost"><dt>{ MESSAGES.say(lang) }</dt><dd>{ side.messages }</dd></div> }

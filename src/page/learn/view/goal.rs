@@ -83,12 +83,12 @@ fn key_moments(lang: Lang, run: &Timeline, end: usize, act: &Callback<Act>) -> H
         all[*nth].kind as usize
             + 3 * all[nth + 1..].iter().filter(|later| later.kind == all[*nth].kind).count()
     };
-    let mut told: Vec<_> = (0..all.len()).collect();
-    sorted::sort_by_key(&mut told, weight);
-    told.truncate(MOST_MOMENTS);
+    let mut listed: Vec<_> = (0..all.len()).collect();
+    sorted::sort_by_key(&mut listed, weight);
+    listed.truncate(MOST_MOMENTS);
     html! {
         <ol class="goal-moments">
-            for (nth, moment) in all.iter().enumerate().filter(|(nth, _)| told.contains(nth)) {
+            for (nth, moment) in all.iter().enumerate().filter(|(nth, _)| listed.contains(nth)) {
                 <li>
                     <button type="button" aria-current={(moment.step == run.position()).then_some("step")} onclick={on_click(act, Act::Seek(moment.step))}>
                         <b>{ nth + 1 }</b><span>{ coloured(run.world(), &moment.sentence(run, lang)) }</span>

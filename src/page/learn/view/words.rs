@@ -22,7 +22,7 @@ use crate::page::view::context::{Link, use_lang, use_send};
 use crate::page::view::named::coloured;
 use crate::page::view::on_click;
 use crate::page::view::prose::prose;
-use crate::page::view::steps::step_told;
+use crate::page::view::steps::step_caption;
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
@@ -53,7 +53,7 @@ pub(super) fn only_asks(state: &State, lecture: &LessonState) -> bool {
 }
 
 /// Tells whether a try's result has the place of the part's text. Beside a slider nothing may move.
-fn tells_of_own_try(lecture: &LessonState) -> bool {
+fn try_replaces_text(lecture: &LessonState) -> bool {
     lecture.shows_own_try() && lecture.lease_slider().is_none()
 }
 
@@ -61,7 +61,7 @@ fn tells_of_own_try(lecture: &LessonState) -> bool {
 pub(super) fn open_task<'l>(state: &State, lecture: &'l LessonState) -> Option<&'l str> {
     let waits = (lecture.arrived() || lecture.is_holding())
         && !only_asks(state, lecture)
-        && !tells_of_own_try(lecture);
+        && !try_replaces_text(lecture);
     if waits { lecture.your_turn(state.lang) } else { None }
 }
 
@@ -70,7 +70,7 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
     if let Some(open) = lecture.goal() {
         return html! { <div class="words"><div aria-live="polite">{ goal(state, lecture, open, act) }</div>{ class_here(state, act) }</div> };
     }
-    let (is_cover, is_trying) = (lecture.number() == 0, tells_of_own_try(lecture));
+    let (is_cover, is_trying) = (lecture.number() == 0, try_replaces_text(lecture));
     let presents = state.guise == DisplayMode::Presented;
     let beat = state.beat().map(|(beat, ..)| beat.words.say(lang));
     let has_left = !state.is_under_way() && !lecture.arrived() && beat.is_none();
@@ -103,7 +103,7 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
             }
             { review::steps(state, lecture) }
             if lecture.tells_of_retired_answers() { <p class="gloss changed">{ RETIRED.say(lang) }</p> }
-            if lecture.viewpoint().is_none() { { step_told(&facts, is_stepping) } }
+            if lecture.viewpoint().is_none() { { step_caption(&facts, is_stepping) } }
             <div aria-live="polite">
                 if let Some(verdict) = verdict { { revealed(lecture, lang, &verdict) } }
                 if let Some(change) = change { <p class="lesson-change">{ prose(&change) }</p> }

@@ -11,7 +11,7 @@ use crate::lessons::{LeaseSlider, LessonState};
 use crate::page::learn::LearnMessage;
 use crate::page::learn::your_turn::Grip;
 use crate::page::message::Message;
-use crate::page::playground::view::saviour::Saviour;
+use crate::page::playground::view::no_harm::NoHarmNote;
 use crate::page::state::{Act, State};
 use crate::page::view::context::{use_lang, use_send};
 use crate::page::view::icons::{Icon, icon};
@@ -169,7 +169,7 @@ pub(super) fn own_try(state: &State, lecture: &LessonState, act: &Callback<Act>)
             <b>{ report.as_ref().map_or(PLAYING.say(lang), |report| report.verdict) }</b>
             if let Some(report) = report {
                 <p>{ coloured(world, &report.story) }</p>
-                <Saviour run={state.run().clone()} />
+                <NoHarmNote run={state.run().clone()} />
             }
             <p class="again">
                 <button type="button" data-next={(!counts).then_some("")} onclick={on_click(act, Act::LessonHere)}>{ AGAIN.say(lang) }</button>

@@ -3,7 +3,7 @@
 mod choice;
 pub(crate) mod cluster;
 pub(crate) mod faults;
-pub(crate) mod saviour;
+pub(crate) mod no_harm;
 pub(crate) mod story;
 mod switches;
 pub(crate) mod tasks;

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::cluster::ClusterButtons;
 use super::faults::{UNDO, faults};
-use super::saviour::Saviour;
+use super::no_harm::NoHarmNote;
 use super::switches::switches;
 use super::tasks::Tasks;
 use crate::lab::Command;
@@ -48,7 +48,7 @@ pub(crate) fn free_play(state: &State, act: &Callback<Act>) -> Html {
                 if is_free {
                     if is_bare { { switches(state, act) } }
                     // It plays the run again and again, which would hold a live one up.
-                    if !(state.playing && state.is_endless()) { <Saviour run={run.clone()} /> }
+                    if !(state.playing && state.is_endless()) { <NoHarmNote run={run.clone()} /> }
                     if is_bare {
                         <Tasks run={run.clone()} is_playing={state.playing}>{ made() }</Tasks>
                     } else {

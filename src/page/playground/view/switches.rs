@@ -23,7 +23,7 @@ const MASTERS: &str = "masters";
 pub(crate) fn switches(state: &State, act: &Callback<Act>) -> Html {
     let (lang, run) = (state.lang, state.run().look());
     let (setup, lesson) = (run.setup(), state.run().guide.lesson());
-    let shown = that_matter(setup, lesson);
+    let shown = relevant_switches(setup, lesson);
     let wants_cure = run.first_damage(run.position()).is_some();
     let button = |label: &'static str, is_on: bool, is_mistake: bool, does: Act| {
         html! {
@@ -103,7 +103,7 @@ pub(crate) fn switches(state: &State, act: &Callback<Act>) -> Html {
 
 /// Picks the switches that the lesson cures or gets wrong. Without any, that of the protocol's classic failure, else the one
 /// whose cure hides others, or the first.
-fn that_matter(setup: &Setup, lesson: Option<&Lesson>) -> Vec<&'static Switch> {
+fn relevant_switches(setup: &Setup, lesson: Option<&Lesson>) -> Vec<&'static Switch> {
     let all = setup.entry.knobs.switches;
     let named = |name: &str| all.iter().find(|switch| switch.name == name);
     let cured = lesson.into_iter().flat_map(cures).filter_map(|change| match change {

@@ -120,7 +120,7 @@ pub(super) fn machines(Moment { rush, now, lang, send }: Moment, names: &[String
 pub(super) fn dials(plan: &RushHour, lang: Lang, send: &Sender) -> Html {
     let slider = |(dial, title, unit, stops): (Dial, Text, Text, &'static [u32])| {
         let value = plan.dial(dial);
-        let told = fill(if value == 0 { NONE } else { unit }.say(lang), &[value.to_string()]);
+        let value_text = fill(if value == 0 { NONE } else { unit }.say(lang), &[value.to_string()]);
         let place = stops.partition_point(|stop| *stop < value);
         let oninput = send.0.reform(move |event: InputEvent| {
             let place = event.target_unchecked_into::<HtmlInputElement>().value().parse();
@@ -128,8 +128,8 @@ pub(super) fn dials(plan: &RushHour, lang: Lang, send: &Sender) -> Html {
         });
         html! {
             <label>
-                <span>{ title.say(lang) }</span><b aria-hidden="true">{ told.clone() }</b>
-                <input type="range" max={(stops.len() - 1).to_string()} value={place.to_string()} aria-valuetext={told} {oninput} />
+                <span>{ title.say(lang) }</span><b aria-hidden="true">{ value_text.clone() }</b>
+                <input type="range" max={(stops.len() - 1).to_string()} value={place.to_string()} aria-valuetext={value_text} {oninput} />
             </label>
         }
     };

@@ -9,7 +9,7 @@ use crate::engine::rush::{Fault, Kind, Row};
 use crate::kernel::Span;
 use crate::page::diagram::use_size;
 use crate::page::rush::CUSTOMER;
-use crate::page::rush::field::{DotLayout, UNITS};
+use crate::page::rush::dot_layout::{DotLayout, UNITS};
 use crate::page::view::context::use_lang;
 use crate::words::text::{fill, labelled};
 use crate::words::{Text, rush as words};

@@ -9,7 +9,7 @@ use super::plot::Plot;
 use crate::engine::rush::{Counter, Counts, Kind};
 use crate::ledger::Cents;
 use crate::page::rush::RushMessage;
-use crate::page::rush::field::{CLASSES, class, legend};
+use crate::page::rush::dot_layout::{CLASSES, class, legend};
 use crate::words::{Text, rush as words};
 
 const NOT_SAFE: Text =

@@ -127,7 +127,7 @@ fn the_speaker_has_the_count_a_solution_and_the_hints() {
     let mut page = at_the_end_of("the-lock-that-expired");
     turn(&mut page, true);
     hear_solutions(&mut page);
-    let told = prompt(&page).join("\n");
+    let notes = prompt(&page).join("\n");
     for part in [
         "4 begun · 3 solved",
         "3 × pause worker-a",
@@ -135,7 +135,7 @@ fn the_speaker_has_the_count_a_solution_and_the_hints() {
         "Watch what worker-a sends to bank.",
         "save 9 minutes",
     ] {
-        assert!(told.contains(part), "{part} is not in {told}");
+        assert!(notes.contains(part), "{part} is not in {notes}");
     }
 }
 

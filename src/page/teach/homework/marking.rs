@@ -178,7 +178,7 @@ impl Marking {
         let mut head = vec![NAME.say(lang).to_owned(), SOLVED.say(lang).to_owned()];
         for exercise in self.columns() {
             let title = exercise.title(lang);
-            let details = [Text::new("solution", "解法"), effort(exercise)];
+            let details = [Text::new("solution", "解法"), hints_or_first_pick(exercise)];
             head.push(title.clone());
             head.extend(details.map(|detail| format!("{title} ({})", detail.say(lang))));
         }
@@ -187,7 +187,7 @@ impl Marking {
             let mut row = vec![name.to_owned(), solved(&marks).to_string()];
             for mark in &marks {
                 let counts = u8::from(mark.solution.is_some()).to_string();
-                row.extend([counts, mark.outcome(lang).to_owned(), mark.effort(lang)]);
+                row.extend([counts, mark.outcome(lang).to_owned(), mark.hints_or_first_pick(lang)]);
             }
             text += &line(&row);
         }
@@ -199,7 +199,7 @@ pub(super) fn solved(marks: &[ExerciseResult<'_>]) -> usize {
     marks.iter().filter(|mark| mark.solution.is_some()).count()
 }
 
-fn effort(exercise: Exercise) -> Text {
+fn hints_or_first_pick(exercise: Exercise) -> Text {
     if exercise.kind == ExerciseKind::Break { HINTS } else { FIRST_PICK }
 }
 
@@ -214,7 +214,7 @@ impl ExerciseResult<'_> {
     }
 
     /// Returns the number of hints, or the title of the first pick. It is empty if the exercise was not begun.
-    fn effort(&self, lang: Lang) -> String {
+    fn hints_or_first_pick(&self, lang: Lang) -> String {
         let Some(work) = self.work else { return String::new() };
         match self.exercise.kind {
             ExerciseKind::Break => work.hints.to_string(),
@@ -227,9 +227,9 @@ impl ExerciseResult<'_> {
 
     /// Tells of hints, and of a first pick that is not the solution.
     pub(super) fn remark(&self, lang: Lang) -> Option<String> {
-        let told = self.effort(lang);
-        let is_news = !["", "0", self.outcome(lang)].contains(&told.as_str());
-        is_news.then(|| labelled(lang, effort(self.exercise).say(lang), &told))
+        let detail = self.hints_or_first_pick(lang);
+        let is_news = !["", "0", self.outcome(lang)].contains(&detail.as_str());
+        is_news.then(|| labelled(lang, hints_or_first_pick(self.exercise).say(lang), &detail))
     }
 }
 

@@ -176,12 +176,12 @@ fn a_damaged_code_is_named_and_costs_the_others_nothing() {
         rows(&marking),
         ["A,1,1,lose “charge #1” worker-a → bank,0", "D,1,1,lose “charge #1” worker-a → bank,0"]
     );
-    let told = troubles(&marking);
+    let errors = troubles(&marking);
     assert!(
-        told[0].starts_with("B · mail.txt: Code 2 is cut off")
-            && told[1].starts_with("C · mail.txt: Code 3")
+        errors[0].starts_with("B · mail.txt: Code 2 is cut off")
+            && errors[1].starts_with("C · mail.txt: Code 3")
     );
-    assert!(told[2].starts_with("photo.png: There is no code"), "{told:?}");
+    assert!(errors[2].starts_with("photo.png: There is no code"), "{errors:?}");
     assert_eq!(read_all("FAULTLINE1("), [Err(Damaged(String::new()))]);
 }
 

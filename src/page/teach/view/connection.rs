@@ -37,7 +37,7 @@ pub(crate) fn is_trainer() -> bool {
 }
 
 /// The screens that the server does not know yet, oldest first.
-type Untold = RefCell<Vec<Rc<Shown>>>;
+type UnsentScreens = RefCell<Vec<Rc<Shown>>>;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct ClassConnectionProps {
@@ -47,21 +47,25 @@ pub(crate) struct ClassConnectionProps {
 /// Talks to the server while it is in the page, and warns when that does not answer.
 #[component]
 pub(crate) fn ClassConnection(ClassConnectionProps { shown }: &ClassConnectionProps) -> Html {
-    let (act, untold, is_away) = (use_act(), use_mut_ref(Vec::new), use_state_eq(|| false));
-    let (queue, set_away) = (Rc::downgrade(&untold), is_away.setter());
+    let (act, unsent, is_away) = (use_act(), use_mut_ref(Vec::new), use_state_eq(|| false));
+    let (queue, set_away) = (Rc::downgrade(&unsent), is_away.setter());
     use_effect_with((), move |()| spawn_local(keep_in_touch(queue, act, set_away)));
     use_effect_with(shown.clone(), move |shown| {
         if let Some(shown) = shown {
             // The latest replaces the others, except for answers: the phones' scores are made of those.
-            let mut untold = untold.borrow_mut();
-            untold.retain(|earlier| !earlier.truth.is_empty());
-            untold.push(Rc::new(shown.clone()));
+            let mut unsent = unsent.borrow_mut();
+            unsent.retain(|earlier| !earlier.truth.is_empty());
+            unsent.push(Rc::new(shown.clone()));
         }
     });
     html! { if *is_away { <Warning /> } }
 }
 
-async fn keep_in_touch(untold: Weak<Untold>, act: Callback<Act>, set_away: UseStateSetter<bool>) {
+async fn keep_in_touch(
+    unsent: Weak<UnsentScreens>,
+    act: Callback<Act>,
+    set_away: UseStateSetter<bool>,
+) {
     let heard = Rc::new(RefCell::new(None));
     let pass_on = Callback::from({
         let heard = Rc::clone(&heard);
@@ -84,9 +88,9 @@ async fn keep_in_touch(untold: Weak<Untold>, act: Callback<Act>, set_away: UseSt
     };
     // Runs from the first request that has no answer.
     let mut alarm = None;
-    while let Some(untold) = untold.upgrade() {
+    while let Some(unsent) = unsent.upgrade() {
         alarm.get_or_insert_with(|| Timeout::new(WARN_AFTER_MS, warn.clone()));
-        if let Some(report) = exchange(&untold).await {
+        if let Some(report) = exchange(&unsent).await {
             alarm = None;
             set_away.set(false);
             pass_on.emit(report);
@@ -96,16 +100,16 @@ async fn keep_in_touch(untold: Weak<Untold>, act: Callback<Act>, set_away: UseSt
 }
 
 /// Sends the untold screens, and asks for the votes. `None`: the server is away, even if a proxy answers in its place.
-async fn exchange(untold: &Untold) -> Option<ClassReport> {
-    let screens = untold.borrow().clone();
+async fn exchange(unsent: &UnsentScreens) -> Option<ClassReport> {
+    let screens = unsent.borrow().clone();
     for shown in screens {
         match request(Some(&shown)).await?.status() {
             // A later slide must not overtake an answer.
             404 | 500.. => return None,
             200..300 => {
-                let mut untold = untold.borrow_mut();
-                if let Some(told) = untold.iter().position(|other| Rc::ptr_eq(other, &shown)) {
-                    untold.drain(..=told);
+                let mut unsent = unsent.borrow_mut();
+                if let Some(sent) = unsent.iter().position(|other| Rc::ptr_eq(other, &shown)) {
+                    unsent.drain(..=sent);
                 }
             }
             _ => {}

@@ -111,8 +111,9 @@ fn notes(lang: Lang, lecture: &LessonState, screen: DeckSlide) -> Html {
             );
         }
         DeckSlide::After(Slide::Exercise(exercise)) => {
-            notes
-                .extend(exercise.answer().map(|(_, told)| (SOLUTION, told[lang as usize].clone())));
+            notes.extend(
+                exercise.answer().map(|(_, solution)| (SOLUTION, solution[lang as usize].clone())),
+            );
             notes.push((HINTS, exercise.hints(lang).join(" ")));
         }
         DeckSlide::Title | DeckSlide::Fixes | DeckSlide::After(_) => {}
@@ -167,14 +168,14 @@ fn part(lang: Lang, run: &Run, asks: bool) -> Option<Html> {
 }
 
 #[derive(Properties, PartialEq)]
-struct EaselProps {
+struct SlideRootProps {
     lang: Lang,
     slide: Html,
 }
 
 /// The root of the slide that is drawn next.
 #[component]
-fn Easel(EaselProps { lang, slide }: &EaselProps) -> Html {
+fn SlideRoot(SlideRootProps { lang, slide }: &SlideRootProps) -> Html {
     let shell = use_memo(*lang, |&lang| Shell { lang, ..Shell::default() });
     Shell::clone(&shell).around(slide.clone())
 }
@@ -200,8 +201,8 @@ pub(crate) async fn slides(
         done.append_child(&copy)
     };
     let slide = html! { <section class="deck-agenda">{ agenda }</section> };
-    let props = EaselProps { lang, slide };
-    let mut app = yew::Renderer::<Easel>::with_root_and_props(easel.clone(), props).render();
+    let props = SlideRootProps { lang, slide };
+    let mut app = yew::Renderer::<SlideRoot>::with_root_and_props(easel.clone(), props).render();
     let mut cursor = Cursor { has_notes, ..Cursor::default() };
     let copied: Result<(), JsValue> = async {
         while let Some(drawn) = drawn_on(&easel).await {
@@ -212,7 +213,7 @@ pub(crate) async fn slides(
             }
             add(dom::copy(&drawn)?)?;
             let Some(slide) = cursor.next(lang, plan) else { break };
-            app.update(EaselProps { lang, slide });
+            app.update(SlideRootProps { lang, slide });
         }
         Ok(())
     }

@@ -61,9 +61,9 @@ pub(crate) fn use_speaker(state: &State, send: &Callback<Message>) {
         }
     });
     let (plan, item, lang) = (state.course().clone(), state.agenda_item(), state.lang);
-    use_effect_with((presents.then(|| prompt(state)), *asked), move |(told, _)| {
-        if let (Some(told), Some(channel)) = (told, &*channel) {
-            let told: js_sys::Array = told.iter().map(|text| JsValue::from_str(text)).collect();
+    use_effect_with((presents.then(|| prompt(state)), *asked), move |(notes, _)| {
+        if let (Some(notes), Some(channel)) = (notes, &*channel) {
+            let notes: js_sys::Array = notes.iter().map(|text| JsValue::from_str(text)).collect();
             let row = agenda(&plan, lang).into_iter().find(|row| Some(row.item) == item);
             let planned = row.map(|row| {
                 format!(
@@ -73,9 +73,9 @@ pub(crate) fn use_speaker(state: &State, send: &Callback<Message>) {
                     clock(row.minutes.end)
                 )
             });
-            told.push(&planned.unwrap_or_default().into());
+            notes.push(&planned.unwrap_or_default().into());
             // Fails only for what cannot be copied.
-            let _ = channel.post_message(&told);
+            let _ = channel.post_message(&notes);
         }
     });
 }

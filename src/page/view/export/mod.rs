@@ -66,10 +66,10 @@ pub(crate) fn use_exports<Choice: Copy + 'static>(
     };
     use_effect_with(presses, {
         let (source, status) = (source.clone(), status.setter());
-        let (press, tell) = (pressed.setter(), status.clone());
+        let (press, show_status) = (pressed.setter(), status.clone());
         let stop = Callback::from(move |_| {
             press.set((presses + 1, None));
-            tell.set(Html::default());
+            show_status.set(Html::default());
         });
         move |_| {
             if let Some((export, source)) = export.zip(source.cast()) {
@@ -108,13 +108,13 @@ struct Job {
 
 impl Job {
     async fn finish(self, export: Export) {
-        self.tell(Html::default());
+        self.show_status(Html::default());
         // A text is copied as it appears, so the same text has to leave first.
         busy::yew_is_idle().await;
         match self.run(export).await {
-            Ok(outcome) => self.tell(outcome),
+            Ok(outcome) => self.show_status(outcome),
             Err(trouble) if self.source.is_connected() => {
-                self.tell(html! { <small class="wrong">{ FAILED.say(self.lang) }</small> });
+                self.show_status(html! { <small class="wrong">{ FAILED.say(self.lang) }</small> });
                 web_sys::console::error_1(&trouble);
             }
             Err(_) => {}
@@ -127,7 +127,7 @@ impl Job {
         let pasteable = |text: String, advice| html! { <Pasteable lang={*lang} {text} {advice} /> };
         match export {
             Export::Mermaid(ask) => {
-                self.tell(WRITING.say(*lang).into());
+                self.show_status(WRITING.say(*lang).into());
                 return Ok(pasteable(text::mermaid(&ask).await?, text::ON_MERMAID));
             }
             Export::Embed(link, _) if link.is_empty() => return Ok(NO_LINK.say(*lang).into()),
@@ -139,11 +139,11 @@ impl Job {
             }
             Export::Film(run, title) => {
                 // Each new status draws the whole dialog again.
-                let told = Cell::new(None);
+                let announced = Cell::new(None);
                 let progress = |percent: usize| {
                     let tens = percent / 10 * 10;
-                    if told.replace(Some(tens)) != Some(tens) {
-                        self.tell(html! {
+                    if announced.replace(Some(tens)) != Some(tens) {
+                        self.show_status(html! {
                             <p>
                                 { fill(RECORDING.say(*lang), &[tens.to_string()]) }{ " " }
                                 <button type="button" onclick={self.stop.clone()}>{ STOP.say(*lang) }</button>
@@ -161,7 +161,7 @@ impl Job {
             }
             Export::Slides(agenda, plan, has_notes) => {
                 let count = |number: usize| {
-                    self.tell(fill(PREPARING.say(*lang), &[number.to_string()]).into());
+                    self.show_status(fill(PREPARING.say(*lang), &[number.to_string()]).into());
                 };
                 let pages = slides(*lang, agenda, (&plan, has_notes), source, &count);
                 let css = if has_notes { "static/deck-notes.css" } else { "static/deck.css" };
@@ -171,7 +171,7 @@ impl Job {
         Ok(Html::default())
     }
 
-    fn tell(&self, status: Html) {
+    fn show_status(&self, status: Html) {
         if self.source.is_connected() {
             self.status.set(status);
         }

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use crate::cli::page::room::MOST_PHONES;
 use crate::lessons;
 use crate::lessons::exercise::{Exercise, ExerciseKind};
-use crate::page::class::{Both, Shown};
+use crate::page::class::{Bilingual, Shown};
 use crate::page::teach::exercise::{SolutionCounts, Work};
 use crate::page::teach::judge::{Solution, is_known_to_work};
 use crate::page::teach::results::Tally;
@@ -33,7 +33,7 @@ const UNSOLVED: Text = Text::new("begun, not solved", "已开始，未完成");
 
 /// The exercises that were set, the latest last. That one takes solutions, also after its slide.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(in crate::cli::page) struct Book(Vec<ExerciseRecord>);
+pub(in crate::cli::page) struct Gradebook(Vec<ExerciseRecord>);
 
 /// One exercise in one class.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -59,7 +59,7 @@ pub(in crate::cli::page) struct DeviceProgress<'b> {
     solved: bool,
 }
 
-impl Book {
+impl Gradebook {
     /// Makes the exercise that the trainer shows the latest, if there is one.
     pub(in crate::cli::page) fn follow(&mut self, Shown { exercise, round, .. }: &Shown) {
         if Exercise::with_id(exercise).is_none() {
@@ -128,7 +128,7 @@ impl Book {
         let ExerciseRecord { id, round, devices, groups, efforts } = self.0.last()?;
         let exercise = Exercise::with_id(id)?;
         let review = lessons::find(exercise.review)?;
-        let both = |text: Text| Both::of(|lang| text.say(lang).into());
+        let both = |text: Text| Bilingual::of(|lang| text.say(lang).into());
         let count = |group| devices.values().filter(|own| **own == group).count() as u32;
         let mut named: Vec<_> = groups.iter().zip((0..).map(|at| count(Some(at)))).collect();
         named.sort_by_key(|(_, count)| Reverse(*count));
@@ -142,7 +142,7 @@ impl Book {
             .unzip();
         let tally = Tally {
             question: id.clone(),
-            title: Both::of(|lang| review.title(lang).into()),
+            title: Bilingual::of(|lang| review.title(lang).into()),
             asks: both(exercise.kind.title()),
             truth: (0..choices.len() - 1).collect(),
             choices,
@@ -155,7 +155,7 @@ impl Book {
             ExerciseKind::Break => (HINTS, BY_HINTS.map(both).into(), Vec::new()),
             ExerciseKind::Fix => (
                 FIRST_PICKS,
-                fixes.iter().map(|fix| Both::of(|lang| fix.title.say(lang).into())).collect(),
+                fixes.iter().map(|fix| Bilingual::of(|lang| fix.title.say(lang).into())).collect(),
                 (0..fixes.len()).filter(|nth| is_known_to_work(&fixes[*nth])).collect(),
             ),
         };

@@ -49,7 +49,7 @@ fn is_unharmed(run: &Timeline, list: &[Interference]) -> bool {
 }
 
 #[component]
-pub(crate) fn Saviour(PlayProps { run }: &PlayProps) -> Html {
+pub(crate) fn NoHarmNote(PlayProps { run }: &PlayProps) -> Html {
     let (lang, act, send) = (use_lang(), &use_act(), use_send());
     let course = playground::course(&run.look());
     let asked = is_unharmed(&run.look(), &course.1).then_some(course);
@@ -64,8 +64,8 @@ pub(crate) fn Saviour(PlayProps { run }: &PlayProps) -> Html {
         let is_free = end.is_some() && run.lecture().is_none();
         *slowed.borrow_mut() = is_free.then(|| cures::harm_of_slow_wire(&run.look())).flatten();
         // The repeat says why no harm was done, and the slow wire is the next move.
-        let is_told = repeat.borrow().is_some() && slowed.borrow().is_some();
-        let mistakes = if end.is_some() && !is_told {
+        let is_explained = repeat.borrow().is_some() && slowed.borrow().is_some();
+        let mistakes = if end.is_some() && !is_explained {
             cures::avoided_mistakes(run.look().setup())
         } else {
             Vec::new()
@@ -101,14 +101,14 @@ pub(crate) fn Saviour(PlayProps { run }: &PlayProps) -> Html {
     let slower = slowed.map(|Slowed { wire, list, law }| {
         let names = run.look().world().names();
         let (from, to) = (names[wire.from.index()].as_str(), names[wire.to.index()].as_str());
-        let told = fill(
+        let sentence = fill(
             SLOWER.say(lang),
             &[from, to, &narrate::span(lang, wire.by), law.breach.say(lang)],
         );
         let onclick = send.reform(move |_: MouseEvent| Message::Replay(list.clone()));
         html! {
             <>
-                <p>{ told }</p>
+                <p>{ sentence }</p>
                 <button type="button" {onclick}>{ SLOW_WIRE.say(lang) }</button>
             </>
         }
@@ -118,7 +118,7 @@ pub(crate) fn Saviour(PlayProps { run }: &PlayProps) -> Html {
             settings.iter().map(|it| format!("“{}”", narrate::setting(lang, it))).collect();
         narrate::list(lang, &each)
     };
-    let told = harm.map(|Harm { mistakes, law }| {
+    let cure = harm.map(|Harm { mistakes, law }| {
         let settings = run.look().setup().settings.clone();
         let cures: Vec<_> = settings.iter().filter(|it| mistakes.iter().any(|other| other.name == it.name)).collect();
         html! {
@@ -132,5 +132,5 @@ pub(crate) fn Saviour(PlayProps { run }: &PlayProps) -> Html {
             </>
         }
     });
-    html! { <div class="saviour" role="status" ref={place}>{ repeat }{ told }{ slower }</div> }
+    html! { <div class="saviour" role="status" ref={place}>{ repeat }{ cure }{ slower }</div> }
 }

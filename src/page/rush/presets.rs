@@ -7,7 +7,7 @@ use crate::lessons::{self, LessonState};
 use crate::page::route::Route;
 use crate::words::Text;
 
-struct Ready {
+struct Preset {
     /// The lesson that lends its setup, and offers the rush hour at its end.
     lesson: &'static str,
     /// The button and the fault, whose time is that of the press.
@@ -23,8 +23,8 @@ const NEW_KEYS: (Text, &str) = (
     "key=per-attempt",
 );
 
-const READY: [Ready; 4] = [
-    Ready {
+const READY: [Preset; 4] = [
+    Preset {
         lesson: "the-lock-that-expired",
         fault: Some((
             Text::new("Pause worker-a for 40 s", "让 worker-a 暂停 40 秒"),
@@ -36,7 +36,7 @@ const READY: [Ready; 4] = [
         ],
         fix: KEY,
     },
-    Ready {
+    Preset {
         lesson: "double-spend",
         fault: None,
         mistakes: &[(
@@ -45,7 +45,7 @@ const READY: [Ready; 4] = [
         )],
         fix: (Text::new("the check in the UPDATE", "把检查放进 UPDATE"), "guarded-update"),
     },
-    Ready {
+    Preset {
         lesson: "did-the-charge-go-through",
         fault: Some((
             Text::new("Lose the bank’s replies for 5 s", "让银行的响应丢失 5 秒"),
@@ -54,7 +54,7 @@ const READY: [Ready; 4] = [
         mistakes: &[NEW_KEYS],
         fix: KEY,
     },
-    Ready {
+    Preset {
         lesson: "in-doubt-for-ever",
         fault: Some((
             Text::new("Crash the coordinator after a vote", "在投票之后让协调者崩溃"),
@@ -72,7 +72,7 @@ impl Route {
     /// Returns the route to a lesson's rush hour, on its last screen.
     pub(crate) fn rush_after(lecture: &LessonState) -> Option<Route> {
         let lesson = lecture.lesson();
-        let is_ready = READY.iter().any(|ready| ready.lesson == lesson.id);
+        let is_ready = READY.iter().any(|preset| preset.lesson == lesson.id);
         if !is_ready || lecture.number() != lecture.count() {
             return None;
         }
@@ -81,9 +81,9 @@ impl Route {
 }
 
 impl Rush {
-    fn ready(&self) -> Option<&'static Ready> {
-        let runs_it = |ready: &&Ready| {
-            let entry = lessons::find(ready.lesson).map(|lesson| lesson.script.setup.entry);
+    fn preset(&self) -> Option<&'static Preset> {
+        let runs_it = |preset: &&Preset| {
+            let entry = lessons::find(preset.lesson).map(|lesson| lesson.script.setup.entry);
             entry.is_some_and(|entry| std::ptr::eq(entry, self.plan.setup().entry))
         };
         READY.iter().find(runs_it)
@@ -96,7 +96,7 @@ impl Rush {
     /// Offers the protocol's fault until it is made or somebody is harmed. If it ends without harm, offers to turn a
     /// cure off. Only harm leads to the fix.
     pub(super) fn offer(&self, now: Option<Span>) -> Option<SuggestedStep> {
-        let Ready { fault, mistakes, fix, .. } = self.ready()?;
+        let Preset { fault, mistakes, fix, .. } = self.preset()?;
         let is_harmed =
             self.dots(0, now).iter().any(|dot| matches!(dot.kind(now), Kind::Broken(_)));
         if !is_harmed && let Some((button, fault)) = *fault {

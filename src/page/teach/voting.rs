@@ -1,6 +1,6 @@
 //! The class votes, the votes stand there, the run answers: one press each.
 
-use super::class::{Both, Class, ClassReport, Counted, Phase, Shown, Stage};
+use super::class::{Bilingual, Class, ClassReport, Phase, Shown, Stage, VoteCounts};
 use super::course::course_link;
 use super::results::{Cohort, Tally};
 use crate::engine::link;
@@ -24,9 +24,14 @@ fn tally(lecture: &LessonState, page: usize, cohort: &Cohort) -> Option<Tally> {
     Some(Tally {
         cohort: cohort.clone(),
         question: lecture.question_id(page)?,
-        title: Both::of(|lang| lecture.lesson().title(lang).to_owned()),
-        asks: Both { en: en.text, zh: zh.text },
-        choices: en.choices.into_iter().zip(zh.choices).map(|(en, zh)| Both { en, zh }).collect(),
+        title: Bilingual::of(|lang| lecture.lesson().title(lang).to_owned()),
+        asks: Bilingual { en: en.text, zh: zh.text },
+        choices: en
+            .choices
+            .into_iter()
+            .zip(zh.choices)
+            .map(|(en, zh)| Bilingual { en, zh })
+            .collect(),
         truth: lecture.truths(at),
         votes: lecture.votes_at(at),
     })
@@ -64,8 +69,8 @@ impl State {
         })
     }
 
-    /// On or back by one press of the slide clicker. `is_told`: that it stops here.
-    pub(crate) fn lead(&mut self, onward: bool, is_told: bool) {
+    /// On or back by one press of the slide clicker. `was_warned`: that it stops here.
+    pub(crate) fn lead(&mut self, onward: bool, was_warned: bool) {
         if self.dialog.take().is_some() {
             return; // the invitation
         }
@@ -76,7 +81,7 @@ impl State {
         let stage = match (self.phase(), onward) {
             (Some(Phase::Answered | Phase::Reading), true) if asks => Stage::Asked,
             // Some clickers send two presses for one.
-            (Some(Phase::Open), true) if votes == 0 && !is_told => {
+            (Some(Phase::Open), true) if votes == 0 && !was_warned => {
                 self.notice = Some(Notice::Asking);
                 return;
             }
@@ -90,10 +95,10 @@ impl State {
     }
 
     /// Takes in the server's [`ClassReport`]. Anything else means that it has begun another class.
-    pub(crate) fn hear_class(&mut self, told: &str) {
+    pub(crate) fn receive_class_report(&mut self, report: &str) {
         let ClassReport { server, counted, standing, students, take_home } =
-            json::read(told).unwrap_or_default();
-        let Counted { phones, question: asked, counts: votes, closed } = counted;
+            json::read(report).unwrap_or_default();
+        let VoteCounts { phones, question: asked, counts: votes, closed } = counted;
         let closed = self.class.as_ref().map_or(closed, |class| class.closed);
         if self.class.is_none() && (self.is_at_prologue() || self.is_at_opening()) {
             self.dialog = Some(Dialog::Class);
@@ -103,7 +108,7 @@ impl State {
         }
         self.teach.take_home = take_home;
         self.class = Some(Class { phones, students, closed });
-        self.hear_standing(standing);
+        self.receive_solution_counts(standing);
         // The last votes may arrive when the run is answering them. A server that has just begun knows none.
         let page = self.run().lecture().and_then(|it| {
             (1..=it.count()).find(|page| it.question_id(*page).as_ref() == Some(&asked))
@@ -195,14 +200,14 @@ impl State {
                 course.unwrap_or_else(|| self.course().link())
             },
             link: Route::link_to(&lecture).unwrap_or_default(),
-            title: Both::of(|lang| lecture.lesson().title(lang).to_owned()),
-            text: Both::of(|lang| lecture.text(lang).join("\n")),
+            title: Bilingual::of(|lang| lecture.lesson().title(lang).to_owned()),
+            text: Bilingual::of(|lang| lecture.text(lang).join("\n")),
             hands: lecture.hands(asked_at).to_vec(),
             closed: self.class.as_ref().is_some_and(|class| class.closed),
             ..Shown::default()
         };
         if self.is_at_opening() {
-            let title = Both::of(|lang| self.opening_title(lang));
+            let title = Bilingual::of(|lang| self.opening_title(lang));
             return Some(Shown {
                 title,
                 course: shown.course,
@@ -213,9 +218,9 @@ impl State {
         if let Some(slide) = self.slide() {
             // The results are the trainer's.
             let slide = if slide == Slide::Results { Slide::Tomorrow } else { slide };
-            let title = Both::of(|lang| slide.title().say(lang).to_owned());
+            let title = Bilingual::of(|lang| slide.title().say(lang).to_owned());
             let advice = |lang| self.course().advising().map(move |lesson| lesson.advice(lang));
-            let text = Both::of(|lang| {
+            let text = Bilingual::of(|lang| {
                 let task = self.course().slide_text(slide, lang);
                 let advice = advice(lang).collect::<Vec<_>>().join("\n");
                 match slide {
@@ -241,22 +246,22 @@ impl State {
             Phase::Reading => return Some(shown),
             Phase::Open | Phase::Counted => {
                 if lecture.asks_apart() {
-                    shown.text = Both::of(|lang| lecture.key(lang, true).to_owned());
+                    shown.text = Bilingual::of(|lang| lecture.key(lang, true).to_owned());
                 }
                 let (en, zh) = (lecture.question(Lang::En)?, lecture.question(Lang::Zh)?);
                 [shown.asks.en, shown.asks.zh] =
                     [&en, &zh].map(|it| format!("{}\n{}", it.text, it.moment));
                 let choices = en.choices.into_iter().zip(zh.choices);
-                shown.choices = choices.map(|(en, zh)| Both { en, zh }).collect();
+                shown.choices = choices.map(|(en, zh)| Bilingual { en, zh }).collect();
             }
             Phase::Answered => {
                 let (en, zh) = (lecture.answer(Lang::En)?, lecture.answer(Lang::Zh)?);
-                shown.asks = Both { en: en.question, zh: zh.question };
-                shown.why = Both { en: en.why, zh: zh.why };
+                shown.asks = Bilingual { en: en.question, zh: zh.question };
+                shown.why = Bilingual { en: en.why, zh: zh.why };
                 shown.truth = (0..en.votes.len()).filter(|at| en.votes[*at].right).collect();
                 let choices = en.votes.into_iter().zip(zh.votes);
                 shown.choices =
-                    choices.map(|(en, zh)| Both { en: en.choice, zh: zh.choice }).collect();
+                    choices.map(|(en, zh)| Bilingual { en: en.choice, zh: zh.choice }).collect();
             }
         }
         Some(Shown { question: lecture.question_id(asked_at)?, ..shown })

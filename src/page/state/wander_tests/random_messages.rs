@@ -34,11 +34,11 @@ use crate::page::teach::homework::HomeworkMessage;
 use crate::page::teach::turning::SlidePosition;
 use crate::page::weak_spots::SpotsMessage;
 
-/// The number of variants of [`Message`]. A new one gets an arm in [`whim`].
+/// The number of variants of [`Message`]. A new one gets an arm in [`message`].
 pub(super) const KINDS: usize = 27;
 
 /// Makes a message, or none if the chosen kind has no control on the screen.
-pub(super) fn whim(rng: &mut Pcg32, page: &State) -> Option<Message> {
+pub(super) fn message(rng: &mut Pcg32, page: &State) -> Option<Message> {
     let (nth, is_player) = (rng.random_range(0..4), !page.screen.is_home);
     let is_free = is_player && page.is_free();
     let is_review = is_player && page.run().review_task().is_some();
