@@ -2,6 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::lessons::exercise::ExerciseKind;
+use crate::lessons::plan::Slide;
 use crate::page::state::State;
 
 const MINUTE_MS: u64 = 60_000;
@@ -16,11 +18,26 @@ pub(crate) struct Countdown {
     pub(super) ends_ms: u64,
 }
 
+/// Identifies a slide, whatever its title says. Saved sessions hold these ids, so they must not change.
+fn slide_id(slide: Slide) -> &'static str {
+    match slide {
+        Slide::Exercise(exercise) => match exercise.kind {
+            ExerciseKind::Break => "Exercise: break it",
+            ExerciseKind::Fix => "Exercise: fix it",
+        },
+        Slide::Break => "Break",
+        Slide::Lunch => "Lunch",
+        Slide::OwnSystem => "Your own system",
+        Slide::Tomorrow => "One task each for tomorrow",
+        Slide::Results => "Results of the class",
+    }
+}
+
 impl State {
     /// Returns the name and the minutes of the slide, if it counts down.
     fn timed_slide(&self) -> Option<(String, usize)> {
         let slide = self.slide().filter(|slide| slide.counts_down())?;
-        let name = format!("{} {} {}", self.teach.exercises.round, self.route(), slide.title().en);
+        let name = format!("{} {} {}", self.teach.exercises.round, self.route(), slide_id(slide));
         Some((name, self.course().slide_minutes(slide)))
     }
 
