@@ -165,7 +165,7 @@ fn each_thing_to_try_ticks_itself_off() {
 
 #[test]
 fn a_workload_that_grows_leaves_the_past_as_it_was() {
-    let told = |page: &Page, last| {
+    let history = |page: &Page, last| {
         let (run, names) = (page.run(), page.run().world().names());
         let step = |step| {
             (run.index().time(step), run.index().node(step).map(|it| names[it.index()].clone()))
@@ -178,9 +178,9 @@ fn a_workload_that_grows_leaves_the_past_as_it_was() {
         page.0.act(Act::Step);
         for _ in 0..3 {
             let here = page.run().position();
-            let before = told(&page, here);
+            let before = history(&page, here);
             page.play(PlayAct::Request(0));
-            assert_eq!((told(&page, here), &page.0.notice), (before, &None), "{}", entry.id);
+            assert_eq!((history(&page, here), &page.0.notice), (before, &None), "{}", entry.id);
         }
     }
 }

@@ -23,7 +23,7 @@ const NEW_KEYS: (Text, &str) = (
     "key=per-attempt",
 );
 
-const READY: [Preset; 4] = [
+const PRESETS: [Preset; 4] = [
     Preset {
         lesson: "the-lock-that-expired",
         fault: Some((
@@ -72,8 +72,8 @@ impl Route {
     /// Returns the route to a lesson's rush hour, on its last screen.
     pub(crate) fn rush_after(lecture: &LessonState) -> Option<Route> {
         let lesson = lecture.lesson();
-        let is_ready = READY.iter().any(|preset| preset.lesson == lesson.id);
-        if !is_ready || lecture.number() != lecture.count() {
+        let has_preset = PRESETS.iter().any(|preset| preset.lesson == lesson.id);
+        if !has_preset || lecture.number() != lecture.count() {
             return None;
         }
         RushHour::of(&lesson.script.setup).map(|plan| Route::rush(&plan))
@@ -86,7 +86,7 @@ impl Rush {
             let entry = lessons::find(preset.lesson).map(|lesson| lesson.script.setup.entry);
             entry.is_some_and(|entry| std::ptr::eq(entry, self.plan.setup().entry))
         };
-        READY.iter().find(runs_it)
+        PRESETS.iter().find(runs_it)
     }
 
     fn read_option(&self, option: (&str, &str)) -> Option<RushHour> {

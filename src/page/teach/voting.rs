@@ -69,7 +69,7 @@ impl State {
         })
     }
 
-    /// On or back by one press of the slide clicker. `was_warned`: that it stops here.
+    /// On or back by one press of the slide clicker. `was_warned`: the last press has stopped at the open vote.
     pub(crate) fn lead(&mut self, onward: bool, was_warned: bool) {
         if self.dialog.take().is_some() {
             return; // the invitation

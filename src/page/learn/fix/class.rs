@@ -120,7 +120,7 @@ impl State {
         slides.get(if onward { here + 1 } else { here.checked_sub(1)? }).cloned()
     }
 
-    /// Takes a press of the slide clicker. `was_warned`: that the last one has stopped at the open vote.
+    /// Takes a press of the slide clicker. `was_warned`: the last one has stopped at the open vote.
     pub(crate) fn lead_fix(&mut self, slide: FixSlide, onward: bool, was_warned: bool) {
         let is_unanswered =
             |attempts: &Attempts| attempts.phase() == Phase::Open && attempts.ballot.voters() == 0;

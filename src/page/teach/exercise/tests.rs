@@ -29,7 +29,7 @@ fn at_the_end_of(lesson: &str) -> State {
 /// Lets three of four students solve the open exercise.
 fn hear_solutions(page: &mut State) {
     let shown = page.shown().unwrap();
-    let choices = ["pause worker-a", "unsolved"].map(|name| Both::of(|_| name.into())).into();
+    let choices = ["pause worker-a", "unsolved"].map(|name| Bilingual::of(|_| name.into())).into();
     let (truth, votes) = (vec![0], vec![3, 1]);
     let tally = Tally { question: shown.exercise, choices, truth, votes, ..Tally::default() };
     let runs = vec!["run lock/row\nat 0s submit order 42\nplay 5 steps".into()];
