@@ -16,7 +16,7 @@ use crate::parallel;
 use crate::words::{Lang, narrate, rush as words};
 
 #[derive(Args)]
-pub(super) struct Rush {
+pub(super) struct RushArgs {
     /// Protocol, such as `lock/redis`, or a script whose protocol and settings to take
     protocol: String,
     /// Change a setting
@@ -57,7 +57,7 @@ pub(super) struct Rush {
     lang: Lang,
 }
 
-pub(super) enum Played {
+pub(super) enum RushOutput {
     All(RushHour, Vec<(RushRow, Vec<Dot>)>),
     One(Box<Timeline>, Dot),
 }
@@ -71,11 +71,11 @@ struct RushReport {
     /// What each customer does, in words.
     workload: String,
     /// The row as it is, and the one with the fix.
-    rows: Vec<RowReport>,
+    rows: Vec<RushRowReport>,
 }
 
 #[derive(Serialize)]
-struct RowReport {
+struct RushRowReport {
     protocol: String,
     faults: Vec<String>,
     paid_at_once: usize,
@@ -103,7 +103,7 @@ struct BreachReport {
     customers: Vec<usize>,
 }
 
-impl Rush {
+impl RushArgs {
     fn plan(&self) -> Result<RushHour, String> {
         let entry = self.protocol.split_once('/').and_then(|(arena, id)| catalog::find(arena, id));
         let setup = match entry {
@@ -128,7 +128,7 @@ impl Rush {
         RushHour::with_options(&setup, &options).map_err(|why| words::refusal(self.lang, &why))
     }
 
-    pub(super) fn play(&self) -> Result<Played, String> {
+    pub(super) fn play(&self) -> Result<RushOutput, String> {
         let plan = self.plan()?;
         let (rows, customers) = (plan.rows(), plan.customers());
         if let Some((number, row)) = self.customer.zip(rows.last()) {
@@ -136,7 +136,7 @@ impl Rush {
                 return Err(format!("--customer {number}: the customers are 1 to {customers}"));
             }
             let (run, dot) = row.play(number - 1);
-            return Ok(Played::One(Box::new(run), dot));
+            return Ok(RushOutput::One(Box::new(run), dot));
         }
         let play = |row: RushRow| {
             let dots = vec![OnceLock::new(); customers];
@@ -145,36 +145,36 @@ impl Rush {
             });
             (row, dots.into_iter().filter_map(OnceLock::into_inner).collect())
         };
-        Ok(Played::All(plan, rows.into_iter().map(play).collect()))
+        Ok(RushOutput::All(plan, rows.into_iter().map(play).collect()))
     }
 
-    pub(super) fn write(&self, played: &Played, out: &mut impl Write) -> io::Result<()> {
+    pub(super) fn write(&self, played: &RushOutput, out: &mut impl Write) -> io::Result<()> {
         match played {
-            Played::One(run, _) => write!(out, "{}", Script::of(run, "")),
-            Played::All(plan, rows) if self.json => {
+            RushOutput::One(run, _) => write!(out, "{}", Script::of(run, "")),
+            RushOutput::All(plan, rows) if self.json => {
                 let workload = words::workload(self.lang, &rows[0].0);
-                let rows = rows.iter().map(|(row, dots)| RowReport::of(row, dots)).collect();
+                let rows = rows.iter().map(|(row, dots)| RushRowReport::of(row, dots)).collect();
                 let (customers, stopped_at_limit) = (plan.customers(), plan.is_cut_short());
                 write_json(out, &RushReport { customers, stopped_at_limit, workload, rows })
             }
-            Played::All(plan, rows) => write_text(self.lang, plan, rows, out),
+            RushOutput::All(plan, rows) => write_text(self.lang, plan, rows, out),
         }
     }
 }
 
-impl Played {
+impl RushOutput {
     /// Judges the last row.
     pub(super) fn outcome(&self) -> Outcome {
         let dots = match self {
-            Played::All(_, rows) => rows.last().map_or(&[][..], |(_, dots)| dots),
-            Played::One(_, dot) => std::slice::from_ref(dot),
+            RushOutput::All(_, rows) => rows.last().map_or(&[][..], |(_, dots)| dots),
+            RushOutput::One(_, dot) => std::slice::from_ref(dot),
         };
         if dots.iter().any(|dot| dot.kind(None).is_harm()) { Outcome::Bad } else { Outcome::Good }
     }
 }
 
-impl RowReport {
-    fn of(row: &RushRow, dots: &[Dot]) -> RowReport {
+impl RushRowReport {
+    fn of(row: &RushRow, dots: &[Dot]) -> RushRowReport {
         let counts = Counts::of(dots, None);
         let broken = counts.harmed().filter_map(|counter| {
             let DotKind::Broken(law) = counter.kind else { return None };
@@ -184,7 +184,7 @@ impl RowReport {
         let in_us = |waits: [Option<Span>; 2]| waits.map(|wait| wait.map(Span::as_us));
         let [median_wait_us, p99_wait_us] = in_us(counts.waits_of_answered);
         let [median_wait_of_all_us, p99_wait_of_all_us] = in_us(counts.waits.unwrap_or_default());
-        RowReport {
+        RushRowReport {
             protocol: format!("{}/{}", row.setup.entry.arena.id, row.setup.entry.id),
             faults: row.faults.iter().map(ToString::to_string).collect(),
             paid_at_once: counts.customers(DotKind::AtOnce),

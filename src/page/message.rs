@@ -117,7 +117,11 @@ impl State {
             Message::ToggleCode => self.shows_code = Some(!self.shows_whole_code()),
             Message::ResetCode => self.shows_code = None,
             Message::ToggleMore => self.wants_more = !self.wants_more,
-            Message::View(view) => (self.view, self.comparison, self.selected) = (view, None, None),
+            Message::View(view) => {
+                self.view = view;
+                self.comparison = None;
+                self.selected = None;
+            }
         }
     }
 
@@ -146,7 +150,7 @@ impl State {
         self.note_run();
         // The clocks. A leg is planned for the run as it is now, and any later change would void it.
         self.start_countdown();
-        self.wind_rush_clock();
+        self.update_rush_clock();
         self.keep_flowing();
     }
 }

@@ -2,10 +2,10 @@
 
 mod clock;
 mod hint;
+mod irrelevant;
 mod menu;
 mod motion;
 mod plan;
-mod quiet;
 pub(super) mod shapes;
 #[cfg(test)]
 mod tests;
@@ -31,12 +31,12 @@ use crate::stage::{
 use crate::words::text::{fill, labelled};
 use crate::words::{Lang, narrate, stage as words};
 pub(crate) use motion::END as MOVE_END;
-use motion::{Frame, Motion, Moving};
+use motion::{Frame, Motion, MovingEnvelope};
 use shapes::{layer, shapes};
 use touch::{Target, Touch};
 
 #[derive(Properties, PartialEq)]
-pub(crate) struct StageProps {
+pub(crate) struct StageViewProps {
     pub(crate) run: Run,
     pub(crate) lang: Lang,
     /// The size of its place, in pixels.
@@ -58,7 +58,7 @@ pub(crate) struct StageProps {
 }
 
 #[component]
-pub(crate) fn Stage(props: &StageProps) -> Html {
+pub(crate) fn StageView(props: &StageViewProps) -> Html {
     let redraw = use_force_update();
     let motion = use_mut_ref(|| Motion::new(props));
     let touch =
@@ -72,14 +72,12 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     if let Some(own) = viewpoint {
         frame.envelopes.retain(|moving| veil::is_known(&moving.envelope, own));
     }
-    use_effect_with(
-        (touch.hold(&frame).filter(|_| props.is_playing), send.clone()),
-        |(hold, send)| {
-            let held = hold.map(|_| send.clone());
-            held.iter().for_each(|send| send.emit(Message::Hold(*hold)));
-            move || held.into_iter().for_each(|send| send.emit(Message::Hold(None)))
-        },
-    );
+    let hold = if props.is_playing { touch.hold(&frame) } else { None };
+    use_effect_with((hold, send.clone()), |(hold, send)| {
+        let held = hold.map(|_| send.clone());
+        held.iter().for_each(|send| send.emit(Message::Hold(*hold)));
+        move || held.into_iter().for_each(|send| send.emit(Message::Hold(None)))
+    });
     let motion = motion.borrow();
     let (survey, layout, moment) = (&motion.survey, &motion.layout, &frame.picture.moment);
     let next =
@@ -94,7 +92,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         !*is_known.borrow() && !frame.is_moving && matches!(next, None | Some(Target::Message(_)));
     let hint = hints.then(|| hint::at_an_envelope(props.lang, layout, &frame, next)).flatten();
     let cards = CardDrawing::all(survey, layout, moment, frame.passed).into_iter();
-    let quiet = quiet::machines(&props.run, survey, moment);
+    let quiet = irrelevant::machines(&props.run, survey, moment);
     let cards = cards.map(|mut card| {
         if viewpoint.is_some_and(|own| own != card.node) {
             return veil::card(survey, layout, card.node).unwrap_or_default();
@@ -199,7 +197,7 @@ fn wire(nth: usize, wire: &Wire, survey: &StageNeeds, frame: &Frame, next: Optio
         class += " s-slow";
         tips.extend(wire.clock(slow.from));
     }
-    html! { <Link {nth} wire={wire.clone()} {class} {label} {tips} is_next={next == Some(Target::Wire(nth))} /> }
+    html! { <WireButton {nth} wire={wire.clone()} {class} {label} {tips} is_next={next == Some(Target::Wire(nth))} /> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -213,7 +211,7 @@ fn Grid(GridProps { grid }: &GridProps) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct LinkProps {
+struct WireButtonProps {
     nth: usize,
     wire: Wire,
     class: String,
@@ -223,21 +221,23 @@ struct LinkProps {
 }
 
 #[component]
-fn Link(LinkProps { nth, wire, class, label, tips, is_next }: &LinkProps) -> Html {
+fn WireButton(
+    WireButtonProps { nth, wire, class, label, tips, is_next }: &WireButtonProps,
+) -> Html {
     let lines = html! { <><path class="s-wire" d={wire.path()} /><path class="s-along" d={wire.path()} />{ shapes(tips) }</> };
     Target::Wire(*nth).button(class.clone(), label.clone(), lines, *is_next)
 }
 
 /// Ties an envelope that rests beside its wire to its place on it.
-fn thread(Moving { envelope, at: (x, y), .. }: &Moving) -> Option<Html> {
+fn thread(MovingEnvelope { envelope, at: (x, y), .. }: &MovingEnvelope) -> Option<Html> {
     let (dx, dy) = Some(envelope.aside).filter(|aside| *aside != (0.0, 0.0))?;
     Some(
         html! { <line class={classes!("s-thread", envelope.colour)} x1={tenths(x - dx)} y1={tenths(y - dy)} x2={tenths(*x)} y2={tenths(*y)} /> },
     )
 }
 
-fn envelope(moving: &Moving, touch: &Touch, motion: &Motion, next: Option<Target>) -> Html {
-    let (survey, Moving { envelope, at, size, is_dot }) = (&motion.survey, moving);
+fn envelope(moving: &MovingEnvelope, touch: &Touch, motion: &Motion, next: Option<Target>) -> Html {
+    let (survey, MovingEnvelope { envelope, at, size, is_dot }) = (&motion.survey, moving);
     let Envelope { number, short, wire, .. } = envelope;
     let ((x, y), remark) = match touch.pulled(*number) {
         Some(to) => (to, Some(menu::for_pull(motion, envelope, to).text)),

@@ -21,7 +21,10 @@ impl State {
             Some(_) if answered == 0 => {}
             // Points for questions that are gone are not taken back.
             Some(score) if has_changed && right <= score.1 => {}
-            Some(score) => (score.1, score.2) = (right, questions),
+            Some(score) => {
+                score.1 = right;
+                score.2 = questions;
+            }
             None => self.learn.scores.push((id.into(), right, questions)),
         }
     }
@@ -77,7 +80,7 @@ impl State {
     /// Returns the route to the course's results, if a learner has its last lesson open.
     pub(crate) fn results_after_course(&self) -> Option<Route> {
         let is_last = self.plan.lessons.last() == Some(&self.run().lecture()?.lesson().id);
-        self.course_overview().filter(|_| is_last)
+        if is_last { self.course_overview() } else { None }
     }
 
     /// Returns the route to the course's card, which slides and embedded lessons do not offer.

@@ -35,7 +35,7 @@ pub(crate) struct Learn {
     /// The answers in lessons that have given way to another, by lesson.
     pub(crate) answers: Vec<(String, Bookmark)>,
     pub(crate) scores: Vec<course::Score>,
-    pub(crate) fixes: fix::Notebook,
+    pub(crate) fixes: fix::AttemptsByLesson,
     pub(crate) table: table::Table,
     pub(crate) homework: Homework,
     /// Whether the home shows the homework in place of the map.
@@ -75,7 +75,10 @@ impl State {
     pub(super) fn update_learn(&mut self, message: LearnMessage) {
         let map = &mut self.learn.map;
         match message {
-            LearnMessage::Find(query) => (map.query, self.learn.opened) = (query, None),
+            LearnMessage::Find(query) => {
+                map.query = query;
+                self.learn.opened = None;
+            }
             LearnMessage::Unfold(id, is_open) => {
                 map.unfolded.retain(|unfolded| unfolded != id);
                 map.unfolded.extend(is_open.then(|| id.to_owned()));
@@ -86,7 +89,9 @@ impl State {
             LearnMessage::Grip(grip) => self.grip(grip),
             LearnMessage::DragLease(lease) => {
                 self.runs[self.at].teach(|lecture| lecture.drag_lease(lease));
-                (self.playing, self.selected, self.fit) = (false, None, true);
+                self.playing = false;
+                self.selected = None;
+                self.fit = true;
             }
             LearnMessage::Hint(is_shown) => {
                 self.runs[self.at].teach(|lecture| lecture.show_hint(is_shown));

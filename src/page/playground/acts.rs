@@ -1,6 +1,6 @@
 //! Free play: opening a protocol, its customers' requests, and changes to the list of faults.
 
-use super::{Button, Guide, Press, Task};
+use super::{Guide, RequestAction, RequestButton, Task};
 use crate::catalog::Entry;
 use crate::engine::interference::{self, Interference};
 use crate::engine::{Lapse, Timeline, cures, replay, turns};
@@ -92,7 +92,8 @@ impl State {
         let task = super::tasks(&self.run().look(), &guide).into_iter().next();
         if let Some(task @ Task::Closing(.., attack)) = &task {
             guide.task = Some(task.id());
-            (self.playing, self.playback.is_paused) = (false, false);
+            self.playing = false;
+            self.playback.is_paused = false;
             self.begin_with(attack.opening.clone(), guide);
         }
     }
@@ -107,12 +108,13 @@ impl State {
             let is_unused = |run: &Run| {
                 guide.lesson.is_some()
                     && run.guide.lesson == guide.lesson
-                    && is_as(&run.look(), &opening)
+                    && is_unchanged_since(&run.look(), &opening)
             };
             let unused = self.runs.iter().find(|run| is_unused(run) && !run.can_undo()).cloned();
             self.open(Run::new(opening));
             unused.iter().for_each(|run| self.close_run(run));
-            (self.fit, self.selected) = (true, None);
+            self.fit = true;
+            self.selected = None;
         }
         self.runs[self.at].guide = guide;
     }
@@ -127,7 +129,7 @@ impl State {
         let goes_on = self.run().guide.follows(&task)
             && moment.is_some()
             && !task.is_done(&self.run().look());
-        let opening = task.opening(&self.run().look()).filter(|_| !goes_on);
+        let opening = if goes_on { None } else { task.opening(&self.run().look()) };
         if let Some(opening) = opening {
             moment = if task.is_done(&opening) {
                 Some(opening.position())
@@ -135,7 +137,7 @@ impl State {
                 task.moment(&opening)
             };
             let run = self.run().look();
-            let is_ready = is_as(&run, &opening) && run.len() == opening.len();
+            let is_ready = is_unchanged_since(&run, &opening) && run.len() == opening.len();
             drop(run);
             if !is_ready {
                 self.revise((opening, Vec::new()));
@@ -200,7 +202,8 @@ impl State {
         } else {
             self.open(run);
         }
-        (self.fit, self.selected) = (true, None);
+        self.fit = true;
+        self.selected = None;
     }
 
     /// Goes back to the run of a protocol that was shown last, or opens it.
@@ -233,13 +236,13 @@ impl State {
     pub(crate) fn request(&mut self, nth: usize, replica: Option<NodeId>) {
         self.playback.is_paused = false;
         let (old, wait) = (self.run().look(), self.wait_for_fault());
-        let button = Button::all(old.setup()).into_iter().nth(nth);
+        let button = RequestButton::all(old.setup()).into_iter().nth(nth);
         match button.and_then(|button| button.press_at(&old, replica).ok()) {
-            Some(Press::Give(instruction)) => {
+            Some(RequestAction::Give(instruction)) => {
                 drop(old);
                 self.give(&[instruction], None);
             }
-            Some(Press::Grow(setup, instruction)) => {
+            Some(RequestAction::Grow(setup, instruction)) => {
                 let (mut new, lapses) = interference::retrace(&old, setup);
                 drop(old);
                 let wait = new.next_in().map_or(wait, |next| next.min(wait));
@@ -279,17 +282,17 @@ impl State {
         if run.position() < run.len() || since < BETWEEN_DEPOSITS || open() >= MOST_WAITING {
             return;
         }
-        let press = Button::all(run.setup()).first().map(|button| button.press(&run));
+        let press = RequestButton::all(run.setup()).first().map(|button| button.press(&run));
         drop(run);
         match press {
             // These are no moves to undo one by one.
-            Some(Ok(Press::Give(deposit))) => {
+            Some(Ok(RequestAction::Give(deposit))) => {
                 self.notice = self
                     .change(|run| run.give(Span::ZERO, &deposit, None))
                     .err()
                     .map(Notice::Refused);
             }
-            Some(Err(obstacle)) if !Button::is_limit(&obstacle) => {}
+            Some(Err(obstacle)) if !RequestButton::is_limit(&obstacle) => {}
             _ => self.playback.streams = false,
         }
     }
@@ -341,11 +344,11 @@ pub(crate) fn seek_result(run: &mut Timeline) {
 }
 
 fn is_untouched(run: &Timeline) -> bool {
-    is_as(run, &super::opening(run.setup().entry))
+    is_unchanged_since(run, &super::opening(run.setup().entry))
 }
 
 /// Tells whether a run has only been played since an opening.
-fn is_as(run: &Timeline, opening: &Timeline) -> bool {
+fn is_unchanged_since(run: &Timeline, opening: &Timeline) -> bool {
     let list = |run: &Timeline| {
         interference::list(run, run.len()).into_iter().map(|it| it.instructions).collect::<Vec<_>>()
     };

@@ -17,7 +17,7 @@ use crate::page::menu::goal::GoalTarget;
 use crate::page::menu::lengths::Timers;
 use crate::page::menu::{FaultMenu, MenuChoice};
 use crate::page::message::Message;
-use crate::page::playground::{Button, cluster};
+use crate::page::playground::{RequestButton, cluster};
 use crate::page::selection::Selection;
 use crate::page::state::Act;
 use crate::protocols::simulation::Health;
@@ -66,7 +66,7 @@ fn for_goal(motion: &Motion, run: &Timeline, target: Target) -> Option<Vec<MenuC
 
 /// Tells whether free play can send a deposit to this node.
 fn takes_deposit(motion: &Motion, run: &Timeline, node: NodeId) -> bool {
-    let buttons = || Button::all(run.setup());
+    let buttons = || RequestButton::all(run.setup());
     motion.run.lecture().is_none()
         && cluster::replicas(run.world()).contains(&node)
         && buttons().first().is_some_and(|button| button.adds() && button.press(run).is_ok())
@@ -108,7 +108,9 @@ pub(super) fn menu(
     let (title, area, mut choices, mut more) = match target {
         Target::Node(node) => {
             let health = motion.now.moment.nodes.get(node.index())?.health;
-            waiting.extend(run.world().world().node_ids().filter(|_| health == Health::Up));
+            if health == Health::Up {
+                waiting.extend(run.world().world().node_ids());
+            }
             let choices = faults(motion).for_node(node, length);
             deposit = takes_deposit(motion, run, node).then_some(node);
             (
@@ -159,8 +161,10 @@ pub(super) fn menu(
         }
     };
     if let Some(only) = for_goal(motion, run, target) {
-        remark = faults(motion).goal_remark().filter(|_| only.is_empty());
-        (choices, more, waiting) = (only, None, Vec::new());
+        remark = if only.is_empty() { faults(motion).goal_remark() } else { None };
+        choices = only;
+        more = None;
+        waiting = Vec::new();
     }
     let (chosen, timed) = (Rc::clone(touch), Rc::clone(touch));
     let choose = Callback::from(move |(act, by_key)| chosen.close(Some(act), by_key));

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use yew::UseForceUpdateHandle;
 
-use super::{StageProps, plan};
+use super::{StageViewProps, plan};
 use crate::catalog::Setup;
 use crate::kernel::Span;
 use crate::page::flow::{Leg, NOTICED};
@@ -67,11 +67,11 @@ struct Move {
 pub(super) struct Frame {
     pub(super) picture: Rc<Picture>,
     pub(super) passed: Span,
-    pub(super) envelopes: Vec<Moving>,
+    pub(super) envelopes: Vec<MovingEnvelope>,
     pub(super) is_moving: bool,
 }
 
-pub(super) struct Moving {
+pub(super) struct MovingEnvelope {
     pub(super) envelope: Envelope,
     pub(super) at: Point,
     pub(super) size: f64,
@@ -96,7 +96,7 @@ impl Picture {
 }
 
 /// Lays the stage out. Machines keep the places that they had `before`, unless the stage has a very different width.
-fn lay_out(cast: &Cast, props: &StageProps, before: Option<&Motion>) -> Layout {
+fn lay_out(cast: &Cast, props: &StageViewProps, before: Option<&Motion>) -> Layout {
     let room = |(width, height): (i32, i32)| (width.into(), height.into());
     let is_near = |width: i32| 3 * width.min(props.size.0) > 2 * width.max(props.size.0) - 60;
     match (before, props.usual_size) {
@@ -111,11 +111,11 @@ fn lay_out(cast: &Cast, props: &StageProps, before: Option<&Motion>) -> Layout {
 }
 
 impl Motion {
-    pub(super) fn new(props: &StageProps) -> Motion {
+    pub(super) fn new(props: &StageViewProps) -> Motion {
         Motion::after(None, props)
     }
 
-    fn after(before: Option<&Motion>, props: &StageProps) -> Motion {
+    fn after(before: Option<&Motion>, props: &StageViewProps) -> Motion {
         let run = props.run.look();
         let mut survey = plan::survey(&props.run, props.lang);
         // Cards that have grown stay so when a fault is changed or taken back.
@@ -147,7 +147,7 @@ impl Motion {
     }
 
     /// Sets out for where the run stands now. Returns whether anything has changed.
-    pub(super) fn follow(&mut self, props: &StageProps) -> bool {
+    pub(super) fn follow(&mut self, props: &StageViewProps) -> bool {
         let run = props.run.look();
         let is_same = self.run.is(&props.run) && self.tryout == props.run.tryout_number();
         if !is_same || self.setup != *run.setup() || self.survey.lang != props.lang {
@@ -157,7 +157,8 @@ impl Motion {
             return true;
         }
         let (has_glided, is_new) = (self.glides, self.run != props.run);
-        (self.leg, self.glides) = (props.leg.clone(), props.is_playing && props.leg.is_some());
+        self.leg = props.leg.clone();
+        self.glides = props.is_playing && props.leg.is_some();
         let (from, is_changed) = (Rc::clone(&self.now), is_new || self.planned.1 != props.size);
         if is_changed {
             self.is_measured |= is_new;
@@ -197,10 +198,14 @@ impl Motion {
         let progress =
             self.under_way.as_ref().map_or(END, |it| (now_ms - it.began_ms) / it.lasts_ms);
         let progress = held_at.unwrap_or(progress);
-        self.under_way.take_if(|_| !(0.0..END).contains(&progress));
-        let (picture, mut passed, shares) = match self.leg.as_ref().filter(|_| self.glides) {
-            Some(leg) => (&self.now, Span::ZERO, self.gliding(leg, leg.share(now_ms))),
-            None => self.moving(progress),
+        if !(0.0..END).contains(&progress) {
+            self.under_way = None;
+        }
+        let (picture, mut passed, shares) = match &self.leg {
+            Some(leg) if self.glides => {
+                (&self.now, Span::ZERO, self.gliding(leg, leg.share(now_ms)))
+            }
+            _ => self.moving(progress),
         };
         if let Some(leg) = self.leg.as_ref().filter(|leg| leg.wait >= NOTICED) {
             passed = leg.passed(now_ms);
@@ -224,7 +229,7 @@ impl Motion {
                 if is_flying { 0.0 } else { (1.0 - 4.0 * (share - envelope.share).abs()).max(0.0) };
             envelope.aside = (envelope.aside.0 * rests, envelope.aside.1 * rests);
             let at = (at.0 + envelope.aside.0, at.1 + envelope.aside.1);
-            Some(Moving { envelope, at, size: if is_dot { 1.0 } else { size }, is_dot })
+            Some(MovingEnvelope { envelope, at, size: if is_dot { 1.0 } else { size }, is_dot })
         };
         let frame = Frame {
             picture: Rc::clone(picture),
@@ -285,7 +290,9 @@ impl Motion {
             !wait.is_zero()
                 || from.envelopes.iter().any(|it| it.is_under_way() && goal(it) != it.share)
         });
-        if let Some(from) = first.filter(|_| progress < TURN) {
+        if progress < TURN
+            && let Some(from) = first
+        {
             let part = eased(progress / TURN);
             let coming = from.envelopes.iter().filter(|it| it.is_under_way());
             let passed = if wait < NOTICED { 0.0 } else { wait.as_us() as f64 * part };

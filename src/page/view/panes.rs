@@ -26,7 +26,7 @@ fn is_phone() -> bool {
 
 /// How much of the code is shown.
 #[derive(Clone, PartialEq)]
-pub(super) enum Code {
+pub(super) enum CodeExtent {
     Hidden,
     /// A few lines: see [`Show::Code`].
     Excerpt(String),
@@ -40,7 +40,7 @@ pub(super) struct Panes {
     pub(super) is_called: bool,
     /// Whether a lesson's before and after have the stage's place.
     pub(super) is_ending: bool,
-    pub(super) code: Code,
+    pub(super) code: CodeExtent,
     /// Whether the story is a band below the picture, and not a column beside it.
     pub(super) has_band: bool,
     hide_timeline: Callback<MouseEvent>,
@@ -70,17 +70,23 @@ pub(super) fn use_panes(state: &State) -> Panes {
     });
     let reset = (state.shows_code == Some(true)).then(|| send.clone());
     // On a phone the code takes the stage's place, where a lesson begins and where its moves are made.
-    use_effect_with(part.filter(|_| needs_stage), move |part| {
-        if let Some(send) = reset.filter(|_| part.is_some() && is_phone()) {
+    use_effect_with(if needs_stage { part } else { None }, move |part| {
+        if let Some(send) = reset
+            && part.is_some()
+            && is_phone()
+        {
             send.emit(Message::ResetCode);
         }
     });
-    let is_told = lecture.is_some() && !state.lab.is_open();
-    let show = lecture.as_ref().filter(|_| is_told).map_or(Show::Stage, |lecture| lecture.show());
+    let is_narrated = lecture.is_some() && !state.lab.is_open();
+    let show = match &lecture {
+        Some(lecture) if is_narrated => lecture.show(),
+        _ => Show::Stage,
+    };
 
     let chosen = state.view.or(of_script);
     let lacks_timeline = lecture.is_some() && chosen.is_none_or(|view| view == View::Stage);
-    let calls = is_told && lecture.as_ref().is_some_and(|lecture| lecture.calls_timeline());
+    let calls = is_narrated && lecture.as_ref().is_some_and(|lecture| lecture.calls_timeline());
     let is_called = lacks_timeline && calls && *dismissed != part;
     let view = match lacks_timeline {
         _ if state.comparison.is_some() => Some(View::Timeline),
@@ -88,25 +94,26 @@ pub(super) fn use_panes(state: &State) -> Panes {
         _ if matches!(show, Show::Only(_)) => Some(View::Stage),
         true if is_called => Some(View::Timeline),
         // "Why?" and its like point at the timeline.
-        true if !is_told => chosen,
+        true if !is_narrated => chosen,
         true => Some(View::Stage),
         false => chosen,
     };
-    let is_at_ending = is_told && lecture.as_ref().is_some_and(|lecture| lecture.is_at_ending());
+    let is_at_ending =
+        is_narrated && lecture.as_ref().is_some_and(|lecture| lecture.is_at_ending());
     let is_ending = is_at_ending && view == Some(View::Stage) && state.is_at_end();
     let is_summary = lecture.as_ref().is_some_and(|lecture| {
         lecture.ends() && !lecture.lesson().is_own() && lecture.lesson().is_introduction()
     });
     let code = match show {
-        _ if state.shows_whole_code() => Code::Whole,
-        _ if is_told && run.review_task() == Some(ReviewTask::Mark) => Code::Whole,
+        _ if state.shows_whole_code() => CodeExtent::Whole,
+        _ if is_narrated && run.review_task() == Some(ReviewTask::Mark) => CodeExtent::Whole,
         // Only the advice behind More speaks of the code.
-        _ if (is_at_ending || is_summary) && !state.shows_more() => Code::Hidden,
-        Show::Code(text) => Code::Excerpt(text),
-        _ => Code::Hidden,
+        _ if (is_at_ending || is_summary) && !state.shows_more() => CodeExtent::Hidden,
+        Show::Code(text) => CodeExtent::Excerpt(text),
+        _ => CodeExtent::Hidden,
     };
     // Putting it away in a lesson must not take it from the Playground.
-    let without = (!is_told || of_script.is_some()).then_some(View::Stage);
+    let without = (!is_narrated || of_script.is_some()).then_some(View::Stage);
     let hide_timeline = use_callback(
         (part, without, dismissed.setter(), send),
         |_, (part, without, dismissed, send)| {
@@ -115,7 +122,7 @@ pub(super) fn use_panes(state: &State) -> Panes {
         },
     );
     let is_watched = state.teach.exercises.watched.is_some() && !state.lab.is_open();
-    let has_band = (is_told || is_watched) && code != Code::Whole && !state.is_at_fix();
+    let has_band = (is_narrated || is_watched) && code != CodeExtent::Whole && !state.is_at_fix();
     Panes { view, is_called, is_ending, code, has_band, hide_timeline }
 }
 
@@ -137,7 +144,7 @@ impl Panes {
     pub(super) fn buttons(&self, state: &State, has_timeline: bool) -> Html {
         let has_tools = state.guise == DisplayMode::Whole && state.run().review_task().is_none();
         html! {
-            <Buttons has_code={state.shows_whole_code()} view={self.view} {has_timeline} is_lesson={state.run().lecture().is_some()}
+            <PaneButtons has_code={state.shows_whole_code()} view={self.view} {has_timeline} is_lesson={state.run().lecture().is_some()}
                 compares={(state.has_left_a_run() || state.comparison.is_some()).then_some(state.comparison.is_some())}
                 shows_tools={has_tools.then(|| !state.hides_tools())} hide_timeline={self.hide_timeline.clone()} />
         }
@@ -145,7 +152,7 @@ impl Panes {
 }
 
 #[derive(Properties, PartialEq)]
-struct ButtonsProps {
+struct PaneButtonsProps {
     has_code: bool,
     view: Option<View>,
     has_timeline: bool,
@@ -158,7 +165,7 @@ struct ButtonsProps {
 }
 
 #[component]
-fn Buttons(props: &ButtonsProps) -> Html {
+fn PaneButtons(props: &PaneButtonsProps) -> Html {
     let (lang, send) = (use_lang(), use_send());
     use_sight_of_tools(props.shows_tools);
     let sends = |message: Message| send.reform(move |_: MouseEvent| message.clone());
@@ -177,7 +184,7 @@ fn Buttons(props: &ButtonsProps) -> Html {
     let picture = |view: View, sign, label| {
         let onclick = match view {
             View::Stage => props.hide_timeline.clone(),
-            _ => displacing(&choose(view), props.has_code.then_some(&code)),
+            _ => closing_other_pane(&choose(view), props.has_code.then_some(&code)),
         };
         toggle(view.name(), sign, label, shown == Some(view), onclick)
     };
@@ -202,7 +209,7 @@ fn Buttons(props: &ButtonsProps) -> Html {
                 { picture(View::Both, sign("M2 2.5h12v11H2zM2 9h12"), words::BOTH) }
                 { picture(View::Timeline, icons::timeline(), words::TIMELINE) }
             </div>
-            { toggle("code", icons::code(), CODE, props.has_code, displacing(&code, displaced)) }
+            { toggle("code", icons::code(), CODE, props.has_code, closing_other_pane(&code, displaced)) }
             if let Some(is_shown) = props.shows_tools {
                 <button type="button" class="toolbox" name="tools" aria-expanded={is_shown.to_string()}
                     onclick={sends(Message::ToggleTools)}>{ icon(Icon::Settings) }<span>{ tools }</span></button>
@@ -227,7 +234,7 @@ pub(crate) fn CompareButton(&CompareButtonProps { with }: &CompareButtonProps) -
 }
 
 /// Wraps a pane's button, so that on a phone it also closes the `other` pane: both need the stage's place.
-fn displacing(
+fn closing_other_pane(
     own: &Callback<MouseEvent>,
     other: Option<&Callback<MouseEvent>>,
 ) -> Callback<MouseEvent> {

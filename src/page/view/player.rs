@@ -11,7 +11,7 @@ use super::lab::lab_sheet;
 use super::laws::laws;
 use super::named::point_out;
 use super::node::{InspectorProps, inspector};
-use super::panes::{Code, use_panes};
+use super::panes::{CodeExtent, use_panes};
 use super::rule::use_sources;
 use super::runs::{RunsProps, runs};
 use super::stage::{dock, lanes_place, stage_place, use_sight_of_lane};
@@ -83,7 +83,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
     if !state.dragged {
         *beside = None;
     }
-    let Beside { story, caption, panels } = beside.get_or_insert_with(|| Beside {
+    let SidePanels { story, caption, panels } = beside.get_or_insert_with(|| SidePanels {
         story: frozen(if state.lab.is_open() {
             lab_sheet(state, &act)
         } else {
@@ -106,14 +106,17 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
                     act: act.clone(),
                 }),
             };
-            frozen(state.tabs.iter().filter(|_| !state.hides_tools()).map(panel).collect())
+            let tabs = if state.hides_tools() { &[] } else { state.tabs.as_slice() };
+            frozen(tabs.iter().map(panel).collect())
         },
     });
     let causes = state.lab.causes(&run).unwrap_or_default();
     let code = match &panes.code {
-        Code::Hidden => Html::default(),
-        Code::Excerpt(text) => html! { <CodePanel run={run.clone()} excerpt={text.clone()} /> },
-        Code::Whole => html! { <CodePanel run={run.clone()} {causes} /> },
+        CodeExtent::Hidden => Html::default(),
+        CodeExtent::Excerpt(text) => {
+            html! { <CodePanel run={run.clone()} excerpt={text.clone()} /> }
+        }
+        CodeExtent::Whole => html! { <CodePanel run={run.clone()} {causes} /> },
     };
     let has_head = state.map_behind_undo().is_some()
         || state.is_free()
@@ -128,7 +131,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         state.guise.name(),
         format!("view-{}", panes.view.map_or("auto", |it| it.name())),
         if panes.has_band { "banded" } else { "sided" },
-        run.lecture().filter(|_| !state.lab.is_open()).map(|_| "told"),
+        (run.lecture().is_some() && !state.lab.is_open()).then_some("told"),
         state.comparison.is_some().then_some("comparing"),
         has_lanes.then_some("has-lanes"),
         state.selected.is_some().then_some("docked"),
@@ -203,7 +206,7 @@ pub(crate) fn story(state: &State, act: &Callback<Act>) -> Html {
 }
 
 /// The panels beside the diagram, as they were drawn when the playhead last rested.
-struct Beside {
+struct SidePanels {
     story: Html,
     caption: Html,
     panels: Html,
@@ -237,7 +240,7 @@ fn use_opened(count: usize) {
     use_effect_with(count, move |count| {
         let opened = *count > before.replace(*count);
         let last = gloo::utils::document().query_selector(".drawer > :last-child").ok().flatten();
-        if let Some(panel) = last.filter(|_| opened) {
+        if opened && let Some(panel) = last {
             panel.scroll_into_view();
         }
     });

@@ -21,7 +21,7 @@ const LESSONS_WITH_ANSWERS: usize = 4;
 
 /// The attempts in all lessons, the latest lesson last.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Notebook(Vec<Attempts>);
+pub(crate) struct AttemptsByLesson(Vec<Attempts>);
 
 /// A lesson in a place: a trainer's class must not see what the trainer tried in Learn.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -82,7 +82,7 @@ impl Subject {
     }
 }
 
-impl Notebook {
+impl AttemptsByLesson {
     pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
@@ -126,7 +126,8 @@ impl Notebook {
             attempts.follow_fixes(&offered);
             attempts.judge_again(lecture);
         }
-        (attempts.subject, attempts.offered) = (subject, offered);
+        attempts.subject = subject;
+        attempts.offered = offered;
         let older = self.0.iter_mut().rev().filter(|old| old.subject.place == place);
         older.skip(LESSONS_WITH_ANSWERS - 1).for_each(Attempts::forget_answers);
         let at = self.0.len();
@@ -164,7 +165,9 @@ impl Attempts {
     /// Puts a fix on the stage.
     pub(super) fn choose(&mut self, name: &str, program: Option<String>) {
         self.add(name, program);
-        (self.chosen, self.watched, self.earlier_attack) = (Some(name.into()), None, None);
+        self.chosen = Some(name.into());
+        self.watched = None;
+        self.earlier_attack = None;
     }
 
     /// Counts a fix among those tried. Another program has no answers yet.
@@ -187,7 +190,9 @@ impl Attempts {
 
     fn forget_answers(&mut self) {
         self.await_answers();
-        (self.chosen, self.watched, self.earlier_attack) = (None, None, None);
+        self.chosen = None;
+        self.watched = None;
+        self.earlier_attack = None;
     }
 
     fn await_answers(&mut self) {
@@ -224,8 +229,10 @@ impl Attempts {
 
     /// Replaces the earlier attack on a fix by that of its new answer. Returns whether the stage needs another run.
     pub(super) fn renew_attack(&mut self, name: &str) -> bool {
-        let is_chosen = self.chosen.as_deref() == Some(name);
-        let Some(earlier) = self.earlier_attack.take_if(|_| is_chosen) else { return false };
+        if self.chosen.as_deref() != Some(name) {
+            return false;
+        }
+        let Some(earlier) = self.earlier_attack.take() else { return false };
         let is_outdated = self.watched.is_some() && self.watched_run() != Some(&earlier);
         if self.watched_run().is_none() {
             self.watched = None;

@@ -28,7 +28,8 @@ struct Case {
 
 impl Judging {
     pub(crate) fn fail(&mut self) {
-        (self.case, self.has_failed) = (None, true);
+        self.case = None;
+        self.has_failed = true;
     }
 
     pub(super) fn stop(&mut self) {
@@ -45,7 +46,10 @@ impl State {
 
     /// Asks for an answer that the open Fix it awaits, first for that of the fix on the stage.
     pub(crate) fn judge_next(&mut self) {
-        let Some(attempts) = self.attempts().filter(|_| !self.judging.has_failed) else { return };
+        if self.judging.has_failed {
+            return;
+        }
+        let Some(attempts) = self.attempts() else { return };
         let mut in_turn = attempts.on_stage().into_iter().chain(&attempts.tried);
         let is_awaited = |attempt: &&Attempt| {
             attempt.rounds.last() == Some(&None) && !attempts.retired.contains(&attempt.name)
@@ -78,7 +82,7 @@ impl State {
     }
 
     /// Takes a report of the worker. Its lesson may have been left meanwhile.
-    pub(crate) fn hear_judge(&mut self, report: FixReport) {
+    pub(crate) fn receive_fix_report(&mut self, report: FixReport) {
         if report.number != self.judging.number {
             return;
         }
@@ -90,7 +94,7 @@ impl State {
         {
             attempts.note(&attempt.name, attempt.rounds.len() - 1, report.answer);
             if attempts.renew_attack(&attempt.name) {
-                self.restage(&subject);
+                self.reload_fix_run(&subject);
             }
             // Only there does an answer change the results. Elsewhere an earlier day's ballot would count again.
             if self.run().lecture().is_some_and(|lecture| lecture.lesson().is_own()) {

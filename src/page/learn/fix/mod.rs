@@ -18,7 +18,7 @@ use crate::page::place::{Editor, Place};
 use crate::page::run::Run;
 use crate::page::state::State;
 use crate::page::teach::class::{Phase, Stage};
-pub(crate) use attempts::{Attempts, Notebook};
+pub(crate) use attempts::{Attempts, AttemptsByLesson};
 use attempts::{OWN, Subject};
 pub(crate) use class::FixSlide;
 pub(crate) use judging::Judging;
@@ -67,7 +67,10 @@ impl State {
 
     /// Goes on from a fix's run that has ended well into the run that breaks the fix.
     pub(crate) fn go_on_to_attack(&mut self) {
-        let Some(attempts) = self.attempts().filter(|_| !self.playing) else { return };
+        if self.playing {
+            return;
+        }
+        let Some(attempts) = self.attempts() else { return };
         let round = self.run().lecture().filter(|lecture| lecture.arrived());
         let Some(round) = round.and_then(|lecture| attempts.attack_to_come(lecture.timeline()))
         else {
@@ -142,7 +145,10 @@ impl State {
             (FixMessage::Watch(round), Some(chosen)) if chosen.breaking_run(round).is_some() => {
                 attempts.watched = Some(round);
             }
-            (FixMessage::Back, _) => (attempts.chosen, attempts.watched) = (None, None),
+            (FixMessage::Back, _) => {
+                attempts.chosen = None;
+                attempts.watched = None;
+            }
             (FixMessage::Attack, Some(chosen)) if let Some(round) = chosen.next_round() => {
                 return attempts.note(&chosen.name, round, None);
             }
@@ -163,7 +169,10 @@ impl State {
         if plays {
             self.change(|run| run.seek(0));
         }
-        (self.playing, self.to_beat, self.stepped, self.fit) = (plays, true, false, true);
+        self.playing = plays;
+        self.to_beat = true;
+        self.stepped = false;
+        self.fit = true;
     }
 
     /// Gives a lesson the run of its chosen fix. Returns the run before, if the learner has changed it.
@@ -174,7 +183,7 @@ impl State {
     }
 
     /// Gives a lesson the run of its chosen fix again, also while the learner is elsewhere.
-    fn restage(&mut self, subject: &Subject) {
+    fn reload_fix_run(&mut self, subject: &Subject) {
         let is_it =
             |run| self.attempts_in(run).is_some_and(|attempts| attempts.subject == *subject);
         let changed = self.runs.iter().position(is_it).and_then(|at| self.stage_attempt(at));

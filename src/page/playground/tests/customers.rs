@@ -16,7 +16,7 @@ impl Page {
 
     /// Reads the line below the first button: `Err` if the button is disabled.
     pub(super) fn note(&self) -> Result<String, String> {
-        let button = Button::all(self.run().setup()).remove(0);
+        let button = RequestButton::all(self.run().setup()).remove(0);
         let said = |phrase| narrate::phrase(Lang::En, &phrase);
         button.press(&self.run()).map(|_| said(button.limit(&self.run()))).map_err(said)
     }
@@ -44,10 +44,10 @@ fn one_gateway_makes_deposits_in_order_at_any_replica() {
     assert_eq!((page.charges(), page.run().index().breaks().len()), (6, 0));
     let (arena, books) = (page.run().setup().entry.arena, page.run().world().books());
     let headline = narrate::headline(Lang::En, arena, &books);
-    let [(told, true)] = &say::parts(Lang::En, arena, &books, &headline)[..] else {
+    let [(sentence, true)] = &say::parts(Lang::En, arena, &books, &headline)[..] else {
         panic!("{headline}")
     };
-    assert_eq!(told, "Deposit 1, 2, 3, 4, 5, 6 credited");
+    assert_eq!(sentence, "Deposit 1, 2, 3, 4, 5, 6 credited");
 }
 
 #[test]
@@ -93,7 +93,7 @@ fn a_disabled_button_says_why() {
 fn every_button_works_up_to_its_limit_under_the_setup_of_every_lesson() {
     for lesson in sweep(crate::lessons::LESSONS.iter()) {
         let setup = &lesson.script.setup;
-        for (nth, button) in Button::all(setup).iter().enumerate() {
+        for (nth, button) in RequestButton::all(setup).iter().enumerate() {
             let mut page = Page::of("lock/redis");
             page.0.runs[page.0.at] = Run::new(Timeline::new(setup.clone(), Vec::new()));
             let mut presses = 0;
