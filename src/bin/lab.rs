@@ -17,7 +17,7 @@ mod worker {
     use wasm_bindgen::{JsCast, JsValue};
     use web_sys::{DedicatedWorkerGlobalScope, MessageChannel, MessageEvent, MessagePort};
 
-    struct Lab {
+    struct LabWorker {
         scope: DedicatedWorkerGlobalScope,
         runner: RefCell<Runner>,
         /// A message to itself starts the next slice of work, after the page's messages. A time-out would
@@ -29,12 +29,12 @@ mod worker {
         asks: Cell<u32>,
     }
 
-    impl Lab {
+    impl LabWorker {
         fn receive(&self, event: &MessageEvent) {
             if let Some(text) = event.data().as_string() {
                 self.asks.set(self.asks.get() + 1);
                 let answer = self.runner.borrow_mut().ask(&text);
-                self.tell(answer);
+                self.post(answer);
             }
             self.go_on();
         }
@@ -42,11 +42,11 @@ mod worker {
         fn work(&self) {
             self.goes_on.set(false);
             let answer = self.runner.borrow_mut().work(js_sys::Date::now);
-            self.tell(answer);
+            self.post(answer);
             self.go_on();
         }
 
-        fn tell(&self, answer: Option<String>) {
+        fn post(&self, answer: Option<String>) {
             if let Some(answer) = answer {
                 // Strings can always be sent.
                 let _ = self.scope.post_message(&JsValue::from_str(&answer));
@@ -66,7 +66,7 @@ mod worker {
         faultline::interpreters::connect();
         let Ok(channel) = MessageChannel::new() else { return };
         let scope: DedicatedWorkerGlobalScope = js_sys::global().unchecked_into();
-        let lab = Rc::new(Lab {
+        let lab = Rc::new(LabWorker {
             scope,
             runner: RefCell::default(),
             next: channel.port1(),

@@ -33,7 +33,7 @@ const NOT_COUNTED: Text = Text::new(
 const STOPPED: Text = Text::new("stopped: the last map is incomplete", "已中止：最后一张图不完整");
 
 #[derive(Args)]
-pub(super) struct WeakSpots {
+pub(super) struct WeakSpotsArgs {
     /// Protocol, such as `lock/redis`, or a script
     #[arg(value_name = "PROTOCOL|SCRIPT")]
     subject: String,
@@ -63,7 +63,7 @@ pub(super) struct WeakSpots {
 
 type Painted = (SpotPlan, SpotMap);
 
-impl WeakSpots {
+impl WeakSpotsArgs {
     /// Paints the maps and writes them. Text is written as soon as it is known. After a Ctrl+C, writes what is known.
     pub(super) fn answer(&self, out: &mut impl Write) -> Result<(Outcome, io::Result<()>), String> {
         let plans = self.plans()?;

@@ -37,7 +37,7 @@ const THEN_WHY: Text = Text::new(
 );
 
 #[derive(Args)]
-pub(super) struct Why {
+pub(super) struct WhyArgs {
     /// Script file, `-` for standard input, a built-in script, or a protocol
     ///
     /// For FILE.sql, explains the run that `explore` finds. WORKER.py is played once, without faults.
@@ -58,19 +58,19 @@ pub(super) struct Why {
     json: bool,
 }
 
-pub(super) struct Answer {
+pub(super) struct WhyAnswer {
     timeline: Timeline,
     title: String,
     law: Option<Law>,
     accounts: Vec<Account>,
-    tried: Tried,
+    tried: AnswerScope,
     lang: Lang,
     json: bool,
 }
 
 /// The scope of an answer that is about more, or less, than one whole run.
 #[derive(Default)]
-struct Tried {
+struct AnswerScope {
     notes: Vec<String>,
     /// Why a search has no verdict, as `explore --json` names it.
     no_verdict: Option<&'static str>,
@@ -127,8 +127,8 @@ struct LinkReport {
     note: String,
 }
 
-impl Why {
-    pub(super) fn answer(&self) -> Result<Answer, String> {
+impl WhyArgs {
+    pub(super) fn answer(&self) -> Result<WhyAnswer, String> {
         let (script, _) = Source::read_with(&self.script, &self.python, &self.changes.set)?
             .with(&self.changes)?;
         let laws = script.setup.open().laws();
@@ -137,7 +137,7 @@ impl Why {
             && self.changes.seed.is_none()
             && law.is_none_or(|law| law != Law::EVERY_STATEMENT_IS_SIMULATED);
         let (timeline, mut tried) =
-            if searches { self.search(&script)? } else { (play(&script)?, Tried::default()) };
+            if searches { self.search(&script)? } else { (play(&script)?, AnswerScope::default()) };
         let asked = judge(&timeline).into_iter();
         let asked = asked.filter(|report| law.is_none_or(|law| report.law == law));
         let broken = asked.filter(|report| report.verdict == Verdict::Broken);
@@ -153,15 +153,15 @@ impl Why {
             tried.notes.push(GOES_ON.say(self.lang).into());
         }
         let (title, lang, json) = (script.title.own, self.lang, self.json);
-        Ok(Answer { timeline, title, law, accounts, tried, lang, json })
+        Ok(WhyAnswer { timeline, title, law, accounts, tried, lang, json })
     }
 
     /// Returns the run that `explore` finds for a file of SQL, or else the file's own run.
-    fn search(&self, script: &Script) -> Result<(Timeline, Tried), String> {
+    fn search(&self, script: &Script) -> Result<(Timeline, AnswerScope), String> {
         let cells = cells_until_broken(script.setup.clone(), &names_set(&self.changes.set));
         if let Some(cell) = cells.iter().find(|cell| cell.verdict().is_broken()) {
             let notes = vec![words::grid::run_found(self.lang, cell)];
-            return Ok((cell.worst().run(), Tried { notes, ..Tried::default() }));
+            return Ok((cell.worst().run(), AnswerScope { notes, ..AnswerScope::default() }));
         }
         let no_verdict = Some(verdict_of(&cells)).filter(|verdict| *verdict != "holds");
         let mut notes =
@@ -169,7 +169,7 @@ impl Why {
         notes.extend(words::grid::notes(self.lang, &cells).into_iter().map(|note| note.text));
         notes.push(words::grid::scope(self.lang, &cells));
         let anomalous = cells.iter().find_map(|cell| cell.beside()?.anomalous_run());
-        Ok((play(script)?, Tried { notes, no_verdict, anomalous }))
+        Ok((play(script)?, AnswerScope { notes, no_verdict, anomalous }))
     }
 }
 
@@ -181,7 +181,7 @@ fn law_named(name: &str, laws: &[Law]) -> Result<Law, String> {
     })
 }
 
-impl Answer {
+impl WhyAnswer {
     pub(super) fn outcome(&self) -> Outcome {
         match (self.accounts.is_empty(), self.timeline.undone().is_empty()) {
             (false, _) => Outcome::Bad,
@@ -198,7 +198,10 @@ impl Answer {
             writeln!(out, "{}\n", self.title)?;
         }
         let mut columns = self.transcript().map(|transcript| transcript.lines().join("\n"));
-        if let Some(columns) = columns.take_if(|_| is_for_a_person() && !self.accounts.is_empty()) {
+        if is_for_a_person()
+            && !self.accounts.is_empty()
+            && let Some(columns) = columns.take()
+        {
             writeln!(out, "{columns}\n\n{}\n", SAME_RUN.say(self.lang))?;
         }
         if self.accounts.is_empty() && self.tried.no_verdict.is_none() {
@@ -215,8 +218,10 @@ impl Answer {
     }
 
     fn transcript(&self) -> Option<TranscriptReport> {
-        let is_told = !self.accounts.is_empty() && self.timeline.setup().entry.id == wallet::OWN;
-        let run = if is_told { &self.timeline } else { self.tried.anomalous.as_ref()? };
+        let has_own_transcript =
+            !self.accounts.is_empty() && self.timeline.setup().entry.id == wallet::OWN;
+        let run =
+            if has_own_transcript { &self.timeline } else { self.tried.anomalous.as_ref()? };
         transcript::tell(self.lang, run).map(TranscriptReport::of)
     }
 

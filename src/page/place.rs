@@ -1,6 +1,6 @@
 //! The four places, and going from one to another.
 //!
-//! There is one player, [`State`]. Each open run belongs to a place, and a place that is left keeps on its [`Desk`] what
+//! There is one player, [`State`]. Each open run belongs to a place, and a place that is left keeps on its [`PlaceState`] what
 //! the player showed there.
 
 use serde::{Deserialize, Serialize};
@@ -77,7 +77,7 @@ pub(crate) struct Screen {
 
 /// A place as it was left.
 #[derive(Clone, PartialEq)]
-pub(crate) struct Desk {
+pub(crate) struct PlaceState {
     pub(crate) screen: Screen,
     pub(crate) run: Option<Run>,
     pub(crate) lab: Lab,
@@ -92,7 +92,9 @@ impl State {
         if let Some(chapter) = self.table_shown() {
             return Route::Table(chapter);
         }
-        if let Some(route) = self.homework_route().filter(|_| self.shows_homework()) {
+        if self.shows_homework()
+            && let Some(route) = self.homework_route()
+        {
             return route;
         }
         if let Some(route) =
@@ -153,7 +155,7 @@ impl State {
                 let is_begun =
                     |run: &&Run| run.lecture().is_none_or(|lecture| lecture.number() > 0);
                 let is_left = place == Place::Playground && place != self.screen.place;
-                let rush = self.rush_route().filter(|_| is_left);
+                let rush = if is_left { self.rush_route() } else { None };
                 let run = run.filter(is_begun).map(|run| Route::of_run(place, run));
                 run.or(rush).unwrap_or(Route::Home(place))
             })
@@ -203,9 +205,13 @@ impl State {
     pub(crate) fn go_home(&mut self, place: Place) {
         self.enter_place(place);
         self.stop_playing();
-        (self.screen.is_home, self.dialog) = (true, None);
-        (self.learn.table.hides_map, self.learn.shows_homework) = (false, false);
-        if let Some(rush) = self.rush.as_mut().filter(|_| place == Place::Playground) {
+        self.screen.is_home = true;
+        self.dialog = None;
+        self.learn.table.hides_map = false;
+        self.learn.shows_homework = false;
+        if place == Place::Playground
+            && let Some(rush) = &mut self.rush
+        {
             rush.hides_protocols = false;
         }
         self.show_answer();
@@ -220,7 +226,7 @@ impl State {
             return;
         }
         self.stop_playing();
-        let left = Desk {
+        let left = PlaceState {
             screen: self.screen,
             run: self.shows_own_run().then(|| self.run().clone()),
             lab: self.lab.park(),
@@ -233,11 +239,18 @@ impl State {
         self.desks.push(left);
         let shown = desk.as_ref().and_then(|desk| self.index_of(desk.run.as_ref()?));
         self.at = shown.or(self.runs.iter().rposition(|run| run.place == place)).unwrap_or(self.at);
-        (self.screen, self.selected) = (Screen { place, is_home: true }, None);
-        (self.stage, self.slide_position) = (Stage::Begun, SlidePosition::Lesson);
-        if let Some(desk) = desk.filter(|_| shown.is_some()) {
-            (self.screen, self.node, self.fit) = (desk.screen, desk.node, desk.fit);
-            (self.stage, self.slide_position) = (desk.stage, desk.slide_position);
+        self.screen = Screen { place, is_home: true };
+        self.selected = None;
+        self.stage = Stage::Begun;
+        self.slide_position = SlidePosition::Lesson;
+        if shown.is_some()
+            && let Some(desk) = desk
+        {
+            self.screen = desk.screen;
+            self.node = desk.node;
+            self.fit = desk.fit;
+            self.stage = desk.stage;
+            self.slide_position = desk.slide_position;
             self.resume_lab(desk.lab);
         } else {
             // The run that was shown may be closed, while the place's lesson still stands at a question.
@@ -251,7 +264,8 @@ impl State {
         if self.is_under_way() {
             self.runs[self.at].teach(lessons::LessonState::arrive);
         }
-        (self.playing, self.stepped) = (false, false);
+        self.playing = false;
+        self.stepped = false;
         self.notice.take_if(|notice| notice.is_of_a_run());
     }
 }

@@ -60,7 +60,7 @@ fn the_manual_shows_the_smallest_lock_and_where_the_other_arenas_begin() {
 /// Tables of content, which a new protocol need not join: the finders' words, examples, and ready-made runs.
 const MAY_NAME_PROTOCOLS: [&str; 5] = [
     "code/examples.rs",
-    "rush/ready.rs",
+    "rush/presets.rs",
     "find/known.rs",
     "playground/choice.rs",
     "page/opening.rs",
@@ -74,7 +74,7 @@ fn no_view_knows_a_protocol_an_arena_or_a_verb_by_its_name() {
     }
     sources.retain(|path| {
         let path = path.strip_prefix(root()).expect("a path in the project");
-        let is_test = path.to_string_lossy().contains("tests") || path.ends_with("truths.rs");
+        let is_test = path.to_string_lossy().contains("tests");
         !is_test && !MAY_NAME_PROTOCOLS.iter().any(|file| path.ends_with(file))
     });
     let mut names = vec!["verb.name == \"".to_owned(), "catalog::find(\"".to_owned()];

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::engine::rush::{Dot, Row, RushHour};
+use crate::engine::rush::{Dot, RushHour, RushRow};
 use crate::json;
 use crate::message::Topic;
 
@@ -39,13 +39,13 @@ pub(crate) struct Crowd {
     number: u32,
     customers: usize,
     /// Each row with its next customer.
-    rows: Vec<(Row, usize)>,
+    rows: Vec<(RushRow, usize)>,
 }
 
 impl Crowd {
-    pub(crate) fn of(ask: RushAsk) -> Crowd {
+    pub(crate) fn of(ask: &RushAsk) -> Crowd {
         let Ok(plan) = RushHour::read(&ask.rush_hour) else { return Crowd::default() };
-        let rows = plan.rows().into_iter().zip(ask.known).collect();
+        let rows = plan.rows().into_iter().zip(ask.known.iter().copied()).collect();
         Crowd { number: ask.number, customers: plan.customers(), rows }
     }
 

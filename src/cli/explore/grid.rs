@@ -7,7 +7,7 @@ use std::time::Instant;
 use serde::Serialize;
 
 use super::report::ExploreReport;
-use super::{Explore, survey};
+use super::{ExploreArgs, survey};
 use crate::catalog::Setup;
 use crate::checker::Why;
 use crate::cli::progress::ProgressLine;
@@ -17,7 +17,7 @@ use crate::cli::transcript::TranscriptReport;
 use crate::cli::{Outcome, counted, interrupt, write_json};
 use crate::engine::explore::{self, SearchPlan, Way, at_the_start};
 use crate::engine::grid::{
-    Cell, Gap, Limit, Limits, Search, Verdict, answered_and_not, cells, engine_left_out,
+    Cell, CellSearch, Gap, Limit, Limits, Verdict, answered_and_not, cells, engine_left_out,
     why_one_engine,
 };
 use crate::engine::script::{Expectation, Lined};
@@ -83,7 +83,7 @@ struct AnomalyReport {
 impl AnomalyReport {
     /// Reports on the run without faults, or else on the cell's own `script`.
     fn of(cell: &Cell, script: &str) -> Option<AnomalyReport> {
-        let script = match cell.searches.iter().find_map(Search::anomalous_run) {
+        let script = match cell.searches.iter().find_map(CellSearch::anomalous_run) {
             Some(run) => breaking(&run, Some(Law::A_SERIAL_ORDER_GIVES_THE_RESULT)),
             None if cell.verdict().is_broken() => Script::parse(script).ok()?,
             None => return None,
@@ -122,7 +122,7 @@ impl WarningReport {
     }
 }
 
-impl Explore {
+impl ExploreArgs {
     pub(in crate::cli) fn grid(&self, file: &str) -> Result<GridReport, String> {
         let others = [
             ("--random", self.random.is_some()),
@@ -231,7 +231,7 @@ impl Explore {
     }
 
     /// Corrects a safe verdict by a search with faults. Returns the script that this finds, and its number of faults.
-    fn add_faults(&self, search: &mut Search) -> Result<Option<(String, u8)>, String> {
+    fn add_faults(&self, search: &mut CellSearch) -> Result<Option<(String, u8)>, String> {
         let from = at_the_start(&search.setup, self.bounds().way);
         let mut question = self.question(&from)?;
         // That search takes a value to be as large as its encoding. Wide rows take about 15 % more.
@@ -284,14 +284,14 @@ impl Explore {
             text += &format!(" ({})", counted(faults.into(), "fault"));
         }
         let settings = &cell.worst().setup.settings;
-        let count = |search: &Search| {
+        let count = |search: &CellSearch| {
             (search.setup.settings.choice_of(&ROW_COUNT), name_of(cell, &search.verdict))
         };
         let both = if cell.searches.len() > 1 { &cell.searches[..] } else { &[] };
-        let told = match cell.verdict() {
+        let transcript = match cell.verdict() {
             _ if cell.beside().is_some() => cell
                 .beside()
-                .and_then(Search::anomalous_run)
+                .and_then(CellSearch::anomalous_run)
                 .and_then(|run| transcript::tell(Lang::En, &run)),
             Verdict::Safe | Verdict::Unfinished | Verdict::CannotTell(_) => None,
             _ => Script::parse(&script)
@@ -314,7 +314,7 @@ impl Explore {
             row_counts: both.iter().map(count).collect(),
             states: cell.states(),
             script,
-            transcript: told.map(TranscriptReport::of),
+            transcript: transcript.map(TranscriptReport::of),
             text,
         })
     }
@@ -356,7 +356,7 @@ fn name_of(cell: &Cell, verdict: &Verdict) -> &'static str {
 }
 
 /// Writes the shortest run without faults that shows a verdict.
-fn script_of(search: &Search) -> Script {
+fn script_of(search: &CellSearch) -> Script {
     breaking(&search.run(), search.verdict.broken_law())
 }
 
@@ -422,15 +422,17 @@ impl GridReport {
         lines.extend(rows.first().map(|row| line("", row, |it| it.isolation)));
         lines.extend(rows.iter().map(|row| line(row[0].engine, row, |it| &it.text)));
         lines.push(String::new());
-        let told = self.cells.iter().find(|cell| cell.verdict == "broken" || self.cells.len() == 1);
-        let told = told.or_else(|| self.cells.iter().find(|cell| cell.anomaly.is_some()));
-        if let Some(transcript) = told.and_then(|cell| cell.transcript.as_ref()) {
+        let featured =
+            self.cells.iter().find(|cell| cell.verdict == "broken" || self.cells.len() == 1);
+        let featured = featured.or_else(|| self.cells.iter().find(|cell| cell.anomaly.is_some()));
+        if let Some(transcript) = featured.and_then(|cell| cell.transcript.as_ref()) {
             lines.extend(transcript.lines());
             lines.push(String::new());
         }
         lines.extend(self.notes.iter().cloned());
         let script = match &self.cells[..] {
-            [only] => Some(&only.script).filter(|_| has_verdict(only)),
+            [only] if has_verdict(only) => Some(&only.script),
+            [_] => None,
             cells => {
                 let shown = cells.iter().find(|it| it.verdict == "broken");
                 let shown = shown.or(cells.iter().find(|cell| has_verdict(cell)));

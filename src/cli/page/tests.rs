@@ -24,7 +24,7 @@ impl Served {
     pub(super) fn with_a_class() -> (Self, String) {
         let mut invitation = String::new();
         let served = Served::with(|at| {
-            let class = Class::new(at).unwrap();
+            let class = ClassServer::new(at).unwrap();
             invitation = class.invitation();
             Some(class)
         });
@@ -32,7 +32,7 @@ impl Served {
         (served, secret[..16].to_owned())
     }
 
-    fn with(class: impl FnOnce(std::net::SocketAddr) -> Option<Class>) -> Self {
+    fn with(class: impl FnOnce(std::net::SocketAddr) -> Option<ClassServer>) -> Self {
         static COUNT: AtomicUsize = AtomicUsize::new(0);
         let nth = COUNT.fetch_add(1, Ordering::Relaxed);
         let root =
@@ -276,13 +276,13 @@ fn two_hundred_phones_wait_and_vote_and_one_of_them_a_thousand_times() {
         let path = format!("/class/now?after={after}&device=phone{nth:05}");
         site.begin(&format!("GET {path} HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"))
     };
-    let told = |answer: &str| serde_json::from_str::<serde_json::Value>(body(answer)).unwrap();
-    let first = told(&answer(ask(0, "")));
+    let json_of = |answer: &str| serde_json::from_str::<serde_json::Value>(body(answer)).unwrap();
+    let first = json_of(&answer(ask(0, "")));
     assert_eq!(first["seen"]["phase"], "reading");
     let waiting: Vec<_> = (0..PHONES).map(|nth| ask(nth, first["tag"].as_str().unwrap())).collect();
     assert_eq!(status(&site.tell("PUT /class/now", &secret, &shown("open"))), "204");
     for phone in waiting {
-        let seen = told(&answer(phone));
+        let seen = json_of(&answer(phone));
         assert_eq!(
             (&seen["seen"]["phase"], &seen["seen"]["counts"]),
             (&"open".into(), &serde_json::Value::Null)
@@ -297,7 +297,7 @@ fn two_hundred_phones_wait_and_vote_and_one_of_them_a_thousand_times() {
         assert_eq!((vote(nth, 0), vote(nth, nth % 2)), ("204".into(), "204".into()));
     }
     (0..1_000).for_each(|nth| assert_eq!(vote(7, nth % 2), "204"));
-    let counted = told(&site.tell("GET /class/now", &secret, &serde_json::Value::Null));
+    let counted = json_of(&site.tell("GET /class/now", &secret, &serde_json::Value::Null));
     let expected = serde_json::json!({ "phones": PHONES, "question": "lesson/4", "counts": [100, 100], "closed": false });
     assert_eq!(counted["counted"], expected);
 }
@@ -308,7 +308,7 @@ fn the_trainers_link_leads_to_where_the_class_is_served() {
         ("0.0.0.0:80", "http://127.0.0.1:80/?present#"),
         ("10.1.2.3:80", "http://10.1.2.3:80/?present#"),
     ] {
-        let invitation = Class::new(at.parse().unwrap()).unwrap().invitation();
+        let invitation = ClassServer::new(at.parse().unwrap()).unwrap().invitation();
         assert!(invitation.contains(trainer), "{invitation}");
     }
 }

@@ -36,7 +36,7 @@ pub(super) struct LaidOut {
 
 /// All that tells one course of a run from another, however far each has been played.
 #[derive(PartialEq)]
-struct Course {
+struct RunIdentity {
     setup: Setup,
     branch: BranchId,
     /// The part of a lesson, its run, and the number of a tryout.
@@ -50,7 +50,7 @@ pub(super) struct TimelineLayout {
     pub(super) zoom: Zoom,
     pub(super) folded: Vec<NodeId>,
     lanes: Vec<NodeId>,
-    shown: Option<(Run, Course)>,
+    shown: Option<(Run, RunIdentity)>,
     /// The playhead, and the furthest that it has been on this course.
     position: usize,
     furthest: usize,
@@ -79,26 +79,29 @@ impl TimelineLayout {
         let (viewport, factor) = Viewport::enlarged((width.into(), height.into()), props.lang);
         self.note_course(props, viewport.width);
         self.furthest = self.furthest.max(run.position());
-        let told = if props.is_live {
+        let last_drawn = if props.is_live {
             props.run.seen().max(self.furthest).min(run.len())
         } else {
             run.position()
         };
-        self.keep_in_sight(run.position(), told);
+        self.keep_in_sight(run.position(), last_drawn);
         let mut sight = Sight {
             focus: focus(props),
             zoom: self.zoom,
             folded: self.folded.clone(),
             lanes: self.lanes.clone(),
-            ..Sight::up_to(told, viewport)
+            ..Sight::up_to(last_drawn, viewport)
         };
         if let Some((known, laid)) = &self.laid {
-            let may_lag = props.is_playing && told > LONG_RUN && self.zoom == Zoom::Whole;
-            let told =
-                if may_lag && told.abs_diff(known.told) < told / 50 { known.told } else { told };
+            let may_lag = props.is_playing && last_drawn > LONG_RUN && self.zoom == Zoom::Whole;
+            let last_drawn = if may_lag && last_drawn.abs_diff(known.last_step) < last_drawn / 50 {
+                known.last_step
+            } else {
+                last_drawn
+            };
             if *known
                 == (Sight {
-                    told,
+                    last_step: last_drawn,
                     horizon: known.horizon,
                     lanes: known.lanes.clone(),
                     ..sight.clone()
@@ -111,7 +114,7 @@ impl TimelineLayout {
             Some(comparison) => {
                 let earlier = comparison.earlier.look();
                 let scenes = Scene::compared(&earlier, &run, &sight);
-                let steps = first_difference([(&earlier, earlier.len()), (&run, told)]);
+                let steps = first_difference([(&earlier, earlier.len()), (&run, last_drawn)]);
                 let parting = scenes
                     .iter()
                     .zip(steps)
@@ -122,10 +125,10 @@ impl TimelineLayout {
             }
             None if props.is_live
                 && props.run.lecture().is_none()
-                && told <= LONG_RUN
+                && last_drawn <= LONG_RUN
                 && viewport.height >= Frame::STRIP =>
             {
-                let forecast = self.foresee(&run);
+                let forecast = self.play_ahead(&run);
                 sight.horizon = forecast.len();
                 (Scene::in_sight(forecast, &sight), None, None)
             }
@@ -153,7 +156,7 @@ impl TimelineLayout {
     /// Begins anew for another course. Lanes stay as they are as long as the machines are the same.
     fn note_course(&mut self, props: &TimelineProps, width: f64) {
         let run = props.run.look();
-        let course = Course {
+        let course = RunIdentity {
             setup: run.setup().clone(),
             branch: run.current(),
             part: props
@@ -188,9 +191,12 @@ impl TimelineLayout {
     }
 
     /// Keeps a zoomed view on its steps while the run grows, and turns the page when the playhead leaves it.
-    fn keep_in_sight(&mut self, position: usize, told: usize) {
+    fn keep_in_sight(&mut self, position: usize, last_drawn: usize) {
         let has_moved = std::mem::replace(&mut self.position, position) != position;
-        let Some(scene) = self.scene().filter(|_| self.zoom != Zoom::Whole) else { return };
+        if self.zoom == Zoom::Whole {
+            return;
+        }
+        let Some(scene) = self.scene() else { return };
         let (first, last) = match self.zoom {
             Zoom::Steps(first, last) => (first, last),
             _ => (scene.step_at(scene.shift), scene.step_at(scene.shift + scene.frame.length())),
@@ -203,13 +209,13 @@ impl TimelineLayout {
         if has_moved && !is_in_sight {
             let first = (here - count * if here > first { 0.25 } else { 0.75 }).max(0.0);
             self.zoom = Zoom::Steps(first, first + count);
-        } else if told != scene.position {
+        } else if last_drawn != scene.position {
             self.zoom = Zoom::Steps(first, first + count);
         }
     }
 
     /// Plays a copy of the run on to where Play would stop, unless the last copy still goes its way.
-    fn foresee(&mut self, run: &Timeline) -> &Timeline {
+    fn play_ahead(&mut self, run: &Timeline) -> &Timeline {
         self.forecast.take_if(|forecast| !forecast.branch().log().starts_with(run.branch().log()));
         self.forecast.get_or_insert_with(|| {
             let mut ahead = run.clone();

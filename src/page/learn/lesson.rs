@@ -37,7 +37,7 @@ impl State {
     }
 
     /// Where the whole run is in sight, only news are drawn.
-    fn tells_of_messages(&self) -> bool {
+    fn needs_messages_drawn(&self) -> bool {
         self.run().lecture().is_some_and(|it| it.number() > 0 && it.lesson().is_about_messages())
             && !self.calls_timeline()
     }
@@ -117,7 +117,8 @@ impl State {
             return;
         }
         self.show_run(at);
-        (self.stage, self.slide_position) = (Stage::Begun, SlidePosition::Lesson);
+        self.stage = Stage::Begun;
+        self.slide_position = SlidePosition::Lesson;
         let plays = self.runs[at].teach(|lecture| {
             let number = if onward { lecture.number() + 1 } else { lecture.number().max(2) - 1 };
             let goes_on = lecture.turn_to(number) && onward;
@@ -140,13 +141,15 @@ impl State {
             }
             plays
         });
-        (self.selected, self.to_beat, self.playing) = (None, true, plays == Some(true));
+        self.selected = None;
+        self.to_beat = true;
+        self.playing = plays == Some(true);
         self.note_turn();
     }
 
     /// Follows the lesson to another part.
     pub(super) fn note_turn(&mut self) {
-        self.fit = self.calls_timeline() || self.fit && !self.tells_of_messages();
+        self.fit = self.calls_timeline() || self.fit && !self.needs_messages_drawn();
         self.note_done();
     }
 
@@ -219,8 +222,10 @@ impl State {
             lecture.turn_to(number);
             lecture.arrive();
         });
-        (self.stage, self.slide_position) = (Stage::Begun, SlidePosition::Lesson);
-        (self.playing, self.fit) = (false, !self.tells_of_messages());
+        self.stage = Stage::Begun;
+        self.slide_position = SlidePosition::Lesson;
+        self.playing = false;
+        self.fit = !self.needs_messages_drawn();
     }
 
     /// Opens a recipe at its cover, or at the first part of its cure.
@@ -234,10 +239,10 @@ impl State {
 
     /// Keeps the answers in a lesson of Learn that is closed, for Back and Continue.
     fn keep_answers(&mut self, at: usize) {
-        let Some(lecture) = self.runs[at].lecture().filter(|_| self.screen.place == Place::Learn)
-        else {
+        if self.screen.place != Place::Learn {
             return;
-        };
+        }
+        let Some(lecture) = self.runs[at].lecture() else { return };
         let (id, bookmark) = (lecture.lesson().id, lecture.bookmark());
         if !bookmark.answers.is_empty() {
             self.learn.answers.retain(|(older, _)| older != id);
@@ -248,7 +253,9 @@ impl State {
     /// Hands the shown lesson the bookmark that Learn has kept for it.
     fn recall_answers(&mut self, id: &str, take: fn(&mut LessonState, &Bookmark)) {
         let kept = self.learn.answers.iter().find(|(lesson, _)| lesson == id);
-        if let Some((_, bookmark)) = kept.filter(|_| self.screen.place == Place::Learn) {
+        if self.screen.place == Place::Learn
+            && let Some((_, bookmark)) = kept
+        {
             self.runs[self.at].teach(|lecture| take(lecture, bookmark));
         }
     }
@@ -292,7 +299,10 @@ impl State {
             None => self.open(run),
         }
         self.recall_answers(id, LessonState::mark_new_questions);
-        (self.stage, self.slide_position) = (Stage::Begun, SlidePosition::Lesson);
-        (self.playing, self.to_beat, self.fit) = (!self.still, true, !self.tells_of_messages());
+        self.stage = Stage::Begun;
+        self.slide_position = SlidePosition::Lesson;
+        self.playing = !self.still;
+        self.to_beat = true;
+        self.fit = !self.needs_messages_drawn();
     }
 }

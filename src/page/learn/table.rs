@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use crate::lab::ask::Report;
-use crate::lab::designs;
 use crate::lab::sheet::{self, Sheet};
 use crate::lessons::chapters::Chapter;
 use crate::page::place::{Place, Screen};
@@ -59,19 +58,20 @@ impl State {
         let Table { asked, is_done, .. } = self.learn.table;
         let stands = |(number, lang)| lang == self.lang && (is_done || number == self.lab.number());
         if !asked.is_some_and(stands) {
-            self.tell(designs::command(chapter.id), Vec::new());
+            self.ask_for_designs(chapter.id);
             self.learn.table.asked = Some((self.lab.number(), self.lang));
             self.learn.table.is_done = false;
         }
     }
 
     /// Takes the laboratory's report if it is about the table, and returns any other.
-    pub(crate) fn hear_table(&mut self, report: Report) -> Option<Report> {
+    pub(crate) fn receive_table_report(&mut self, report: Report) -> Option<Report> {
         let table = &mut self.learn.table;
         if table.asked.is_none_or(|(number, _)| number != report.number) {
             return Some(report);
         }
-        (table.sheet, table.is_done) = (Rc::new(report.sheet), report.is_done);
+        table.sheet = Rc::new(report.sheet);
+        table.is_done = report.is_done;
         if report.is_done {
             // The table may have displaced that search.
             self.ask_for_par();
@@ -91,10 +91,12 @@ impl State {
             }
             None => self.open(run),
         }
-        (self.screen.is_home, self.fit) = (false, true);
+        self.screen.is_home = false;
+        self.fit = true;
         self.learn.table.outcome_step = cell.step as usize;
         self.perform(Act::Seek(if self.still { cell.step as usize } else { 0 }));
-        (self.playing, self.to_beat) = (!self.still, false);
+        self.playing = !self.still;
+        self.to_beat = false;
     }
 
     /// Counts the steps to a cell's outcome. `None` past it, and in any run but the cell's unchanged one.

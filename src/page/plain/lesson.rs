@@ -4,12 +4,12 @@ use std::sync::Arc;
 
 use yew::prelude::*;
 
-use super::files::{Address, Content};
+use super::files::{Content, PagePath};
 use crate::engine::script::TryKind;
 use crate::lessons::{Lesson, LessonState, chapters, find};
 use crate::page::diagram::{Diagram, DiagramProps};
 use crate::page::run::Run;
-use crate::page::stage::{Stage, StageProps};
+use crate::page::stage::{StageView, StageViewProps};
 use crate::page::teach::view::printed_code::{printed_blame, printed_cure, printed_fixes};
 use crate::page::view::prose::prose;
 use crate::page::view::written;
@@ -31,7 +31,7 @@ const NARROW: (i32, i32) = (400, 470);
 /// So many parts share a picture.
 const PARTS_OF_SCENE: usize = 2;
 
-pub(super) fn content(address: Address, lesson: &Arc<Lesson>) -> Option<Content> {
+pub(super) fn content(address: PagePath, lesson: &Arc<Lesson>) -> Option<Content> {
     let (lang, id) = (address.lang, lesson.id);
     let mut run = Run::of_lesson(LessonState::new(Arc::clone(lesson)).ok()?);
     let mut listed = chapters::all().skip_while(|listed| listed.id != id);
@@ -44,7 +44,7 @@ pub(super) fn content(address: Address, lesson: &Arc<Lesson>) -> Option<Content>
         parts.push((turn_to(&mut run, number)?, number));
     }
     let mut sections = Vec::new();
-    for (nth, told) in parts.chunk_by(|one, next| one.0 == next.0).enumerate() {
+    for (nth, of_run) in parts.chunk_by(|one, next| one.0 == next.0).enumerate() {
         let lecture = run.lecture()?;
         let (blame, fixes) = (printed_blame(lang, &lecture), printed_fixes(lang, &lecture));
         let (heading, before, after) = match nth {
@@ -57,8 +57,11 @@ pub(super) fn content(address: Address, lesson: &Arc<Lesson>) -> Option<Content>
             _ => (None, None, None),
         };
         drop(lecture);
-        let scenes: Option<Html> =
-            told.rchunks(PARTS_OF_SCENE).rev().map(|parts| scene(lang, &mut run, parts)).collect();
+        let scenes: Option<Html> = of_run
+            .rchunks(PARTS_OF_SCENE)
+            .rev()
+            .map(|parts| scene(lang, &mut run, parts))
+            .collect();
         sections.push(html! {
             <>if let Some(heading) = heading { <h2>{ heading.say(lang) }</h2> }{ before }{ scenes? }{ timeline(lang, &run) }{ after }</>
         });
@@ -105,12 +108,12 @@ fn turn_to(run: &mut Run, number: usize) -> Option<usize> {
 
 /// Draws the words of some parts beside the picture of the last.
 fn scene(lang: Lang, run: &mut Run, parts: &[(usize, usize)]) -> Option<Html> {
-    let mut told = Vec::new();
+    let mut texts = Vec::new();
     for (_, number) in parts {
         turn_to(run, *number)?;
-        told.push(words(lang, &*run.lecture()?));
+        texts.push(words(lang, &*run.lecture()?));
     }
-    Some(html! { <div class="scene"><div>{ told }</div>{ picture(lang, run, NARROW) }</div> })
+    Some(html! { <div class="scene"><div>{ texts }</div>{ picture(lang, run, NARROW) }</div> })
 }
 
 /// Draws a part's event, and of its text the sentences that do not repeat that.
@@ -122,9 +125,10 @@ fn words(lang: Lang, lecture: &LessonState) -> Html {
     };
     let paragraphs = lecture.text(lang).into_iter().map(news).filter(|text| !text.is_empty());
     // Some faults are told only by the task that makes them.
-    let fault = lecture
-        .your_turn(lang)
-        .filter(|_| matches!(lecture.try_kind(), TryKind::Plain | TryKind::Hold));
+    let fault = match lecture.try_kind() {
+        TryKind::Plain | TryKind::Hold => lecture.your_turn(lang),
+        _ => None,
+    };
     html! {
         <>
             if !event.is_empty() { <p class="event">{ prose(event) }</p> }
@@ -152,7 +156,8 @@ fn picture(lang: Lang, run: &Run, size: (i32, i32)) -> Html {
     let laws = run.look().broken().into_iter().map(|(law, _)| law);
     let (verdict, is_bad) = narrate::news_of_run(lang, &run.look(), laws);
     let (run, act) = (run.clone(), Callback::noop());
-    let stage = written::<Stage>(yew::props!(StageProps { run, lang, size, motion_ms: 0, act }));
+    let stage =
+        written::<StageView>(yew::props!(StageViewProps { run, lang, size, motion_ms: 0, act }));
     html! {
         <figure class={classes!(is_bad.then_some("harmed"))}>
             <div inert=true>{ Html::from_html_unchecked(stage.into()) }</div>

@@ -19,7 +19,7 @@ use crate::kernel::{Action, Span};
 use crate::lessons::{self, Closing, Lesson};
 use crate::protocols::playground::Playground;
 use crate::protocols::settings::Value;
-pub(crate) use requests::{Button, Press};
+pub(crate) use requests::{RequestAction, RequestButton};
 pub(crate) use tasks::{Attack, Task, tasks};
 
 /// The lesson and the task that free play follows.
@@ -44,11 +44,14 @@ impl Guide {
     }
 
     pub(crate) fn follows(&self, task: &Task) -> bool {
-        self.task.as_deref() == Some(task.id())
+        self.task.as_deref().is_some_and(|id| task.has_id(id))
     }
 
     fn closing(&self) -> Option<Closing> {
-        lessons::find(self.lesson.as_ref().filter(|_| self.is_challenged)?)?.closing()
+        if !self.is_challenged {
+            return None;
+        }
+        lessons::find(self.lesson.as_ref()?)?.closing()
     }
 
     /// Finds the lesson whose mistake free play follows. An introduction leaves a healthy system.
@@ -85,13 +88,13 @@ fn defaults(entry: &'static Entry) -> Setup {
 
 /// Takes back the numbers that only a protocol's story needs, such as an empty account.
 pub(crate) fn without_story(setup: &Setup) -> Setup {
-    let (told, mut plain) = (defaults(setup.entry).settings, setup.clone());
+    let (default_settings, mut plain) = (defaults(setup.entry).settings, setup.clone());
     for usual in Setup::of(setup.entry)
         .settings
         .iter()
         .filter(|usual| !matches!(usual.value, Value::Choice(_)))
     {
-        if setup.settings.get(usual.name) == told.get(usual.name) {
+        if setup.settings.get(usual.name) == default_settings.get(usual.name) {
             // It is the default.
             let _ = plain.settings.set(usual.name, &usual.value.to_string());
         }

@@ -50,7 +50,7 @@ impl Page {
     }
 
     fn press(&mut self, label: &str) {
-        let buttons = Button::all(self.run().setup());
+        let buttons = RequestButton::all(self.run().setup());
         let nth = buttons.iter().position(|it| narrate::phrase(Lang::En, &it.label) == label);
         self.play(PlayAct::Request(nth.unwrap_or_else(|| panic!("no {label} in {buttons:?}"))));
     }
@@ -153,6 +153,17 @@ fn every_suggestion_does_what_it_promises_in_both_languages() {
 }
 
 #[test]
+fn a_session_names_one_thing_to_try_by_its_id_or_its_english_text() {
+    for playground in crate::protocols::PLAYGROUNDS {
+        for name in playground.tries.iter().flat_map(|to_try| [to_try.id, to_try.text.en]) {
+            let guide = Guide { task: Some(name.into()), ..Guide::default() };
+            let all = playground.tries.iter().map(Task::Try);
+            assert_eq!(all.filter(|task| guide.follows(task)).count(), 1, "{name}");
+        }
+    }
+}
+
+#[test]
 fn each_thing_to_try_ticks_itself_off() {
     for entry in sweep(catalog::all()) {
         for (nth, task) in tasks(&opening(entry), &Guide::default()).iter().enumerate() {
@@ -165,7 +176,7 @@ fn each_thing_to_try_ticks_itself_off() {
 
 #[test]
 fn a_workload_that_grows_leaves_the_past_as_it_was() {
-    let told = |page: &Page, last| {
+    let history = |page: &Page, last| {
         let (run, names) = (page.run(), page.run().world().names());
         let step = |step| {
             (run.index().time(step), run.index().node(step).map(|it| names[it.index()].clone()))
@@ -178,9 +189,9 @@ fn a_workload_that_grows_leaves_the_past_as_it_was() {
         page.0.act(Act::Step);
         for _ in 0..3 {
             let here = page.run().position();
-            let before = told(&page, here);
+            let before = history(&page, here);
             page.play(PlayAct::Request(0));
-            assert_eq!((told(&page, here), &page.0.notice), (before, &None), "{}", entry.id);
+            assert_eq!((history(&page, here), &page.0.notice), (before, &None), "{}", entry.id);
         }
     }
 }

@@ -4,8 +4,8 @@
 //! are not over yet.
 
 mod clock;
-mod field;
-mod ready;
+mod dot_layout;
+mod presets;
 pub(crate) mod saved;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
@@ -22,14 +22,14 @@ use super::scripts;
 use super::state::{Act, DisplayMode, LabAct, State};
 use crate::catalog::Setup;
 use crate::engine::Script;
-use crate::engine::rush::{Dial, Dot, Fault, Harm, Kind, Row, RushHour};
+use crate::engine::rush::{Dot, DotKind, Fault, FaultEffect, RushDial, RushHour, RushRow};
 use crate::engine::script::Change;
 use crate::kernel::Span;
 use crate::lab::Command;
 use crate::lab::rush::{RushAsk, RushReport};
 use crate::words::text::fill;
 use crate::words::{Text, rush as words};
-use clock::Clock;
+use clock::RushClock;
 
 const CUSTOMER: Text = Text::new("Customer {}", "第 {} 位用户");
 /// After the end, a fault is shown from so long before it.
@@ -40,7 +40,7 @@ const LEAD: Span = Span::s(4);
 pub(crate) struct Rush {
     plan: Rc<RushHour>,
     rows: Vec<PlayedRow>,
-    clock: Clock,
+    clock: RushClock,
     /// Whether the Playground's home shows it.
     pub(crate) hides_protocols: bool,
     /// The latest request, which replaces all before it. `view::worker` delivers it.
@@ -57,13 +57,13 @@ pub(crate) struct Rush {
 /// A row, and its dots as far as the worker has come.
 #[derive(Clone, PartialEq)]
 struct PlayedRow {
-    row: Rc<Row>,
+    row: Rc<RushRow>,
     dots: Rc<Vec<Dot>>,
 }
 
 #[derive(Clone, PartialEq)]
 pub(crate) enum RushMessage {
-    Turn(Dial, u32),
+    Turn(RushDial, u32),
     /// Make this fault now.
     Strike(Fault),
     /// End the fault at this place of the plan now.
@@ -77,7 +77,7 @@ pub(crate) enum RushMessage {
     /// Open the run of a row's customer.
     Watch(usize, usize),
     /// Open the run of a row's next customer of a kind.
-    WatchNext(usize, Kind),
+    WatchNext(usize, DotKind),
     /// Open the next run that has broken a law, in any row.
     WatchNextBad,
     /// Search for a run that breaks a row's protocol.
@@ -96,7 +96,7 @@ impl Rush {
         Rush {
             rows: plan.rows().into_iter().map(unplayed).collect(),
             plan: Rc::new(plan),
-            clock: if still { Clock::ENDED } else { Clock::playing(Span::ZERO) },
+            clock: if still { RushClock::ENDED } else { RushClock::playing(Span::ZERO) },
             hides_protocols: true,
             request: None,
             number: 0,
@@ -109,7 +109,7 @@ impl Rush {
     /// Changes the plan, and asks for the dots that are not known to stay.
     fn replan(&mut self, change: impl FnOnce(&mut RushHour)) {
         change(Rc::make_mut(&mut self.plan));
-        let played = |(nth, row): (usize, Row)| {
+        let played = |(nth, row): (usize, RushRow)| {
             let kept = self.rows.get(nth).map(|old| &old.dots[..row.keeps(&old.row, &old.dots)]);
             PlayedRow { dots: Rc::new(kept.unwrap_or_default().to_vec()), row: Rc::new(row) }
         };
@@ -143,7 +143,7 @@ impl Rush {
     fn next(
         &self,
         now: Option<Span>,
-        is_wanted: impl Fn(usize, Kind) -> bool,
+        is_wanted: impl Fn(usize, DotKind) -> bool,
     ) -> Option<(usize, usize)> {
         let dots = (0..self.rows.len())
             .flat_map(|row| self.dots(row, now).iter().enumerate().map(move |dot| (row, dot)));
@@ -168,7 +168,7 @@ impl Rush {
     }
 
     /// Chooses a time for a fault that is made after the end: an early one, at which its node is there.
-    fn free_moment(&self, harm: &Harm) -> Span {
+    fn free_moment(&self, harm: &FaultEffect) -> Span {
         let (length, faults) = (self.plan.length(), &self.rows[0].row.faults);
         let tenths = (2..10).map(|nth| Span::s(length.as_ms() / 1000 * nth / 10));
         let is_taken = |time| {
@@ -240,7 +240,7 @@ impl State {
         }
     }
 
-    pub(crate) fn hear_rush(&mut self, report: RushReport) {
+    pub(crate) fn receive_rush_report(&mut self, report: RushReport) {
         let Some(rush) = self.rush.as_mut().filter(|rush| rush.number == report.number) else {
             return;
         };
@@ -250,7 +250,7 @@ impl State {
     }
 
     /// Lets the clock run only while the rush hour is in sight, and once the worker has answered.
-    pub(crate) fn wind_rush_clock(&mut self) {
+    pub(crate) fn update_rush_clock(&mut self) {
         let has_dots = |rush: &Rush| rush.clock.is_running() || !rush.rows[0].dots.is_empty();
         let may_run = self.rush_shown().is_some_and(has_dots) && !self.playback.is_hidden;
         if let Some(rush) = &mut self.rush {
@@ -269,7 +269,7 @@ impl State {
                 let (mut added, at) = (Ok(()), at.min(rush.plan.length()));
                 rush.replan(|plan| added = plan.add(Fault { at, ..fault }));
                 if added.is_ok() && (now.is_some() || !self.still) {
-                    rush.clock = Clock::playing(now.unwrap_or(at.minus(LEAD)));
+                    rush.clock = RushClock::playing(now.unwrap_or(at.minus(LEAD)));
                 }
                 self.notice = added.err().map(|why| Notice::Link(words::refusal(self.lang, &why)));
             }
@@ -286,21 +286,21 @@ impl State {
                 rush.replan(|plan| plan.change(&[change]));
                 if !self.still {
                     let fault = rush.plan.faults.last().map(|fault| fault.at);
-                    rush.clock = Clock::playing(fault.unwrap_or_default().minus(LEAD));
+                    rush.clock = RushClock::playing(fault.unwrap_or_default().minus(LEAD));
                 }
             }
             RushMessage::Fix(changes) => rush.replan(|plan| plan.fix = changes),
             RushMessage::TogglePlay => {
                 rush.clock = match now {
-                    Some(now) if rush.clock.plays() => Clock::stopped(now),
-                    _ => Clock::playing(now.unwrap_or_default()),
+                    Some(now) if rush.clock.plays() => RushClock::stopped(now),
+                    _ => RushClock::playing(now.unwrap_or_default()),
                 };
                 // The worker may have failed.
                 if !rush.is_computed() {
                     rush.replan(|_| {});
                 }
             }
-            RushMessage::Skip => rush.clock = Clock::ENDED,
+            RushMessage::Skip => rush.clock = RushClock::ENDED,
             RushMessage::Watch(row, nth) => watched = Some((row, nth)),
             RushMessage::WatchNext(row, kind) => {
                 watched = rush.next(now, |other_row, other| (other_row, other) == (row, kind));
@@ -357,7 +357,8 @@ impl State {
             }
             None => self.open(run),
         }
-        (self.screen.is_home, self.fit) = (false, true);
+        self.screen.is_home = false;
+        self.fit = true;
     }
 
     /// Returns to the free play of a setup, or begins it.

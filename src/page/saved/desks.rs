@@ -2,12 +2,12 @@
 
 use super::format::{SavedDesk, SlidesTurned, Workspace};
 use crate::kernel::NodeId;
-use crate::page::place::{Desk, Screen};
+use crate::page::place::{PlaceState, Screen};
 use crate::page::state::State;
 use crate::page::teach::class::Stage;
 
 pub(super) fn save(state: &State) -> Vec<SavedDesk> {
-    let saved = |desk: &Desk| SavedDesk {
+    let saved = |desk: &PlaceState| SavedDesk {
         screen: desk.screen,
         run: desk.run.as_ref().and_then(|run| state.index_of(run)),
         node: desk.node.map(|node| node.0),
@@ -61,8 +61,9 @@ pub(super) fn restore(
         state.enter_place(desk.screen.place);
         state.at = desk.run.unwrap_or(state.at);
         state.screen.is_home = desk.screen.is_home || desk.run.is_none() || !state.shows_own_run();
-        (state.node, state.fit, state.slide_position) =
-            (desk.node.map(NodeId), desk.fit, desk.slides_turned.position());
+        state.node = desk.node.map(NodeId);
+        state.fit = desk.fit;
+        state.slide_position = desk.slides_turned.position();
         state.note_stage(desk.stage);
     }
     state.notice = notice;

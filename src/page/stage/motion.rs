@@ -6,13 +6,14 @@ use std::rc::Rc;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use yew::UseForceUpdateHandle;
 
-use super::{StageProps, plan};
+use super::{StageViewProps, plan};
 use crate::catalog::Setup;
 use crate::kernel::Span;
 use crate::page::flow::{Leg, NOTICED};
 use crate::page::run::Run;
 use crate::stage::{
-    Cast, Envelope, GridDrawing, Layout, MajorityDrawing, Moment, Point, Post, StageNeeds, Wall,
+    Cast, Delivery, Envelope, GridDrawing, Layout, MajorityDrawing, Point, StageNeeds, StageState,
+    Wall,
 };
 
 /// The shares of a move at which its first beat ends, and its second. Then the eye has a moment to read.
@@ -25,7 +26,7 @@ const FLIGHT_MS: f64 = 450.0;
 /// A moment with its envelopes in place.
 pub(super) struct Picture {
     pub(super) walls: Vec<Wall>,
-    pub(super) moment: Moment,
+    pub(super) moment: StageState,
     pub(super) envelopes: Vec<Envelope>,
     pub(super) majorities: MajorityDrawing,
     pub(super) grid: Option<Rc<GridDrawing>>,
@@ -66,11 +67,11 @@ struct Move {
 pub(super) struct Frame {
     pub(super) picture: Rc<Picture>,
     pub(super) passed: Span,
-    pub(super) envelopes: Vec<Moving>,
+    pub(super) envelopes: Vec<MovingEnvelope>,
     pub(super) is_moving: bool,
 }
 
-pub(super) struct Moving {
+pub(super) struct MovingEnvelope {
     pub(super) envelope: Envelope,
     pub(super) at: Point,
     pub(super) size: f64,
@@ -79,7 +80,7 @@ pub(super) struct Moving {
 }
 
 impl Picture {
-    fn of(survey: &StageNeeds, layout: &Layout, moment: Moment) -> Rc<Picture> {
+    fn of(survey: &StageNeeds, layout: &Layout, moment: StageState) -> Rc<Picture> {
         Rc::new(Picture {
             grid: GridDrawing::of(survey, layout, &moment).map(Rc::new),
             envelopes: Envelope::placed(layout, &moment),
@@ -95,7 +96,7 @@ impl Picture {
 }
 
 /// Lays the stage out. Machines keep the places that they had `before`, unless the stage has a very different width.
-fn lay_out(cast: &Cast, props: &StageProps, before: Option<&Motion>) -> Layout {
+fn lay_out(cast: &Cast, props: &StageViewProps, before: Option<&Motion>) -> Layout {
     let room = |(width, height): (i32, i32)| (width.into(), height.into());
     let is_near = |width: i32| 3 * width.min(props.size.0) > 2 * width.max(props.size.0) - 60;
     match (before, props.usual_size) {
@@ -110,11 +111,11 @@ fn lay_out(cast: &Cast, props: &StageProps, before: Option<&Motion>) -> Layout {
 }
 
 impl Motion {
-    pub(super) fn new(props: &StageProps) -> Motion {
+    pub(super) fn new(props: &StageViewProps) -> Motion {
         Motion::after(None, props)
     }
 
-    fn after(before: Option<&Motion>, props: &StageProps) -> Motion {
+    fn after(before: Option<&Motion>, props: &StageViewProps) -> Motion {
         let run = props.run.look();
         let mut survey = plan::survey(&props.run, props.lang);
         // Cards that have grown stay so when a fault is changed or taken back.
@@ -124,7 +125,7 @@ impl Motion {
         {
             survey.cast.include(&before.survey.cast);
         }
-        let moment = Moment::of(&run, &mut survey);
+        let moment = StageState::of(&run, &mut survey);
         let layout = lay_out(&survey.cast, props, before);
         Motion {
             shown: moment.step,
@@ -146,7 +147,7 @@ impl Motion {
     }
 
     /// Sets out for where the run stands now. Returns whether anything has changed.
-    pub(super) fn follow(&mut self, props: &StageProps) -> bool {
+    pub(super) fn follow(&mut self, props: &StageViewProps) -> bool {
         let run = props.run.look();
         let is_same = self.run.is(&props.run) && self.tryout == props.run.tryout_number();
         if !is_same || self.setup != *run.setup() || self.survey.lang != props.lang {
@@ -156,13 +157,14 @@ impl Motion {
             return true;
         }
         let (has_glided, is_new) = (self.glides, self.run != props.run);
-        (self.leg, self.glides) = (props.leg.clone(), props.is_playing && props.leg.is_some());
+        self.leg = props.leg.clone();
+        self.glides = props.is_playing && props.leg.is_some();
         let (from, is_changed) = (Rc::clone(&self.now), is_new || self.planned.1 != props.size);
         if is_changed {
             self.is_measured |= is_new;
             self.run = props.run.clone();
             self.survey.follow(&run);
-            let moment = Moment::of(&run, &mut self.survey);
+            let moment = StageState::of(&run, &mut self.survey);
             if self.planned.0 != self.survey.cast || self.planned.1 != props.size {
                 let before = std::mem::replace(&mut self.is_measured, true).then_some(&*self);
                 self.layout = lay_out(&self.survey.cast, props, before);
@@ -196,10 +198,14 @@ impl Motion {
         let progress =
             self.under_way.as_ref().map_or(END, |it| (now_ms - it.began_ms) / it.lasts_ms);
         let progress = held_at.unwrap_or(progress);
-        self.under_way.take_if(|_| !(0.0..END).contains(&progress));
-        let (picture, mut passed, shares) = match self.leg.as_ref().filter(|_| self.glides) {
-            Some(leg) => (&self.now, Span::ZERO, self.gliding(leg, leg.share(now_ms))),
-            None => self.moving(progress),
+        if !(0.0..END).contains(&progress) {
+            self.under_way = None;
+        }
+        let (picture, mut passed, shares) = match &self.leg {
+            Some(leg) if self.glides => {
+                (&self.now, Span::ZERO, self.gliding(leg, leg.share(now_ms)))
+            }
+            _ => self.moving(progress),
         };
         if let Some(leg) = self.leg.as_ref().filter(|leg| leg.wait >= NOTICED) {
             passed = leg.passed(now_ms);
@@ -208,19 +214,22 @@ impl Motion {
             let at =
                 self.layout.wire(envelope.at.from, envelope.at.to)?.at(envelope.at.from, share);
             // It comes out of a card, and goes into one.
-            let edge =
-                if self.glides && envelope.post == Post::Travelling { 0.5 } else { envelope.share };
+            let edge = if self.glides && envelope.delivery == Delivery::Travelling {
+                0.5
+            } else {
+                envelope.share
+            };
             let size = (3.0 * (share / edge).min((1.0 - share) / (1.0 - edge))).clamp(0.2, 1.0);
             let is_dot = self.glides && envelope.is_routine && !self.layout.ring.is_empty();
             let mut envelope = envelope.clone();
             envelope.remaining = envelope.remaining.minus(passed);
             // It leaves its wire as it comes to rest.
-            let is_flying = self.glides && envelope.post == Post::Travelling;
+            let is_flying = self.glides && envelope.delivery == Delivery::Travelling;
             let rests =
                 if is_flying { 0.0 } else { (1.0 - 4.0 * (share - envelope.share).abs()).max(0.0) };
             envelope.aside = (envelope.aside.0 * rests, envelope.aside.1 * rests);
             let at = (at.0 + envelope.aside.0, at.1 + envelope.aside.1);
-            Some(Moving { envelope, at, size: if is_dot { 1.0 } else { size }, is_dot })
+            Some(MovingEnvelope { envelope, at, size: if is_dot { 1.0 } else { size }, is_dot })
         };
         let frame = Frame {
             picture: Rc::clone(picture),
@@ -243,25 +252,27 @@ impl Motion {
         let part = ((done - began) / (1.0 - began).max(0.001)).clamp(0.0, 1.0);
         let share = |envelope: &Envelope| {
             let start = share_in(starts, envelope).unwrap_or(0.0);
-            let goal = match envelope.post {
-                Post::Lost(_) => return envelope.share,
-                Post::Travelling
+            let goal = match envelope.delivery {
+                Delivery::Lost(_) => return envelope.share,
+                Delivery::Travelling
                     if leg.first == Some(envelope.at) || envelope.remaining <= leg.wait =>
                 {
                     1.0
                 }
-                Post::Travelling => {
+                Delivery::Travelling => {
                     let due = leg.wait.as_s() / envelope.remaining.as_s();
                     (start + (1.0 - start) * due).clamp(CLEAR.0, CLEAR.1).max(start)
                 }
                 _ => envelope.share,
             };
             // One that only has to reach a door or a wall does not take all of a long wait for it.
-            let is_early = envelope.post != Post::Travelling && envelope.remaining < leg.wait;
+            let is_early =
+                envelope.delivery != Delivery::Travelling && envelope.remaining < leg.wait;
             let haste = if is_early { (leg.ms / FLIGHT_MS).max(1.0) } else { 1.0 };
             start + (goal - start) * (part * haste).min(1.0)
         };
-        let envelopes = self.now.envelopes.iter().filter(|envelope| envelope.post != Post::Read);
+        let envelopes =
+            self.now.envelopes.iter().filter(|envelope| envelope.delivery != Delivery::Read);
         envelopes.map(|envelope| (envelope, share(envelope))).collect()
     }
 
@@ -270,14 +281,18 @@ impl Motion {
         let (now, from) = (&self.now, self.under_way.as_ref().and_then(|it| it.from.as_ref()));
         let wait = from.map_or(Span::ZERO, |from| now.moment.time.minus(from.moment.time));
         let goal = |it: &Envelope| {
-            now.envelope(it.number).filter(|it| it.post != Post::Read).map_or(1.0, |it| it.share)
+            now.envelope(it.number)
+                .filter(|it| it.delivery != Delivery::Read)
+                .map_or(1.0, |it| it.share)
         };
         // A fault needs no first beat.
         let first = from.filter(|from| {
             !wait.is_zero()
                 || from.envelopes.iter().any(|it| it.is_under_way() && goal(it) != it.share)
         });
-        if let Some(from) = first.filter(|_| progress < TURN) {
+        if progress < TURN
+            && let Some(from) = first
+        {
             let part = eased(progress / TURN);
             let coming = from.envelopes.iter().filter(|it| it.is_under_way());
             let passed = if wait < NOTICED { 0.0 } else { wait.as_us() as f64 * part };

@@ -77,7 +77,7 @@ impl Target {
 }
 
 #[derive(Clone, Copy)]
-struct Press {
+struct PointerPress {
     target: Option<Target>,
     from: Point,
     /// The pointer, once it has moved beyond the slack.
@@ -90,9 +90,9 @@ pub(super) struct Touch {
     pub(super) open: Cell<Option<Target>>,
     /// The length that was chosen in that menu.
     pub(super) length: Cell<Option<Span>>,
-    press: Cell<Option<Press>>,
+    press: Cell<Option<PointerPress>>,
     /// The last press, for the click that follows it.
-    released: Cell<Option<Press>>,
+    released: Cell<Option<PointerPress>>,
     /// The place to which a mouse has been moved.
     mouse: Cell<Option<Point>>,
     /// The step at which time was stopped.
@@ -181,7 +181,7 @@ impl Touch {
 
     pub(super) fn press(&self, event: &PointerEvent) {
         let (target, from) = (Target::of(event), self.point(event));
-        self.press.set((event.is_primary() && event.button() == 0).then_some(Press {
+        self.press.set((event.is_primary() && event.button() == 0).then_some(PointerPress {
             target,
             from,
             to: None,
@@ -193,13 +193,16 @@ impl Touch {
 
     pub(super) fn drag(&self, event: &PointerEvent) {
         self.mouse.set((event.pointer_type() != "touch").then(|| self.point(event)));
-        let Some(press) = self.press.get().filter(|_| event.buttons() != 0) else { return };
+        if event.buttons() == 0 {
+            return;
+        }
+        let Some(press) = self.press.get() else { return };
         let to = self.point(event);
         if press.to.is_some() || (to.0 - press.from.0).hypot(to.1 - press.from.1) > SLACK {
             // It fails only for a pointer that is gone.
             let _ =
                 self.drawing.cast::<Element>().map(|it| it.set_pointer_capture(event.pointer_id()));
-            self.press.set(Some(Press { to: Some(to), ..press }));
+            self.press.set(Some(PointerPress { to: Some(to), ..press }));
             self.show(None);
         }
     }
@@ -241,16 +244,19 @@ impl Touch {
 
     pub(super) fn click(&self, event: &MouseEvent) {
         // A screen reader clicks without a press.
-        match self.released.take().filter(|_| event.detail() > 0) {
-            Some(Press { to: Some(_), .. }) => {}
-            Some(Press { target: Some(target), .. }) => self.show(Some(target)),
+        let is_by_pointer = event.detail() > 0;
+        match self.released.take() {
+            Some(PointerPress { to: Some(_), .. }) if is_by_pointer => {}
+            Some(PointerPress { target: Some(target), .. }) if is_by_pointer => {
+                self.show(Some(target))
+            }
             _ => self.choose(Target::of(event)),
         }
     }
 
     pub(super) fn key(&self, event: &KeyboardEvent) {
-        if let Some(target) =
-            Target::of(event).filter(|_| matches!(event.key().as_str(), "Enter" | " "))
+        if let Some(target) = Target::of(event)
+            && matches!(event.key().as_str(), "Enter" | " ")
         {
             event.prevent_default();
             self.choose(Some(target));
@@ -286,10 +292,10 @@ impl Touch {
         let drawing = self.drawing.cast::<Element>();
         let returns = by_key && (act.is_none() || !matches!(target, Target::Message(_)));
         let selector = format!("[data-target={}]", target.code());
-        let own = drawing
-            .as_ref()
-            .filter(|_| returns)
-            .and_then(|it| it.query_selector(&selector).ok()?);
+        let own = match &drawing {
+            Some(drawing) if returns => drawing.query_selector(&selector).ok().flatten(),
+            _ => None,
+        };
         // It fails only if the stage has left the page.
         let _ = own.or(drawing).map(|it| it.unchecked_into::<SvgElement>().focus());
         act.into_iter().for_each(|act| self.act.emit(act));

@@ -4,7 +4,7 @@ use super::{DisplayMode, Notice, State};
 use crate::engine::{PlayError, Timeline};
 use crate::kernel::Span;
 use crate::lessons::LessonState;
-use crate::page::flow::{Hold, Leg, Mood, Pacer};
+use crate::page::flow::{Hold, Leg, Pacer, Pacing};
 use crate::page::pace::SHORTEST_MS;
 use crate::page::place::Place;
 use crate::page::playground::cluster;
@@ -63,20 +63,22 @@ impl State {
 
     /// Counts the steps that the leg which is being shown will take.
     pub(crate) fn steps_under_way(&self) -> usize {
-        self.leg().filter(|_| self.playing).map_or(0, |leg| leg.steps)
+        if self.playing { self.leg().map_or(0, |leg| leg.steps) } else { 0 }
     }
 
     /// Returns the time since the current step at which a fault or a request comes now.
     pub(crate) fn wait_for_fault(&self) -> Span {
-        let leg = self.leg().filter(|_| !self.still);
-        leg.map_or(Span::ZERO, |leg| leg.wait_for_fault(self.playback.now_ms))
+        match self.leg() {
+            Some(leg) if !self.still => leg.wait_for_fault(self.playback.now_ms),
+            _ => Span::ZERO,
+        }
     }
 
     /// Plans the next leg if the run plays, and sets its speed. It follows every message.
     pub(in crate::page) fn keep_flowing(&mut self) {
         if self.leg().is_none() {
-            let (run, mood, most) = (self.run().clone(), self.mood(), self.steps_to_beat());
-            let leg = self.playing.then(|| self.playback.pacer.leg(&run.look(), mood, most));
+            let (run, pacing, most) = (self.run().clone(), self.pacing(), self.steps_to_beat());
+            let leg = self.playing.then(|| self.playback.pacer.leg(&run.look(), pacing, most));
             self.playback.leg = leg.map(|leg| (leg, run));
         }
         let tempo = match self.playback.hold {
@@ -91,15 +93,17 @@ impl State {
         }
     }
 
-    fn mood(&self) -> Mood {
-        let part = self.run().lecture().filter(|_| self.to_beat);
+    fn pacing(&self) -> Pacing {
+        let part = if self.to_beat { self.run().lecture() } else { None };
         // An attack is new to the learner, and has no text.
         let most = if self.watches_attack() { 2.0 * TO_NEXT_PART_MS } else { TO_NEXT_PART_MS };
         match (self.beat(), part.map(|lecture| lecture.steps())) {
-            (Some((_, steps, ms)), _) => Mood::Timed { steps, ms },
-            (_, Some(steps)) => Mood::Timed { steps, ms: most.min(STEP_OF_PART_MS * steps as f64) },
-            _ if !self.is_endless() || self.waits_for_rule() => Mood::Watched,
-            _ => Mood::Live(if self.playback.streams { BUSY_FLIGHT_MS } else { FLIGHT_MS }),
+            (Some((_, steps, ms)), _) => Pacing::Timed { steps, ms },
+            (_, Some(steps)) => {
+                Pacing::Timed { steps, ms: most.min(STEP_OF_PART_MS * steps as f64) }
+            }
+            _ if !self.is_endless() || self.waits_for_rule() => Pacing::Watched,
+            _ => Pacing::Live(if self.playback.streams { BUSY_FLIGHT_MS } else { FLIGHT_MS }),
         }
     }
 
@@ -110,8 +114,10 @@ impl State {
     }
 
     fn steps_to_beat(&self) -> usize {
-        let lecture = self.run().lecture().filter(|_| self.to_beat);
-        lecture.map_or(usize::MAX, |it| it.target().saturating_sub(it.position()))
+        match self.run().lecture() {
+            Some(lecture) if self.to_beat => lecture.target().saturating_sub(lecture.position()),
+            _ => usize::MAX,
+        }
     }
 
     /// Tells whether the run is a cluster in free play, which goes on while it has heartbeats.
@@ -142,22 +148,26 @@ impl State {
         // A reload may have come in the middle of it.
         let is_before_damage = |it: &LessonState| it.is_on_its_way() && it.position() < it.target();
         if self.film().is_some() && self.run().lecture().is_some_and(|it| is_before_damage(&it)) {
-            (self.playing, self.to_beat) = (true, true);
+            self.playing = true;
+            self.to_beat = true;
         }
         let run = self.run().look();
         let goes_on = run.position() == run.len() && run.broken().is_empty();
         drop(run);
         let is_bare = self.screen.place == Place::Playground && self.run().script().is_none();
         if goes_on && is_bare && self.is_alive() && !self.has_ended() {
-            (self.playing, self.to_beat, self.playback.is_paused) = (true, false, false);
+            self.playing = true;
+            self.to_beat = false;
+            self.playback.is_paused = false;
         }
     }
 
     /// Goes on after a fault or a request, unless that has broken a law.
     pub(in crate::page) fn react(&mut self) {
-        let is_told = self.run().lecture().is_some_and(|lecture| lecture.review_task().is_none())
-            && !self.run().look().world().interleaves();
-        let may = !self.still && !self.playback.is_paused && (is_told || self.is_alive());
+        let is_narrated =
+            self.run().lecture().is_some_and(|lecture| lecture.review_task().is_none())
+                && !self.run().look().world().interleaves();
+        let may = !self.still && !self.playback.is_paused && (is_narrated || self.is_alive());
         self.to_beat = false;
         self.playing = may && !self.has_just_broken() && !self.has_ended();
     }
@@ -165,7 +175,8 @@ impl State {
     /// Returns to the run's last step, and plays on from there.
     pub(in crate::page) fn go_live(&mut self) {
         self.change(|run| run.seek(run.len()));
-        (self.playing, self.playback.is_paused) = (!self.has_ended(), false);
+        self.playing = !self.has_ended();
+        self.playback.is_paused = false;
     }
 
     /// Slows free play down, or lets it go on. Anything else is paused: a touch takes over.
@@ -181,7 +192,8 @@ impl State {
     }
 
     pub(super) fn step(&mut self) {
-        (self.playing, self.playback.is_paused) = (false, true);
+        self.playing = false;
+        self.playback.is_paused = true;
         if let Err(ended) = self.change(run::step) {
             self.notice = Some(Notice::Ended(ended));
         }
@@ -194,7 +206,9 @@ impl State {
 
     /// Goes to the next key moment or the previous one, and after the last to the run's end or start.
     pub(in crate::page) fn go_to_key_moment(&mut self, onward: bool) {
-        (self.playback.is_paused, self.stepped, self.selected) = (true, false, None);
+        self.playback.is_paused = true;
+        self.stepped = false;
+        self.selected = None;
         let seen = self.run().seen();
         self.travel(|run| run::to_key_moment(run, onward, seen));
     }
@@ -209,10 +223,10 @@ impl State {
         if !has_arrived {
             self.notice = Some(Notice::Unending);
         }
-        self.tell_if_it_goes_round();
+        self.warn_if_unending();
     }
 
-    fn tell_if_it_goes_round(&mut self) {
+    fn warn_if_unending(&mut self) {
         // The caption explains a blocked run, and a notice would cover it.
         let goes_round = |run: &Timeline| {
             run.world().horizon().is_some() && run.is_quiet() && run.broken().is_empty()
@@ -223,7 +237,8 @@ impl State {
     }
 
     pub(super) fn toggle_play(&mut self) {
-        (self.playing, self.playback.is_paused) = (!self.playing, self.playing);
+        self.playback.is_paused = self.playing;
+        self.playing = !self.playing;
         self.to_beat = self.to_beat && self.is_short_of_its_beat();
         if self.playing && self.has_film_ended() {
             self.play_film();
@@ -246,7 +261,8 @@ impl State {
                 && run.is_undisturbed_from_here();
             drop(run);
             if is_unending {
-                (self.playing, self.notice) = (false, Some(Notice::Unending));
+                self.playing = false;
+                self.notice = Some(Notice::Unending);
             }
             if step >= last || steps == 1 || is_hurried && repeats == 0 {
                 break;
@@ -275,7 +291,7 @@ impl State {
                 let stops = to_outcome.map_or_else(|| self.has_just_broken(), |steps| steps == 0);
                 self.playing = !stops && !has_ended;
                 if has_ended {
-                    self.tell_if_it_goes_round();
+                    self.warn_if_unending();
                 }
             }
             Err(PlayError::StandsStill) => self.playing = false,

@@ -118,7 +118,10 @@ impl State {
                 self.swap_text(Dialog::Script, text.unwrap_or_default());
                 self.open_dialog(Dialog::Script);
             }
-            CourseAct::Plan(plan) => (self.teach.planned, self.plan) = (plan.clone(), plan),
+            CourseAct::Plan(plan) => {
+                self.teach.planned = plan.clone();
+                self.plan = plan;
+            }
             CourseAct::Present => self.present(self.plan.clone()),
             CourseAct::ForgetResults => {
                 self.teach.results.clear();
@@ -205,15 +208,16 @@ impl State {
         if let Some(older) = self.teach.own.iter().copied().find(is_older) {
             self.replace_lesson(older, Some(lesson.id));
         }
-        self.shelve(lesson);
+        self.keep_own_lesson(lesson);
         self.go_home(Place::Teach);
-        (self.notice, self.teach.has_new_lesson) = (None, true);
+        self.notice = None;
+        self.teach.has_new_lesson = true;
     }
 
     pub(super) fn add_slide(&mut self, title: &str, body: &str) {
         match check(self.lang, &text::script(title, body)) {
             Ok(slide) => {
-                self.shelve(slide);
+                self.keep_own_lesson(slide);
                 if !self.teach.planned.lessons.contains(&slide.id) {
                     self.teach.planned.lessons.push(slide.id);
                 }
@@ -232,7 +236,7 @@ impl State {
         self.in_course(CourseAct::Edit(copy.unwrap_or(lesson.id)));
     }
 
-    pub(in crate::page) fn shelve(&mut self, lesson: &Lesson) {
+    pub(in crate::page) fn keep_own_lesson(&mut self, lesson: &Lesson) {
         if !self.teach.own.contains(&lesson.id) {
             self.teach.own.push(lesson.id);
         }
@@ -253,7 +257,8 @@ impl State {
         let fragment = fragment.replace("%7E", "~").replace("%7e", "~");
         let (ids, texts) = fragment.split_once(WITH).unwrap_or((&fragment, ""));
         let (mut trouble, mut title) = (None, String::new());
-        for packed in texts.split_terminator(WITH).filter(|_| Plan::is_link(ids)) {
+        let texts = if Plan::is_link(ids) { texts } else { "" };
+        for packed in texts.split_terminator(WITH) {
             if let Some(own) = titles::unpack(packed) {
                 title = own;
                 continue;
@@ -263,7 +268,7 @@ impl State {
                 Err(why) => Err(narrate::link_error(self.lang, &why)),
             };
             match lesson {
-                Ok(lesson) => self.shelve(lesson),
+                Ok(lesson) => self.keep_own_lesson(lesson),
                 Err(why) => trouble = Some(Notice::Linked(why)),
             }
         }
@@ -294,8 +299,12 @@ impl State {
 
     /// Lists the slides that follow the open lesson.
     pub(super) fn slides(&self) -> Vec<Slide> {
-        let lecture = self.run().lecture().filter(|_| self.guise == DisplayMode::Presented);
-        let mut slides = lecture.map_or(Vec::new(), |it| self.course().slides_after(it.lesson()));
+        let mut slides = match self.run().lecture() {
+            Some(lecture) if self.guise == DisplayMode::Presented => {
+                self.course().slides_after(lecture.lesson())
+            }
+            _ => Vec::new(),
+        };
         if slides.last() == Some(&Slide::Results) {
             slides.resize(slides.len() - 1 + self.result_slides(), Slide::Results);
         }

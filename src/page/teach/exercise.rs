@@ -8,7 +8,7 @@ mod tests;
 
 use serde::{Deserialize, Serialize};
 
-use super::class::Both;
+use super::class::Bilingual;
 use super::results::Tally;
 use super::turning::SlidePosition;
 use crate::engine::script::Variation;
@@ -25,7 +25,7 @@ const SOLUTION: Text = Text::new("From the class: {}. {}", "学员的解法：{}
 
 /// The server's count of the latest exercise.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Standing {
+pub(crate) struct SolutionCounts {
     /// The [`Exercises::round`] in which it was set.
     pub(crate) round: u32,
     /// The groups of solutions as right choices, the largest first. The last choice is for those who have only begun.
@@ -37,7 +37,7 @@ pub(crate) struct Standing {
     pub(crate) effort: Tally,
 }
 
-impl Standing {
+impl SolutionCounts {
     pub(super) fn count(&self, lang: Lang) -> String {
         let counts = [self.tally.voters(), self.tally.right_votes()].map(|count| count.to_string());
         fill(COUNT.say(lang), &counts)
@@ -71,20 +71,21 @@ pub(crate) struct Exercises {
     pub(crate) round: u32,
     /// The exercise whose groups of solutions show their names. Earlier, those would help the students who still work.
     pub(super) named: Option<Exercise>,
-    standing: Option<Standing>,
-    pub(crate) watched: Option<Watched>,
+    standing: Option<SolutionCounts>,
+    pub(crate) watched: Option<ProjectedRun>,
 }
 
 impl Exercises {
     pub(super) fn begin_round(&mut self) {
-        (self.round, self.named) = (self.round.wrapping_add(1), None);
+        self.round = self.round.wrapping_add(1);
+        self.named = None;
     }
 }
 
 /// A run on the projector beside the course: a student's solution, the review's own, or a part's variation.
 #[derive(Clone, PartialEq)]
-pub(crate) struct Watched {
-    pub(super) story: Both,
+pub(crate) struct ProjectedRun {
+    pub(super) story: Bilingual,
     /// The place of the variation that it is.
     pub(super) variation: Option<usize>,
     run: Run,
@@ -96,7 +97,8 @@ impl State {
     pub(super) fn set_exercise(&mut self, kind: ExerciseKind) {
         self.come_back();
         let exercise = self.run().lecture().map(|lecture| Exercise::at(lecture.lesson(), kind));
-        (self.teach.exercises.unplanned, self.dialog) = (exercise, None);
+        self.teach.exercises.unplanned = exercise;
+        self.dialog = None;
     }
 
     pub(super) fn exercise(&self) -> Option<Exercise> {
@@ -104,18 +106,18 @@ impl State {
     }
 
     /// Returns the count of the exercise whose slide is shown.
-    pub(super) fn standing(&self) -> Option<&Standing> {
+    pub(super) fn standing(&self) -> Option<&SolutionCounts> {
         let (id, Exercises { standing, round, .. }) =
             (self.exercise()?.id(), &self.teach.exercises);
         standing.as_ref().filter(|known| known.round == *round && known.tally.question == id)
     }
 
     /// Takes the server's count into the results, also that of solutions which come after the slide.
-    pub(super) fn hear_standing(&mut self, standing: Option<Standing>) {
+    pub(super) fn receive_solution_counts(&mut self, standing: Option<SolutionCounts>) {
         let before = std::mem::replace(&mut self.teach.exercises.standing, standing.clone());
         // After a reload, the first count may be yesterday's.
         let is_news = before != standing && (before.is_some() || self.standing().is_some());
-        if let Some(Standing { round, tally, effort, .. }) = standing
+        if let Some(SolutionCounts { round, tally, effort, .. }) = standing
             && round == self.teach.exercises.round
             && is_news
         {
@@ -126,11 +128,11 @@ impl State {
     }
 
     pub(super) fn watch_solution(&mut self, group: usize) -> Option<()> {
-        let Standing { tally, runs, .. } = self.standing()?;
+        let SolutionCounts { tally, runs, .. } = self.standing()?;
         let timeline = Script::parse(runs.get(group)?).ok()?.play().timeline;
         let name = tally.choices.get(group)?;
         let exercise = self.exercise()?;
-        let story = Both::of(|lang| {
+        let story = Bilingual::of(|lang| {
             fill(SOLUTION.say(lang), &[name.say(lang), &exercise.reason(lang, &name.en)])
         });
         self.teach.exercises.named = self.exercise();
@@ -146,7 +148,7 @@ impl State {
             nth.or(shown.map(|shown| shown + 1)).unwrap_or(0).checked_rem(variations.len())?;
         self.close_solution();
         self.come_back();
-        let story = Both::of(|lang| variations[nth].text.say(lang).into());
+        let story = Bilingual::of(|lang| variations[nth].text.say(lang).into());
         self.play_solution(variations[nth].play(), story, Some(nth));
         Some(())
     }
@@ -155,25 +157,34 @@ impl State {
     pub(crate) fn variations(&self) -> Vec<Variation> {
         let is_at_part = self.slide_position == SlidePosition::Lesson
             && self.teach.exercises.unplanned.is_none();
-        let lecture = self.addressed_run().lecture().filter(|_| is_at_part);
-        lecture.map_or(Vec::new(), |lecture| lecture.variations().into_iter().cloned().collect())
+        match self.addressed_run().lecture() {
+            Some(lecture) if is_at_part => lecture.variations().into_iter().cloned().collect(),
+            _ => Vec::new(),
+        }
     }
 
-    fn play_solution(&mut self, mut timeline: Timeline, story: Both, variation: Option<usize>) {
+    fn play_solution(
+        &mut self,
+        mut timeline: Timeline,
+        story: Bilingual,
+        variation: Option<usize>,
+    ) {
         if !self.still {
             timeline.seek(0);
         }
         let run = Run::new(timeline);
         self.teach.exercises.watched =
-            Some(Watched { story, variation, run: run.clone(), lesson: self.run().clone() });
+            Some(ProjectedRun { story, variation, run: run.clone(), lesson: self.run().clone() });
         self.open(run);
-        (self.playing, self.to_beat, self.fit) = (!self.still, false, true);
+        self.playing = !self.still;
+        self.to_beat = false;
+        self.fit = true;
     }
 
     /// Returns the run that is shown, or for a solution its lesson.
     pub(crate) fn addressed_run(&self) -> &Run {
         match &self.teach.exercises.watched {
-            Some(Watched { run, lesson, .. }) if run.is(self.run()) => lesson,
+            Some(ProjectedRun { run, lesson, .. }) if run.is(self.run()) => lesson,
             _ => self.run(),
         }
     }
@@ -192,7 +203,8 @@ impl State {
 
     /// Returns the slide's exercise if no solution has come in.
     pub(super) fn unsolved_exercise(&self) -> Option<Exercise> {
-        self.exercise().filter(|_| self.names_solutions().is_none())
+        let exercise = self.exercise()?;
+        if self.names_solutions().is_none() { Some(exercise) } else { None }
     }
 
     pub(super) fn shows_variation(&self) -> bool {
@@ -202,11 +214,15 @@ impl State {
     /// Closes the solution on the projector. `false`: there is none.
     pub(crate) fn close_solution(&mut self) -> bool {
         let shown = self.addressed_run().clone();
-        let Some(Watched { run, .. }) = self.teach.exercises.watched.take() else { return false };
+        let Some(ProjectedRun { run, .. }) = self.teach.exercises.watched.take() else {
+            return false;
+        };
         if self.runs.len() > 1 {
             self.runs.retain(|open| !open.is(&run));
         }
-        (self.at, self.playing, self.selected) = (self.index_of(&shown).unwrap_or(0), false, None);
+        self.at = self.index_of(&shown).unwrap_or(0);
+        self.playing = false;
+        self.selected = None;
         self.deselect();
         true
     }
@@ -218,7 +234,7 @@ impl State {
         }
         if onward && let Some((run, [en, zh])) = self.unsolved_exercise().and_then(Exercise::answer)
         {
-            self.play_solution(run, Both { en, zh }, None);
+            self.play_solution(run, Bilingual { en, zh }, None);
             return true;
         }
         if onward && self.names_solutions() == Some(true) && self.watch_solution(0).is_some() {
@@ -252,7 +268,10 @@ impl State {
 
     /// Returns the work that the screen shows, if it is at one of a review's exercises.
     pub(crate) fn exercise_work(&self) -> Option<Work> {
-        let lecture = self.run().lecture().filter(|_| !self.screen.is_home)?;
+        if self.screen.is_home {
+            return None;
+        }
+        let lecture = self.run().lecture()?;
         let review = lecture.review.as_ref()?;
         let exercise = lecture.vote_id(&lecture.part_name());
         let Some(attempts) = self.attempts() else {

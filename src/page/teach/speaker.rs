@@ -40,19 +40,21 @@ pub fn prompt(state: &State) -> Vec<String> {
     let (lang, ui) = (state.lang, Ui::of(state.lang));
     let head = |title: &str| [lang.tag(), ui.previous, ui.next, title].map(str::to_owned).to_vec();
     let is_unsolved = state.unsolved_exercise().is_some();
-    let watched = state.teach.exercises.watched.as_ref().filter(|_| state.shows_variation());
-    let variation = watched.map(|watched| watched.story.say(lang).to_owned());
+    let variation = match &state.teach.exercises.watched {
+        Some(watched) if state.shows_variation() => Some(watched.story.say(lang).to_owned()),
+        _ => None,
+    };
     let at_the_exercise = state.without_solution();
     let state = at_the_exercise.as_ref().unwrap_or(state);
     let run = state.run();
     let Some(lecture) = run.lecture() else { return head(NO_LESSON.say(lang)) };
     let (lesson, slide) = (lecture.lesson(), state.slide());
-    let mut told = head(
+    let mut texts = head(
         &slide.map_or_else(|| state.opening_title(lang), |slide| slide.title().say(lang).into()),
     );
     let mut add = |heading: &str, text: String| {
         if !text.is_empty() {
-            told.extend([heading.to_owned(), text]);
+            texts.extend([heading.to_owned(), text]);
         }
     };
     if let Some(slide) = slide {
@@ -69,7 +71,7 @@ pub fn prompt(state: &State) -> Vec<String> {
                     SOLUTION.say(lang),
                     exercise
                         .answer()
-                        .map(|(_, told)| told[lang as usize].clone())
+                        .map(|(_, solution)| solution[lang as usize].clone())
                         .unwrap_or_default(),
                 );
                 add(HINTS.say(lang), exercise.hints(lang).join("\n"));
@@ -83,20 +85,20 @@ pub fn prompt(state: &State) -> Vec<String> {
             }
             add(NEXT.say(lang), if is_unsolved { SAMPLE.say(lang).into() } else { next });
         }
-        return told;
+        return texts;
     }
     if state.is_at_title() {
         add(NEXT.say(lang), lesson.title(lang).into());
-        return told;
+        return texts;
     }
     if state.is_at_opening() && !state.is_at_prologue() {
         add(NEXT.say(lang), lecture.key(lang, false).into());
-        return told;
+        return texts;
     }
     add(ON_PROJECTOR.say(lang), variation.clone().unwrap_or_default());
     add(SO_FAR.say(lang), votes(state, &lecture));
-    if let Some(answer) =
-        lecture.answer(lang).filter(|_| !state.shows_question() || lecture.question(lang).is_none())
+    if let Some(answer) = lecture.answer(lang)
+        && (!state.shows_question() || lecture.question(lang).is_none())
     {
         add(&labelled(lang, ANSWERED.say(lang), &answer.truth), answer.why);
     }
@@ -135,7 +137,7 @@ pub fn prompt(state: &State) -> Vec<String> {
         NEXT.say(lang),
         variation.map_or_else(|| next(state, &lecture), |_| RETURNS.say(lang).into()),
     );
-    told
+    texts
 }
 
 /// Lists each choice with its votes, while a class is at a question or at Fix it.
@@ -203,9 +205,9 @@ mod tests {
         for _ in 0..5 {
             page.act(Act::Lesson { onward: true });
         }
-        let told = prompt(&page).join("\n");
+        let texts = prompt(&page).join("\n");
         for part in ["The lock that expired", "Part 5 of 9", "One right after the check"] {
-            assert!(told.contains(part), "{part} is not in {told}");
+            assert!(texts.contains(part), "{part} is not in {texts}");
         }
     }
 }

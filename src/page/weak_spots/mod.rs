@@ -162,7 +162,7 @@ impl State {
         }
     }
 
-    pub(super) fn hear_weak_spots(&mut self, report: SpotsReport) {
+    pub(super) fn receive_spots_report(&mut self, report: SpotsReport) {
         match (&mut self.weak_spots.shown, report.news) {
             _ if report.number != self.weak_spots.number => {}
             (Some(shown), Some(news)) => Rc::make_mut(&mut shown.map).extend(news),

@@ -2,17 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::advice::{advice, cannot_tell, takes};
+use super::advice::{advice, cannot_tell, describe_faults};
 use super::diagnosis::diagnose;
-use super::doubt::Doubt;
-use super::{Judge, worlds};
+use super::doubt::SuspectedFlaw;
+use super::{Judge, other_settings};
 use crate::engine::explore::{Bounds, Fault, Finding, Outcome, Purpose, SearchPlan};
 use crate::engine::program::Raised;
 use crate::ledger::Law;
 use crate::protocols::program::settings::KEY_LIFE;
 use crate::protocols::program::{Coverage, Program};
 use crate::words::explore::{kind, quoted, sep};
-use crate::words::survey::{self as say, Row, Standing};
+use crate::words::survey::{self as say, LawRow, Standing};
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
@@ -38,7 +38,7 @@ impl Judge {
         if let Some((_, gap)) = self.gap() {
             return cannot_tell(lang, gap);
         }
-        if let Some(Doubt { line, why }) = self.doubt {
+        if let Some(SuspectedFlaw { line, why }) = self.doubt {
             return cannot_tell(lang, &Raised { line, error: why.say(lang).to_owned() });
         }
         let verdict = match shown {
@@ -49,7 +49,7 @@ impl Judge {
     }
 
     /// Lists the status of each law. After a gap, the law about gaps is broken, and every unbroken law is undecided.
-    pub fn rows(&self, lang: Lang) -> Vec<Row<'_>> {
+    pub fn rows(&self, lang: Lang) -> Vec<LawRow<'_>> {
         let mut rows = say::rows(lang, &self.survey);
         let Some((finding, gap)) = self.first_gap() else { return rows };
         for row in rows.iter_mut().filter(|row| row.standing != Standing::Broken) {
@@ -58,9 +58,9 @@ impl Judge {
                 let faults =
                     fill(words.say(lang), &[gap.line.to_string(), say::with(lang, finding)]);
                 let (standing, shown_by) = (Standing::Broken, Some(finding));
-                Row { standing, faults, shown_by, ..Row::undecided(row.law) }
+                LawRow { standing, faults, shown_by, ..LawRow::undecided(row.law) }
             } else {
-                Row::undecided(row.law)
+                LawRow::undecided(row.law)
             };
         }
         rows
@@ -75,7 +75,7 @@ impl Judge {
             if let Some(run) =
                 self.case_of(other).filter(|case| case.gap.is_none()).map(|case| &case.run)
             {
-                enough.extend(diagnose(run, law).map(|found| takes(lang, run, &found)));
+                enough.extend(diagnose(run, law).map(|found| describe_faults(lang, run, &found)));
             } else if other.answer.outcome == Outcome::Holds && self.first_gap().is_none() {
                 harmless.push(fault);
             }
@@ -108,21 +108,22 @@ impl Judge {
 
     /// Summarises what was and was not tried on a program that passes. Returns an empty list for any other answer.
     pub fn scope(&self, lang: Lang) -> Vec<String> {
-        let Some(program) = self.program().filter(|_| self.passes_program()) else {
+        let Some(program) = self.program() else { return Vec::new() };
+        if !self.passes_program() {
             return Vec::new();
-        };
+        }
         let faults = self.survey.question.bounds.faults.kinds().map(|fault| kind(lang, fault));
-        let worlds = worlds::themes(&self.survey).into_iter().map(|theme| theme.say(lang));
+        let themes = other_settings::themes(&self.survey).into_iter().map(|theme| theme.say(lang));
         let mut lines =
             Vec::from_iter(listed(lang, Text::new("Tried: {}.", "已尝试：{}。"), faults));
-        lines.extend(listed(lang, Text::new("Partly tried: {}.", "只试了部分情形：{}。"), worlds));
-        if let Some(met) = &self.coverage {
-            lines.extend(never_ran(lang, met));
+        lines.extend(listed(lang, Text::new("Partly tried: {}.", "只试了部分情形：{}。"), themes));
+        if let Some(coverage) = &self.coverage {
+            lines.extend(never_ran(lang, coverage));
             let words = Text::new(
                 "Environment variables that kept their defaults: {}.",
                 "只用了默认值的环境变量：{}。",
             );
-            lines.extend(listed(lang, words, &met.unset));
+            lines.extend(listed(lang, words, &coverage.unset));
         }
         lines.extend(listed(lang, Text::new("It ran in {}.", "运行于 {}。"), program.versions()));
         let assumptions = self.survey.from.setup().assumptions();
@@ -150,7 +151,7 @@ impl Judge {
         );
         let mut notes = Vec::from_iter(listed(lang, engine, program.versions()));
         if self.passes_program() {
-            notes.extend(self.coverage.as_ref().and_then(|met| exceptions(lang, met)));
+            notes.extend(self.coverage.as_ref().and_then(|coverage| exceptions(lang, coverage)));
         } else if self.doubt.is_none() {
             let later = Text::new(
                 "Resets, errors 5xx and a second order are tried in full only once every law holds.",
@@ -202,8 +203,8 @@ fn nothing_found(lang: Lang, survey: &SearchPlan, bounds: &Bounds) -> String {
 }
 
 /// Names the lines that never ran, such as `Lines 5–6, 9 never ran.`
-fn never_ran(lang: Lang, met: &Coverage) -> Option<String> {
-    let stretches = met.never_ran();
+fn never_ran(lang: Lang, coverage: &Coverage) -> Option<String> {
+    let stretches = coverage.never_ran();
     let words = match stretches[..] {
         [(first, last)] if first == last => Text::new("Line {} never ran.", "第 {} 行从未执行。"),
         _ => Text::new("Lines {} never ran.", "第 {} 行从未执行。"),
@@ -214,8 +215,8 @@ fn never_ran(lang: Lang, met: &Coverage) -> Option<String> {
     listed(lang, words, stretches.into_iter().map(stretch))
 }
 
-fn exceptions(lang: Lang, met: &Coverage) -> Option<String> {
-    let raised = met.raised.iter().map(|(class, lines)| {
+fn exceptions(lang: Lang, coverage: &Coverage) -> Option<String> {
+    let raised = coverage.raised.iter().map(|(class, lines)| {
         let lines: Vec<String> = lines.iter().map(u32::to_string).collect();
         let words = if lines.len() == 1 {
             Text::new("{} (line {})", "{}（第 {} 行）")
@@ -229,7 +230,7 @@ fn exceptions(lang: Lang, met: &Coverage) -> Option<String> {
 
 fn other_settings(lang: Lang, survey: &SearchPlan) -> Option<String> {
     let mut values: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
-    for setting in worlds::settings_tried(survey) {
+    for setting in other_settings::settings_tried(survey) {
         values.entry(setting.name).or_default().insert(setting.value.to_string());
     }
     let settings = values.into_iter().map(|(name, values)| match &Vec::from_iter(values)[..] {

@@ -1,8 +1,8 @@
 //! Judges the user's Python program: runs the extra searches for programs, and derives the answer from them.
 //!
-//! A program that passes is searched again under other settings (`worlds`). A program that fails is searched under each
-//! kind of fault alone, so that the answer can say which faults break it. A run does not count as a breach if it
-//! depends on an `exaggeration`, or reaches a gap (an operation that is not simulated).
+//! A program that passes is searched again under other settings (see `other_settings`). A program that fails is
+//! searched under each kind of fault alone, so that the answer can say which faults break it. A run does not count as a
+//! breach if it depends on an `exaggeration`, or reaches a gap (an operation that is not simulated).
 //!
 //! The answer is a test result, not a proof. A program's source cannot show what else may matter, so a pass names what
 //! was not tried. No rule here is specific to one program.
@@ -15,7 +15,7 @@ mod answer;
 mod diagnosis;
 mod doubt;
 mod exaggeration;
-mod worlds;
+mod other_settings;
 
 use std::ptr;
 
@@ -24,36 +24,36 @@ pub use advice::{advice, cannot_tell};
 use crate::checker::Why;
 use crate::engine::Timeline;
 use crate::engine::explore::{
-    Answer, Bounds, Faults, Finding, Found, Outcome, Part, Purpose, Question, SearchPlan, Way,
-    at_the_start,
+    Answer, Bounds, Faults, Finding, Found, Outcome, PlannedSearch, Purpose, Question, SearchPlan,
+    Way, at_the_start,
 };
 use crate::engine::program::{Raised, gap, with_clock_for};
 use crate::ledger::Law;
 use crate::protocols::program::settings::ORDERS;
 use crate::protocols::program::{Coverage, Language, Program};
-use doubt::Doubt;
+use doubt::SuspectedFlaw;
 
 /// A wrapper around a search plan that adds searches for a Python program. Any other plan runs unchanged.
 pub struct Judge {
     pub survey: SearchPlan,
     /// The runs of the program that break a law, in the order of the survey's findings.
-    cases: Vec<Case>,
+    cases: Vec<FailingRun>,
     /// The program's coverage over all runs, or `None` if the search begins after a script.
     coverage: Option<Coverage>,
     /// The reason why the searches give no verdict, although they have met no gap.
-    doubt: Option<Doubt>,
-    has_worlds: bool,
+    doubt: Option<SuspectedFlaw>,
+    has_planned_other_settings: bool,
 }
 
 /// A run of the program that breaks a law.
-struct Case {
+struct FailingRun {
     /// The position of its finding in the survey.
     finding: usize,
     run: Timeline,
     /// The first thing in the run that is not simulated.
     gap: Option<Raised>,
     /// The reason why the run may not happen to the real program.
-    doubt: Option<Doubt>,
+    doubt: Option<SuspectedFlaw>,
 }
 
 impl Judge {
@@ -61,7 +61,13 @@ impl Judge {
         if let Some(program) = program_of(&survey.from) {
             program.forget_coverage();
         }
-        Judge { survey, cases: Vec::new(), coverage: None, doubt: None, has_worlds: false }
+        Judge {
+            survey,
+            cases: Vec::new(),
+            coverage: None,
+            doubt: None,
+            has_planned_other_settings: false,
+        }
     }
 
     /// Continues the search for a short time. Returns whether there is more to do.
@@ -85,7 +91,8 @@ impl Judge {
     pub fn answer(&self) -> Option<Answer> {
         let mut answer = self.survey.answer()?;
         if self.cannot_tell() {
-            (answer.outcome, answer.proved) = (Outcome::Unfinished(Why::OutsideBounds), None);
+            answer.outcome = Outcome::Unfinished(Why::OutsideBounds);
+            answer.proved = None;
         }
         Some(answer)
     }
@@ -104,7 +111,7 @@ impl Judge {
     /// Returns the gap that prevents a verdict. Returns `None` if a run without a gap breaks a law, as that is a
     /// verdict.
     pub fn gap(&self) -> Option<(&Finding, &Raised)> {
-        self.first_gap().filter(|_| !self.has_breach())
+        if self.has_breach() { None } else { self.first_gap() }
     }
 
     fn first_gap(&self) -> Option<(&Finding, &Raised)> {
@@ -120,7 +127,7 @@ impl Judge {
         program_of(&self.survey.from)
     }
 
-    fn case_of(&self, finding: &Finding) -> Option<&Case> {
+    fn case_of(&self, finding: &Finding) -> Option<&FailingRun> {
         self.cases.iter().find(|case| ptr::eq(&self.survey.findings[case.finding], finding))
     }
 
@@ -139,9 +146,11 @@ impl Judge {
         finding.is_artefact =
             case.as_ref().is_some_and(|case| case.gap.is_some() || case.doubt.is_some());
         let is_first_breach = case.is_some() && !finding.is_artefact && !self.has_breach();
-        let further = finding.found().filter(|_| is_first_breach).map(|found| {
-            (without_faults(&finding.part, found), each_fault_alone(&finding.part, found))
-        });
+        let further = if is_first_breach && let Some(found) = finding.found() {
+            Some((without_faults(&finding.part, found), each_fault_alone(&finding.part, found)))
+        } else {
+            None
+        };
         self.survey.add(finding);
         self.cases.extend(case);
         self.survey.passes_gaps = self.first_gap().is_some();
@@ -154,13 +163,13 @@ impl Judge {
         if !self.survey.chosen.start {
             self.coverage = self.program().map(Program::coverage);
         }
-        self.plan_other_worlds();
+        self.plan_other_settings();
         self.doubt = self.find_doubt();
     }
 
     /// Plays the run that a search has found, to see whether the real program could do that.
-    fn judge(&self, finding: &Finding) -> Option<Case> {
-        let (found, Part { from, purpose, .. }) = (finding.found()?, &finding.part);
+    fn judge(&self, finding: &Finding) -> Option<FailingRun> {
+        let (found, PlannedSearch { from, purpose, .. }) = (finding.found()?, &finding.part);
         let script = found.small_script_within(from, found.laws[0], "", finding.deadline).ok()?;
         let run = script.play().timeline;
         let (gap, mut doubt) = (gap(&run), None);
@@ -173,36 +182,38 @@ impl Judge {
         if doubt.is_none() && gap.is_none() && self.program()?.coverage().repeats_draws {
             doubt = exaggeration::doubt_draws(&script, found.laws[0]);
         }
-        Some(Case { finding: self.survey.findings.len(), run, gap, doubt })
+        Some(FailingRun { finding: self.survey.findings.len(), run, gap, doubt })
     }
 
     /// Restarts the searches with a clock if the program tried to read the time of day in runs that had none.
     fn start_again_with_a_clock(&mut self) {
         let SearchPlan { from, question, chosen, .. } = &self.survey;
         let setup = self.gap().and_then(|(_, gap)| with_clock_for(gap, from.setup()));
-        if let Some(setup) = setup.filter(|_| !chosen.start) {
+        if let Some(setup) = setup
+            && !chosen.start
+        {
             let from = at_the_start(&setup, question.bounds.way);
             *self = Judge::of(SearchPlan::new(from, question.clone(), chosen));
         }
     }
 
     /// Plans the searches under other settings, once the program has passed all requested searches.
-    fn plan_other_worlds(&mut self) {
+    fn plan_other_settings(&mut self) {
         let SearchPlan { from, question, findings, planned, chosen, .. } = &mut self.survey;
-        let is_next = !self.has_worlds
+        let is_next = !self.has_planned_other_settings
             && matches!(question.bounds.way, Way::Timed { .. })
             && planned.iter().all(|part| part.purpose != Purpose::Asked)
             && findings.iter().all(|finding| finding.answer.outcome == Outcome::Holds);
-        let (Some(met), true) = (&self.coverage, is_next) else { return };
+        let (Some(coverage), true) = (&self.coverage, is_next) else { return };
         let asked = findings.iter().filter(|finding| finding.part.purpose == Purpose::Asked);
         let asked: Vec<Question> = asked.map(|finding| finding.part.question.clone()).collect();
-        for part in worlds::others(from, &asked, met, chosen).into_iter().rev() {
+        for part in other_settings::searches(from, &asked, coverage, chosen).into_iter().rev() {
             planned.push_front(part);
         }
-        self.has_worlds = true;
+        self.has_planned_other_settings = true;
     }
 
-    fn find_doubt(&self) -> Option<Doubt> {
+    fn find_doubt(&self) -> Option<SuspectedFlaw> {
         if let Some(doubt) = self.cases.iter().find_map(|case| case.doubt) {
             return (!self.has_breach()).then_some(doubt);
         }
@@ -219,24 +230,26 @@ fn program_of(run: &Timeline) -> Option<&Program> {
 
 /// Plans a search without faults in which another order may arrive at any time. The fault that was found may have done
 /// nothing but delay that order.
-fn without_faults(broken: &Part, found: &Found) -> Option<Part> {
+fn without_faults(broken: &PlannedSearch, found: &Found) -> Option<PlannedSearch> {
     let has_orders = broken.from.setup().settings.count_of(&ORDERS) > 1;
-    let mut part = Part { purpose: Purpose::Rest, ..broken.clone() };
+    let mut part = PlannedSearch { purpose: Purpose::Rest, ..broken.clone() };
     part.question.laws = found.laws.clone();
-    part.question.bounds = Bounds { any_time: true, ..worlds::faultless(&broken.question.bounds) };
+    part.question.bounds =
+        Bounds { any_time: true, ..other_settings::faultless(&broken.question.bounds) };
     (has_orders && broken.purpose == Purpose::Asked && found.faults.total() > 0).then_some(part)
 }
 
 /// Plans a search for each other kind of fault, if one fault has broken a law.
-fn each_fault_alone(broken: &Part, found: &Found) -> Vec<Part> {
+fn each_fault_alone(broken: &PlannedSearch, found: &Found) -> Vec<PlannedSearch> {
     let Bounds { way, faults, .. } = broken.question.bounds;
     let is_wanted = found.faults.total() == 1 && matches!(way, Way::Timed { .. });
     let kinds = faults.kinds().filter(|kind| is_wanted && found.faults.of(*kind) == 0);
     let alone = |fault| {
-        let mut part = Part { purpose: Purpose::Alone(fault), ..broken.clone() };
+        let mut part = PlannedSearch { purpose: Purpose::Alone(fault), ..broken.clone() };
         let Question { laws, bounds, .. } = &mut part.question;
-        (*laws, bounds.way, bounds.faults) =
-            (vec![found.laws[0]], Way::Timed { faults: 1 }, Faults::NONE.with(fault, 1));
+        *laws = vec![found.laws[0]];
+        bounds.way = Way::Timed { faults: 1 };
+        bounds.faults = Faults::NONE.with(fault, 1);
         part.limit_to_cheap();
         part
     };

@@ -206,7 +206,7 @@ impl<M, D: Clone + Dated, T: Ord> Node<M, D, T> {
     /// Tells whether this node has the same memory and disk as `other`. The disks are not compared if clock drift keeps
     /// changing this node's disk.
     #[doc(hidden)]
-    pub fn knows_the_same(&self, other: &Self) -> bool
+    pub fn has_same_memory_and_disk(&self, other: &Self) -> bool
     where
         M: PartialEq,
         D: PartialEq,
@@ -218,7 +218,10 @@ impl<M, D: Clone + Dated, T: Ord> Node<M, D, T> {
 
     /// Returns the true time until the last timer is due, or `None` if the node is not running or has no timer.
     pub(super) fn last_timer(&self) -> Option<Span> {
-        let process = self.life.process().filter(|_| self.life.is_up())?;
+        if !self.life.is_up() {
+            return None;
+        }
+        let process = self.life.process()?;
         process.timers.values().map(|left| left.due_in(self.rate)).max()
     }
 

@@ -8,13 +8,13 @@ use crate::runner::replay;
 
 static FILLED: LazyLock<[Designs; 7]> = LazyLock::new(|| {
     tables::ALL.map(|table| {
-        let mut job = Designs::asked_by(&command(table.chapter)).unwrap();
+        let mut job = Designs::of(table.chapter).unwrap();
         while !job.work() {}
         job
     })
 });
 
-fn cells() -> Vec<(&'static Table, &'static Design, &'static Fault, &'static Cell)> {
+fn cells() -> Vec<(&'static DesignTable, &'static Design, &'static Fault, &'static Cell)> {
     let mut all = Vec::new();
     for Designs { table, cells } in &*FILLED {
         for (design, row) in table.designs.iter().zip(cells.chunks(table.columns().len())) {

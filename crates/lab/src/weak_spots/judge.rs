@@ -168,6 +168,9 @@ impl FixJudge {
         let (grade, text) = match (ruling.grade(), &self.doubt) {
             (Grade::Fails, _) => (FixGrade::Open, crate::words::fix::headline(lang, ruling)),
             (_, Some(doubt)) => (FixGrade::Undecided, doubt.clone()),
+            _ if self.fix.caveat.is_some() => {
+                (FixGrade::Partial, words::ONLY_THIS.say(lang).into())
+            }
             (Grade::Holds, None) => (FixGrade::Closed, words::holds(lang, self.has_window)),
             _ => (FixGrade::Undecided, words::GAVE_UP.say(lang).into()),
         };

@@ -3,7 +3,7 @@
 use super::LessonState;
 use super::rehearsal::Rehearsal;
 use crate::engine::Timeline;
-use crate::engine::news::is_fault;
+use crate::engine::news::is_fault_or_repair;
 use crate::engine::script::{Change, Script, Vocabulary, judge};
 use crate::ledger::{Account, Books, Cents, Law, Verdict};
 use crate::words::narrate::{self, account_name, news_of_run};
@@ -83,7 +83,7 @@ impl LessonState {
     #[doc(hidden)]
     pub fn ends_under_faults(&self) -> bool {
         self.rehearsals.last().is_some_and(|run| {
-            run.timeline().branch().log().iter().any(|entry| is_fault(entry.step.action))
+            run.timeline().branch().log().iter().any(|entry| is_fault_or_repair(entry.step.action))
         })
     }
 
@@ -102,9 +102,10 @@ impl LessonState {
             [first, last].map(|run| self.rehearsals[run].timeline().clone());
         let is_final =
             |run: &Timeline, step: usize| run.branch().world(step).books() == run.world().books();
-        let told =
+        let last_stop =
             self.pages.iter().rev().nth(1).filter(|page| page.run == last).map(|page| page.step);
-        for (run, step) in [(&mut before, self.cover.filter(|_| first == 0)), (&mut after, told)] {
+        let cover = if first == 0 { self.cover } else { None };
+        for (run, step) in [(&mut before, cover), (&mut after, last_stop)] {
             run.seek(step.filter(|step| is_final(run, *step)).unwrap_or(run.len()));
         }
         [before, after]

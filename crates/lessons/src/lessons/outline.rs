@@ -23,7 +23,8 @@ impl LessonState {
     /// Says for each part what its run has really done by then, and whether a law is broken.
     #[doc(hidden)]
     pub fn headlines(&self, lang: Lang) -> Vec<(String, bool)> {
-        let mut runs: Vec<_> = self.rehearsals.iter().map(|told| told.timeline().clone()).collect();
+        let mut runs: Vec<_> =
+            self.rehearsals.iter().map(|rehearsal| rehearsal.timeline().clone()).collect();
         let headlines = self.pages.iter().map(|page| {
             let run = &mut runs[page.run];
             run.seek(page.step);
@@ -60,9 +61,10 @@ impl LessonState {
     fn is_known(&mut self, page: usize) -> bool {
         let about = self.part(page).and_then(|part| part.question.as_ref()?.about);
         let here = &self.pages[page];
-        let Some(about) = about.filter(|_| here.judged_run == here.run) else {
+        let Some(about) = about else { return false };
+        if here.judged_run != here.run {
             return false;
-        };
+        }
         let now = Answer::of(about, &mut self.rehearsals[here.run], here.step);
         here.answer.as_ref().is_some_and(|then| then.choices[then.truth] == now.choices[now.truth])
     }

@@ -3,7 +3,7 @@
 //! Solutions are judged in turn, off the thread that answers requests. A device has one place in that queue, and each
 //! replay is bounded, so no student can hold up the others.
 
-mod book;
+mod gradebook;
 #[cfg(test)]
 mod tests;
 
@@ -15,12 +15,12 @@ use axum::extract::State;
 use axum::http::StatusCode;
 use serde::Deserialize;
 
-use super::class::{Class, is_device};
+use super::class::{ClassServer, is_device};
 use crate::engine::fix::Trial;
 use crate::lessons::{self, exercise::Exercise};
 use crate::page::teach::exercise::Work;
 use crate::page::teach::judge::{MOST_BYTES, Solution, judge};
-pub(super) use book::{Book, Progress};
+pub(super) use gradebook::{DeviceProgress, Gradebook};
 
 /// The answers of the search by review and fix, so that each is searched once.
 #[derive(Default)]
@@ -60,11 +60,13 @@ pub(super) struct HandIn {
 }
 
 pub(super) async fn hand_in(
-    State(class): State<Arc<Class>>,
+    State(class): State<Arc<ClassServer>>,
     Json(sent): Json<HandIn>,
 ) -> StatusCode {
-    let Some(exercise) = Exercise::with_id(&sent.work.exercise).filter(|_| is_device(&sent.device))
-    else {
+    if !is_device(&sent.device) {
+        return StatusCode::BAD_REQUEST;
+    }
+    let Some(exercise) = Exercise::with_id(&sent.work.exercise) else {
         return StatusCode::BAD_REQUEST;
     };
     if sent.work.solution.len() > MOST_BYTES {
@@ -88,7 +90,7 @@ pub(super) async fn hand_in(
         .unwrap_or(StatusCode::INTERNAL_SERVER_ERROR)
 }
 
-async fn take_turn(class: Arc<Class>, exercise: Exercise, sent: HandIn) -> StatusCode {
+async fn take_turn(class: Arc<ClassServer>, exercise: Exercise, sent: HandIn) -> StatusCode {
     let mut judge = Arc::clone(&class.queue.judge).lock_owned().await;
     let solution = sent.work.solution;
     let judged = tokio::task::spawn_blocking(move || judge.judge(exercise, &solution)).await;

@@ -49,7 +49,7 @@ pub(super) fn Outline(props: &OutlineProps) -> Html {
         let headlines = lecture
             .headlines(*lang)
             .into_iter()
-            .map(|told| Some(told).filter(|_| !lecture.lesson().is_text()));
+            .map(|headline| if lecture.lesson().is_text() { None } else { Some(headline) });
         let headlines: Vec<_> = headlines.collect();
         (lecture.outline(*lang).into_iter().zip(headlines).collect(), lecture.cures_in_the_way())
     });
@@ -77,8 +77,8 @@ fn part(lang: Lang, one: &Outlined, headline: Option<&(String, bool)>) -> Html {
     html! {
         <li>
             { for one.text.lines().map(|line| html! { <p>{ line.to_owned() }</p> }) }
-            if let Some((told, is_bad)) = headline {
-                <p class={classes!("gloss", is_bad.then_some("wrong"))}>{ labelled(lang, RUN.say(lang), told) }</p>
+            if let Some((sentence, is_bad)) = headline {
+                <p class={classes!("gloss", is_bad.then_some("wrong"))}>{ labelled(lang, RUN.say(lang), sentence) }</p>
             }
             if let Some(asked) = &one.asked {
                 <p><b>{ &asked.text }</b>{ " " }{ &asked.moment }</p>

@@ -10,7 +10,7 @@ use crate::page::learn::LearnMessage;
 use crate::page::message::Message;
 use crate::page::route::Route;
 use crate::page::state::{Act, PlayAct, State};
-use crate::page::view::board::told;
+use crate::page::view::board::marked_headline;
 use crate::page::view::context::{use_lang, use_send};
 use crate::page::view::icons::{Icon, icon};
 use crate::page::view::on_click;
@@ -61,7 +61,7 @@ pub(crate) fn comparison(
             <div class={classes!(bad.then_some("bad"))}>
                 { heads.get(nth).cloned() }
                 <small>{ &side.label }</small>
-                <p>{ icon(if bad { Icon::Bad } else { unharmed }) }{ " " }{ told(lang, arena, &[], &side.books, &side.headline) }</p>
+                <p>{ icon(if bad { Icon::Bad } else { unharmed }) }{ " " }{ marked_headline(lang, arena, &[], &side.books, &side.headline) }</p>
                 <dl>
                     for (name, balance) in &side.accounts { <div><dt>{ name }</dt><dd>{ balance.to_string() }</dd></div> }
                     if cost { <div class="cost"><dt>{ MESSAGES.say(lang) }</dt><dd>{ side.messages }</dd></div> }
@@ -89,7 +89,7 @@ pub(super) fn ways_on(
             if has_cure || invites {
                 <div class="buttons-row">
                     if let Some(closing) = lesson.closing() {
-                        <Challenge text={closing.text.say(lang).to_owned()} />
+                        <ClosingChallenge text={closing.text.say(lang).to_owned()} />
                     } else if invites || lesson.script.task.challenge.is_none() && !lesson.is_own() {
                         <button type="button" onclick={on_press(act, Act::Play(PlayAct::BeginAgain))}>{ icon(Icon::Bolt) }{ BREAK_IT.say(lang) }</button>
                     } else {
@@ -109,12 +109,12 @@ pub(super) fn ways_on(
 }
 
 #[derive(Properties, PartialEq)]
-struct ChallengeProps {
+struct ClosingChallengeProps {
     text: String,
 }
 
 #[component]
-fn Challenge(ChallengeProps { text }: &ChallengeProps) -> Html {
+fn ClosingChallenge(ClosingChallengeProps { text }: &ClosingChallengeProps) -> Html {
     let (lang, send) = (use_lang(), use_send());
     let onclick = send.reform(|_| Message::Learn(LearnMessage::TakeClosing));
     html! {

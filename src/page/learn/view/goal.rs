@@ -6,7 +6,7 @@ use super::terms::narrated;
 use super::your_turn::{AGAIN, PLAYING};
 use crate::engine::Timeline;
 use crate::key_moments::{KeyKind, KeyMoment};
-use crate::lessons::{Goal, LessonState};
+use crate::lessons::{FaultGoal, LessonState};
 use crate::page::learn::LearnMessage;
 use crate::page::menu::goal::how_to_place;
 use crate::page::message::Message;
@@ -28,7 +28,12 @@ const IN_TURNS: Text =
 /// The band has room for so many key moments. The timeline names the others.
 const MOST_MOMENTS: usize = 4;
 
-pub(super) fn goal(state: &State, lecture: &LessonState, goal: &Goal, act: &Callback<Act>) -> Html {
+pub(super) fn goal(
+    state: &State,
+    lecture: &LessonState,
+    goal: &FaultGoal,
+    act: &Callback<Act>,
+) -> Html {
     let (lang, run, has_map) = (state.lang, lecture.timeline(), !lecture.maps().is_empty());
     let [premise, reason] = lecture.goal_premise_and_reason(lang).unwrap_or_default();
     let hint = goal.has_map().then(|| html! { <Hint is_shown={has_map} /> });
@@ -37,7 +42,8 @@ pub(super) fn goal(state: &State, lecture: &LessonState, goal: &Goal, act: &Call
             <button type="button" class={if is_next { "" } else { "link" }} data-next={is_next.then_some("")} onclick={on_click(act, Act::LessonHere)}>{ AGAIN.say(lang) }</button>
         }
     };
-    match lecture.try_report(lang).filter(|_| !state.is_under_way()) {
+    let report = if state.is_under_way() { None } else { lecture.try_report(lang) };
+    match report {
         Some(report) if report.counts => html! {
             <div class="goal won">
                 <p class="lesson-key"><b>{ icon(Icon::Good) }{ report.verdict }</b>{ " " }{ narrated(lecture, lang, reason) }{ " " }{ again(false) }</p>
@@ -82,12 +88,12 @@ fn key_moments(lang: Lang, run: &Timeline, end: usize, act: &Callback<Act>) -> H
         all[*nth].kind as usize
             + 3 * all[nth + 1..].iter().filter(|later| later.kind == all[*nth].kind).count()
     };
-    let mut told: Vec<_> = (0..all.len()).collect();
-    sorted::sort_by_key(&mut told, weight);
-    told.truncate(MOST_MOMENTS);
+    let mut listed: Vec<_> = (0..all.len()).collect();
+    sorted::sort_by_key(&mut listed, weight);
+    listed.truncate(MOST_MOMENTS);
     html! {
         <ol class="goal-moments">
-            for (nth, moment) in all.iter().enumerate().filter(|(nth, _)| told.contains(nth)) {
+            for (nth, moment) in all.iter().enumerate().filter(|(nth, _)| listed.contains(nth)) {
                 <li>
                     <button type="button" aria-current={(moment.step == run.position()).then_some("step")} onclick={on_click(act, Act::Seek(moment.step))}>
                         <b>{ nth + 1 }</b><span>{ coloured(run.world(), &moment.sentence(run, lang)) }</span>

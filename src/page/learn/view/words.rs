@@ -22,7 +22,7 @@ use crate::page::view::context::{Link, use_lang, use_send};
 use crate::page::view::named::coloured;
 use crate::page::view::on_click;
 use crate::page::view::prose::prose;
-use crate::page::view::steps::step_told;
+use crate::page::view::steps::step_caption;
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
@@ -53,7 +53,7 @@ pub(super) fn only_asks(state: &State, lecture: &LessonState) -> bool {
 }
 
 /// Tells whether a try's result has the place of the part's text. Beside a slider nothing may move.
-fn tells_of_own_try(lecture: &LessonState) -> bool {
+fn try_replaces_text(lecture: &LessonState) -> bool {
     lecture.shows_own_try() && lecture.lease_slider().is_none()
 }
 
@@ -61,8 +61,8 @@ fn tells_of_own_try(lecture: &LessonState) -> bool {
 pub(super) fn open_task<'l>(state: &State, lecture: &'l LessonState) -> Option<&'l str> {
     let waits = (lecture.arrived() || lecture.is_holding())
         && !only_asks(state, lecture)
-        && !tells_of_own_try(lecture);
-    lecture.your_turn(state.lang).filter(|_| waits)
+        && !try_replaces_text(lecture);
+    if waits { lecture.your_turn(state.lang) } else { None }
 }
 
 pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
@@ -70,7 +70,7 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
     if let Some(open) = lecture.goal() {
         return html! { <div class="words"><div aria-live="polite">{ goal(state, lecture, open, act) }</div>{ class_here(state, act) }</div> };
     }
-    let (is_cover, is_trying) = (lecture.number() == 0, tells_of_own_try(lecture));
+    let (is_cover, is_trying) = (lecture.number() == 0, try_replaces_text(lecture));
     let presents = state.guise == DisplayMode::Presented;
     let beat = state.beat().map(|(beat, ..)| beat.words.say(lang));
     let has_left = !state.is_under_way() && !lecture.arrived() && beat.is_none();
@@ -82,16 +82,18 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
     let is_answered = state.phase().map_or(!state.leads(), |phase| phase == Phase::Answered);
     let verdict = if presents { lecture.answer(lang) } else { lecture.verdict(lang) };
     let tells = !is_trying && !is_stepping;
-    let verdict = verdict.filter(|_| is_answered && !only_asks && tells && lecture.is_at_answer());
+    let shows_verdict = is_answered && !only_asks && tells && lecture.is_at_answer();
+    let verdict = if shows_verdict { verdict } else { None };
     let is_rule = lecture.ends() && !lecture.lesson().is_own() && lecture.review.is_none();
-    let asked = lecture.question(lang).filter(|_| state.shows_question());
+    let change = if tells && !only_asks && !is_rule { lecture.change(lang) } else { None };
+    let asked = if state.shows_question() { lecture.question(lang) } else { None };
     // A sentence comes when its event happens. Until then the events on the way are told.
     let is_coming = state.is_under_way() && !lecture.is_holding() && tells;
     let earlier = is_coming.then(|| lecture.on_the_way(lang)).flatten();
     // Homework leads past the part that introduces the system.
     let is_homework =
         state.back_to_homework().is_some() && lecture.review_task() == Some(ReviewTask::Break);
-    let premise = lecture.lesson().script.task.parts.first().filter(|_| is_homework);
+    let premise = if is_homework { lecture.lesson().script.task.parts.first() } else { None };
     let facts = BoardProps { run: state.run().clone(), lang, act: act.clone() };
     html! {
         <div class={classes!("words", beat.map(|_| "filmed"), (has_left && state.playing || earlier.is_some()).then_some("outdated"))}>
@@ -101,10 +103,10 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
             }
             { review::steps(state, lecture) }
             if lecture.tells_of_retired_answers() { <p class="gloss changed">{ RETIRED.say(lang) }</p> }
-            if lecture.viewpoint().is_none() { { step_told(&facts, is_stepping) } }
+            if lecture.viewpoint().is_none() { { step_caption(&facts, is_stepping) } }
             <div aria-live="polite">
                 if let Some(verdict) = verdict { { revealed(lecture, lang, &verdict) } }
-                if let Some(change) = lecture.change(lang).filter(|_| tells && !only_asks && !is_rule) { <p class="lesson-change">{ prose(&change) }</p> }
+                if let Some(change) = change { <p class="lesson-change">{ prose(&change) }</p> }
                 if let Some(earlier) = earlier {
                     <p class="lesson-key" aria-hidden="true">{ coloured(lecture.timeline().world(), &earlier) }</p>
                 } else if tells {

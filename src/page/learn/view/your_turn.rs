@@ -11,7 +11,7 @@ use crate::lessons::{LeaseSlider, LessonState};
 use crate::page::learn::LearnMessage;
 use crate::page::learn::your_turn::Grip;
 use crate::page::message::Message;
-use crate::page::playground::view::saviour::Saviour;
+use crate::page::playground::view::no_harm::NoHarmNote;
 use crate::page::state::{Act, State};
 use crate::page::view::context::{use_lang, use_send};
 use crate::page::view::icons::{Icon, icon};
@@ -152,7 +152,9 @@ fn how(state: &State, lecture: &LessonState) -> Option<String> {
 /// Draws the result of the learner's own try. It takes the place of the part's text, which tells of another run.
 pub(super) fn own_try(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
     let (lang, world) = (state.lang, lecture.timeline().world());
-    if let Some(task) = lecture.your_turn(lang).filter(|_| lecture.is_scheduling()) {
+    if let Some(task) = lecture.your_turn(lang)
+        && lecture.is_scheduling()
+    {
         return html! { <div class="lesson-try"><b>{ SCHEDULING.say(lang) }</b>{ narrated(lecture, lang, task) }</div> };
     }
     let report = lecture.try_report(lang);
@@ -167,11 +169,11 @@ pub(super) fn own_try(state: &State, lecture: &LessonState, act: &Callback<Act>)
             <b>{ report.as_ref().map_or(PLAYING.say(lang), |report| report.verdict) }</b>
             if let Some(report) = report {
                 <p>{ coloured(world, &report.story) }</p>
-                <Saviour run={state.run().clone()} />
+                <NoHarmNote run={state.run().clone()} />
             }
             <p class="again">
                 <button type="button" data-next={(!counts).then_some("")} onclick={on_click(act, Act::LessonHere)}>{ AGAIN.say(lang) }</button>
-                { advice.filter(|_| lecture.arrived()) }
+                if lecture.arrived() { { advice } }
             </p>
         </div>
     }

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::cluster::ClusterButtons;
 use super::faults::{UNDO, faults};
-use super::saviour::Saviour;
+use super::no_harm::NoHarmNote;
 use super::switches::switches;
 use super::tasks::Tasks;
 use crate::lab::Command;
@@ -15,7 +15,7 @@ use crate::page::code::view::sql;
 use crate::page::learn::view::lesson::task;
 use crate::page::place::Place;
 use crate::page::playground;
-use crate::page::playground::{Button, cluster};
+use crate::page::playground::{RequestButton, cluster};
 use crate::page::route::Route;
 use crate::page::run::Run;
 use crate::page::state::{Act, PlayAct, State};
@@ -48,7 +48,7 @@ pub(crate) fn free_play(state: &State, act: &Callback<Act>) -> Html {
                 if is_free {
                     if is_bare { { switches(state, act) } }
                     // It plays the run again and again, which would hold a live one up.
-                    if !(state.playing && state.is_endless()) { <Saviour run={run.clone()} /> }
+                    if !(state.playing && state.is_endless()) { <NoHarmNote run={run.clone()} /> }
                     if is_bare {
                         <Tasks run={run.clone()} is_playing={state.playing}>{ made() }</Tasks>
                     } else {
@@ -98,7 +98,10 @@ pub(crate) struct PlayProps {
 pub(super) fn use_in_sight<T: PartialEq + 'static>(news: Option<T>) -> NodeRef {
     let place = use_node_ref();
     use_effect_with((news, place.clone()), |(news, place)| {
-        let Some(shown) = place.cast::<Element>().filter(|_| news.is_some()) else { return };
+        if news.is_none() {
+            return;
+        }
+        let Some(shown) = place.cast::<Element>() else { return };
         let Ok(Some(story)) = shown.closest(".story") else { return };
         let (room, shown) = (story.get_bounding_client_rect(), shown.get_bounding_client_rect());
         let hidden =
@@ -117,10 +120,10 @@ struct CustomersProps {
 #[component]
 fn Customers(&CustomersProps { ref run, streams }: &CustomersProps) -> Html {
     let (lang, act) = (use_lang(), &use_act());
-    let buttons: Rc<Vec<Button>> = use_memo(run.look().setup().clone(), Button::all);
+    let buttons: Rc<Vec<RequestButton>> = use_memo(run.look().setup().clone(), RequestButton::all);
     let now = run.look();
     // The line below a button states its limit, or says why it is disabled.
-    let request = |(nth, button): (usize, &Button)| {
+    let request = |(nth, button): (usize, &RequestButton)| {
         let (id, obstacle) = (format!("request-{nth}"), button.press(&now).err());
         html! {
             <>
@@ -128,7 +131,7 @@ fn Customers(&CustomersProps { ref run, streams }: &CustomersProps) -> Html {
                     <button type="button" disabled={obstacle.is_some()} aria-describedby={id.clone()}
                         onclick={on_click(act, Act::Play(PlayAct::Request(nth)))}>{ phrase(lang, &button.label) }</button>
                     <small {id}>{ phrase(lang, &obstacle.clone().unwrap_or_else(|| button.limit(&now))) }</small>
-                    if obstacle.as_ref().is_some_and(Button::is_limit) {
+                    if obstacle.as_ref().is_some_and(RequestButton::is_limit) {
                         <button type="button" class="link" onclick={on_click(act, Act::Play(PlayAct::BeginAgain))}>{ Ui::of(lang).challenge_again }</button>
                     }
                 </div>

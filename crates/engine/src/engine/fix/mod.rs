@@ -23,8 +23,8 @@ use crate::ledger::Law;
 
 /// Plays the faults of a lesson under another setup, to the end. An endless run stops at a step limit.
 pub fn same_run(lesson: &Script, setup: &Setup) -> Timeline {
-    let told = lesson.play().timeline;
-    replay::played_out(&told, &interference::list(&told, told.len()), setup.clone()).0
+    let original = lesson.play().timeline;
+    replay::played_out(&original, &interference::list(&original, original.len()), setup.clone()).0
 }
 
 /// Plays the lesson's faults under `setup`. Returns the run at the step that breaks `goal`, or else at its end.

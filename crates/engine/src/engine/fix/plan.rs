@@ -29,7 +29,7 @@ pub(super) struct Case {
     /// Whether the fix is judged outside a lesson. `lesson` is then the run whose harm it has to prevent.
     pub(super) is_free: bool,
     /// The lesson's run without the fix.
-    pub(super) told: Timeline,
+    pub(super) original: Timeline,
     /// The run that the searches start from.
     pub(super) from: Rc<Timeline>,
     /// The bounds of the whole attack.
@@ -64,9 +64,9 @@ pub(crate) fn allowed(fix_it: &FixIt, harder: bool) -> AllowedFaults {
 
 impl Case {
     pub(super) fn new(lesson: &Script, fix_it: &FixIt, setup: &Setup, harder: bool) -> Case {
-        let told = lesson.play().timeline;
+        let original = lesson.play().timeline;
         let from = start(lesson, fix_it, &under_attack(lesson, fix_it, setup));
-        let bounds = bounds(&allowed(fix_it, harder), &told, &from);
+        let bounds = bounds(&allowed(fix_it, harder), &original, &from);
         let is_left = |remains: &Remains, law: Law| {
             remains.law == law
                 && !laws::is_of_gaps(law)
@@ -78,7 +78,7 @@ impl Case {
             *law == goal || !fix_it.remains.iter().any(|remains| is_left(remains, *law))
         });
         let (lesson, fix_it, setup) = (lesson.clone(), fix_it.clone(), setup.clone());
-        Case { lesson, fix_it, setup, harder, is_free: false, told, from, bounds, laws }
+        Case { lesson, fix_it, setup, harder, is_free: false, original, from, bounds, laws }
     }
 
     pub(super) fn searches(&self) -> Vec<Search> {
@@ -109,12 +109,12 @@ impl Case {
     /// Narrows a search to the goal, and to the lesson's own faults and victims.
     fn on_the_subject(&self, Search { from, question, .. }: &Search) -> Option<Search> {
         let goal = question.laws.first().filter(|law| **law == self.laws[0])?;
-        let bounds = faults::like_those_of(&self.told, &question.bounds, &from.world().names());
+        let bounds = faults::like_those_of(&self.original, &question.bounds, &from.world().names());
         Some(Search { is_preview: true, ..Search::new(from, bounds, &[*goal]) })
     }
 
     fn search_for(&self, Remains { lesson, law, faults }: &Remains) -> Search {
-        let own = |faults| bounds(faults, &self.told, &self.from);
+        let own = |faults| bounds(faults, &self.original, &self.from);
         let bounds = faults.as_ref().map_or_else(|| self.bounds.clone(), own);
         let search = Search::new(&self.from, bounds, &[laws::fitted(*law, &self.setup)]);
         Search { remains: Some(lesson.clone()), ..search }
@@ -131,7 +131,7 @@ impl Case {
         }
         let attack = &self.fix_it.attack;
         let crash = AllowedFaults { most: 1, kinds: vec![Fault::Crash], ..attack.faults.clone() };
-        let blocking = attack.blocking.then(|| bounds(&crash, &self.told, &self.from));
+        let blocking = attack.blocking.then(|| bounds(&crash, &self.original, &self.from));
         let others = Some(self.bounds.leaving_others(&Team::of(&self.from)));
         let others = others.filter(|others| {
             blocking.as_ref().is_none_or(|crash| others.faults != Faults::NONE && others != crash)
@@ -214,10 +214,10 @@ pub(super) fn start(lesson: &Script, fix_it: &FixIt, setup: &Setup) -> Rc<Timeli
     Rc::new(clicks.then(|| with_second_click(from.clone())).flatten().unwrap_or(from))
 }
 
-/// Builds the bounds of a search that starts at `from`. Nodes that do not exist in the lesson's run, `told`, may always
+/// Builds the bounds of a search that starts at `from`. Nodes that do not exist in the lesson's run, `original`, may always
 /// fail.
-fn bounds(allowed: &AllowedFaults, told: &Timeline, from: &Timeline) -> Bounds {
-    let (known, names) = (told.world().names(), from.world().names());
+fn bounds(allowed: &AllowedFaults, original: &Timeline, from: &Timeline) -> Bounds {
+    let (known, names) = (original.world().names(), from.world().names());
     let is_victim = |node: &NodeId| {
         let name = &names[node.index()];
         allowed.victims.contains(name) || !known.contains(name)
@@ -229,7 +229,7 @@ fn bounds(allowed: &AllowedFaults, told: &Timeline, from: &Timeline) -> Bounds {
             .iter()
             .fold(Faults::NONE, |faults, kind| faults.with(*kind, allowed.most)),
         victims: (!allowed.victims.is_empty()).then(|| victims.collect()),
-        within: Bounds::outlasting(from.setup()).max(faults::last_change(told)),
+        within: Bounds::outlasting(from.setup()).max(faults::last_change(original)),
         any_time: tries_any_time(from),
         ..Bounds::timed(allowed.most)
     }

@@ -64,7 +64,7 @@ impl Trial {
         let ruling = Ruling {
             conclusion: Conclusion::Holds,
             goal: fix_it.goal.law,
-            misses_a_fault: !RunFault::missing(&case.told, &run).is_empty(),
+            misses_a_fault: !RunFault::missing(&case.original, &run).is_empty(),
             names: case.from.world().names(),
             bounds: case.bounds.clone(),
             end_bounds: case.end_bounds(),

@@ -116,7 +116,8 @@ pub fn judge(timeline: &Timeline) -> Vec<LawReport> {
         let broken_at = breaks.find(|(broken, _)| *broken == law).map(|(_, step)| *step);
         let verdict =
             if broken_at.is_some() && !law.is_of_the_end { Verdict::Broken } else { verdict };
-        LawReport { law, verdict, broken_at: broken_at.filter(|_| verdict == Verdict::Broken) }
+        let broken_at = if verdict == Verdict::Broken { broken_at } else { None };
+        LawReport { law, verdict, broken_at }
     };
     timeline.world().verdicts(timeline.is_over()).into_iter().map(report).collect()
 }
@@ -156,14 +157,14 @@ impl Expectation {
             }
             Expectation::Fingerprint(number) => {
                 let found = timeline.fingerprint();
-                (leading(found) != *number).then_some(Found::Fingerprint(found))
+                (upper_bits(found) != *number).then_some(Found::Fingerprint(found))
             }
         }
     }
 }
 
 /// Returns the upper 64 bits of a fingerprint, which are the ones that are printed.
-fn leading(fingerprint: Fingerprint) -> u64 {
+fn upper_bits(fingerprint: Fingerprint) -> u64 {
     (fingerprint.0 >> 64) as u64
 }
 

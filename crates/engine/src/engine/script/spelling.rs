@@ -44,7 +44,7 @@ pub(super) fn spelled(raw: &str) -> Vec<Spelled> {
             continue;
         }
         match c {
-            '#' if is_number(1) && !words.are_none() => {
+            '#' if is_number(1) && !words.is_empty() => {
                 words.end();
                 words.push(c, column);
             }
@@ -108,7 +108,7 @@ struct Splitter {
 }
 
 impl Splitter {
-    fn are_none(&self) -> bool {
+    fn is_empty(&self) -> bool {
         self.all.is_empty() && self.current.is_none()
     }
 
@@ -169,9 +169,9 @@ fn is_number(text: &str) -> bool {
 fn time(word: &str) -> String {
     let at = word.find(|c: char| !matches!(c, '0'..='9' | '.' | '+' | '-')).unwrap_or(word.len());
     let (number, rest) = word.split_at(at);
-    match unit(rest).filter(|_| is_number(number)) {
-        Some(unit) => format!("{number}{unit}"),
-        None => word.into(),
+    match unit(rest) {
+        Some(unit) if is_number(number) => format!("{number}{unit}"),
+        _ => word.into(),
     }
 }
 

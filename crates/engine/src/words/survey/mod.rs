@@ -6,14 +6,15 @@ mod rows;
 pub use notes::known_mistakes;
 pub(crate) use notes::{counts, notes};
 pub(crate) use rows::rows;
-pub use rows::{Row, Standing};
+pub use rows::{LawRow, Standing};
 
 use super::explore::{counted, faults, kind, quoted, reason, sep, with_commas};
 use super::narrate::span;
 use super::text::fill;
 use super::{Lang, Text, say};
 use crate::engine::explore::{
-    Bounds, Fault, Faults, Finding, Mistake, OutageHarm, Outcome, Part, Purpose, SearchPlan, Way,
+    Bounds, Fault, Faults, Finding, Mistake, OutageHarm, Outcome, PlannedSearch, Purpose,
+    SearchPlan, Way,
 };
 use crate::kernel::NodeId;
 use crate::ledger::Law;
@@ -182,7 +183,7 @@ pub(crate) fn with(lang: Lang, finding: &Finding) -> String {
         _ => Text::new("with {}", "在 {}后"),
     };
     let takes = words.say(lang).replace("{}", &faults(lang, used));
-    let Part { purpose, from, .. } = &finding.part;
+    let PlannedSearch { purpose, from, .. } = &finding.part;
     let settings = || {
         let changed = from.setup().settings.changed().into_iter();
         changed.map(|it| format!("{}={}", it.name, it.value)).collect::<Vec<_>>().join(sep(lang))
@@ -291,8 +292,8 @@ pub(crate) fn under(lang: Lang, survey: &SearchPlan, bounds: &Bounds) -> String 
             total
         }
     };
-    if let Some(victims) =
-        bounds.victims.as_ref().filter(|_| kinds.iter().any(|it| it.is_of_a_node()))
+    if let Some(victims) = &bounds.victims
+        && kinds.iter().any(|kind| kind.is_of_a_node())
     {
         let words = Text::new("only {} may fail", "出故障的节点仅限 {}");
         details.push(fill(words.say(lang), &[names(lang, survey, victims)]));

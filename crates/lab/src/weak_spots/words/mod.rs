@@ -109,8 +109,10 @@ pub(super) fn fault_at(lang: Lang, baseline: &Baseline, fault: SpotFault, spot: 
         }
         (SpotFault::Mine, _) if let Some(made) = &baseline.taken_out => {
             let mut said = narrate::suggestion(lang, run, made);
-if let Some(initial) = said.get_mut(..1) { initial.make_ascii_uppercase(); }
-said
+            if let Some(initial) = said.get_mut(..1) {
+                initial.make_ascii_uppercase();
+            }
+            said
         }
         (SpotFault::CutOff(_) | SpotFault::CutOffForGood, _) => {
             say(lang, "Cut {} off", "让 {} 断网", &[node])
@@ -329,7 +331,7 @@ pub fn premise(lang: Lang, plan: &SpotPlan) -> String {
         "The run goes wrong anyway, so only further harm is marked.",
         "这次运行本来就会出事，所以只标出新增的损害。",
     ));
-    let mut told: Vec<String> = [reduction, others, further]
+    let mut sentences: Vec<String> = [reduction, others, further]
         .into_iter()
         .flatten()
         .map(|text| text.say(lang).into())
@@ -337,12 +339,12 @@ pub fn premise(lang: Lang, plan: &SpotPlan) -> String {
     if !plan.is_whole() {
         let steps = [*plan.steps.start(), *plan.steps.end(), baseline.run.len()]
             .map(|step| step.to_string());
-        told.push(fill(
+        sentences.push(fill(
             Text::new("Steps {} to {} of {}.", "第 {} 到 {} 步，共 {} 步。").say(lang),
             &steps,
         ));
     }
-    told.join(Text::new(" ", "").say(lang))
+    sentences.join(Text::new(" ", "").say(lang))
 }
 
 /// Says what was tried.

@@ -15,6 +15,7 @@ pub(crate) const NO_COUNTERPART: Text =
     Text::new("not judged: a fault has no counterpart here", "未判定：有故障在此方案中无从对应");
 pub(crate) const GAVE_UP: Text =
     Text::new("none found, but the search did not finish", "未发现，但搜索没有完成");
+pub(crate) const ONLY_THIS: Text = Text::new("closes only this window", "只关上了这一个窗口");
 const SEARCHING: Text = Text::new("none found yet; searching…", "暂未发现，正在搜索……");
 
 /// Asks the question that the fixes answer.

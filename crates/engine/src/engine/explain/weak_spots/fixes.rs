@@ -82,7 +82,7 @@ pub(super) fn of_lesson(lesson: &FixableScript, bare: &Setup, fault: SpotFault) 
 fn corrections(setup: &Setup) -> impl Iterator<Item = Remedy> {
     setup.entry.knobs.switches.iter().filter_map(|switch| {
         let Some(Value::Choice(value)) = setup.settings.get(switch.name) else { return None };
-        value.is_mistake.then(|| Remedy::set(switch.name, value.name, switch.values[0].name))
+        value.is_mistake.then(|| Remedy::set(switch, value.name, switch.values[0].name))
     })
 }
 

@@ -5,7 +5,7 @@
 
 use std::collections::HashSet;
 
-use super::frontier::{Frontier, Move, RunId};
+use super::frontier::{Frontier, RunId, TimerMove};
 use super::{Gap, Limit, Limits, Verdict, all_at_once, with_serial_check};
 use crate::catalog::Setup;
 use crate::engine::timeline::Timeline;
@@ -24,7 +24,7 @@ const STATE_BYTES: u64 = 96;
 /// The memory limit for cached worlds. Worlds beyond it are rebuilt by replay.
 const MOST_KEPT_BYTES: u64 = 128 << 20;
 
-pub struct Search {
+pub struct CellSearch {
     pub setup: Setup,
     pub verdict: Verdict,
     /// The laws that decide the verdict.
@@ -49,8 +49,8 @@ pub struct Search {
     pub reached: Option<Limit>,
 }
 
-impl Search {
-    pub(super) fn new(setup: Setup, limits: Limits, unobserved: Vec<UnobservedIds>) -> Search {
+impl CellSearch {
+    pub(super) fn new(setup: Setup, limits: Limits, unobserved: Vec<UnobservedIds>) -> CellSearch {
         let mut start = with_serial_check(setup.clone()).open().world().clone();
         let calls = start.protocol().commands.len() as u8;
         for nth in 0..calls.into() {
@@ -60,7 +60,7 @@ impl Search {
         if !unobserved.is_empty() {
             start = ids::numbered_by_call(&start, &unobserved);
         }
-        Search {
+        CellSearch {
             laws: setup.open().laws(),
             anomaly: None,
             setup,
@@ -197,7 +197,8 @@ impl Search {
                 known.append(&mut new);
             }
             (known, verdict) if verdict.rank() > known.rank() => {
-                (*known, self.shown) = (verdict, after)
+                *known = verdict;
+                self.shown = after;
             }
             _ => {}
         }
@@ -209,7 +210,7 @@ impl Search {
     }
 
     fn play(&self, setup: Setup, last: RunId) -> Timeline {
-        let moves: Vec<&Move> = self.frontier.moves(last).collect();
+        let moves: Vec<&TimerMove> = self.frontier.moves(last).collect();
         let mut run = all_at_once(setup);
         for (_, node, timer) in moves.into_iter().rev() {
             let made = choose(&mut run, *node, timer.clone());
@@ -249,7 +250,7 @@ fn make(
 }
 
 /// Lists the timers that a scheduler may fire, each with its node and its name.
-fn choices(world: &World) -> Vec<Move> {
+fn choices(world: &World) -> Vec<TimerMove> {
     let mut all = Vec::new();
     for (node, state) in world.nodes() {
         for (timer, it) in

@@ -19,7 +19,7 @@ const LAST_ASK: u8 = MOST_ASKS + 16;
 /// gateway then gives up after 12 minutes.
 const LAST_ASK_BY_CLOCK: u8 = MOST_ASKS + 5;
 
-pub(super) struct Patient(pub Gateway);
+pub(super) struct WaitingGateway(pub Gateway);
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Asking {
@@ -28,9 +28,9 @@ pub(super) struct Asking {
     until: u8,
 }
 
-type Context<'a, 'w> = Cx<'a, 'w, Patient>;
+type Context<'a, 'w> = Cx<'a, 'w, WaitingGateway>;
 
-impl Actor for Patient {
+impl Actor for WaitingGateway {
     type Memory = Asking;
     type Disk = Settlement;
     type Timer = AskAgain;
@@ -77,7 +77,7 @@ impl Actor for Patient {
     }
 
     fn glance(&self, node: &Seen<'_, Self>) -> Glance {
-        let asked = node.memory.filter(|_| *node.disk == Settlement::Open);
+        let asked = if *node.disk == Settlement::Open { node.memory } else { None };
         let most = asked.map_or(0, |it| it.until).max(MOST_ASKS);
         self.0.glance_at(asked.map(|it| it.times), most, *node.disk)
     }
@@ -91,7 +91,7 @@ impl Actor for Patient {
     }
 }
 
-impl Patient {
+impl WaitingGateway {
     /// Records the order as open, and asks a worker to pay it.
     fn on_submit(&self, asking: &mut Asking, cx: &mut Context) {
         cx.save(Settlement::Open);

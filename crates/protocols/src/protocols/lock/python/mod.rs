@@ -13,10 +13,10 @@
 //! sixteen answered requests, the worker takes it: see `protocols::connection`.
 
 mod bank;
-mod chance;
 mod channels;
 mod gap;
 mod gateway;
+mod host;
 mod redis;
 mod wire;
 mod words;
@@ -31,7 +31,8 @@ use super::{ARENA, LAWS, ORDER, worker_letter};
 use crate::kernel::{Delivery, Link, NodeId, Span};
 use crate::ledger::{Law, PaymentId};
 use crate::protocols::actor::{Member, Message, System};
-use crate::protocols::descriptor::Descriptor;
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee};
 use crate::protocols::gateway::{Gateway, Submit};
 use crate::protocols::lock::PRICE;
 use crate::protocols::program::settings::{
@@ -41,10 +42,11 @@ use crate::protocols::program::settings::{
 use crate::protocols::program::{Language, Program, recipes};
 use crate::protocols::settings::{Knobs, Quantity, SHORTEST_SLEEP, Settings, Switch};
 use crate::protocols::simulation::Simulation;
+use crate::protocols::weakness::{SpotFault, weakness};
 use crate::protocols::{Entry, Role};
 use bank::Bank;
-use chance::{Chance, FAR_AHEAD};
-use gateway::Patient;
+use gateway::WaitingGateway;
+use host::{FAR_AHEAD, RandomRange};
 use redis::Redis;
 use wire::Alarm;
 pub use words::NOTES;
@@ -70,8 +72,18 @@ pub static ENTRIES: &[Entry] = &[Entry {
     open,
 }];
 
-pub(super) static DESCRIPTORS: &[Descriptor] =
-    &[Descriptor::of("python").running(Language::Python).assuming(&[words::RESETS_TAKE_A_SECOND])];
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
+    "python",
+    Guarantee::of(
+        "As safe as your Python. The example can charge twice after a pause.",
+        "是否安全取决于你的 Python；自带的示例遇到暂停可能重复扣款。",
+    ),
+)
+.weaknesses(&[weakness(SpotFault::Pause(Span::s(40)), Machine::Worker, &[])])
+.running(Language::Python)
+.assuming(&[words::RESETS_TAKE_A_SECOND])];
+
+pub(super) const STORIES: &[&str] = &[include_str!("python.story")];
 
 /// The default program, used if the user supplies none.
 static EXAMPLE: LazyLock<Arc<Program>> = LazyLock::new(|| Program::of(recipes::ALL[0].text));
@@ -95,7 +107,7 @@ fn open(settings: &Settings) -> Simulation {
             call: None,
             tells: None,
         };
-        Member::new(name, Role::Gateway, Patient(gateway))
+        Member::new(name, Role::Gateway, WaitingGateway(gateway))
     };
     let submit = |at, order| (NodeId(at), Message::new(Submit(ERRAND.noun, order)));
     let (mut members, mut commands) = (vec![gateway("gateway".into(), 0)], vec![submit(0, ORDER)]);
@@ -140,7 +152,7 @@ fn no_answer(settings: &Settings) -> Option<Alarm> {
     failure_status(settings).map(Alarm::ServerError).or(reset)
 }
 
-fn chance(settings: &Settings, worker: u8) -> Chance {
+fn chance(settings: &Settings, worker: u8) -> RandomRange {
     let luck = settings.count_of(&LUCK) as f64 / 100.0;
     let (from, width) = match settings.choice_of(&CHANCE) {
         _ if worker == 1 && luck > 0.0 => (luck, 0.001),
@@ -148,5 +160,5 @@ fn chance(settings: &Settings, worker: u8) -> Chance {
         "high" => (1.0 - 2e-12, 1e-12),
         _ => (0.0, 1.0),
     };
-    Chance { from, width, draws: settings.count_of(&DRAWS) as u32 }
+    RandomRange { from, width, draws: settings.count_of(&DRAWS) as u32 }
 }

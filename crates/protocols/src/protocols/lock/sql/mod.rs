@@ -21,13 +21,15 @@ mod serving;
 mod words;
 
 use super::timers::Timer;
-use super::{ARENA, IGNORED, Job, JobId, Lock, Progress, released, short, worker_of};
-use crate::kernel::{Dated, NodeId, Rule};
+use super::{ARENA, IGNORED, Job, JobId, Lock, Progress, labels, released, remedies, worker_of};
+use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Law, PaymentId};
 use crate::protocols::actor::{self, Member};
-use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::simulation::Simulation;
+use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 use crate::protocols::{Entry, Role, Row};
 use crate::ran;
@@ -68,11 +70,51 @@ pub static ENTRIES: &[Entry] = &[
 ];
 
 pub(super) static DESCRIPTORS: &[Descriptor] = &[
-    Descriptor::of("row").workloads(&[shows("release-by timestamp", Law::EVERY_ORDER_IS_SETTLED)
+    Descriptor::of(
+        "row",
+        Guarantee::of(
+            "With fencing tokens, no double charge, even if the database restarts.",
+            "有栅栏令牌，即使数据库重启，也不会重复扣款。",
+        ),
+    )
+    .weaknesses(&[
+        weakness(
+            SpotFault::Pause(Span::s(90)),
+            Machine::Worker,
+            &[remedies::RENEW, remedies::FENCE, remedies::KEY_PER_ORDER],
+        ),
+        weakness(
+            SpotFault::CrashForGood,
+            Machine::Worker,
+            &[Remedy::set(&row::TAKE_OVER, "off", "conditional-update")],
+        ),
+    ])
+    .workloads(&[shows("release-by timestamp", Law::EVERY_ORDER_IS_SETTLED)
         .with(&["take-over off"])
         .after(LOST_REQUEST)]),
-    Descriptor::of("optimistic").speaking(&super::none::DIALECT),
-    Descriptor::of("pessimistic").workloads(&[
+    Descriptor::of(
+        "pessimistic",
+        Guarantee::of(
+            "With fencing tokens, no double charge, even if the holder loses its connection.",
+            "有栅栏令牌，即使持锁者的连接断开，也不会重复扣款。",
+        ),
+    )
+    .weaknesses(&[
+        weakness(
+            SpotFault::Pause(Span::s(40)),
+            Machine::Worker,
+            &[
+                Remedy::set(&pessimistic::TOKEN, "off", "row-version"),
+                Remedy::set(&pessimistic::TOKEN, "off", "sequence"),
+            ],
+        ),
+        weakness(
+            SpotFault::CrashForGood,
+            Machine::Worker,
+            &[Remedy::set(&pessimistic::IDLE, "kept", "closed")],
+        ),
+    ])
+    .workloads(&[
         shows("lock-order opposite", Law::EVERY_ORDER_IS_SETTLED)
             .with(&["detection off", "lock-timeout 600s", "ask-again 1s"])
             .after(CROSSING_LOCKS),
@@ -80,6 +122,25 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
             .with(&["lock-order opposite", "lock-timeout 600s", "ask-again 1s"])
             .after(CROSSING_LOCKS),
     ]),
+    Descriptor::of(
+        "optimistic",
+        Guarantee::of(
+            "No lock and no double charge, but slow workers can keep overtaking each other.",
+            "不加锁也不会重复扣款；但任务较慢时可能反复冲突，谁也完不成。",
+        ),
+    )
+    .weaknesses(&[weakness(
+        SpotFault::SecondRequest,
+        Machine::Shop,
+        &[Remedy::set(&optimistic::CHECK, "off", "on")],
+    )])
+    .dialect(&super::none::DIALECT),
+];
+
+pub(super) const STORIES: &[&str] = &[
+    include_str!("row.story"),
+    include_str!("pessimistic.story"),
+    include_str!("optimistic.story"),
 ];
 
 const LOST_REQUEST: &str = "at 0s submit order 42
@@ -189,10 +250,10 @@ impl Worded for Message {
 
     fn short(&self) -> Phrase {
         match self {
-            Message::Connect(_) => short::CONNECT.into(),
+            Message::Connect(_) => labels::CONNECT.into(),
             Message::Request { ask, statement, .. } => short_request(*ask, statement),
             Message::Reply { ask, reply, .. } => short_reply(*ask, reply),
-            Message::Closed(..) => short::CLOSED.into(),
+            Message::Closed(..) => labels::CLOSED.into(),
         }
     }
 }
@@ -230,13 +291,13 @@ fn short_request(ask: Ask, statement: &Statement) -> Phrase {
         (Ask::Take, Statement::Update("orders", ..)) => Text::new("version + 1", "版本加一"),
         (Ask::Release, Statement::Update("orders", ..)) => Text::new("finished", "处理完毕"),
         (Ask::Begin, _) => Text::new("BEGIN", "BEGIN"),
-        (Ask::Lock, _) => short::LOCK,
+        (Ask::Lock, _) => labels::LOCK,
         (Ask::Look, _) => Text::new("version?", "查询版本"),
         (Ask::Take, _) => Text::new("take it", "接管"),
-        (Ask::Clear, _) => short::DELETE,
-        (Ask::Token, _) => short::TOKEN,
-        (Ask::Renewal, _) => short::RENEW,
-        (Ask::Release, _) => short::UNLOCK,
+        (Ask::Clear, _) => labels::DELETE,
+        (Ask::Token, _) => labels::TOKEN,
+        (Ask::Renewal, _) => labels::RENEW,
+        (Ask::Release, _) => labels::UNLOCK,
     })
 }
 
@@ -244,17 +305,17 @@ fn short_reply(ask: Ask, reply: &Reply) -> Phrase {
     Phrase::from(match reply {
         Reply::Error(SqlError::Deadlock) => Text::new("deadlock", "死锁"),
         Reply::Error(SqlError::LockTimeout) => Text::new("timed out", "等锁超时"),
-        Reply::Error(_) => short::NO,
+        Reply::Error(_) => labels::NO,
         Reply::Done(_, Some(0)) => Text::new("no match", "没有匹配"),
-        Reply::Done(verb, _) if ask == Ask::Release && *verb != "UPDATE" => short::UNLOCKED,
-        Reply::Done(..) => short::OK,
+        Reply::Done(verb, _) if ask == Ask::Release && *verb != "UPDATE" => labels::UNLOCKED,
+        Reply::Done(..) => labels::OK,
         Reply::Rows(rows) => match (ask, rows.first().map(Vec::as_slice)) {
             (_, None) => Text::new("no row", "没有这一行"),
-            (Ask::Token, Some([token])) => return short::token(token),
+            (Ask::Token, Some([token])) => return labels::token(token),
             (Ask::Look, Some([_, _, version, ..])) => {
                 return phrase!("version {}", "版本 {}", version);
             }
-            _ => short::OK,
+            _ => labels::OK,
         },
     })
 }

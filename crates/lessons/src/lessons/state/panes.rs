@@ -1,0 +1,129 @@
+//! What a part calls in: a few lines of code, or the timeline. Its script may say, and otherwise a rule does.
+
+use std::ops::RangeInclusive;
+
+use super::{Interlude, LessonState};
+use crate::engine::script::Show;
+use crate::kernel::NodeId;
+use crate::lessons::ReviewTask;
+
+impl LessonState {
+    /// Returns what the screen needs beside its sentence.
+    #[doc(hidden)]
+    pub fn show(&self) -> Show {
+        match self.interlude() {
+            Some(Interlude::Case(_) | Interlude::Window) => return Show::Stage,
+            Some(Interlude::Goal) if self.asks_for_order() && !self.has_won() => {
+                return Show::Code(String::new());
+            }
+            Some(Interlude::Goal | Interlude::Solution | Interlude::Recap) => {
+                return Show::Timeline;
+            }
+            None => {}
+        }
+        if self.prologue || self.is_at_fix || self.own_try.is_some() && !self.is_scheduling() {
+            return Show::Stage;
+        }
+        let written = self.pages[self.at].part.and_then(|part| self.shows.get(part)?.clone());
+        let lines = Show::Code(String::new());
+        match written {
+            // A question and a task are about the stage.
+            Some(Show::Timeline) if self.is_at_question => Show::Stage,
+            Some(written) => written,
+            None if self.review_task() == Some(ReviewTask::Break) => lines,
+            None if self.is_at_question && self.asks_apart() => Show::Stage,
+            None if self.is_damage() || self.begins_cure() || self.is_cured_at_end() => lines,
+            // Where statements take turns, they are the story.
+            None if self.timeline().world().interleaves() => lines,
+            None => Show::Stage,
+        }
+    }
+
+    /// Tells whether the timeline takes the stage's place.
+    #[doc(hidden)]
+    pub fn calls_timeline(&self) -> bool {
+        self.show() == Show::Timeline
+    }
+
+    /// Returns the machine for which the learner answers, while all else is veiled.
+    #[doc(hidden)]
+    pub fn viewpoint(&self) -> Option<NodeId> {
+        let Show::Only(name) = self.show() else { return None };
+        let node = self.timeline().world().names().iter().position(|known| *known == name)?;
+        (self.is_on_its_way() && self.position() <= self.target()).then_some(NodeId(node as u8))
+    }
+
+    /// Tells whether this is the last part about the mistake, which names the line to blame.
+    fn is_damage(&self) -> bool {
+        self.at == self.climax() && !self.lesson.is_introduction()
+    }
+
+    fn begins_cure(&self) -> bool {
+        self.begins_a_run() && !self.lesson.is_introduction()
+    }
+
+    /// Returns the steps that the part tells of. `None` where the screen is about the whole system or the whole run.
+    #[doc(hidden)]
+    pub fn narrated_steps(&self) -> Option<RangeInclusive<usize>> {
+        let is_whole = self.prologue || self.at == 0 || self.begins_a_run() || self.ends();
+        let is_whole = is_whole || self.is_holding || self.interlude.is_some();
+        let is_scripted = self.shown_tryout().is_none() && self.review_task().is_none();
+        let is_own_run = self.shown_run() == self.narrated_run() && self.is_on_its_way();
+        (!is_whole && is_scripted && is_own_run)
+            .then(|| (self.target() + 1).saturating_sub(self.steps())..=self.target())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use faultline_tiers::sweep;
+
+    use super::*;
+    use crate::lessons::{with_cures, with_recipes};
+    use crate::listings::Listings;
+
+    fn lecture_at(lecture: &mut LessonState, number: usize) -> &LessonState {
+        lecture.turn_to(number);
+        lecture.arrive();
+        lecture
+    }
+
+    #[test]
+    fn every_lesson_with_damage_shows_the_line_to_blame_and_the_whole_timeline() {
+        let mut lacking = Vec::new();
+        for lesson in sweep(with_cures()) {
+            let mut lecture = LessonState::new(lesson.clone()).unwrap();
+            let has_culprit = Listings::of(&lesson.script.setup).to_blame(lesson.id).is_some();
+            let (mut blames, mut has_timeline) = (false, false);
+            for number in 1..=lecture.count() {
+                let part = lecture_at(&mut lecture, number);
+                blames |= part.show() == Show::Code(String::new()) && part.shows_its_damage();
+                lecture.open_named_screen("/recap");
+                has_timeline |= lecture.calls_timeline() && lecture.shows_its_damage();
+            }
+            if !(has_culprit && blames && has_timeline) {
+                lacking.push((lesson.id, has_culprit, blames, has_timeline));
+            }
+        }
+        assert!(lacking.is_empty(), "{lacking:?}");
+    }
+
+    #[test]
+    fn the_line_that_a_script_names_is_in_its_listing() {
+        let mut named = 0;
+        for lesson in with_recipes().filter(|lesson| lesson.source.contains("\nshow code ")) {
+            let mut lecture = LessonState::new(lesson.clone()).unwrap();
+            for number in 1..=lecture.count() {
+                let part = lecture_at(&mut lecture, number);
+                if let Show::Code(text) = part.show()
+                    && !text.is_empty()
+                {
+                    named += 1;
+                    let line = Listings::of(part.timeline().setup()).line_with(&text);
+                    assert!(line.is_some(), "{}: {text}", lesson.id);
+                }
+            }
+        }
+        assert!(named >= 2);
+    }
+}

@@ -1,0 +1,168 @@
+//! The exercises of a room: who has begun each, and with which solution.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use crate::cli::page::room::MOST_PHONES;
+use crate::lessons;
+use crate::lessons::exercise::{Exercise, ExerciseKind};
+use crate::page::class::{Bilingual, Shown};
+use crate::page::teach::exercise::{SolutionCounts, Work};
+use crate::page::teach::judge::{Solution, is_known_to_work};
+use crate::page::teach::results::Tally;
+use crate::words::Text;
+
+/// The groups that a slide has room for. Smaller ones are counted together.
+const MOST_GROUPS: usize = 5;
+/// The exercises that a room remembers. A class can have 14 different ones.
+const MOST_EXERCISES: usize = 16;
+
+const FIRST_PICKS: Text = Text::new("Exercise: first picks", "练习：最先选的方案");
+const HINTS: Text = Text::new("Exercise: hints taken", "练习：用了几次提示");
+const BY_HINTS: [Text; 5] = [
+    Text::new("no hint", "没用提示"),
+    Text::new("1 hint", "1 次提示"),
+    Text::new("2 hints", "2 次提示"),
+    Text::new("3 hints", "3 次提示"),
+    Text::new("all hints", "全部提示"),
+];
+const OTHERS: Text = Text::new("other solutions", "其他解法");
+const UNSOLVED: Text = Text::new("begun, not solved", "已开始，未完成");
+
+/// The exercises that were set, the latest last. That one takes solutions, also after its slide.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub(in crate::cli::page) struct Gradebook(Vec<ExerciseRecord>);
+
+/// One exercise in one class.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+struct ExerciseRecord {
+    id: String,
+    round: u32,
+    /// The devices that have begun, each with the group of its first solution.
+    devices: BTreeMap<String, Option<usize>>,
+    /// The solution with the shortest script in each group.
+    groups: Vec<Solution>,
+    /// For each device, the place of its first pick among the fixes, or the hints that it has taken.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    efforts: BTreeMap<String, usize>,
+}
+
+/// A device's view of the latest exercise.
+#[derive(Debug, Serialize)]
+pub(in crate::cli::page) struct DeviceProgress<'b> {
+    id: &'b str,
+    /// Whether its slide is shown.
+    open: bool,
+    begun: bool,
+    solved: bool,
+}
+
+impl Gradebook {
+    /// Makes the exercise that the trainer shows the latest, if there is one.
+    pub(in crate::cli::page) fn follow(&mut self, Shown { exercise, round, .. }: &Shown) {
+        if Exercise::with_id(exercise).is_none() {
+            return;
+        }
+        let known =
+            self.0.extract_if(.., |sheet| (&sheet.id, sheet.round) == (exercise, *round)).next();
+        let new =
+            || ExerciseRecord { id: exercise.clone(), round: *round, ..ExerciseRecord::default() };
+        self.0.push(known.unwrap_or_else(new));
+        self.0.drain(..self.0.len().saturating_sub(MOST_EXERCISES));
+    }
+
+    /// Notes a device's work, and tells whether it has solved the exercise. `None`: the exercise is over, or full.
+    pub(super) fn begin(&mut self, work: &Work, device: &str) -> Option<bool> {
+        let ExerciseRecord { devices, efforts, .. } =
+            self.0.last_mut().filter(|sheet| sheet.id == work.exercise)?;
+        if devices.len() >= MOST_PHONES && !devices.contains_key(device) {
+            return None;
+        }
+        let (exercise, has_solved) = (
+            Exercise::with_id(&work.exercise)?,
+            devices.entry(device.into()).or_default().is_some(),
+        );
+        let picked = exercise.fixes().iter().position(|fix| fix.name == work.first_pick);
+        match (exercise.kind, picked) {
+            (ExerciseKind::Break, _) if !has_solved => {
+                let hints = efforts.entry(device.into()).or_default();
+                *hints = work.hints.min(BY_HINTS.len() - 1).max(*hints);
+            }
+            (ExerciseKind::Fix, Some(picked)) => _ = efforts.entry(device.into()).or_insert(picked),
+            _ => {}
+        }
+        Some(has_solved)
+    }
+
+    /// Counts the solution of a device that has begun. Another exercise may have been set while it was judged.
+    pub(super) fn solve(&mut self, id: &str, device: &str, solution: Solution) {
+        let Some(sheet) = self.0.iter_mut().rfind(|sheet| sheet.id == id) else { return };
+        let Some(group @ None) = sheet.devices.get_mut(device) else { return };
+        let at = sheet.groups.iter().take_while(|known| known.name != solution.name).count();
+        *group = Some(at);
+        match sheet.groups.get_mut(at) {
+            Some(known) if solution.run.len() < known.run.len() => *known = solution,
+            Some(_) => {}
+            None => sheet.groups.push(solution),
+        }
+    }
+
+    pub(in crate::cli::page) fn progress(
+        &self,
+        device: &str,
+        shown: &Shown,
+    ) -> Option<DeviceProgress<'_>> {
+        let ExerciseRecord { id, devices, .. } = self.0.last()?;
+        let (open, own) = (shown.exercise == *id, devices.get(device));
+        Some(DeviceProgress {
+            id,
+            open,
+            begun: own.is_some(),
+            solved: matches!(own, Some(Some(_))),
+        })
+    }
+
+    pub(in crate::cli::page) fn standing(&self) -> Option<SolutionCounts> {
+        let ExerciseRecord { id, round, devices, groups, efforts } = self.0.last()?;
+        let exercise = Exercise::with_id(id)?;
+        let review = lessons::find(exercise.review)?;
+        let both = |text: Text| Bilingual::of(|lang| text.say(lang).into());
+        let count = |group| devices.values().filter(|own| **own == group).count() as u32;
+        let mut named: Vec<_> = groups.iter().zip((0..).map(|at| count(Some(at)))).collect();
+        named.sort_by_key(|(_, count)| Reverse(*count));
+        let others: u32 = named.iter().skip(MOST_GROUPS).map(|(_, count)| count).sum();
+        named.truncate(MOST_GROUPS);
+
+        let (choices, votes): (Vec<_>, _) = (named.iter())
+            .map(|(solution, count)| (solution.name.clone(), *count))
+            .chain((others > 0).then(|| (both(OTHERS), others)))
+            .chain([(both(UNSOLVED), count(None))])
+            .unzip();
+        let tally = Tally {
+            question: id.clone(),
+            title: Bilingual::of(|lang| review.title(lang).into()),
+            asks: both(exercise.kind.title()),
+            truth: (0..choices.len() - 1).collect(),
+            choices,
+            votes,
+            ..Tally::default()
+        };
+        let runs = named.iter().map(|(solution, _)| solution.run.clone()).collect();
+        let fixes = exercise.fixes();
+        let (asks, choices, truth): (_, Vec<_>, _) = match exercise.kind {
+            ExerciseKind::Break => (HINTS, BY_HINTS.map(both).into(), Vec::new()),
+            ExerciseKind::Fix => (
+                FIRST_PICKS,
+                fixes.iter().map(|fix| Bilingual::of(|lang| fix.title.say(lang).into())).collect(),
+                (0..fixes.len()).filter(|nth| is_known_to_work(&fixes[*nth])).collect(),
+            ),
+        };
+        let votes = (0..choices.len())
+            .map(|nth| efforts.values().filter(|own| **own == nth).count() as u32);
+        let (question, votes) = (format!("{id}#effort"), votes.collect());
+        let effort = Tally { question, asks: both(asks), choices, truth, votes, ..tally.clone() };
+        Some(SolutionCounts { round: *round, tally, runs, effort })
+    }
+}

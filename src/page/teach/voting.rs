@@ -1,0 +1,269 @@
+//! The class votes, the votes stand there, the run answers: one press each.
+
+use super::class::{Bilingual, Class, ClassReport, Phase, Shown, Stage, VoteCounts};
+use super::course::course_link;
+use super::results::{Cohort, Tally};
+use crate::engine::link;
+use crate::json;
+use crate::lessons::exercise::Exercise;
+use crate::lessons::plan::Slide;
+use crate::lessons::{self, LessonState};
+use crate::listings::Listings;
+use crate::page::notice::Notice;
+use crate::page::place::Place;
+use crate::page::route::Route;
+use crate::page::state::{Dialog, State};
+use crate::words::Lang;
+
+/// The longest link to a course that phones get with its own lessons. The server takes 64 KiB in all.
+const LONGEST_LINK: usize = 48 << 10;
+
+fn tally(lecture: &LessonState, page: usize, cohort: &Cohort) -> Option<Tally> {
+    let at = page.checked_sub(1)?;
+    let (en, zh) = (lecture.asked(at, Lang::En)?, lecture.asked(at, Lang::Zh)?);
+    Some(Tally {
+        cohort: cohort.clone(),
+        question: lecture.question_id(page)?,
+        title: Bilingual::of(|lang| lecture.lesson().title(lang).to_owned()),
+        asks: Bilingual { en: en.text, zh: zh.text },
+        choices: en
+            .choices
+            .into_iter()
+            .zip(zh.choices)
+            .map(|(en, zh)| Bilingual { en, zh })
+            .collect(),
+        truth: lecture.right_choices(at),
+        votes: lecture.votes_at(at),
+    })
+}
+
+/// Writes an exercise's code for the phones, which take an indented line for code.
+fn indented_code(exercise: Exercise, lang: Lang) -> String {
+    let roles =
+        lessons::find(exercise.review).map(|review| Listings::of(&review.script.setup).roles);
+    let lines = roles.into_iter().flatten().flat_map(|role| role.lines);
+    lines.map(|line| format!("    {}", line.text(lang))).collect::<Vec<_>>().join("\n")
+}
+
+impl State {
+    /// Whether somebody leads a class through the questions.
+    pub fn leads(&self) -> bool {
+        self.class.is_some() || self.counts
+    }
+
+    /// `None`: nobody leads a class, or the run is on its way to where the lesson stops.
+    pub fn phase(&self) -> Option<Phase> {
+        if self.leads()
+            && let Some(attempts) = self.attempts()
+        {
+            return Some(attempts.phase());
+        }
+        let run = self.run();
+        let lecture = run.lecture().filter(|lecture| self.leads() && lecture.arrived())?;
+        Some(match self.stage {
+            Stage::Begun if lecture.answer(self.lang).is_some() => Phase::Answered,
+            Stage::Begun if lecture.asks_apart() => Phase::Reading,
+            _ if lecture.question(self.lang).is_none() => Phase::Reading,
+            Stage::Counted => Phase::Counted,
+            Stage::Begun | Stage::Asked => Phase::Open,
+        })
+    }
+
+    /// On or back by one press of the slide clicker. `was_warned`: the last press has stopped at the open vote.
+    pub(crate) fn lead(&mut self, onward: bool, was_warned: bool) {
+        if self.dialog.take().is_some() {
+            return; // the invitation
+        }
+        let (asks, answers, votes) = self.run().lecture().map_or((false, false, 0), |it| {
+            let (asks, answers) = (it.question(self.lang), it.answer(self.lang));
+            (asks.is_some(), answers.is_some(), it.votes().iter().sum())
+        });
+        let stage = match (self.phase(), onward) {
+            (Some(Phase::Answered | Phase::Reading), true) if asks => Stage::Asked,
+            // Some clickers send two presses for one.
+            (Some(Phase::Open), true) if votes == 0 && !was_warned => {
+                self.notice = Some(Notice::Asking);
+                return;
+            }
+            (Some(Phase::Open), true) => Stage::Counted,
+            (Some(Phase::Counted), false) => Stage::Asked,
+            (Some(Phase::Open), false) if answers || self.asks_apart() => Stage::Begun,
+            (_, true) if self.is_at_end() => return self.open_next(),
+            _ => return self.turn(onward),
+        };
+        self.enter(stage);
+    }
+
+    /// Takes in the server's [`ClassReport`]. Anything else means that it has begun another class.
+    pub(crate) fn receive_class_report(&mut self, report: &str) {
+        let ClassReport { server, counted, standing, students, take_home } =
+            json::read(report).unwrap_or_default();
+        let VoteCounts { phones, question: asked, counts: votes, closed } = counted;
+        let closed = self.class.as_ref().map_or(closed, |class| class.closed);
+        if self.class.is_none() && (self.is_at_prologue() || self.is_at_opening()) {
+            self.dialog = Some(Dialog::Class);
+        }
+        if !server.is_empty() && server != self.teach.cohort.server {
+            self.meet_server(server);
+        }
+        self.teach.take_home = take_home;
+        self.class = Some(Class { phones, students, closed });
+        self.receive_solution_counts(standing);
+        // The last votes may arrive when the run is answering them. A server that has just begun knows none.
+        let page = self.run().lecture().and_then(|it| {
+            (1..=it.count()).find(|page| it.question_id(*page).as_ref() == Some(&asked))
+        });
+        let counts = self.phase() == Some(Phase::Open) || votes.iter().any(|count| *count > 0);
+        if !counts {
+            return;
+        }
+        self.count_fix_phones(&asked, &votes);
+        if let Some(page) = page {
+            let at = self.at;
+            self.runs[at].teach(|lecture| lecture.count_phones(page, votes));
+            self.note_votes(at, Some(page));
+        }
+    }
+
+    /// Begins a new class with the invitation, unless the server's class has voted before, in another tab.
+    fn meet_server(&mut self, server: String) {
+        if let Some(known) = self.teach.results.iter().rfind(|tally| tally.cohort.server == server)
+        {
+            self.teach.cohort = known.cohort.clone();
+            return;
+        }
+        // A course that has not ended stays where it is: the server may have lost its class in the middle of it.
+        let lesson = self.run().lecture().map(|lecture| lecture.lesson().id);
+        if self.is_at_end() && lesson == self.course().lessons.last().copied() {
+            self.open_lesson(self.course().lessons[0]);
+        } else if self.screen.is_home {
+            self.go_home(Place::Teach);
+        }
+        self.teach.cohort.server = server;
+        self.begin_class();
+        self.dialog = Some(Dialog::Class);
+    }
+
+    /// Keeps the next votes apart from those before.
+    pub(super) fn begin_class(&mut self) {
+        self.teach.responses.clear();
+        self.teach.exercises.begin_round();
+        self.teach.cohort.number = 0;
+        self.teach.cohort.date.clone_from(&self.teach.today);
+    }
+
+    pub(super) fn has_class_voted(&self) -> bool {
+        self.teach.results.iter().any(|tally| tally.cohort == self.teach.cohort)
+    }
+
+    /// Copies the votes on a question into the results: on that of a page from 1, or of the open one.
+    pub(crate) fn note_votes(&mut self, run: usize, page: Option<usize>) {
+        let tally = self.runs[run].lecture().and_then(|lecture| {
+            tally(&lecture, page.unwrap_or(lecture.number()), &self.teach.cohort)
+        });
+        if let Some(tally) = tally {
+            self.note_tally(tally);
+        }
+    }
+
+    pub(crate) fn note_tally(&mut self, mut tally: Tally) {
+        // To come back to a question takes no votes away, and to hear yesterday's again adds none.
+        if tally.votes.iter().all(|count| *count == 0) || self.teach.results.contains(&tally) {
+            return;
+        }
+        if self.teach.cohort.number == 0 || self.teach.cohort.date != self.teach.today {
+            let last =
+                self.teach.results.iter().map(|known| known.cohort.number).max().unwrap_or(0);
+            self.teach.cohort.number = last.saturating_add(1);
+            self.teach.cohort.date = self.teach.today.clone();
+            tally.cohort = self.teach.cohort.clone();
+        }
+        match self.teach.results.iter_mut().find(|known| known.counts_the_same(&tally)) {
+            Some(known) => *known = tally,
+            None => self.teach.results.push(tally),
+        }
+    }
+
+    /// Returns what the phones are to show.
+    pub fn shown(&self) -> Option<Shown> {
+        let phase = self.phase()?;
+        let lecture = self.run().lecture()?;
+        let asked_at = lecture.number() - usize::from(phase == Phase::Answered);
+        let course =
+            Some(course_link(self.course(), self.teach.title_of(self.course()), link::stored))
+                .filter(|it| it.len() < LONGEST_LINK);
+        let mut shown = Shown {
+            phase,
+            course: if self.course().lessons.is_empty() {
+                String::new()
+            } else {
+                course.unwrap_or_else(|| self.course().link())
+            },
+            link: Route::link_to(&lecture).unwrap_or_default(),
+            title: Bilingual::of(|lang| lecture.lesson().title(lang).to_owned()),
+            text: Bilingual::of(|lang| lecture.text(lang).join("\n")),
+            hands: lecture.hands(asked_at).to_vec(),
+            closed: self.class.as_ref().is_some_and(|class| class.closed),
+            ..Shown::default()
+        };
+        if self.is_at_opening() {
+            let title = Bilingual::of(|lang| self.opening_title(lang));
+            return Some(Shown {
+                title,
+                course: shown.course,
+                closed: shown.closed,
+                ..Shown::default()
+            });
+        }
+        if let Some(slide) = self.slide() {
+            // The results are the trainer's.
+            let slide = if slide == Slide::Results { Slide::Tomorrow } else { slide };
+            let title = Bilingual::of(|lang| slide.title().say(lang).to_owned());
+            let advice = |lang| self.course().advising().map(move |lesson| lesson.advice(lang));
+            let text = Bilingual::of(|lang| {
+                let task = self.course().slide_text(slide, lang);
+                let advice = advice(lang).collect::<Vec<_>>().join("\n");
+                match slide {
+                    Slide::Exercise(exercise) => [task, indented_code(exercise, lang)].join("\n"),
+                    Slide::OwnSystem => [task, advice].join("\n"),
+                    Slide::Tomorrow => [advice, task].join("\n"),
+                    _ => String::new(),
+                }
+            });
+            return Some(Shown {
+                ends: slide == Slide::Tomorrow,
+                phase: Phase::Reading,
+                link: String::new(),
+                exercise: self.exercise().map(Exercise::id).unwrap_or_default(),
+                round: self.teach.exercises.round,
+                title,
+                text,
+                ..shown
+            });
+        }
+        match phase {
+            _ if lecture.is_at_fix() => return self.shown_fixes(shown),
+            Phase::Reading => return Some(shown),
+            Phase::Open | Phase::Counted => {
+                if lecture.asks_apart() {
+                    shown.text = Bilingual::of(|lang| lecture.key(lang, true).to_owned());
+                }
+                let (en, zh) = (lecture.question(Lang::En)?, lecture.question(Lang::Zh)?);
+                [shown.asks.en, shown.asks.zh] =
+                    [&en, &zh].map(|it| format!("{}\n{}", it.text, it.moment));
+                let choices = en.choices.into_iter().zip(zh.choices);
+                shown.choices = choices.map(|(en, zh)| Bilingual { en, zh }).collect();
+            }
+            Phase::Answered => {
+                let (en, zh) = (lecture.answer(Lang::En)?, lecture.answer(Lang::Zh)?);
+                shown.asks = Bilingual { en: en.question, zh: zh.question };
+                shown.why = Bilingual { en: en.why, zh: zh.why };
+                shown.truth = (0..en.votes.len()).filter(|at| en.votes[*at].right).collect();
+                let choices = en.votes.into_iter().zip(zh.votes);
+                shown.choices =
+                    choices.map(|(en, zh)| Bilingual { en: en.choice, zh: zh.choice }).collect();
+            }
+        }
+        Some(Shown { question: lecture.question_id(asked_at)?, ..shown })
+    }
+}
