@@ -75,9 +75,11 @@ impl WeakSpotsArgs {
                 written = part(out).and_then(|()| out.flush());
             }
         };
-        write(&|out| write_head(&plans[0], self.lang, out));
         let mut maps: Vec<Painted> = Vec::new();
         for plan in plans {
+            if maps.is_empty() {
+                write(&|out| write_head(&plan, self.lang, out));
+            }
             let mut painter = SpotPainter::new(plan.clone(), self.lang);
             // A cure is credited only when the row without it is there.
             let rows = 1 + usize::from(plan.is_cured);
@@ -99,7 +101,7 @@ impl WeakSpotsArgs {
         Ok((self.outcome(&maps), written.and_then(|()| self.write_end(&maps, out))))
     }
 
-    fn plans(&self) -> Result<Vec<SpotPlan>, String> {
+    fn plans(&self) -> Result<impl Iterator<Item = SpotPlan>, String> {
         let (run, lesson) = self.run()?;
         let classic = SpotPlan::of(&run, None, lesson.as_ref());
         let mut faults =
@@ -108,7 +110,7 @@ impl WeakSpotsArgs {
             faults.push(classic.fault);
             faults.extend(classic.faults().into_iter().filter(|fault| *fault != classic.fault));
         }
-        let plan = |fault| {
+        let plan = move |fault| {
             let mut plan = SpotPlan::of(&run, Some(fault), lesson.as_ref());
             let own = plan.baseline.mine.as_ref().map(|mine| mine.spot.after);
             plan.steps = plan.baseline.steps_around(self.around.or(own).unwrap_or(1));
@@ -117,7 +119,7 @@ impl WeakSpotsArgs {
             }
             plan
         };
-        Ok(faults.into_iter().map(plan).collect())
+        Ok(faults.into_iter().map(plan))
     }
 
     /// Plays the script, or the run with which the Playground opens the protocol.

@@ -14,7 +14,7 @@ fn map(line: &str) -> Value {
 
 /// Lists the windows that hurt a node: `harm after 4 to 6 of 12`.
 fn windows(line: &str, node: &str) -> Vec<String> {
-    let map = map(line);
+    let map = map(&format!("{line} --no-fixes"));
     let hurting = map["windows"]
         .as_array()
         .unwrap()
@@ -58,8 +58,8 @@ fn renewing_leaves_the_window_checking_shrinks_it_and_fencing_closes_it() {
         [
             "Renew the lease||still 2.0 s",
             "Check the lock again first||1.8 ms: smaller, but open",
-            "Fencing tokens||none found",
-            "One key per order||none found"
+            "Fencing tokens||closes it, and survives the search",
+            "One key per order||closes it, and survives the search"
         ]
     );
     assert_eq!(
@@ -81,7 +81,8 @@ fn a_crash_between_setnx_and_expire_leaves_the_lock_for_ever() {
     let line = format!("{UNFENCED} --set acquire=setnx-then-expire --fault crash-for-good");
     assert_eq!(windows(&line, "worker-a"), ["stuck after 2 to 3 of 14"]);
     assert!(
-        stdout(&run(&arguments(&line))).contains("stuck, and the lock still belongs to worker-a")
+        stdout(&run(&arguments(&format!("{line} --no-fixes"))))
+            .contains("stuck, and the lock still belongs to worker-a")
     );
 }
 
@@ -109,15 +110,15 @@ fn a_dead_coordinator_blocks_until_one_commit_has_left() {
     assert_eq!(
         fixes("commit/two-phase"),
         [
-            "Three-phase commit (3PC)|but a partition splits it|none found",
-            "Paxos Commit||none found"
+            "Three-phase commit (3PC)|but a partition splits it|closes only this window",
+            "Paxos Commit||closes it, and survives the search"
         ]
     );
 }
 
 #[test]
 fn a_wallet_that_needs_no_fault_opens_on_the_second_request() {
-    let map = map("wallet/check-then-debit");
+    let map = map("wallet/check-then-debit --no-fixes");
     assert_eq!([&map["fault"], &map["without"]], ["second-request", "later_requests"]);
     assert_eq!(windows("wallet/check-then-debit", "app-b"), ["harm after 1 to 9 of 13"]);
     let played =
@@ -128,7 +129,10 @@ fn a_wallet_that_needs_no_fault_opens_on_the_second_request() {
 #[test]
 fn a_lesson_is_mapped_without_its_faults_and_with_its_fixes() {
     assert_eq!(map("in-doubt-for-ever")["without"], "faults");
-    assert_eq!(fixes("in-doubt-for-ever")[1], "Restart the coordinator automatically||none found");
+    assert_eq!(
+        fixes("in-doubt-for-ever")[1],
+        "Restart the coordinator automatically||closes it, and survives the search"
+    );
 }
 
 #[test]
@@ -145,7 +149,11 @@ fn a_crash_for_good_counts_only_when_it_is_asked_for() {
         ("commit/two-phase --fault earthquake", 2),
         ("lock/scheduled --fault second-request", 3),
     ] {
-        assert_eq!(run(&arguments(line)).status.code(), Some(code), "{line}");
+        assert_eq!(
+            run(&arguments(&format!("{line} --no-fixes"))).status.code(),
+            Some(code),
+            "{line}"
+        );
     }
     assert!(
         stderr(&run(&arguments("lock/none --fault pause-soon"))).contains("pause-40s, crash-40s")
@@ -165,4 +173,79 @@ fn the_picture_has_the_window_and_the_fixes_in_plain_colours() {
     let svg = stdout(&run(&arguments(&format!("{UNFENCED} --fault pause --svg"))));
     assert!(svg.contains("window of 2.0 s") && svg.contains("smaller, but open"));
     assert!(svg.contains("stroke=\"#c43e0c\"") && !svg.contains("var("));
+}
+
+#[test]
+fn harm_without_any_fault_is_the_headline_and_the_fixes_are_judged_by_it() {
+    let output = run(&arguments("commit/saga --set bob=spends --fault crash"));
+    let text = stdout(&output);
+    assert_eq!(output.status.code(), Some(1));
+    assert_eq!(
+        text.lines().nth(1),
+        Some("Without any fault: Transfer 7 not done; account overdrawn.")
+    );
+    assert!(
+        text.contains("No further harm found") && text.contains("take from alice: cures it"),
+        "{text}"
+    );
+}
+
+#[test]
+fn a_fix_is_tried_on_a_payment_that_goes_through() {
+    let rows = fixes("commit/saga --set saga-log=in-memory --fault crash");
+    assert!(
+        rows[0].contains("take from alice")
+            && rows[0].contains("a crash of transfers (Alice’s balance"),
+        "{rows:?}"
+    );
+}
+
+#[test]
+#[ignore = "thorough"]
+fn no_fix_is_credited_with_the_work_of_another() {
+    assert_eq!(
+        fixes("lock/redisson --set watchdog=off --fault pause")[1],
+        "Watchdog: on|instead|still 12.0 s"
+    );
+}
+
+#[test]
+#[ignore = "thorough"]
+fn another_harm_is_named_and_not_compared() {
+    let rows = fixes("lock/row --set unique-key=off --fault pause");
+    assert!(
+        rows.iter()
+            .any(|row| row.starts_with("One key per order") && row.ends_with("two hold the lock")),
+        "{rows:?}"
+    );
+}
+
+#[test]
+fn a_window_that_opens_between_two_steps_has_its_width() {
+    let text = stdout(&run(&arguments("lock/scheduled --fault pause --no-fixes")));
+    assert!(
+        text.lines()
+            .any(|line| line.starts_with("  X Pause worker-b") && line.ends_with("[10.0 s]")),
+        "{text}"
+    );
+}
+
+#[test]
+fn a_delayed_message_and_a_machine_that_is_cut_off_are_mapped() {
+    let late = map("the-try-that-came-late --no-fixes");
+    let mine =
+        late["windows"].as_array().unwrap().iter().find(|window| window["mine"] == true).unwrap();
+    assert_eq!(
+        [&late["fault"], &mine["outcome"], &mine["to"]],
+        ["delayed-message-5s", "stuck", "bank-north"]
+    );
+    assert!(windows("commit/three-phase --fault cut-off-20s", "bank-south")[0].starts_with("harm"));
+}
+
+#[test]
+fn an_isolation_level_is_offered_for_a_named_database() {
+    assert!(
+        fixes("wallet/read-check-write --fault second-request")[1]
+            .contains("|Database: PostgreSQL|")
+    );
 }

@@ -10,6 +10,7 @@ before(async () => (site = await start()));
 after(() => site?.stop());
 
 const WINDOW = "Pause worker-a after steps 4 to 6: Order 42 charged twice.";
+const CLOSED = "closes it, and survives the search";
 
 const button = (page, name) => page.getByRole("button", { name }).first();
 const open = (path, options) => site.open({ first: true, reducedMotion: "reduce", path, ...options });
@@ -26,7 +27,7 @@ for (const [device, size] of [
     await button(page, WINDOW)[size.touch ? "tap" : "click"]();
     await headlineIs(page, "Order 42 charged twice");
     await page.locator("[name=undo]").click();
-    await expect(page.locator(".spots-fix b")).toHaveText(["still 2.0 s", "1.8 ms: smaller, but open", "none found", "none found"]);
+    await expect(page.locator(".spots-fix b")).toHaveText(["still 2.0 s", "1.8 ms: smaller, but open", CLOSED, CLOSED]);
     await assertAccessible(page);
     await button(page, /^Fencing tokens/).click();
     await expect(page.locator(".spots-finding b")).toHaveText("No harm found in 36 runs, thanks to “Fencing tokens: on”.");
@@ -64,6 +65,22 @@ test("a map comes back after Back and a reload, in its link, and as a picture", 
   const other = await open(`?present${new URL(await page.locator("#share-link").inputValue()).hash}`);
   await expect(other.page.locator(".present .spots-finding b")).toHaveText(WINDOW);
   await other.close();
+  await close();
+});
+
+test("a map takes any length, and says how to write one", async () => {
+  const { page, close } = await open("#playground/cache/cache-aside/weak-spots");
+  await page.getByRole("combobox").selectOption("");
+  await page.getByRole("textbox").fill("soon");
+  await page.keyboard.press("Enter");
+  assert.match(await page.getByRole("textbox").evaluate((field) => field.validationMessage), /a number and a unit/);
+  await page.getByRole("textbox").fill("333 ms");
+  await page.keyboard.press("Enter");
+  await expect(page.getByRole("combobox")).toHaveValue("pause-333ms");
+  await button(page, /only moves it/).click();
+  await expect(page.locator(".headline")).toContainText("old balance");
+  await button(page, "Weak spots").click();
+  await expect(page.locator(".spot-mine")).toHaveText("yours");
   await close();
 });
 

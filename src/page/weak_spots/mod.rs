@@ -79,9 +79,7 @@ impl ShownMap {
 impl State {
     pub(super) fn in_weak_spots(&mut self, message: SpotsMessage) {
         match (message, self.weak_spots.shown.clone()) {
-            (SpotsMessage::Open, _) if !self.screen.is_home => {
-                self.open_weak_spots(self.map_behind_undo().map(|(fault, _)| fault), None)
-            }
+            (SpotsMessage::Open, _) if !self.screen.is_home => self.open_weak_spots(None, None),
             (SpotsMessage::Close, _) => self.close_weak_spots(),
             (SpotsMessage::Try(fault), Some(shown)) => {
                 self.open_weak_spots(Some(fault), Some(shown.middle()))

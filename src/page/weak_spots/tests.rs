@@ -1,3 +1,5 @@
+mod my_fault;
+
 use faultline_tiers::{by_tier, sweep};
 use proptest::prelude::*;
 use rand::{RngExt, SeedableRng};
@@ -6,7 +8,7 @@ use rand_pcg::Pcg32;
 use super::*;
 use crate::catalog::{self, Setup};
 use crate::engine::link::End;
-use crate::engine::weak_spots::{MOST_MAPPED, SpotOutcome};
+use crate::engine::weak_spots::{MOST_MAPPED, Reduction, SpotOutcome};
 use crate::engine::{Script, Timeline};
 use crate::kernel::Span;
 use crate::lab::Runner;
@@ -16,7 +18,7 @@ use crate::page::state::{Act, LabAct, OpenRun};
 use crate::page::{playground, scripts};
 use crate::protocols::weakness::Weakness;
 
-/// The page and its worker.
+/// The page and its worker, which paints the marks. Only [`Visitor::wait`] lets it judge the fixes.
 struct Visitor(State);
 
 impl Visitor {
@@ -36,12 +38,22 @@ impl Visitor {
     fn send(&mut self, message: Message) {
         let asked = self.0.weak_spots.number;
         self.0.update(message);
-        if self.0.weak_spots.number == asked {
-            return;
+        if self.0.weak_spots.number != asked {
+            self.work_until(|map| map.is_painted);
         }
+    }
+
+    fn wait(&mut self) {
+        self.0.repaint_weak_spots();
+        self.work_until(|map| map.is_done);
+    }
+
+    fn work_until(&mut self, is_ready: fn(&SpotMap) -> bool) {
         let (mut worker, now) = (Runner::default(), std::cell::Cell::new(0.0));
         assert_eq!(worker.ask(self.0.weak_spots.request.as_ref().unwrap()), None);
-        while let Some(report) = worker.work(|| now.replace(now.get() + 10.0)) {
+        while !is_ready(&self.shown().map)
+            && let Some(report) = worker.work(|| now.replace(now.get() + 10.0))
+        {
             self.0.act(Act::Lab(LabAct::Answered(report)));
         }
     }
@@ -95,8 +107,9 @@ fn a_clicker_finds_the_window_and_falls_into_it_and_undo_returns() {
 #[test]
 fn harmless_faults_stay_in_every_run_and_in_the_link() {
     let mut visitor = Visitor::with_script(
-        "run lock/redis\nset fencing off\nat 0s submit order 42\nplay 7 steps\npause bank 1s",
+        "run lock/redis\nset fencing off\nat 0s submit order 42\nplay 7 steps\ndelay worker-a -> bank 1s",
     );
+    visitor.press(SpotsMessage::Try(SpotFault::Pause(Span::s(40))));
     let shown = visitor.shown();
     assert!(words::premise(Lang::En, &shown.plan).contains("one more"));
     let run = visitor.0.run().look().clone();
@@ -105,7 +118,10 @@ fn harmless_faults_stay_in_every_run_and_in_the_link() {
     assert_eq!(Visitor::at(&link).shown().map, shown.map);
     visitor.act(NEXT);
     let script = scripts::whole(&visitor.ending());
-    assert!(script.contains("pause worker-a 40s") && script.contains("pause bank 1s"), "{script}");
+    assert!(
+        script.contains("pause worker-a 40s") && script.contains("delay worker-a -> bank"),
+        "{script}"
+    );
 }
 
 #[test]
@@ -121,7 +137,7 @@ fn a_lesson_brings_its_fixes() {
 fn only_harm_that_the_fault_adds_is_marked() {
     let visitor = Visitor::with_script("run lock/none\nset ask-again 1s\nat 0s submit order 42");
     let shown = visitor.shown();
-    assert!(words::premise(Lang::En, &shown.plan).contains("without any fault"));
+    assert!(visitor.finding().starts_with("Without any fault: Order 42 charged"));
     assert!(
         shown.map.rows[0]
             .marks
@@ -183,7 +199,7 @@ fn an_opened_run_has_the_outcome_that_was_painted() {
         for round in 0..4 {
             if round == 2 {
                 visitor.press(SpotsMessage::Try(
-                    visitor.shown().plan.faults()[rng.random_range(0..5)],
+                    visitor.shown().plan.faults()[[0, 1, 2, 3, 4, 6, 7][rng.random_range(0..7)]],
                 ));
             }
             let ShownMap { map, plan, .. } = visitor.shown();

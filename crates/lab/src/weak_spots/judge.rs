@@ -6,12 +6,14 @@ use super::SpotMap;
 use super::words::verdicts as words;
 use crate::catalog::Setup;
 use crate::engine::fix::{Grade, Ruling, Trial, patience};
+use crate::engine::script::FixIt;
 use crate::engine::weak_spots::{Baseline, Spot, SpotFault, SpotFix, SpotOutcome, SpotPlan};
 use crate::engine::{RunFault, Script, Timeline};
 use crate::kernel::Span;
 use crate::ledger::Law;
 use crate::protocols::settings::Value;
-use crate::words::Lang;
+use crate::words::text::fill;
+use crate::words::{Lang, Text};
 
 /// The worth of a fix.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -50,7 +52,7 @@ impl FixVerdict {
     }
 }
 
-/// The attack on a fix whose marks show no harm.
+/// The attack on a fix that its marks do not refute.
 pub(super) struct FixJudge {
     fix: SpotFix,
     baseline: Baseline,
@@ -63,6 +65,8 @@ pub(super) struct FixJudge {
     outcome: SpotOutcome,
     /// The reason why the fix cannot turn green, if there is one.
     doubt: Option<String>,
+    /// The verdict by the fix's marks, if they show harm. It stands unless the lesson expects that harm to remain.
+    by_marks: Option<FixVerdict>,
     /// The longer faults that are still to be tried, the last first.
     longer: Vec<(SpotFault, Spot)>,
     trial: Option<Trial>,
@@ -92,21 +96,29 @@ impl FixJudge {
         let outcome = own.map_or(SpotOutcome::NoHarm, |own| own.worst.outcome);
         let harmed = if row == unfixed { None } else { harmed_run(plan, map) };
         let goal = harmed.as_ref().and_then(goal_of);
-        if let Some(own) = own.filter(|own| own.worst.outcome.hurts()) {
-            let is_excused = outcome == SpotOutcome::Stuck
-                && goal.is_some()
-                && fix.fault.length().is_some_and(|length| length >= patience(&fix.setup));
-            if !is_excused {
-                let is_other = goal.is_some_and(|goal| {
-                    map.rows[row].marks.iter().all(|mark| mark.law.as_deref() != Some(goal.name))
-                });
-                let grade = if is_other { FixGrade::Partial } else { FixGrade::Open };
-                return Err(FixVerdict::new(
-                    grade,
-                    outcome,
-                    words::window_left(lang, plan.fault, own, before),
-                ));
+        let is_excused = outcome == SpotOutcome::Stuck
+            && goal.is_some()
+            && outlasts_patience(fix.fault, &fix.setup);
+        let mut by_marks = None;
+        if let Some(own) = own
+            && outcome.hurts()
+            && !is_excused
+        {
+            let is_marked = |law: Law| {
+                map.rows[row].marks.iter().any(|mark| mark.law.as_deref() == Some(law.name))
+            };
+            let is_other = own.worst.law.is_some() && goal.is_some_and(|goal| !is_marked(goal));
+            let grade = if is_other { FixGrade::Partial } else { FixGrade::Open };
+            let verdict =
+                FixVerdict::new(grade, outcome, words::window_left(lang, plan.fault, own, before));
+            // The marks may show a harm that the lesson leaves to another one.
+            let may_remain = |(_, fix_it): &(Script, FixIt)| {
+                !fix_it.remains.is_empty() && goal.is_some_and(|goal| goal != fix_it.goal.law)
+            };
+            if !fix.terms.as_deref().is_some_and(may_remain) {
+                return Err(verdict);
             }
+            by_marks = Some(verdict);
         }
         let is_whole = RunFault::missing(&plan.baseline.run, &baseline.run).is_empty();
         let doubt = match own {
@@ -122,7 +134,7 @@ impl FixJudge {
                 doubt.unwrap_or_else(|| words::no_window(lang, &map.rows[row], row == unfixed));
             return Err(FixVerdict::new(FixGrade::Undecided, outcome, text));
         };
-        let longer = outlasting(fix, plan.unfixed());
+        let longer = if by_marks.is_none() { outlasting(fix, plan.unfixed()) } else { None };
         let longer = map.rows[row]
             .marks
             .iter()
@@ -137,6 +149,7 @@ impl FixJudge {
             has_window,
             outcome,
             doubt,
+            by_marks,
             longer,
             trial: None,
         })
@@ -147,8 +160,9 @@ impl FixJudge {
         if let Some((fault, spot)) = self.longer.pop() {
             let run = self.baseline.struck(fault, spot)?;
             let law = self.baseline.judge(fault, &run).1?;
-            let is_excused = law.costs_only_time() && fault.length()? >= patience(&self.fix.setup);
-            return (law == self.goal && !is_excused).then(|| self.refuted_by(&run, law, lang));
+            let is_excused = law.costs_only_time() && outlasts_patience(fault, &self.fix.setup);
+            return (law == self.goal && !is_excused)
+                .then(|| self.refuted_by(&run, law, (FixGrade::Moved, words::MOVED), lang));
         }
         let trial = self.trial.get_or_insert_with(|| match self.fix.terms.as_deref() {
             Some((lesson, fix_it)) => Trial::new(lesson, fix_it, &self.fix.setup, false),
@@ -162,8 +176,19 @@ impl FixJudge {
     }
 
     fn by_ruling(&self, ruling: &Ruling, lang: Lang) -> FixVerdict {
+        if let Some(verdict) = &self.by_marks
+            && ruling.grade() != Grade::Remains
+        {
+            return verdict.clone();
+        }
         if let Some(breach) = ruling.breach() {
-            return self.refuted_by(&breach.script.play().timeline, breach.law, lang);
+            let run = breach.script.play().timeline;
+            let (grade, text) = match ruling.grade() {
+                Grade::Remains => (FixGrade::Partial, words::REMAINS),
+                Grade::Fails => (FixGrade::Open, words::FAILS),
+                _ => self.by_breach(&run, breach.law),
+            };
+            return self.refuted_by(&run, breach.law, (grade, text), lang);
         }
         let (grade, text) = match (ruling.grade(), &self.doubt) {
             (Grade::Fails, _) => (FixGrade::Open, crate::words::fix::headline(lang, ruling)),
@@ -177,22 +202,35 @@ impl FixJudge {
         FixVerdict::new(grade, self.outcome, text)
     }
 
-    fn refuted_by(&self, run: &Timeline, law: Law, lang: Lang) -> FixVerdict {
+    /// Grades a fix by the run with which the search has broken `law`, and chooses the sentence.
+    fn by_breach(&self, run: &Timeline, law: Law) -> (FixGrade, Text) {
         let kinds = |run: &Timeline| {
             Vec::from_iter(RunFault::all(run).iter().map(|fault| fault.kind(run).kind()))
         };
         let known = kinds(&self.harmed);
-        let is_moved = law == self.goal && kinds(run).iter().all(|kind| known.contains(kind));
+        if law == self.goal && kinds(run).iter().all(|kind| known.contains(kind)) {
+            (FixGrade::Moved, words::MOVED)
+        } else {
+            (FixGrade::Partial, if self.has_window { words::CLOSES_BUT } else { words::CURES_BUT })
+        }
+    }
+
+    /// Fills a sentence with the faults of `run` and with the breach of `law`.
+    fn refuted_by(
+        &self,
+        run: &Timeline,
+        law: Law,
+        (grade, text): (FixGrade, Text),
+        lang: Lang,
+    ) -> FixVerdict {
         let cause = words::cause(lang, run, &self.fix.setup);
-        let (grade, text) = match is_moved {
-            true => (FixGrade::Moved, words::moved(lang, &cause)),
-            false => (
-                FixGrade::Partial,
-                words::partial(lang, self.has_window, run.as_it_stands(law), &cause),
-            ),
-        };
+        let text = fill(text.say(lang), &[cause.as_str(), run.as_it_stands(law).breach.say(lang)]);
         FixVerdict::new(grade, SpotOutcome::of_breach(law), text).shown_by(run)
     }
+}
+
+fn outlasts_patience(fault: SpotFault, setup: &Setup) -> bool {
+    fault.length().is_some_and(|length| length >= patience(setup))
 }
 
 /// Finds a finished run with the harm that the fixes have to prevent: the user's own if possible.

@@ -36,7 +36,7 @@ pub fn kind(fault: SpotFault) -> Text {
     match fault {
         SpotFault::Pause(_) | SpotFault::PauseForGood => Text::new("a pause", "暂停"),
         SpotFault::CutOff(_) | SpotFault::CutOffForGood => Text::new("a cut-off", "机器断网"),
-        SpotFault::DelayedMessage(_) => Text::new("a delayed message", "消息延迟"),
+        SpotFault::DelayedMessage(_) => Text::new("a message delay", "消息延迟"),
         SpotFault::DuplicatedMessage => Text::new("a duplicate", "消息重复"),
         SpotFault::Mine => Text::new("your fault", "你的故障"),
         SpotFault::Crash(_) | SpotFault::CrashForGood => Text::new("a crash", "崩溃"),
@@ -51,7 +51,6 @@ pub fn length(lang: Lang, fault: SpotFault) -> Option<String> {
     let text = match fault {
         SpotFault::CrashForGood => return Some(say(lang, "for good", "不再重启", &[])),
         _ if fault.is_for_good() => return Some(say(lang, "for good", "不再恢复", &[])),
-        SpotFault::DelayedMessage(_) => Text::new("({} late)", "{}"),
         SpotFault::Crash(_) => Text::new("with a restart after {}", "{}后重启"),
         _ => Text::new("of {}", "{}"),
     };

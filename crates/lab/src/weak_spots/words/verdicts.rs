@@ -16,6 +16,17 @@ pub(crate) const NO_COUNTERPART: Text =
 pub(crate) const GAVE_UP: Text =
     Text::new("none found, but the search did not finish", "未发现，但搜索没有完成");
 pub(crate) const ONLY_THIS: Text = Text::new("closes only this window", "只关上了这一个窗口");
+
+// These sentences get the faults of a run, and then its harm.
+pub(crate) const MOVED: Text = Text::new("only moves it: {0}", "只是换了触发条件：{0}");
+pub(crate) const FAILS: Text = Text::new("fails with {}: {}", "遇到{}仍会出事：{}");
+pub(crate) const CLOSES_BUT: Text =
+    Text::new("closes this window, but with {}: {}", "这个窗口已关上，但遇到{}时：{}");
+pub(crate) const CURES_BUT: Text =
+    Text::new("cures this run, but with {}: {}", "这次运行没事了，但遇到{}时：{}");
+pub(crate) const REMAINS: Text =
+    Text::new("meets the lesson’s goal, but with {}: {}", "本课目标已达成，但遇到{}时：{}");
+
 const SEARCHING: Text = Text::new("none found yet; searching…", "暂未发现，正在搜索……");
 
 /// Asks the question that the fixes answer.
@@ -150,33 +161,20 @@ pub(crate) fn holds(lang: Lang, has_window: bool) -> String {
     }
 }
 
-pub(crate) fn moved(lang: Lang, cause: &str) -> String {
-    say(lang, "only moves it: {}", "只是换了触发条件：{}", &[cause])
-}
-
-pub(crate) fn partial(lang: Lang, has_window: bool, law: Law, cause: &str) -> String {
-    let values = [cause, law.breach.say(lang)];
-    match has_window {
-        true => say(
-            lang,
-            "closes this window, but with {}: {}",
-            "这个窗口已关上，但遇到{}时：{}",
-            &values,
-        ),
-        false => {
-            say(lang, "cures this run, but with {}: {}", "这次运行没事了，但遇到{}时：{}", &values)
-        }
-    }
-}
-
 /// Names the faults of a run that refutes a fix, and the settings in which the run differs from the fix.
 pub(crate) fn cause(lang: Lang, run: &Timeline, fix: &Setup) -> String {
     // The run ends at its damage, so a fault that has not ended by then need not be for good.
     let name = |fault: &RunFault| match (fault.kind(run), fault.action) {
+        (SpotFault::DelayedMessage(_), _) if fault.lasts < Some(run.now()) => {
+            named(lang, fault.kind(run))
+        }
         (SpotFault::Mine, Action::Cut(..)) => say(lang, "a cut wire", "链路中断", &[]),
         (SpotFault::Mine, Action::Delay(..)) => say(lang, "a slow wire", "链路变慢", &[]),
         (SpotFault::Mine, _) => say(lang, "a wrong clock", "时钟不准", &[]),
         (kind @ (SpotFault::Pause(_) | SpotFault::CutOff(_)), _) => named(lang, kind),
+        (SpotFault::Crash(_) | SpotFault::CrashForGood, _) => {
+            say(lang, "a crash of {}", "崩溃（{}）", &[&run.world().names()[fault.victim.index()]])
+        }
         (kind, _) => super::kind(kind).say(lang).into(),
     };
     let mut faults: Vec<String> = RunFault::all(run).iter().map(name).collect();

@@ -105,9 +105,14 @@ pub(super) fn of_protocol(
     let known = weakness.map_or(&[][..], |weakness| weakness.remedies);
     let others = corrections(bare)
         .filter(|other| known.iter().all(|remedy| remedy.setting != other.setting));
+    // A setting that has its usual cure needs no other one.
+    let is_relevant = |remedy: &Remedy| {
+        let is_changed = |name| bare.settings.changed().iter().any(|setting| setting.name == name);
+        remedy.setting.is_none_or(is_changed) || changed(bare, remedy, remedy.without) == *bare
+    };
     let said =
         |text: Text| Said { own: text.en.into(), translated: vec![(Lang::Zh, text.zh.into())] };
-    let fixes = others.chain(known.iter().copied()).map(|remedy| SpotFix {
+    let fixes = others.chain(known.iter().copied().filter(is_relevant)).map(|remedy| SpotFix {
         title: remedy.title.map(said).unwrap_or_default(),
         caveat: remedy.caveat,
         ..SpotFix::untitled(changed(bare, &remedy, remedy.with), fault)
@@ -120,7 +125,7 @@ pub(super) fn of_protocol(
 fn changed(setup: &Setup, remedy: &Remedy, value: &str) -> Setup {
     let mut setup = setup.clone();
     match remedy.setting {
-        // Ignore the error: not every protocol that shares this remedy has the setting.
+        // Ignore the error: undoing another remedy may have led to a protocol without this setting.
         Some(name) => drop(setup.settings.set(name, value)),
         None => {
             setup = setup.under(catalog::find(setup.entry.arena.id, value).unwrap_or(setup.entry))

@@ -1,0 +1,170 @@
+//! The map is about the user's own fault, and its fixes are judged as Fix it judges them.
+
+use super::*;
+use crate::engine::script::fix_it::Expected;
+use crate::lab::weak_spots::{FixGrade, FixVerdict, SpotPainter};
+use crate::page::weak_spots::length_field::with_typed_length;
+use crate::scripts::BUILT_IN;
+
+const UNFENCED: &str = "run lock/redis\nset fencing off\nat 0s submit order 42\n";
+
+impl Visitor {
+    fn verdict(&self, nth: usize) -> FixVerdict {
+        words::verdict(Lang::En, &self.shown().map, nth).expect("a painted row")
+    }
+
+    fn my_outcome(&self) -> SpotOutcome {
+        self.shown().map.my_mark(&self.shown().plan).expect("my mark").outcome
+    }
+
+    /// Makes the faults of the protocol's first suggestion by hand.
+    fn follow_suggestion(&mut self) {
+        let task = self.0.run().tasks().remove(0);
+        for _ in 0..10 {
+            self.act(Act::Play(PlayAct::Approach(0)));
+            let fault = task.fault(&self.0.run().look());
+            if let Some(fault) = fault {
+                self.act(Act::Give(fault.instructions, fault.lasts));
+            }
+            if task.is_done(&self.0.run().look()) {
+                return;
+            }
+        }
+        panic!("the suggestion cannot be followed");
+    }
+}
+
+#[test]
+fn a_near_miss_is_marked_beside_the_window() {
+    let visitor = Visitor::with_script(&format!("{UNFENCED}play 3 steps\npause worker-a 37s"));
+    assert_eq!(visitor.shown().plan.fault, SpotFault::Pause(Span::s(37)));
+    assert_eq!((visitor.my_outcome(), &*visitor.finding()), (SpotOutcome::Late, WINDOW));
+}
+
+#[test]
+fn a_pause_that_was_ended_by_hand_has_that_length() {
+    let visitor = Visitor::with_script(&format!(
+        "{UNFENCED}at 1s pause worker-a\nat 44s resume worker-a\nplay until quiet"
+    ));
+    assert_eq!(visitor.shown().plan.fault, SpotFault::Pause(Span::s(43)));
+    assert_eq!((visitor.my_outcome(), &*visitor.finding()), (SpotOutcome::Harm, WINDOW));
+}
+
+#[test]
+fn the_harmful_fault_is_mine_and_a_later_one_stays() {
+    let visitor = Visitor::with_script(&format!(
+        "{UNFENCED}at 1s pause worker-a 40s\nat 50s crash redis 1s\nplay until quiet"
+    ));
+    let plan = visitor.shown().plan;
+    assert_eq!(plan.fault, SpotFault::Pause(Span::s(40)));
+    assert_eq!(
+        words::premise(Lang::En, &plan),
+        "This moves your own fault. Your other faults stay."
+    );
+}
+
+#[test]
+fn a_longer_lease_is_neutral_until_a_longer_pause_refutes_it_and_its_row_opens_that_run() {
+    let mut visitor = Visitor::at("learn/the-lock-that-expired/damage");
+    visitor.press(SpotsMessage::Open);
+    assert_eq!(
+        (visitor.my_outcome(), visitor.verdict(0).grade),
+        (SpotOutcome::Harm, FixGrade::Undecided)
+    );
+    visitor.wait();
+    assert_eq!(visitor.verdict(0).text, "only moves it: a pause of 100 s");
+    visitor.press(SpotsMessage::Fix(0));
+    assert_eq!(visitor.ending().world().books().payments[0].times(), 2);
+    assert!(scripts::whole(&visitor.ending()).contains("pause worker-a 100s"));
+    visitor.act(Act::Play(PlayAct::Undo));
+    assert_eq!(visitor.finding(), WINDOW);
+}
+
+#[test]
+fn a_length_is_read_as_people_type_it() {
+    let typed = |text| with_typed_length(SpotFault::CrashForGood, text);
+    for text in ["90", "90s", " 90 S ", "1.5 min", "90 秒", "90000 ms"] {
+        assert_eq!(typed(text), Some(SpotFault::Crash(Span::s(90))), "{text}");
+    }
+    assert_eq!(["", "-5", "soon", "1,5 s", "99999999 h"].map(typed), [None; 5]);
+}
+
+#[test]
+#[ignore = "thorough"]
+fn the_map_opens_on_the_harm_of_every_first_suggestion() {
+    let mut harmful = 0;
+    for entry in catalog::all() {
+        let mut visitor = Visitor::at(&format!("playground/{}", playground::id(entry)));
+        visitor.follow_suggestion();
+        let run = visitor.ending();
+        let Some((outcome, law)) = SpotOutcome::harm_of(&run) else { continue };
+        visitor.press(SpotsMessage::Open);
+        let ShownMap { plan, map, .. } = visitor.shown();
+        harmful += 1;
+        assert_eq!(map.harm(&plan), Some(outcome), "{}", entry.id);
+        if let Some(faultless) = plan.unmapped_harm() {
+            assert_eq!(SpotOutcome::harm_of(faultless), Some((outcome, law)), "{}", entry.id);
+            continue;
+        }
+        let (mine, window) =
+            (map.my_mark(&plan).expect(entry.id), map.worst_window(&plan).unwrap());
+        assert!(window.0.contains(&mine), "{}", entry.id);
+        assert_eq!(mine.law.as_deref(), law.map(|law| law.name), "{}", entry.id);
+        // The map finds the harm by itself, too, without the user's own run.
+        let mut blind = SpotPlan { fixes: Vec::new(), ..SpotPlan::clone(&plan) };
+        blind.baseline.mine = None;
+        let marks = SpotPainter::new(blind, Lang::En).finish().rows.remove(0).marks;
+        assert!(
+            marks.iter().any(|mark| (mark.outcome, &mark.law) == (outcome, &mine.law)),
+            "{}",
+            entry.id
+        );
+    }
+    assert!(harmful >= 60, "{harmful}");
+}
+
+#[test]
+#[ignore = "thorough"]
+fn no_refuted_fix_of_a_lesson_is_green_and_its_cure_is_green_or_names_what_remains() {
+    let (mut wrong, mut refuted) = (Vec::new(), 0);
+    for built_in in BUILT_IN {
+        let lesson = FixableScript::parse(built_in.text).unwrap();
+        let mut run = lesson.script.play().timeline;
+        run.play_out();
+        let plan = SpotPlan::of(&run, None, Some(&lesson));
+        let map = SpotPainter::new(plan.clone(), Lang::En).finish();
+        let verdict = |nth| words::verdict(Lang::En, &map, nth).unwrap();
+        for fix in lesson.fix_it.iter().flat_map(|fix_it| &fix_it.fixes) {
+            let verdict = verdict(
+                plan.fixes.iter().position(|row| row.title == fix.title).expect(built_in.id),
+            );
+            let is_refuted = matches!(fix.expected, Some(Expected::Fails | Expected::Broken));
+            refuted += usize::from(is_refuted);
+            let is_right = match verdict.grade {
+                FixGrade::Closed => fix.expected == Some(Expected::Holds),
+                FixGrade::Open | FixGrade::Moved => is_refuted,
+                FixGrade::Partial => true,
+                FixGrade::Undecided => !is_refuted,
+            };
+            if !is_right {
+                wrong.push(format!("{}, fix {}: {}", built_in.id, fix.name, verdict.text));
+            }
+        }
+        // Some lessons are about a cost, and have no harm to cure.
+        if let Some(cured) = lesson.script.cured()
+            && SpotOutcome::harm_of(&run).is_some()
+        {
+            let verdict = plan.fixes.iter().position(|row| row.setup == cured.setup).map(verdict);
+            if !verdict.as_ref().is_some_and(|verdict| {
+                matches!(verdict.grade, FixGrade::Closed | FixGrade::Partial)
+            }) {
+                wrong.push(format!(
+                    "{}, cure: {:?}",
+                    built_in.id,
+                    verdict.map(|verdict| verdict.text)
+                ));
+            }
+        }
+    }
+    assert!(wrong.is_empty() && refuted >= 61, "{wrong:#?}, {refuted} refuted");
+}
