@@ -49,6 +49,8 @@ pub(super) struct RunOutput {
     performance: Performance,
     /// Without --set or --seed, so that its expectations can be judged.
     as_written: bool,
+    /// Whether this is a cured run that lacks something of the first run.
+    has_omissions: bool,
     json: bool,
     /// To be written instead of the report.
     picture: Option<String>,
@@ -63,9 +65,9 @@ impl RunArgs {
         if self.lang != Lang::En && !self.svg && !self.mermaid {
             return Err("--lang: the steps are in English only. For Chinese, add --svg or --mermaid, or use `faultline why`".into());
         }
-        let (script, as_written) =
-            Source::read_with(&self.script, &self.python, &self.changes.set)?
-                .with(&self.changes)?;
+        let source = Source::read_with(&self.script, &self.python, &self.changes.set)?;
+        let (script, as_written) = source.with(&self.changes)?;
+        let has_omissions = !source.omissions(&self.changes).is_empty();
         let mut performance = script.play();
         if !as_written {
             performance.unmet.clear();
@@ -76,7 +78,7 @@ impl RunArgs {
         } else {
             self.svg.then(|| picture::of(script.play().timeline, self.lang))
         };
-        Ok(RunOutput { script, performance, as_written, json: self.json, picture })
+        Ok(RunOutput { script, performance, as_written, has_omissions, json: self.json, picture })
     }
 }
 
@@ -114,6 +116,7 @@ impl RunOutput {
                 format!("The run breaks the law “{}”.", report.law.title.en)
             }
             (Outcome::Bad, ..) => "No law is broken, but an expectation is not met.".into(),
+            _ if self.has_omissions => "No law is broken, but this run does not repeat the first one, so it does not test the cure.".into(),
             (_, _, Some(report)) => {
                 format!(
                     "No law is broken, but the run ends before “{}” is decided.",

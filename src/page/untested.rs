@@ -4,11 +4,12 @@
 
 use super::place::{Editor, Place};
 use super::run::Run;
+use crate::engine::script::Omission;
 use crate::engine::undone::Undone;
 use crate::engine::{Instruction, Move, Rule, Script, Timeline, Until};
 use crate::kernel::Action;
 use crate::lessons::{Lesson, Side};
-use crate::words::text::fill;
+use crate::words::text::{fill, labelled};
 use crate::words::{Lang, Text, narrate};
 
 /// The editor plays so many steps of each run after a key, which takes a browser about 50 ms.
@@ -30,6 +31,7 @@ impl Run {
     /// Lists the faults that have not happened up to the current step.
     pub(crate) fn untested(&self, lang: Lang) -> Vec<Untested> {
         let (run, lecture) = (self.look(), self.lecture());
+        let mut omissions = Vec::new();
         let (written, aftermath) = match (&lecture, &self.origin) {
             (Some(lecture), _) => {
                 let lesson = lecture.lesson();
@@ -37,6 +39,9 @@ impl Run {
                     return Vec::new();
                 }
                 let is_cured = lecture.side() == Side::Cure && lesson.script.task.cure.is_some();
+                if is_cured {
+                    omissions = lecture.omissions(lang);
+                }
                 let aftermath = is_cured.then(|| lecture.rehearsed(Side::Mistake).aftermath());
                 (lecture.rehearsed(lecture.side()).rules(), aftermath)
             }
@@ -48,7 +53,14 @@ impl Run {
             (None, None) if self.place == Place::Code(Editor::Script) => (run.rules(), None),
             (None, None) => return pending_crashes(lang, &run),
         };
-        list(lang, &run, written, &aftermath.unwrap_or_default())
+        let mut all = list(lang, &run, written, &aftermath.unwrap_or_default());
+        omissions.retain(|(line, _)| all.iter().all(|fault| fault.line != *line as usize));
+        all.extend(omissions.into_iter().map(|(line, what)| Untested {
+            line: line as usize,
+            what,
+            is_final: true,
+        }));
+        all
     }
 }
 
@@ -76,11 +88,30 @@ pub(crate) fn in_script(lang: Lang, lesson: &Lesson) -> Vec<Untested> {
             false => fault,
         };
         all.extend(list(lang, &run, run.rules(), &aftermath).into_iter().map(with_cure));
+        if has_cure {
+            all.extend(omitted(lang, &lesson.script, &first, &run));
+        }
+    }
+    for script in lesson.script.with_other_cures() {
+        let Some(run) = script.cured().as_ref().and_then(played) else { continue };
+        let of_alternative =
+            |fault: Untested| Untested { what: labelled(lang, "cure or", &fault.what), ..fault };
+        all.extend(omitted(lang, &script, &first, &run).into_iter().map(of_alternative));
     }
     all.retain(|fault| fault.is_final);
     crate::sorted::sort_by_key(&mut all, |fault| fault.line);
     all.dedup_by_key(|fault| fault.line);
     all
+}
+
+/// Lists what `cured` lacks of `first`, the first run of `script`.
+fn omitted(lang: Lang, script: &Script, first: &Timeline, cured: &Timeline) -> Vec<Untested> {
+    let untested = |omission: Omission| Untested {
+        line: omission.line as usize,
+        what: narrate::omission(lang, first, &omission),
+        is_final: cured.len() < MOST_STEPS_WHILE_TYPING,
+    };
+    script.omissions(first, cured).into_iter().map(untested).collect()
 }
 
 /// Plays a script as far as it goes. `None` if it has a program, whose interpreter may not be loaded yet.

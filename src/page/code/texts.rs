@@ -2,6 +2,7 @@
 
 use super::Opened;
 use super::examples::{examples, is_built_in};
+use crate::engine::Script;
 use crate::lessons;
 use crate::page::place::{Editor, Place};
 use crate::page::scripts;
@@ -139,7 +140,7 @@ impl State {
             Editor::Script if self.shows_answered_script() => {
                 Some(self.answer_in(editor)?.text.clone())
             }
-            Editor::Script => Some(scripts::shared(self.run()).0),
+            Editor::Script => Some(Script::for_editing(scripts::shared(self.run()).0)),
         }
     }
 }

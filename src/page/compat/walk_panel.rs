@@ -62,7 +62,7 @@ pub fn walk_panel(state: &State, walk: &Walk, act: &Callback<Act>) -> Html {
             if at == 0 { <p class="gloss">{ KEYS.say(lang) }</p> }
             if !standing.exact { <p class="lesson-aside">{ BETWEEN.say(lang) }</p> }
             if ends {
-                { comparison(lang, state.run().look().setup().entry.arena, &way.outcomes(lang), true, &[]) }
+                { comparison(lang, state.run().look().setup().entry.arena, &way.outcomes(lang), true, &[], &[]) }
                 <div class="buttons-row">
                     <button type="button" onclick={on_click(act, Act::Dialog(Some(Dialog::Lessons)))}>{ MORE.say(lang) }</button>
                     <button type="button" onclick={on_click(act, Act::Recipe(walk.id(), false))}>{ AGAIN.say(lang) }</button>

@@ -2,6 +2,7 @@
 
 mod breaking;
 mod cluster;
+mod cured;
 mod customers;
 
 use faultline_tiers::sweep;

@@ -2,9 +2,10 @@
 
 use super::LessonState;
 use super::rehearsal::Rehearsal;
-use crate::engine::Timeline;
 use crate::engine::news::is_fault_or_repair;
 use crate::engine::script::{Change, Script, Vocabulary, judge};
+use crate::engine::{Timeline, interference};
+use crate::kernel::Action;
 use crate::ledger::{Account, Books, Cents, Law, Verdict};
 use crate::words::narrate::{self, account_name, news_of_run};
 use crate::words::{Lang, Text, say};
@@ -79,12 +80,43 @@ impl LessonState {
         has_problem || self.is_cured_at_end()
     }
 
-    /// Tells whether the ending's second run has faults, which are then those of the first.
+    /// Tells whether the ending's second run has faults, and lacks none of the first run's.
     #[doc(hidden)]
     pub fn ends_under_faults(&self) -> bool {
-        self.rehearsals.last().is_some_and(|run| {
-            run.timeline().branch().log().iter().any(|entry| is_fault_or_repair(entry.step.action))
-        })
+        self.omissions(Lang::En).is_empty()
+            && self.rehearsals.last().is_some_and(|run| {
+                run.timeline()
+                    .branch()
+                    .log()
+                    .iter()
+                    .any(|entry| is_fault_or_repair(entry.step.action))
+            })
+    }
+
+    /// Describes what the cured run lacks of the first run, each with its line in the script.
+    #[doc(hidden)]
+    pub fn omissions(&self, lang: Lang) -> Vec<(u32, String)> {
+        let (script, first) = (&self.lesson().script, self.rehearsals[0].timeline());
+        let all =
+            self.omissions.get_or_init(|| match (&script.task.cure, self.rehearsals.get(1)) {
+                (Some(_), Some(cured)) => script.omissions(first, cured.timeline()),
+                _ => Vec::new(),
+            });
+        all.iter()
+            .map(|omission| (omission.line, narrate::omission(lang, first, omission)))
+            .collect()
+    }
+
+    /// Describes, for each outcome of [`LessonState::before_and_after`], the first thing that its run lacks.
+    #[doc(hidden)]
+    pub fn ending_omissions(&self, lang: Lang) -> Vec<Option<String>> {
+        let first = self.rehearsals[0].timeline();
+        let mut all = vec![None, self.omissions(lang).into_iter().next().map(|(_, text)| text)];
+        all.extend(self.lesson().script.with_other_cures().map(|script| {
+            let omissions = script.omissions(first, &script.play_cure()?.timeline);
+            Some(narrate::omission(lang, first, omissions.first()?))
+        }));
+        all
     }
 
     /// Lists, at the ending, how the mistake ends and then each cure.
@@ -115,7 +147,7 @@ impl LessonState {
     #[doc(hidden)]
     pub fn other_outcomes(&self, lang: Lang) -> Vec<Outcome> {
         let outcome =
-            |script: Script| Some(Outcome::of(lang, &script, &script.cured()?.play().timeline));
+            |script: Script| Some(Outcome::of(lang, &script, &script.play_cure()?.timeline));
         self.lesson().script.with_other_cures().filter_map(outcome).collect()
     }
 }
@@ -137,7 +169,11 @@ fn label_of(lang: Lang, change: Option<&Change>, run: &Timeline) -> String {
             set.map_or_else(String::new, |set| narrate::setting(lang, &set))
         }
         Some(Change::Restart(_)) => {
-            let after = run.rules().iter().find_map(|rule| rule.lasts);
+            let after =
+                interference::list(run, run.len()).iter().find_map(|made| match made.action()? {
+                    Action::Crash { .. } | Action::CrashSending { .. } => made.lasts,
+                    _ => None,
+                });
             match after {
                 None => say(lang, "The crash: for good", "崩溃：不再恢复", &[]),
                 Some(after) => {

@@ -30,7 +30,7 @@ use super::changes::Changes;
 use super::rehearsal::Rehearsal;
 use super::terms::FirstUses;
 use super::{Lesson, Side, cover};
-use crate::engine::script::{FixIt, Halt, Part, PartNames, Show, TryKind, Variation};
+use crate::engine::script::{FixIt, Halt, Omission, Part, PartNames, Show, TryKind, Variation};
 use crate::engine::{BranchId, By, Instruction, Timeline};
 pub use asking::Asked;
 pub use dragging::LeaseSlider;
@@ -56,6 +56,7 @@ pub struct LessonState {
     try_kinds: Vec<TryKind>,
     /// Read when they are first needed.
     variations: OnceLock<Vec<Variation>>,
+    pub(super) omissions: OnceLock<Vec<Omission>>,
     pub(super) changes: Changes,
     pub(super) at: usize,
     /// Whether the damage is shown before anything is explained.
@@ -89,9 +90,9 @@ impl LessonState {
     pub fn new(lesson: Arc<Lesson>) -> Result<LessonState, Halt> {
         let script = &lesson.script;
         let later = lesson.later_runs();
-        let mut rehearsals = Vec::new();
-        for run in std::iter::once(script).chain(&later) {
-            rehearsals.push(Rehearsal::of(run.play())?);
+        let mut rehearsals = vec![Rehearsal::of(script.play())?];
+        for run in &later {
+            rehearsals.push(Rehearsal::of(script.play_cure().unwrap_or_else(|| run.play()))?);
         }
         let stage = |rehearsal: &Rehearsal| {
             let mut run = rehearsal.timeline().clone();
@@ -106,6 +107,7 @@ impl LessonState {
             shows: Show::of_script(&lesson.source, &script.task.parts),
             try_kinds: TryKind::of_script(&lesson.source, &script.task.parts),
             variations: OnceLock::new(),
+            omissions: OnceLock::new(),
             changes: Changes::default(),
             first_uses: Default::default(),
             fix_it: lesson.fix_it(),

@@ -106,7 +106,7 @@ fn lines(entry: &'static Entry) -> Vec<(String, Text)> {
             ),
             (
                 format!("cure set {} {}\nplay until quiet", switch.name, value(false)),
-                Text::new("the cure, under the same faults", "同样的故障下，修复后再来一遍"),
+                Text::new("a second run, with the cure", "修复后再运行一遍"),
             ),
         ]);
     }

@@ -21,6 +21,7 @@ use crate::words::{Lang, Text, Ui, rush};
 
 const SIDES: [Text; 2] = [Text::new("Before", "之前"), Text::new("After", "之后")];
 const SAME_FAULT: Text = Text::new("After, same fault", "之后，故障相同");
+const DIFFERENT_RUNS: Text = Text::new("The cure, in a different run", "修复后，运行条件不同");
 const BOTH: Text = Text::new("Both timelines", "对比时间线");
 const MESSAGES: Text = Text::new("messages", "消息");
 
@@ -40,28 +41,44 @@ pub(crate) fn use_before_and_after(state: &State, is_calm: bool) -> Option<Html>
             <><b>{ if nth == 1 && lecture.ends_under_faults() { SAME_FAULT } else { SIDES[nth] }.say(lang) }</b>{ close_ups.as_ref().map(|both| drawing(&both[nth])) }</>
         });
         let arena = lecture.timeline().setup().entry.arena;
-        Some(comparison(lang, arena, &lecture.before_and_after(lang)?, *is_tested, &heads))
+        Some(comparison(
+            lang,
+            arena,
+            &lecture.before_and_after(lang)?,
+            *is_tested,
+            &heads,
+            &lecture.ending_omissions(lang),
+        ))
     });
     (*drawn).clone()
 }
 
 /// Draws the results of a mistake and its cures, each after its head if it has one. If the books agree, the costs differ.
+/// A side with an entry in `omissions` shows that text, and gets no tick.
 pub(crate) fn comparison(
     lang: Lang,
     arena: &Arena,
     sides: &[Outcome],
     is_tested: bool,
     heads: &[Html],
+    omissions: &[Option<String>],
 ) -> Html {
-    let unharmed = if is_tested { Icon::Good } else { Icon::Open };
+    let title = if omissions.iter().all(Option::is_none) {
+        Ui::of(lang).cure
+    } else {
+        DIFFERENT_RUNS.say(lang)
+    };
     let cost = sides[0].books == sides[1].books && !sides[0].is_bad;
     let side = |(nth, side): (usize, &Outcome)| {
         let bad = side.is_bad;
+        let omission = omissions.get(nth).cloned().flatten();
+        let unharmed = if is_tested && omission.is_none() { Icon::Good } else { Icon::Open };
         html! {
             <div class={classes!(bad.then_some("bad"))}>
                 { heads.get(nth).cloned() }
                 <small>{ &side.label }</small>
                 <p>{ icon(if bad { Icon::Bad } else { unharmed }) }{ " " }{ marked_headline(lang, arena, &[], &side.books, &side.headline) }</p>
+                if let Some(omission) = omission { <small role="note">{ omission }</small> }
                 <dl>
                     for (name, balance) in &side.accounts { <div><dt>{ name }</dt><dd>{ balance.to_string() }</dd></div> }
                     if cost { <div class="cost"><dt>{ MESSAGES.say(lang) }</dt><dd>{ side.messages }</dd></div> }
@@ -70,7 +87,7 @@ pub(crate) fn comparison(
         }
     };
     html! {
-        <div class="comparison" role="group" aria-label={Ui::of(lang).cure}>{ for sides.iter().enumerate().map(side) }</div>
+        <div class="comparison" role="group" aria-label={title}>{ for sides.iter().enumerate().map(side) }</div>
     }
 }
 

@@ -41,6 +41,7 @@ const EXPORTS: [(MaterialsExport, Text); 4] = [
 ];
 const CAUSE: Text = Text::new("What happened", "经过与原因");
 const CURE: Text = Text::new("The same run, cured", "修复之后");
+const OTHER_RUN: Text = Text::new("The cure, in a different run", "修复后，运行条件不同");
 const PROBLEM: Text = Text::new("The problem", "要解决的问题");
 const SOLUTION: Text = Text::new("How it works", "工作原理");
 
@@ -172,10 +173,11 @@ fn page(lang: Lang, plan: &Plan, lesson: &Arc<Lesson>) -> Option<Html> {
         Some(link) if !links_are_local() => Some(qr(lang, &link_for_others(&link))),
         _ => None,
     };
+    let omissions = lecture.omissions(lang);
     let (shown, [before, after]) = if lesson.is_introduction() {
         (lecture.count(), [PROBLEM, SOLUTION])
     } else {
-        (0, [CAUSE, CURE])
+        (0, [CAUSE, if omissions.is_empty() { CURE } else { OTHER_RUN }])
     };
     lecture.turn_to(shown);
     lecture.arrive();
@@ -196,6 +198,7 @@ fn page(lang: Lang, plan: &Plan, lesson: &Arc<Lesson>) -> Option<Html> {
             { part(before, &summary.cause) }
             { fixes }
             { part(after, &summary.cure) }
+            for (_, omission) in omissions { <p role="note">{ omission }</p> }
             { cure }
             <p class="advice">{ prose(&summary.advice) }</p>
             { for exercises }

@@ -161,6 +161,17 @@ pub(crate) fn play(
     setup: Setup,
     timing: Timing,
 ) -> (Timeline, Vec<Lapse>) {
+    play_with(old, list, setup, timing, Vec::new())
+}
+
+/// Replays like [`play`], with `added` rules that are written for `setup`.
+pub(in crate::engine) fn play_with(
+    old: &Timeline,
+    list: &[Interference],
+    setup: Setup,
+    timing: Timing,
+    added: Vec<Rule>,
+) -> (Timeline, Vec<Lapse>) {
     let mut numbers = Renumbering::between(old.world(), &setup.open());
     if timing == Timing::ByCue {
         numbers.match_servers(old.world(), &setup.open());
@@ -182,6 +193,7 @@ pub(crate) fn play(
             }
         }
     }
+    rules.extend(added);
     let mut new = Timeline::new(setup, rules);
     lapses.extend(give_by_hand((old, 0), list, &mut new, &numbers, timing));
     (new, lapses)

@@ -1,9 +1,9 @@
-//! `cure set fencing on`: the same faults again, with one thing changed.
+//! `cure set fencing on`: the script's rules again, with one thing changed.
 
 use super::error::{ScriptError, Want};
 use super::phrase::Phrase;
 use super::vocabulary::Vocabulary;
-use super::{Lined, Script};
+use super::{Lined, Script, replay_line};
 use crate::catalog::{Setup, find};
 use crate::engine::instruction::{Instruction, Move, Rule, Until};
 use crate::engine::replay::renumber::Renumbering;
@@ -34,7 +34,14 @@ pub enum Change {
 
 impl Script {
     /// Returns the cured run as a script without lesson texts or expectations, or `None` if there is no cure.
+    ///
+    /// If the script says `replay faults`, this plays both runs to find the moments of the faults.
     pub fn cured(&self) -> Option<Script> {
+        if self.replays_faults() { self.cured_by_replay() } else { self.cured_by_rules() }
+    }
+
+    /// Returns the cured run with only the first run's rules. Plays nothing.
+    pub(super) fn cured_by_rules(&self) -> Option<Script> {
         let cure = self.task.cure.as_ref()?;
         let (setup, rules) = (cure.setup(&self.setup), cure.rules(&self.setup, &self.rules));
         let cured = Script::new(setup, rules, Vec::new());
@@ -48,7 +55,9 @@ impl Script {
         changes.filter(|it| matches!(it, Change::Or(_))).map(|change| {
             let moves = vec![Lined { line: 0, what: Move::Play(Until::Quiet) }];
             let mut script = self.clone();
-            script.task.cure = Some(Cure { changes: vec![change.itself().clone()], moves });
+            let mut changes = vec![change.itself().clone()];
+            changes.extend(self.replays_faults().then_some(replay_line::MARK));
+            script.task.cure = Some(Cure { changes, moves });
             script
         })
     }

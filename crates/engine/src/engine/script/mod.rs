@@ -13,12 +13,15 @@ mod error;
 mod expectation;
 #[doc(hidden)]
 pub mod fix_it;
+mod moves;
 mod names;
+mod omission;
 mod parse;
 mod perform;
 mod phrase;
 mod print;
 mod program;
+mod replay_line;
 mod sequel;
 mod show;
 mod spelling;
@@ -36,6 +39,8 @@ pub use error::{ErrorKind, Name, ScriptError, ScriptErrors, Section, Want};
 pub use fix_it::{Fix, FixIt, FixableScript};
 #[doc(hidden)]
 pub use names::PartNames;
+#[doc(hidden)]
+pub use omission::Omission;
 pub use perform::{Found, Halt, LawReport, Performance, Unmet, judge};
 #[doc(hidden)]
 pub use show::Show;

@@ -4,19 +4,18 @@ use super::cure::cure_line;
 use super::error::{ErrorKind, Name, ScriptError, ScriptErrors, Section, Want};
 use super::expectation::expectation_line;
 use super::fix_it::{self, FixableScript};
+use super::moves::move_line;
 use super::names::Taken;
-use super::phrase::{ParsedInstructions, Phrase};
+use super::phrase::Phrase;
 use super::sequel::{self, RunText};
 use super::spelling::lines;
 use super::task::{OF_A_QUESTION, TELLING, lesson_line};
 use super::variation::{Variation, VariationUse};
 use super::vocabulary::{Vocabulary, find_law, unknown};
 use super::words::{Line, Words};
-use super::{Lined, MOST_BYTES, MOST_LINES, Script};
+use super::{Lined, MOST_BYTES, MOST_LINES, Script, replay_line};
 use crate::catalog::{self, Entry, Setup};
-use crate::engine::instruction::{Instruction, Move, Rule, Trigger, Until};
-use crate::engine::timeline::MOST_STEPS;
-use crate::kernel::{Action, Span};
+use crate::engine::instruction::{Rule, Trigger};
 use crate::ledger::Law;
 use crate::protocols::settings::SettingError;
 use crate::text::Said;
@@ -93,7 +92,11 @@ fn read_run<'t>(
             FixableScript { script, fix_it: None }
         }
         None => {
-            let (script, lines) = reader.body(script, body, names);
+            let replays = lines.iter().any(|line| line.peek_text() == "replay");
+            let (mut script, lines) = reader.body(script, body, names);
+            if replays && let Some(cure) = &mut script.task.cure {
+                cure.changes.push(replay_line::MARK);
+            }
             FixableScript { fix_it: lines.read(&script.setup, reader), script }
         }
     })
@@ -116,7 +119,7 @@ fn section(first: &str) -> Section {
     match first {
         "title" | "teaser" | "task" => Section::Title,
         "run" => Section::Run,
-        "set" | "seed" | "challenge" | "view" => Section::Settings,
+        "set" | "seed" | "challenge" | "view" | "replay" => Section::Settings,
         "at" | "when" => Section::Rules,
         "expect" => Section::Expectations,
         _ => Section::Moves,
@@ -199,6 +202,10 @@ impl Reader {
         for line in lines {
             if line.peek_text() == "view" {
                 self.note(super::View::read(line.clone()));
+                continue;
+            }
+            if line.peek_text() == "replay" {
+                self.note(replay_line::read(line.clone()));
                 continue;
             }
             if line.peek_text() == "challenge" {
@@ -400,67 +407,4 @@ pub(super) fn rule_line(mut phrase: Phrase<'_, '_>) -> Result<Vec<Rule>, ScriptE
     let parsed = phrase.instruction()?;
     let rule = |instruction| Rule { trigger, instruction, lasts: parsed.lasts, line };
     Ok(parsed.instructions.into_iter().map(rule).collect())
-}
-
-/// Parses a line into one move, or into two if it changes both directions of a link.
-fn move_line(mut phrase: Phrase<'_, '_>) -> Result<Vec<Move>, ScriptError> {
-    if phrase.words.take_if("play") {
-        let until = until(&mut phrase)?;
-        phrase.words.end()?;
-        return Ok(vec![Move::Play(until)]);
-    }
-    let Some(wait) = phrase.words.peek_text().strip_prefix('+') else {
-        return if phrase.words.peek_text() == "elapse" && phrase.words.left() > 1 {
-            elapse(phrase)
-        } else {
-            Ok(given(Span::ZERO, phrase.instruction()?))
-        };
-    };
-    let wait = wait.parse().map_err(|why| phrase.words.fail(ErrorKind::Time(why)))?;
-    phrase.words.take();
-    Ok(given(wait, phrase.instruction()?))
-}
-
-fn given(wait: Span, parsed: ParsedInstructions) -> Vec<Move> {
-    let lasts = parsed.lasts;
-    let waits = std::iter::once(wait).chain(std::iter::repeat(Span::ZERO));
-    let give = |(wait, instruction)| Move::Give { wait, instruction, lasts };
-    waits.zip(parsed.instructions).map(give).collect()
-}
-
-/// Reads `elapse 10s`.
-fn elapse(mut phrase: Phrase<'_, '_>) -> Result<Vec<Move>, ScriptError> {
-    phrase.words.take();
-    let wait = phrase.span()?;
-    phrase.words.end()?;
-    Ok(vec![Move::Give { wait, instruction: Instruction::Do(Action::Elapse), lasts: None }])
-}
-
-/// Reads `30s`, `12 steps`, `until 60s`, `until worker-a acquires #2` or `until quiet`.
-fn until(phrase: &mut Phrase<'_, '_>) -> Result<Until, ScriptError> {
-    let starts_with_digit = |text: &str| text.starts_with(|c: char| c.is_ascii_digit() || c == '-');
-    if phrase.words.take_if("until") {
-        return match phrase.words.peek_text() {
-            "" => Err(phrase.words.expected(Want::Until)),
-            "quiet" if phrase.words.left() == 1 => {
-                phrase.words.take();
-                Ok(Until::Quiet)
-            }
-            text if starts_with_digit(text) => phrase.span().map(Until::Time),
-            _ => phrase.anchor().map(Until::Happens),
-        };
-    }
-    let text = phrase.words.peek_text();
-    if !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit()) {
-        let steps = phrase.number(1, MOST_STEPS as u64)?;
-        if !phrase.words.take_if("steps") && !phrase.words.take_if("step") {
-            return Err(phrase.words.expected(Want::Until));
-        }
-        return Ok(Until::Steps(u32::try_from(steps).unwrap_or(u32::MAX)));
-    }
-    if starts_with_digit(text) {
-        phrase.span().map(Until::For)
-    } else {
-        Err(phrase.words.expected(Want::Until))
-    }
 }

@@ -78,9 +78,14 @@ impl Script {
 
     /// Makes the script's moves, then checks its expectations.
     pub fn play(&self) -> Performance {
-        let (mut timeline, mut stops) = (self.timeline(), vec![0]);
+        self.play_along(self.timeline())
+    }
+
+    /// Plays the script on a run that is at its start. The moves follow any steps that the run has already recorded.
+    pub(super) fn play_along(&self, mut timeline: Timeline) -> Performance {
+        let mut stops = vec![0];
         for (number, one) in self.moves.iter().enumerate() {
-            if let Err(why) = timeline.make(&one.what) {
+            if let Err(why) = make_along(&mut timeline, &one.what) {
                 let halt = Halt::new(number, one.line, &one.what, why, &timeline);
                 return Performance { timeline, stops, error: Some(halt), unmet: Vec::new() };
             }
@@ -103,6 +108,17 @@ impl Script {
             .filter_map(|one| Some(unmet(one.what.missed(timeline)?, one.line, &one.what)))
             .collect()
     }
+}
+
+/// Makes a move. Playing up to a time also passes recorded manual steps, which [`Timeline::play`] does not foresee.
+fn make_along(run: &mut Timeline, one: &Move) -> Result<(), MoveError> {
+    let end = match one {
+        Move::Play(Until::For(span)) => run.now() + *span,
+        Move::Play(Until::Time(time)) => *time,
+        _ => return run.make(one),
+    };
+    run.seek(run.position().max(run.index().first_after(end) - 1));
+    if run.position() < run.len() { Ok(()) } else { run.make(&Move::Play(Until::Time(end))) }
 }
 
 /// Returns every law's verdict at the current step.

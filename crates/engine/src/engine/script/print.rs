@@ -5,7 +5,7 @@ use std::fmt;
 use super::spelling::ENDS;
 use super::task::{self, said};
 use super::vocabulary::Vocabulary;
-use super::{Expectation, Lined, Script};
+use super::{Expectation, Lined, Script, replay_line};
 use crate::catalog::Setup;
 use crate::engine::instruction::{Anchor, Instruction, Move, Rule, Trigger, Until};
 use crate::kernel::{Action, InFlight, Jump, Span};
@@ -38,11 +38,15 @@ impl fmt::Display for Script {
         if self.task.is_to_be_cured {
             writeln!(f, "challenge cure")?;
         }
+        if self.replays_faults() {
+            writeln!(f, "{}", replay_line::LINE)?;
+        }
         write_part(f, words.rules(&self.rules))?;
         write_part(f, self.moves_with_texts(&words, false, &self.moves))?;
         if let Some(cure) = &self.task.cure {
             let cured = Vocabulary::of(&cure.setup(&self.setup));
-            let mut lines: Vec<String> = cure.changes.iter().map(|it| it.line(&words)).collect();
+            let changes = cure.changes.iter().filter(|change| **change != replay_line::MARK);
+            let mut lines: Vec<String> = changes.map(|change| change.line(&words)).collect();
             lines.extend(self.moves_with_texts(&cured, true, &cure.moves));
             write_part(f, lines)?;
         }

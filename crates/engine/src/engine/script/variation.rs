@@ -88,7 +88,7 @@ impl Variation {
         parts_above: usize,
         text: Said,
     ) -> Variation {
-        let Script { setup, rules, .. } = script.cured().unwrap_or_else(|| script.clone());
+        let Script { setup, rules, .. } = script.cured_by_rules().unwrap_or_else(|| script.clone());
         let (premise, reason) = Default::default();
         Variation { usage, parts_above, text, premise, reason, stop: None, setup, rules }
     }

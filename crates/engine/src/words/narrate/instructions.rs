@@ -4,6 +4,7 @@ use super::fragments::{factor, list, name, ordinal, quoted, span};
 use super::labels::phrase;
 use crate::engine::interference::{Interference, Source};
 use crate::engine::partition::Partition;
+use crate::engine::script::Omission;
 use crate::engine::{Instruction, Timeline};
 use crate::kernel::{Action, InFlight, Jump, NodeId, Rate, Span};
 use crate::protocols::gateway::asks_again;
@@ -112,6 +113,22 @@ pub fn interference(lang: Lang, run: &Timeline, it: &Interference) -> String {
             _ => return instruction_phrase(lang, &names, first, None),
         };
     fill(text.say(lang), &values)
+}
+
+/// Says what a cured run lacks of the run `first`, and how to mend the script.
+pub fn omission(lang: Lang, first: &Timeline, omission: &Omission) -> String {
+    let text = if omission.needs_replay {
+        Text::new(
+            "The cure runs without “{}”. To repeat it, add the line “replay faults” below “run”.",
+            "修复后的运行缺少“{}”。要重放它，请在 run 下面加一行 replay faults。",
+        )
+    } else {
+        Text::new(
+            "The cure runs without “{}”, which has no counterpart there. Add one below “cure”, or choose another cure.",
+            "修复后的运行缺少“{}”，因为找不到对应的目标或时机。请在 cure 下面补上对应的操作，或换一种修复。",
+        )
+    };
+    fill(text.say(lang), &[interference(lang, first, &omission.made)])
 }
 
 /// Returns the keyword of the SQL statement that the user let `node` run.

@@ -30,7 +30,7 @@ pub use fragments::{list, span};
 pub use instructions::instruction_phrase;
 pub(crate) use instructions::message_phrase;
 #[doc(hidden)]
-pub use instructions::{crash_within, groups, interference, suggestion};
+pub use instructions::{crash_within, groups, interference, omission, suggestion};
 pub use labels::phrase;
 pub use laws::verdict_word;
 #[doc(hidden)]

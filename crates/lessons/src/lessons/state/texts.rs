@@ -17,6 +17,7 @@ const COMES_BACK: Text =
     Text::new("The same crash, but now the machine comes back.", "同样的崩溃，但这次机器会恢复。");
 const ANEW: Text = Text::new("A new run begins.", "重新演示。");
 const OWN: Text = Text::new("Again, with one change ({}).", "再来一遍，只改一处（{}）。");
+const DIFFERENT: Text = Text::new("A different run ({}). {}", "这次运行的条件不同（{}）。{}");
 
 impl LessonState {
     /// In paragraphs.
@@ -125,6 +126,10 @@ impl LessonState {
         if !self.begins_a_run() || self.interlude.is_some() {
             return None;
         }
+        let label = label(lang, &self.lesson.script, self.timeline());
+        if let Some((_, omission)) = self.omissions(lang).into_iter().next() {
+            return Some(fill(DIFFERENT.say(lang), &[label, omission]));
+        }
         let cure = self.lesson.script.task.cure.as_ref().and_then(|cure| cure.changes.first());
         let text = if self.lesson.is_introduction() {
             ANEW
@@ -143,7 +148,7 @@ impl LessonState {
         } else {
             FAULTLESS
         };
-        Some(fill(text.say(lang), &[label(lang, &self.lesson.script, self.timeline())]))
+        Some(fill(text.say(lang), &[label]))
     }
 }
 
