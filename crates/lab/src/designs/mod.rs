@@ -19,7 +19,7 @@ use crate::kernel::{Action, InFlight};
 use crate::message::Topic;
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
-use worst::{Cell, Harm};
+use worst::{Cell, CellHarm};
 
 struct DesignTable {
     /// The chapter's id.
@@ -116,7 +116,7 @@ impl Job for Designs {
         let (row, column) = (self.cells.len() / columns.len(), self.cells.len() % columns.len());
         let Some(design) = self.table.designs.get(row) else { return true };
         let above = self.cells.iter().skip(column).step_by(columns.len()).flatten();
-        let harmed = above.rev().find(|cell| cell.harm != Harm::None);
+        let harmed = above.rev().find(|cell| cell.harm != CellHarm::None);
         let preferred = harmed.map(|cell| cell.struck_after);
         self.cells.push(worst::find(self.table, design, columns[column], preferred));
         false

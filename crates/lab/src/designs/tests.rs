@@ -69,7 +69,7 @@ fn playing_on_neither_spoils_a_tick_nor_ends_a_blockage() {
         let mut run = cell.script.play().timeline;
         run.play_out_within(1_000);
         assert_eq!(Cell::of(table, &run, 0).unwrap().harm, cell.harm, "{}", cell.script);
-        if cell.harm == Harm::None {
+        if cell.harm == CellHarm::None {
             assert_eq!(run.first_damage(run.len()), None, "{}", cell.script);
         }
     }
@@ -91,7 +91,7 @@ fn a_tick_that_rests_on_an_assumption_has_a_star_and_a_footnote() {
 #[test]
 #[ignore = "thorough"]
 fn a_cell_that_says_charged_twice_stops_at_the_second_charge() {
-    let is_twice = |cell: &Cell| cell.harm == Harm::Damage && cell.payment.times() == 2;
+    let is_twice = |cell: &Cell| cell.harm == CellHarm::Damage && cell.payment.times() == 2;
     for (.., cell) in cells().into_iter().filter(|(table, ..)| table.chapter == "locks") {
         if is_twice(cell) {
             let run = cell.script.play().timeline;

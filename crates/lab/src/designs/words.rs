@@ -1,6 +1,6 @@
 //! A table's cells in words.
 
-use super::worst::{Cell, Harm};
+use super::worst::{Cell, CellHarm};
 use super::{Design, DesignTable, Fault, NO_FAULT};
 use crate::kernel::Span;
 use crate::sheet::{Item, Tone};
@@ -31,15 +31,15 @@ pub(super) fn head(lang: Lang, fault: &Fault) -> String {
 
 pub(super) fn item(lang: Lang, table: &DesignTable, fault: &Fault, cell: &Cell) -> Item {
     let (sign, tone, text) = match cell.harm {
-        Harm::None if fault.title == NO_FAULT.title => {
+        CellHarm::None if fault.title == NO_FAULT.title => {
             ("", Tone::Plain, fill(MESSAGES.say(lang), &[cell.messages.to_string()]))
         }
-        Harm::None => ("✓", Tone::Good, outcome(lang, table, cell)),
-        Harm::Precursor | Harm::Damage => ("✕", Tone::Bad, outcome(lang, table, cell)),
+        CellHarm::None => ("✓", Tone::Good, outcome(lang, table, cell)),
+        CellHarm::Precursor | CellHarm::Damage => ("✕", Tone::Bad, outcome(lang, table, cell)),
         _ => ("!", Tone::Open, outcome(lang, table, cell)),
     };
     let note = match cell.harm {
-        Harm::None => fill(table.time.say(lang), &[span(lang, rounded(cell.time))]),
+        CellHarm::None => fill(table.time.say(lang), &[span(lang, rounded(cell.time))]),
         _ => String::new(),
     };
     Item { at: sign.into(), text, note, tone, place: None }
@@ -50,10 +50,10 @@ fn outcome(lang: Lang, table: &DesignTable, cell: &Cell) -> String {
     let text = match (cell.broken, cell.harm) {
         (Some(_), _) if is_bad && cell.payment.times() > 1 => return payment,
         (Some(law), _) => law.breach,
-        (_, Harm::Unfinished) => Text::new("never finishes", "一直无法完成"),
-        (_, Harm::Reserved(_)) => Text::new("blocked, money reserved", "阻塞，资金一直冻结"),
-        (_, Harm::Locked(_)) => Text::new("blocked, accounts locked", "阻塞，账户一直锁定"),
-        (_, Harm::HalfDone) => Text::new("blocked, half done", "阻塞，只做了一半"),
+        (_, CellHarm::Unfinished) => Text::new("never finishes", "一直无法完成"),
+        (_, CellHarm::Reserved(_)) => Text::new("blocked, money reserved", "阻塞，资金一直冻结"),
+        (_, CellHarm::Locked(_)) => Text::new("blocked, accounts locked", "阻塞，账户一直锁定"),
+        (_, CellHarm::HalfDone) => Text::new("blocked, half done", "阻塞，只做了一半"),
         _ if cell.is_declined => table.declined.unwrap_or(table.right),
         _ => table.right,
     };

@@ -3,8 +3,9 @@
 use super::{Design, DesignTable, Fault, Strike};
 use crate::engine::instruction::Move;
 use crate::engine::is_precursor;
+use crate::engine::weak_spots::{Baseline, Reduction, Spot, SpotFault, SpotTarget};
 use crate::engine::{Instruction, Script, Timeline, Until};
-use crate::kernel::Span;
+use crate::kernel::{Action, Span};
 use crate::ledger::{Claimed, Law, Payment, Settlement};
 
 /// The length at which a run counts as endless. Those that end take less than half of it.
@@ -14,7 +15,7 @@ const CLEAN_UP: usize = 4;
 
 /// The harm that a run does, the least first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Harm {
+pub(super) enum CellHarm {
     None,
     Unfinished,
     /// So many banks keep a reservation for ever.
@@ -29,7 +30,7 @@ pub(super) enum Harm {
 
 /// A run and its outcome.
 pub(super) struct Cell {
-    pub(super) harm: Harm,
+    pub(super) harm: CellHarm,
     pub(super) broken: Option<Law>,
     pub(super) payment: Payment,
     /// Whether the request was declined, in a table that tells that apart.
@@ -56,7 +57,7 @@ pub(super) fn find(
     let (rules, setup): (Vec<_>, Vec<_>) = lines.into_iter().flatten().partition(is_rule);
     let text = [setup, rules].concat().join("\n");
     let script = Script::parse(&text).ok()?;
-    let unstruck = play(&script, 0, &[])?;
+    let unstruck = Baseline::new(play(&script, 0, &[])?, Reduction::Nothing);
     let rank = |cell: &Cell| {
         (cell.harm, cell.is_declined, cell.time, Some(cell.struck_after) == preferred)
     };
@@ -65,7 +66,7 @@ pub(super) fn find(
         // There may be no message to duplicate at this step.
         let Some(run) = play(&script, step, &moves) else { continue };
         let cell = Cell::of(table, &run, step)?;
-        if cell.harm == Harm::Damage {
+        if cell.harm == CellHarm::Damage {
             return Some(cell);
         }
         if worst.as_ref().is_none_or(|worst| rank(&cell) > rank(worst)) {
@@ -80,8 +81,15 @@ fn strikes(
     table: &DesignTable,
     strike: &Strike,
     script: &str,
-    run: &Timeline,
+    baseline: &Baseline,
 ) -> Option<Vec<(usize, Vec<Move>)>> {
+    let run = &baseline.run;
+    let at = |spot: Spot, action, lasts| {
+        (
+            spot.after,
+            vec![Move::Give { wait: Span::ZERO, instruction: Instruction::Do(action), lasts }],
+        )
+    };
     let last = last_event(run, table.ends).map_or(run.len(), |end| run.len().min(end + CLEAN_UP));
     let steps = last_event(run, &["submits"])?..=last;
     Some(match strike {
@@ -90,17 +98,27 @@ fn strikes(
             let read = |line| Script::parse(&format!("{script}\n{line}")).ok();
             let moves = lines.lines().filter_map(read).flat_map(|script| script.moves);
             let moves: Vec<Move> = moves.map(|line| line.what).collect();
-            steps.map(|step| (step, moves.clone())).collect()
-        }
-        Strike::AnyMessage(action) => {
-            let mut strikes = Vec::new();
-            for step in steps {
-                for sent in &run.record(step)?.sent {
-                    let (wait, instruction) = (Span::ZERO, Instruction::Do(action(sent.at)));
-                    strikes.push((step, vec![Move::Give { wait, instruction, lasts: None }]));
+            let mut strikes: Vec<_> = steps.clone().map(|step| (step, moves.clone())).collect();
+            // Crashes within a step come last, so that the simpler of two equal runs is shown.
+            if let [Move::Give { instruction, lasts, .. }] = &moves[..]
+                && let Instruction::Do(Action::Crash { node, .. }) = *instruction
+            {
+                for spot in baseline.spots(SpotFault::CrashForGood, steps) {
+                    if let SpotTarget::Sending(sends) = spot.target
+                        && spot.node == node.0
+                    {
+                        strikes.push(at(spot, Action::CrashSending { node, sends }, *lasts));
+                    }
                 }
             }
             strikes
+        }
+        Strike::AnyMessage(action) => {
+            let strike = |spot| match baseline.actions(SpotFault::LostMessage, spot)[..] {
+                [Action::Drop(message)] => Some(at(spot, action(message), None)),
+                _ => None,
+            };
+            baseline.spots(SpotFault::LostMessage, steps).into_iter().filter_map(strike).collect()
         }
     })
 }
@@ -132,19 +150,19 @@ impl Cell {
         let (index, arena, breaches) = (run.index(), run.setup().entry.arena, run.broken());
         let harmful = breaches.iter().filter(|(law, _)| arena.trials.laws.contains(law));
         let broken = harmful.min_by_key(|(law, _)| is_precursor(*law));
-        let end = last_event(run, table.ends)
-            .filter(|_| !breaches.iter().any(|(law, _)| law.is_of_the_end));
+        let is_blocked = breaches.iter().any(|(law, _)| law.is_of_the_end);
+        let end = if is_blocked { None } else { last_event(run, table.ends) };
         let payment = run.world().books().payments.first()?.clone();
         let count =
             |kind| index.claims(run.len()).iter().filter(|claim| claim.kind == kind).count();
         let harm = match (broken, count(Claimed::InDoubt), count(Claimed::Reserved)) {
-            (Some((law, _)), ..) if is_precursor(*law) => Harm::Precursor,
-            (Some(_), ..) => Harm::Damage,
-            _ if end.is_some() => Harm::None,
-            (_, banks @ 1.., _) => Harm::Locked(banks),
-            (_, _, banks @ 1..) => Harm::Reserved(banks),
-            _ if payment.times() == 1 && (arena.outcome)(&payment).is_bad => Harm::HalfDone,
-            _ => Harm::Unfinished,
+            (Some((law, _)), ..) if is_precursor(*law) => CellHarm::Precursor,
+            (Some(_), ..) => CellHarm::Damage,
+            _ if end.is_some() => CellHarm::None,
+            (_, banks @ 1.., _) => CellHarm::Locked(banks),
+            (_, _, banks @ 1..) => CellHarm::Reserved(banks),
+            _ if payment.times() == 1 && (arena.outcome)(&payment).is_bad => CellHarm::HalfDone,
+            _ => CellHarm::Unfinished,
         };
         // The node that ends the request has begun it, if one is named.
         let node = table.ends.first()?.split_once(' ').map(|(node, _)| format!("{node} submits"));
@@ -156,7 +174,10 @@ impl Cell {
             time: index.time(end).minus(index.time(start)),
             messages: index.sent_between(start, end - 1).len(),
             // The second payment breaks the law, but only the run's end shows a third.
-            step: broken.filter(|_| payment.times() < 3).map_or(run.len(), |(_, at)| *at as usize),
+            step: match broken {
+                Some((_, step)) if payment.times() < 3 => *step as usize,
+                _ => run.len(),
+            },
             is_declined: table.declined.is_some() && payment.settlement == Settlement::Declined,
             payment,
             struck_after,
