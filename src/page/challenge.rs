@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::run::Run;
 use crate::engine::script::judge;
 use crate::engine::{By, Instruction, Timeline};
-use crate::kernel::{Action, Rate};
+use crate::kernel::Action;
 use crate::ledger::{Law, Verdict};
 use crate::lessons::{self, Lesson};
 
@@ -51,7 +51,9 @@ impl Challenge {
         let here = run.position();
         let log = run.branch().log().iter().take(here);
         let by_hand = log.filter(|entry| matches!(entry.by, By::Hand { .. }));
-        let faults = by_hand.filter(|entry| is_fault(&entry.step.action)).count() as u32;
+        let faults = by_hand
+            .filter(|entry| !Instruction::Do(entry.step.action).is_harmless())
+            .count() as u32;
         let won = run.index().broken_at(self.law).filter(|step| *step as usize <= here);
         Standing { faults, won }
     }
@@ -72,20 +74,11 @@ pub fn broken_at_the_end(run: &Run) -> Option<Vec<Law>> {
     })
 }
 
-/// Whether an instruction counts as a fault: waiting, commands and repairs do not.
-fn is_fault(action: &Action) -> bool {
-    match action {
-        Action::Elapse | Action::Command(_) => false,
-        Action::Resume(_) | Action::Restart(_) | Action::Heal(..) => false,
-        Action::Skew(_, rate) => *rate != Rate::TRUE,
-        _ => true,
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::engine::Until;
+    use crate::engine::slow::Slow;
     use crate::kernel::{NodeId, Span};
     use crate::lessons::LESSONS;
 
@@ -95,6 +88,17 @@ mod tests {
             let mut challenge = Challenge::begin(lesson).unwrap();
             challenge.run.change(|run| run.play(Until::Quiet)).unwrap();
             assert_eq!(challenge.standing(), Standing { faults: 0, won: None }, "{}", lesson.id);
+        }
+    }
+
+    #[test]
+    fn making_a_wire_fast_again_costs_nothing() {
+        let mut challenge =
+            Challenge::begin(lessons::find("the-lock-that-expired").unwrap()).unwrap();
+        for by in [Span::s(40), Span::ZERO] {
+            let change = Instruction::Do(Slow { from: NodeId(1), to: NodeId(3), by }.action());
+            challenge.run.change(|run| run.give(Span::ZERO, &change, None)).unwrap();
+            assert_eq!(challenge.standing().faults, 1);
         }
     }
 
