@@ -244,17 +244,25 @@ impl LanePainter<'_> {
             SpotTarget::Message(number) => {
                 let (scene, line) =
                     (self.scene, self.plan.baseline.run.index().messages()[number as usize]);
-                let arrows = scene.arrows.iter().map(|arrow| (arrow.number, &arrow.route));
-                let mut routes =
-                    arrows.chain(scene.flights.iter().map(|flight| (flight.number, &flight.route)));
+                let arrows =
+                    scene.arrows.iter().map(|arrow| (arrow.number, &arrow.route, &arrow.label));
+                let mut routes = arrows.chain(
+                    scene
+                        .flights
+                        .iter()
+                        .map(|flight| (flight.number, &flight.route, &flight.label)),
+                );
                 let end = (
                     self.x(line.ended.map_or(usize::MAX, |(step, _)| step as usize)) - scene.shift,
                     scene.frame.line(line.to),
                 );
-                let drawn =
-                    routes.find(|(drawn, _)| *drawn == number).map(|(_, route)| curve(route));
-                let d = drawn.unwrap_or_else(|| way((self.x(after) - scene.shift, y), end));
-                html! { <g class="spot-thin spot-wire" transform={format!("translate({})", px(scene.shift))}>{ stroke(outcome, &d) }{ path("spot-reach", d) }</g> }
+                let drawn = routes.find(|(drawn, ..)| *drawn == number);
+                let label = drawn
+                    .and_then(|(.., label)| label.as_ref())
+                    .map(|label| rectangle("spot-hit", &label.room, 4.0));
+                let curved = drawn.map(|(_, route, _)| curve(route));
+                let d = curved.unwrap_or_else(|| way((self.x(after) - scene.shift, y), end));
+                html! { <g class="spot-thin spot-wire" transform={format!("translate({})", px(scene.shift))}>{ stroke(outcome, &d) }{ path("spot-reach", d) }{ label }</g> }
             }
         }
     }
