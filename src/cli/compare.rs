@@ -7,10 +7,12 @@ use serde::Serialize;
 
 use super::source::{Changes, Source, play};
 use super::{Outcome, language, write_json};
-use crate::engine::Timeline;
+use crate::catalog::Setup;
 use crate::engine::compare::{Alike, Comparison, Row, Side};
 use crate::engine::script::Vocabulary;
-use crate::words::{self, Lang};
+use crate::engine::{RunFault, Timeline, interference, replay};
+use crate::kernel::Action;
+use crate::words::{self, Lang, narrate};
 
 /// Characters in a column.
 const WIDTH: usize = 64;
@@ -38,6 +40,8 @@ pub(super) struct CompareOutput {
     left: Timeline,
     right: Timeline,
     comparison: Comparison,
+    /// The sentence about the faults that the left run has and its changed copy lacks.
+    missing_faults: Option<String>,
     lang: Lang,
     json: bool,
 }
@@ -53,6 +57,8 @@ struct CompareReport {
     books: [String; 2],
     /// Whether all steps were compared: `false` if a long stretch differs.
     whole: bool,
+    /// What each run's result leaves open: a machine that is still paused, or a fault that did not happen.
+    caveats: [Vec<String>; 2],
 }
 
 #[derive(Serialize)]
@@ -78,9 +84,26 @@ impl CompareArgs {
         let left = Source::read(&self.left)?;
         let right = self.right.as_deref().map(Source::read).transpose()?;
         let (changed, _) = right.as_ref().unwrap_or(&left).with(&self.changes)?;
-        let (left, right) = (play(&left.written)?, play(&changed)?);
+        let is_copy = right.is_none() && self.changes.then.is_none();
+        let mut left = play(&left.written)?;
+        let right =
+            if is_copy && !self.changes.cured && adds_wires_past_a_cut(&left, &changed.setup) {
+                left.play_out();
+                replay::played_out(&left, &interference::list(&left, left.len()), changed.setup).0
+            } else {
+                play(&changed)?
+            };
+        let missing_faults =
+            if is_copy { narrate::missing_faults(self.lang, &left, &right) } else { None };
         let comparison = Comparison::of(Side::of(&left), Side::of(&right));
-        Ok(CompareOutput { left, right, comparison, lang: self.lang, json: self.json })
+        Ok(CompareOutput {
+            left,
+            right,
+            comparison,
+            missing_faults,
+            lang: self.lang,
+            json: self.json,
+        })
     }
 
     fn check(&self) -> Result<(), String> {
@@ -98,7 +121,20 @@ impl CompareArgs {
     }
 }
 
+/// Tells whether `setup` adds machines to a run with a cut. The run's script does not name their wires.
+fn adds_wires_past_a_cut(run: &Timeline, setup: &Setup) -> bool {
+    setup.open().names().len() > run.world().names().len()
+        && RunFault::all(run).iter().any(|fault| matches!(fault.action, Action::Cut(..)))
+}
+
 impl CompareOutput {
+    fn caveats(&self) -> [Vec<String>; 2] {
+        let mut caveats = [&self.left, &self.right]
+            .map(|run| Vec::from_iter(narrate::still_paused(self.lang, run)));
+        caveats[1].extend(self.missing_faults.clone());
+        caveats
+    }
+
     pub(super) fn outcome(&self) -> Outcome {
         if self.comparison.first.is_none() { Outcome::Good } else { Outcome::Bad }
     }
@@ -134,7 +170,9 @@ impl CompareOutput {
         for remark in words::compare::remarks(self.lang, &self.comparison) {
             writeln!(out, "{remark}")?;
         }
-        let [left, right] = self.books_in_the_end();
+        let (books, caveats) = (self.books_in_the_end(), self.caveats());
+        let [left, right] =
+            [0, 1].map(|side| [&books[side..=side], &caveats[side][..]].concat().join(" · "));
         writeln!(out, "{left} | {right}")
     }
 
@@ -167,6 +205,7 @@ impl CompareOutput {
             first_difference: self.difference(),
             books: self.books_in_the_end(),
             whole: self.comparison.whole,
+            caveats: self.caveats(),
         }
     }
 }

@@ -69,7 +69,16 @@ impl RunComparison {
     /// Says how the upper run (0) or the lower one ends, and whether that is bad.
     pub(super) fn verdict(&self, side: usize, lang: Lang) -> (String, bool) {
         let run = [&self.earlier, &self.result][side].look();
-        narrate::news_of_run(lang, &run, run.broken().into_iter().map(|(law, _)| law))
+        let (news, is_bad) =
+            narrate::news_of_run(lang, &run, run.broken().into_iter().map(|(law, _)| law));
+        let mut parts = vec![news];
+        parts.extend(narrate::still_paused(lang, &run));
+        // Under one setup, the runs' names already list the faults that differ.
+        let earlier = self.earlier.look();
+        if earlier.setup() != run.setup() {
+            parts.extend(narrate::missing_faults(lang, &earlier, &run));
+        }
+        (parts.join(" · "), is_bad)
     }
 }
 

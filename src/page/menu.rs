@@ -113,7 +113,7 @@ impl FaultMenu<'_> {
                     act,
                     ..self.choice(Icon::CLOCK, words::PAUSE_FOR, &duration(lasts), &[])
                 };
-                vec![crash, one(Icon::PAUSE, words::PAUSE, Action::Pause(node)), timed]
+                vec![crash, one(Icon::PAUSE, words::PAUSE_FOR_GOOD, Action::Pause(node)), timed]
             }
             Some(Health::Paused) => {
                 vec![crash, one(Icon::RESUME, words::RESUME, Action::Resume(node))]

@@ -193,6 +193,21 @@ fn compare_exits_with_1_where_the_runs_differ_and_with_0_where_not() {
 }
 
 #[test]
+fn compare_keeps_a_bank_cut_off_and_names_a_missing_fault() {
+    let compared = |script: &str, change| {
+        let output = run_with_input(&["compare", "-", "--set", change], script.as_bytes());
+        String::from_utf8(output.stdout).unwrap()
+    };
+    let cut_off = "run commit/three-phase\nat 0s submit transfer 7\nat 11ms cut bank-south <-> transfers 20s\n\
+        at 11ms cut bank-south <-> bank-north 20s\nplay until quiet";
+    let cuts = |change| compared(cut_off, change).matches("cut bank-south ->").count();
+    assert_eq!(cuts("banks=4"), 2 + 4);
+    let late = "run lock/redis\nset work 40s\nset watchdog off\nat 0s submit order 42\n\
+        when worker-b acquires pause worker-b 1s\nplay until quiet";
+    assert!(compared(late, "work=2s").ends_with("fault did not happen here: pause worker-b\n"));
+}
+
+#[test]
 fn compare_refuses_what_it_cannot_do() {
     for (arguments, message) in [
         (&["slow-work"][..], "nothing to compare"),

@@ -314,7 +314,7 @@ test("the challenge is won by keyboard, with as few faults as can be", async () 
   const tools = page.getByRole("group", { name: "What you can do" });
   await showLanes(page);
   await press(page.locator(".diagram-head", { hasText: "worker-a" }));
-  await press(tools.getByRole("button", { name: "Pause", exact: true }));
+  await press(tools.getByRole("button", { name: "Pause for good", exact: true }));
   await strip.getByText("Faults: 1 ·").waitFor();
   await page.keyboard.press("End");
   await headlineIs(page, "Order 42 charged once");

@@ -25,7 +25,7 @@ test("journey: a reload comes back to the same step of the same branch, even at 
     await stepIs(page, step + 1);
   };
   await fork(4, "gateway", "Crash");
-  await fork(3, "redis", "Pause");
+  await fork(3, "redis", "Pause for good");
   await walk(page, 2);
   await expect(branches(page)).toHaveCount(3);
   await branches(page).nth(1).locator(".line").click();
@@ -144,7 +144,7 @@ test("a lane's own menu: its faults are done, its dock closes, the focus comes b
   await tabTo(page, lane);
   await page.keyboard.press("Enter");
   await dock(page).getByRole("button", { name: "Mend → worker-b" }).waitFor();
-  await dock(page).getByRole("button", { name: "Pause", exact: true }).focus();
+  await dock(page).getByRole("button", { name: "Pause for good", exact: true }).focus();
   await page.keyboard.press("Escape");
   await dock(page).waitFor({ state: "detached" });
   await focusIs(lane);

@@ -4,7 +4,7 @@ use super::footnotes::Footnotes;
 use super::sheet::{Block, Item, Line, Place, Sheet, Tone};
 use crate::catalog::{self, Entry, Setup};
 use crate::engine::interference::{self, Interference};
-use crate::engine::{By, Script, Timeline, cures, replay};
+use crate::engine::{By, RunFault, Script, Timeline, cures, replay};
 use crate::ledger::{Law, Settlement};
 use crate::protocols::settings::Setting;
 use crate::words::what_if::UNSETTLED;
@@ -12,8 +12,8 @@ use crate::words::{Lang, Text, narrate};
 
 const TITLE: Text = Text::new("Your faults", "你制造的故障");
 const GLOSS: Text = Text::new(
-    "Each fault comes after the same event as in your run, or else after the same time. Select a cell to see its run.",
-    "每个故障都在与你的运行相同的事件之后发生；没有该事件时，则按相同的时间。点开格子可查看运行。",
+    "Each fault comes after the same event as in your run, or else after the same time. A cell tells of one run only; select it to see that run.",
+    "每个故障都在与你的运行相同的事件之后发生；没有该事件时，则按相同的时间。每格只代表一次运行，点开可查看。",
 );
 const HEADS: [Text; 2] = [
     Text::new("with your settings", "沿用你的设置"),
@@ -28,10 +28,10 @@ pub(super) struct MyFaults {
     run: Timeline,
     list: Vec<Interference>,
     left: Vec<&'static Entry>,
-    rows: Vec<Row>,
+    rows: Vec<ProtocolRow>,
 }
 
-struct Row {
+struct ProtocolRow {
     entry: &'static Entry,
     /// `None` if a fault does not apply.
     own: Option<Ending>,
@@ -52,7 +52,9 @@ impl Ending {
 
 impl MyFaults {
     /// `None` for a run without faults.
-    pub(super) fn of(run: Timeline) -> Option<MyFaults> {
+    pub(super) fn of(mut run: Timeline) -> Option<MyFaults> {
+        // A rule that has yet to strike is one of the faults, too.
+        run.play_out();
         let (list, arena) = (interference::list(&run, run.len()), run.setup().entry.arena);
         let offered = |it: &&Entry| {
             it.arena == arena && (!it.knobs.run_programs() || it.id == run.setup().entry.id)
@@ -70,19 +72,15 @@ impl MyFaults {
     /// Fills a row. Returns whether there was one.
     pub(super) fn work(&mut self) -> bool {
         let Some(entry) = self.left.pop() else { return false };
-        let setup = self.run.setup().under(entry);
-        let own = self.ending(setup.clone());
-        let mistaken = own.as_ref().filter(|it| !it.is_damaged()).and_then(|own| {
-            let mistakes = cures::avoided_mistakes(&setup).into_iter();
-            let harms = mistakes.filter_map(|it| cures::harm_under(&self.run, &setup, it));
-            let harm =
-                harms.filter(|it| Some(it.law) != own.broken).min_by_key(|it| it.rank(&setup))?;
-            Some((
-                harm.mistakes.clone(),
-                self.ending(cures::with_settings(&setup, &harm.mistakes))?,
-            ))
+        let own = self.ending(self.run.setup().under(entry));
+        let mistaken = own.as_ref().filter(|own| !own.is_damaged()).and_then(|own| {
+            let setup = own.run.setup();
+            let mistakes = cures::avoided_mistakes(setup).into_iter();
+            let harms = mistakes.filter_map(|it| cures::harm_under(&self.run, setup, it));
+            let harm = harms.min_by_key(|it| it.rank(setup))?;
+            Some((harm.mistakes.clone(), self.ending(cures::with_settings(setup, &harm.mistakes))?))
         });
-        self.rows.push(Row { entry, own, mistaken });
+        self.rows.push(ProtocolRow { entry, own, mistaken });
         true
     }
 
@@ -91,7 +89,7 @@ impl MyFaults {
         let broken = run.broken().first().map(|(law, _)| *law);
         let has_come = |line| run.branch().log().iter().any(|it| it.by == By::Rule(line));
         let is_whole = run.rules().iter().all(|rule| has_come(rule.line))
-            && run.index().misfires().iter().all(|it| it.instruction.is_harmless());
+            && RunFault::missing(&self.run, &run).is_empty();
         (lapses.is_empty() && is_whole).then_some(Ending { run, broken })
     }
 
@@ -108,18 +106,21 @@ impl MyFaults {
             let mut notes: Vec<_> = settings.iter().map(|it| narrate::setting(lang, it)).collect();
             let waits =
                 run.world().books().payments.iter().any(|it| it.settlement == Settlement::Open);
+            let paused = narrate::still_paused(lang, run);
             let (tone, remark) = match broken {
                 Some(_) if ending.is_damaged() => (Tone::Bad, None),
                 Some(law) => (Tone::Open, Some(run.as_it_stands(*law).breach)),
                 None if waits => (Tone::Open, Some(UNANSWERED)),
                 None if run.is_unsettled() => (Tone::Open, Some(UNSETTLED)),
+                None if paused.is_some() => (Tone::Open, None),
                 None => (Tone::Good, None),
             };
             notes.extend(remark.map(|it| it.say(lang).to_owned()).filter(|it| !text.contains(it)));
+            notes.extend(paused);
             let item = Item { text, note: notes.join(" · "), tone, place, ..Item::default() };
             footnotes.star(item, run.setup().assumptions())
         };
-        let line = |Row { entry, own, mistaken }: &Row| Line {
+        let line = |ProtocolRow { entry, own, mistaken }: &ProtocolRow| Line {
             head: Item {
                 text: narrate::protocol_title(lang, entry.arena, entry.id).into(),
                 ..Item::default()
@@ -140,5 +141,24 @@ impl MyFaults {
             .saying(Tone::Quiet, GLOSS.say(lang))
             .with(Block::Table(HEADS.map(|it| it.say(lang).to_owned()).into(), lines));
         footnotes.add_to(sheet, lang)
+    }
+}
+
+#[test]
+fn a_cell_is_not_green_while_a_machine_is_cut_off_or_paused() {
+    let cuts = ["gateway", "transfers", "bank-north", "auditor"]
+        .map(|other| format!("at 11ms cut bank-south <-> {other}\n"))
+        .concat();
+    for (script, protocol) in [
+        (format!("run commit/three-phase\nat 0s submit transfer 7\n{cuts}"), "paxos-commit"),
+        ("run lock/redis\nat 0s submit order 42\nplay 6 steps\npause worker-a".into(), "redis"),
+    ] {
+        let mut table = MyFaults::of(Script::parse(&script).unwrap().play().timeline).unwrap();
+        let entry = *table.left.iter().find(|entry| entry.id == protocol).unwrap();
+        let own = table.ending(table.run.setup().under(entry));
+        table.rows.push(ProtocolRow { entry, own, mistaken: None });
+        let sheet = table.add_to(Sheet::new(""), Lang::En, 0);
+        let is_open = |block: &Block| matches!(block, Block::Table(_, lines) if lines[0].cells[0].tone == Tone::Open);
+        assert!(sheet.blocks.iter().any(is_open), "{:?}", sheet.blocks);
     }
 }

@@ -102,7 +102,7 @@ impl WhatIf {
             Item {
                 at: say::range(lang, sweep, stretch),
                 text: say::ending_among(lang, sweep, stretch),
-                tone: tone(stretch.ending, sweep.unsettled.contains(&nearest)),
+                tone: tone(stretch.ending, sweep.is_inconclusive(stretch.from)),
                 place,
                 ..Item::default()
             }
@@ -150,9 +150,9 @@ impl WhatIf {
     }
 }
 
-fn tone(ending: &Ending, is_unsettled: bool) -> Tone {
+fn tone(ending: &Ending, is_inconclusive: bool) -> Tone {
     match ending.broken.first() {
-        None if ending.expired_late || is_unsettled => Tone::Open,
+        None if ending.expired_late || is_inconclusive => Tone::Open,
         None => Tone::Good,
         Some(_) if ending.broken.iter().all(|law| law.costs_only_time()) => Tone::Open,
         Some(_) => Tone::Bad,
@@ -167,8 +167,8 @@ impl Job for WhatIf {
 
     fn sheet(&self, lang: Lang, state: &Working) -> Sheet {
         let gloss = Text::new(
-            "The same faults, with one number changed. Drag a slider, and the run follows.",
-            "同样的故障，只改一个数字。拖动滑块，运行随之改变。",
+            "The same faults, with one number changed. Drag a slider, and the run follows. A result holds for this run only.",
+            "同样的故障，只改一个数字。拖动滑块，运行随之改变。结果只对这次运行成立。",
         );
         let mut sheet = Sheet::new(Ui::of(lang).what_if);
         if let Some(lost) = &self.lost {

@@ -294,7 +294,7 @@ fn menu(
 
 fn faults(node: NodeId) -> [(Text, Action, Option<Span>); 3] {
     [
-        (words::PAUSE, Action::Pause(node), None),
+        (words::PAUSE_FOR_GOOD, Action::Pause(node), None),
         (words::PAUSE_FOR, Action::Pause(node), Some(A_WHILE)),
         (words::CRASH, Action::Crash { node, keep: 0 }, None),
     ]

@@ -312,7 +312,8 @@ impl State {
 
     /// Shows another course in the place of the run. A run stays open beside it if it has more than the new one says.
     pub(crate) fn revise(&mut self, (timeline, lapses): (Timeline, Vec<Lapse>)) {
-        let run = self.run().revised(timeline);
+        let mut run = self.run().revised(timeline);
+        run.lacks_a_fault = !lapses.is_empty();
         if self.is_free()
             && self.run().script().is_none()
             && self.run().look().branches().len() == 1

@@ -3,6 +3,7 @@
 mod breaking;
 mod cluster;
 mod customers;
+mod verdicts;
 
 use faultline_tiers::sweep;
 
@@ -69,7 +70,7 @@ impl Page {
         let setup = self.run().setup().clone();
         let harms = cures::avoided_mistakes(&setup)
             .into_iter()
-            .filter_map(|it| cures::harm_under(&self.run(), &setup, it));
+            .filter_map(|it| cures::harm_prevented(&self.run(), it));
         let mistakes =
             harms.min_by_key(|it| it.rank(&setup)).expect("a cure that matters").mistakes;
         let said = mistakes.iter().map(ToString::to_string).collect();

@@ -96,9 +96,11 @@ pub fn board(props: &BoardProps) -> Html {
     let broken = usual.or(breaks.first());
     let untested = props.run.untested(props.lang);
     let lacks_logic = !grid::missing_logic(run.setup()).is_empty();
+    let is_inconclusive =
+        props.run.lacks_a_fault || props.run.lecture().is_none() && !run.left_paused().is_empty();
     let (class, drawing) = if bad {
         ("panel board bad", Icon::Bad)
-    } else if is_unsettled || !untested.is_empty() || lacks_logic {
+    } else if is_unsettled || is_inconclusive || !untested.is_empty() || lacks_logic {
         ("panel board unsettled", Icon::Open)
     } else {
         ("panel board", Icon::Good)

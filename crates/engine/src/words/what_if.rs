@@ -15,6 +15,8 @@ use crate::ledger::Law;
 /// The remark on a run that breaks no law, but in which somebody still waits.
 #[doc(hidden)]
 pub const UNSETTLED: Text = Text::new("not settled yet", "尚无最终结果");
+const LACKS_A_FAULT: Text = Text::new("a fault did not happen here", "有故障在这里没有发生");
+const STILL_PAUSED: Text = Text::new("a machine is still paused", "有机器仍处于暂停状态");
 pub const WHEN_LOST: Text = Text::new("When was it lost?", "从哪一步起无法挽回？");
 pub const NOT_AT_ONCE: Text = Text::new(
     "It was lost little by little, in no single step.",
@@ -55,6 +57,10 @@ pub fn dial(lang: Lang, names: &[String], dial: &Dial) -> String {
         }
         Dial::Fault(_, Instruction::Do(Action::Restart(node) | Action::Resume(node))) => {
             let back = Text::new("{} comes back after", "{} 多久后恢复").say(lang);
+            fill(back, &[&names[node.index()]])
+        }
+        Dial::Fault(_, Instruction::Do(Action::Heal(node, _))) => {
+            let back = Text::new("{} is reconnected after", "{} 多久后重新连通").say(lang);
             fill(back, &[&names[node.index()]])
         }
         Dial::Fault(_, fault) => {
@@ -117,7 +123,11 @@ pub fn ending_among(lang: Lang, sweep: &Sweep, stretch: &Stretch) -> String {
     let own =
         broken.iter().filter(|law| alike.iter().any(|other| !other.ending.broken.contains(law)));
     let waits = broken.is_empty() && sweep.unsettled.contains(&stretch.from);
-    let more = own.map(|law| law.breach).chain(waits.then_some(UNSETTLED));
+    let more = own
+        .map(|law| law.breach)
+        .chain(waits.then_some(UNSETTLED))
+        .chain(sweep.left_paused.contains(&stretch.from).then_some(STILL_PAUSED))
+        .chain(sweep.lacking_a_fault.contains(&stretch.from).then_some(LACKS_A_FAULT));
     more.fold(summary, |summary, more| summary + Text::new("; ", "；").say(lang) + more.say(lang))
 }
 

@@ -1,25 +1,27 @@
 //! Says which cure has kept a run's faults from doing harm, and offers its switch. After a harmless delay, it offers a
-//! slow wire if that does harm.
+//! slow wire if that does harm. If a machine is still paused, it offers to wake it instead.
 
 use yew::prelude::*;
 
 use super::story::{PlayProps, use_in_sight};
-use crate::engine::Timeline;
 use crate::engine::cures::{self, Harm, Slowed};
 use crate::engine::interference::{Interference, Source};
+use crate::engine::{Instruction, Timeline};
+use crate::kernel::Action;
 use crate::page::message::Message;
 use crate::page::playground;
+use crate::page::run::Run;
 use crate::page::state::{Act, PlayAct};
 use crate::page::view::busy;
 use crate::page::view::context::{use_act, use_lang, use_send};
 use crate::page::view::on_click;
 use crate::protocols::settings::Setting;
 use crate::words::text::fill;
-use crate::words::{Text, narrate};
+use crate::words::{Lang, Text, narrate};
 
 const SAVED: Text = Text::new(
-    "No harm done, thanks to the setting {}. Without it: {}.",
-    "没有造成损失，靠的是设置{}。否则：{}。",
+    "No harm in this run, thanks to the setting {}. Without it: {}.",
+    "这次运行没有造成损失，靠的是设置{}。否则：{}。",
 );
 const REPEATED: Text = Text::new(
     "No harm done, though a request comes twice: {}",
@@ -29,6 +31,8 @@ const NEEDED: Text = Text::new(
     "This run depends on the setting {}. Without it: {}.",
     "这次运行依赖于设置{}。否则：{}。",
 );
+const PAUSED: Text = Text::new("{}, so the result may change.", "{}，结果还可能改变。");
+const WAKE: Text = Text::new("Wake {}", "唤醒 {}");
 const RISK: Text = Text::new("Run it without that", "去掉它再运行");
 const SLOWER: Text = Text::new(
     "Only one message was late. If all from {} to {} take {} longer: {}.",
@@ -46,6 +50,18 @@ fn is_unharmed(run: &Timeline, list: &[Interference]) -> bool {
         && list.iter().all(is_past)
         && !run.is_unsettled()
         && (list.iter().all(|it| it.lasts.is_none()) || run.is_undisturbed_from_here())
+}
+
+/// Names the machines that the run leaves paused. Outside a lesson, each has a button that wakes it.
+fn wake_offer(run: &Run, lang: Lang, act: &Callback<Act>) -> Option<Html> {
+    let paused = narrate::still_paused(lang, &run.look())?;
+    let names = run.look().world().names();
+    let nodes = if run.lecture().is_none() { run.look().left_paused() } else { Vec::new() };
+    let buttons = nodes.into_iter().map(|node| {
+        let wake = Act::Give(vec![Instruction::Do(Action::Resume(node))], None);
+        html! { <button type="button" onclick={on_click(act, wake)}>{ fill(WAKE.say(lang), &[&names[node.index()]]) }</button> }
+    });
+    Some(html! { <><p>{ fill(PAUSED.say(lang), &[paused]) }</p>{ for buttons }</> })
 }
 
 #[component]
@@ -79,7 +95,7 @@ pub(crate) fn NoHarmNote(PlayProps { run }: &PlayProps) -> Html {
         use_effect_with((asked.clone(), left), move |(_, left)| {
             let next = move || {
                 let (run, (_, mistakes, best)) = (run.look(), &mut *search.borrow_mut());
-                let harm = mistakes.pop().and_then(|it| cures::harm_under(&run, run.setup(), it));
+                let harm = mistakes.pop().and_then(|it| cures::harm_prevented(&run, it));
                 *best = harm.into_iter().chain(best.take()).min_by_key(|it| it.rank(run.setup()));
             };
             let then = move || {
@@ -97,7 +113,9 @@ pub(crate) fn NoHarmNote(PlayProps { run }: &PlayProps) -> Html {
     });
     let saved = if repeat.is_some() { NEEDED } else { SAVED };
     let slowed = asked.as_ref().and(slowed.borrow().clone());
-    let place = use_in_sight((harm.is_some() || slowed.is_some()).then_some(()));
+    let paused = wake_offer(run, lang, act);
+    let place =
+        use_in_sight((paused.is_some() || harm.is_some() || slowed.is_some()).then_some(()));
     let slower = slowed.map(|Slowed { wire, list, law }| {
         let names = run.look().world().names();
         let (from, to) = (names[wire.from.index()].as_str(), names[wire.to.index()].as_str());
@@ -132,5 +150,5 @@ pub(crate) fn NoHarmNote(PlayProps { run }: &PlayProps) -> Html {
             </>
         }
     });
-    html! { <div class="saviour" role="status" ref={place}>{ repeat }{ cure }{ slower }</div> }
+    html! { <div class="saviour" role="status" ref={place}>{ paused }{ repeat }{ cure }{ slower }</div> }
 }

@@ -3,12 +3,13 @@
 use crate::catalog::Setup;
 use crate::engine::interference::{self, Interference, Timing};
 use crate::engine::slow::Slow;
-use crate::engine::{Instruction, Timeline};
+use crate::engine::{Instruction, RunFault, Timeline, is_precursor};
 use crate::kernel::Action;
 use crate::ledger::Law;
 use crate::protocols::queue::event::RECOGNISES;
 use crate::protocols::settings::Setting;
 use crate::protocols::simulation::Event;
+use crate::protocols::weakness::{SpotFault, Weakness};
 
 /// The number of steps after its last fault within which a run must break a law to count as harmed.
 const MOST_STEPS: usize = 600;
@@ -37,7 +38,7 @@ pub fn avoided_mistakes(setup: &Setup) -> Vec<Vec<Setting>> {
         let all: Vec<_> =
             switch.values.iter().filter(|it| it.is_mistake).map(|it| switch.at(it)).collect();
         let is_made = all.iter().any(|it| setup.settings.get(it.name) == Some(it.value));
-        all.into_iter().filter(move |_| !is_made)
+        if is_made { Vec::new() } else { all }
     };
     let single: Vec<Setting> = switches.flat_map(mistakes).collect();
     let hiding = single.iter().filter(|it| Some(it.name) == setup.entry.arena.trials.hides);
@@ -56,10 +57,10 @@ pub fn with_settings(setup: &Setup, settings: &[Setting]) -> Setup {
     setup
 }
 
-/// Plays a copy of `run` to its end and returns it. Returns `None` if it breaks a law.
+/// Plays a copy of `run` to its end and returns it. Returns `None` if it breaks a law, or leaves a machine paused.
 pub fn unharmed_end(run: &Timeline) -> Option<Timeline> {
     let mut run = run.clone();
-    run.play_out_within(MOST_STEPS).is_none().then_some(run)
+    (run.play_out_within(MOST_STEPS).is_none() && run.left_paused().is_empty()).then_some(run)
 }
 
 /// Finds the last event in which a node recognised a duplicate request and did not execute it again.
@@ -96,15 +97,48 @@ pub fn harm_of_slow_wire(run: &Timeline) -> Option<Slowed> {
     Some(Slowed { wire, list, law })
 }
 
-/// Replays the run's faults under `setup` with `mistakes` applied, and returns the harm. Returns `None` if no law
-/// breaks, or if the same law also breaks without faults.
+/// Replays the run's faults under `setup` with `mistakes` applied, and returns the harm. A law counts only if it takes
+/// both the faults and the mistakes to break it.
 pub fn harm_under(run: &Timeline, setup: &Setup, mistakes: Vec<Setting>) -> Option<Harm> {
-    let setup = with_settings(setup, &mistakes);
-    let breaks = |list: &[Interference]| {
-        interference::play(run, list, setup.clone(), Timing::ByCue).0.play_out_within(MOST_STEPS)
+    let mistaken = with_settings(setup, &mistakes);
+    let broken = |list: &[Interference], setup: &Setup| -> Vec<Law> {
+        let (mut replayed, _) = interference::play(run, list, setup.clone(), Timing::ByCue);
+        replayed.play_out_within(MOST_STEPS);
+        replayed.broken().into_iter().map(|(law, _)| law).collect()
     };
     let mut list = interference::list(run, run.len());
-    let law = breaks(&list)?;
+    let law = *broken(&list, &mistaken).first()?;
+    if broken(&list, setup).contains(&law) {
+        return None;
+    }
     list.retain(Interference::is_routine);
-    (breaks(&list) != Some(law)).then_some(Harm { mistakes, law })
+    (!broken(&list, &mistaken).contains(&law)).then_some(Harm { mistakes, law })
+}
+
+/// Returns the harm that `run` was spared by avoiding `mistakes`, if its settings deserve the credit for that. They get
+/// none for a precursor, or for a mistake that is unrelated to the run's faults.
+pub fn harm_prevented(run: &Timeline, mistakes: Vec<Setting>) -> Option<Harm> {
+    let faults = RunFault::all(run);
+    let is_related = |mistake: &Setting| {
+        faults.iter().any(|fault| may_remedy(run.setup(), mistake.name, fault.kind(run)))
+    };
+    if !faults.is_empty() && !mistakes.iter().all(is_related) {
+        return None;
+    }
+    harm_under(run, run.setup(), mistakes).filter(|harm| !is_precursor(harm.law))
+}
+
+/// Tells whether the protocol lists `setting` as a remedy for such a fault, or lists no setting at all for it. The
+/// faults that only make something late count as one kind.
+fn may_remedy(setup: &Setup, setting: &str, fault: SpotFault) -> bool {
+    let kind = |fault: SpotFault| match fault {
+        SpotFault::DelayedMessage(_) | SpotFault::SlowWire(_) | SpotFault::CutOff(_) => {
+            SpotFault::PauseForGood.kind()
+        }
+        other => other.kind(),
+    };
+    let known = Weakness::of(setup.entry).filter(|weakness| kind(weakness.fault) == kind(fault));
+    let remedies: Vec<_> =
+        known.flat_map(|weakness| weakness.remedies).filter_map(|remedy| remedy.setting).collect();
+    remedies.is_empty() || remedies.contains(&setting)
 }

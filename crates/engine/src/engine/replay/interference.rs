@@ -198,7 +198,7 @@ pub(in crate::engine) fn resume(old: &Timeline, step: usize, new: &mut Timeline)
     }
 }
 
-fn missing(step: usize) -> Lapse {
+pub(super) fn missing(step: usize) -> Lapse {
     Lapse { step, why: Refusal::NoSuchNode(NodeId(u8::MAX)) }
 }
 

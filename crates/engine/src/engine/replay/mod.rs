@@ -8,6 +8,7 @@ pub(super) mod renumber;
 pub mod rerun;
 
 use self::cue::play_up_to;
+use self::fault::RunFault;
 use self::interference::{Interference, Timing};
 use super::timeline::Timeline;
 use crate::catalog::Setup;
@@ -48,6 +49,7 @@ pub fn played_out(old: &Timeline, list: &[Interference], setup: Setup) -> (Timel
 pub fn revised(old: &Timeline, list: &[Interference], setup: Setup) -> (Timeline, Vec<Lapse>) {
     if old.looks_decided() {
         let (mut new, lapses) = played_out(old, list, setup);
+        let lapses = or_missing_faults(lapses, old, list, &new);
         new.seek(new.telling_step());
         return (new, lapses);
     }
@@ -59,8 +61,24 @@ pub fn revised(old: &Timeline, list: &[Interference], setup: Setup) -> (Timeline
     {
         new.play_out();
     }
+    let lapses = or_missing_faults(lapses, old, list, &new);
     new.seek(new.index().first_after(old.now()) - 1);
     (new, lapses)
+}
+
+/// Returns `lapses`, or else one for each fault in `list` that was accepted under another setup, but never struck.
+fn or_missing_faults(
+    lapses: Vec<Lapse>,
+    old: &Timeline,
+    list: &[Interference],
+    new: &Timeline,
+) -> Vec<Lapse> {
+    if !lapses.is_empty() || old.setup() == new.setup() {
+        return lapses;
+    }
+    let missing =
+        RunFault::missing(old, new).into_iter().filter(|fault| list.contains(&fault.made));
+    missing.map(|fault| interference::missing(fault.step)).collect()
 }
 
 #[cfg(test)]

@@ -6,7 +6,9 @@
 use super::instruction::Until;
 use super::timeline::Timeline;
 use crate::engine::script::judge;
+use crate::kernel::{Action, NodeId};
 use crate::ledger::{Law, Settlement, Verdict};
+use crate::protocols::simulation::Health;
 
 /// The maximum number of steps to play after the last fault has ended. A longer run may be endless.
 const MOST_STEPS: usize = 5_000;
@@ -45,6 +47,19 @@ impl Timeline {
         score.books.payments.iter().any(|payment| payment.settlement == Settlement::Open)
             || score.books.on_its_way().0 != 0
             || self.world().laws().iter().any(|law| law.judge(&score, false) == Verdict::Undecided)
+    }
+
+    /// Lists the machines that are paused at the run's result, and that nothing will wake. They may yet do harm.
+    #[doc(hidden)]
+    pub fn left_paused(&self) -> Vec<NodeId> {
+        let later = &self.branch().log()[self.position()..];
+        let stays_paused = |node: &NodeId| {
+            self.world().health(*node) == Some(Health::Paused)
+                && later.iter().all(|entry| entry.step.action != Action::Resume(*node))
+                && self.is_undisturbed_from_here()
+                && self.looks_decided()
+        };
+        self.world().world().node_ids().filter(stays_paused).collect()
     }
 
     /// Tells whether a request has left something open that nothing will settle by itself.

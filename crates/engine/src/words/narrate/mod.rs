@@ -4,6 +4,7 @@
 //! before its texts are written.
 
 mod caption;
+mod caveats;
 #[cfg(test)]
 mod coverage;
 mod events;
@@ -25,6 +26,8 @@ mod undone;
 
 #[doc(hidden)]
 pub use caption::{caption, damage::blockers};
+#[doc(hidden)]
+pub use caveats::{missing_faults, still_paused};
 pub use events::event_sentence;
 pub use fragments::{list, span};
 pub use instructions::instruction_phrase;

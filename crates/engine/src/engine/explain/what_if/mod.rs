@@ -32,8 +32,8 @@ pub(crate) const FOR_GOOD: u64 = u64::MAX;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Dial {
     Setting(&'static Quantity),
-    /// The duration of a fault, identified by its index in [`faults`]. Higher indices stand for crashes and pauses
-    /// without a duration; their instruction is the restart or resume.
+    /// The duration of a fault, identified by its index in [`faults`]. Higher indices stand for whole partitions, and
+    /// for crashes and pauses without a duration; their instruction is the repair.
     Fault(usize, Instruction),
 }
 
@@ -57,14 +57,13 @@ fn lengths(all: &[Interference]) -> impl Iterator<Item = (usize, Span)> {
         .filter_map(|(at, fault)| Some((at, fault.length().flatten().or(fault.lasts)?)))
 }
 
-/// Lists the crashes and pauses that do not end by themselves.
-fn untimed(run: &Timeline) -> impl Iterator<Item = RunFault> {
-    RunFault::all(run).into_iter().filter(|fault| {
-        fault.made.lasts.is_none()
-            && matches!(
-                fault.action,
-                Action::Crash { .. } | Action::CrashSending { .. } | Action::Pause(_)
-            )
+/// Lists the cuts, and the crashes and pauses that do not end by themselves.
+fn outages(run: &Timeline) -> impl Iterator<Item = RunFault> {
+    RunFault::all(run).into_iter().filter(|fault| match fault.action {
+        Action::Crash { .. } | Action::CrashSending { .. } | Action::Pause(_) => {
+            fault.made.lasts.is_none()
+        }
+        action => matches!(action, Action::Cut(..)),
     })
 }
 
@@ -103,6 +102,10 @@ pub struct Sweep {
     /// The values for which somebody is still waiting at the end of the run.
     #[doc(hidden)]
     pub unsettled: Vec<u64>,
+    /// The values for which a fault of the original run does not happen.
+    pub(crate) lacking_a_fault: Vec<u64>,
+    /// The values for which no law breaks, but a machine is still paused.
+    pub(crate) left_paused: Vec<u64>,
 }
 
 impl Dial {
@@ -129,25 +132,28 @@ impl Dial {
 
     /// Replays the run to its end with the same faults, and with this parameter set to `value`.
     pub fn turn(&self, run: &Timeline, value: u64) -> Timeline {
-        let (mut setup, mut list) = (run.setup().clone(), instructions(run));
-        match self {
+        let mut setup = run.setup().clone();
+        let list = match self {
             Dial::Setting(quantity) => {
                 let value =
                     if self.is_time() { Span::us(value).to_string() } else { value.to_string() };
                 // Values are within the quantity's range.
                 let _ = setup.settings.set(quantity.name, &value);
+                interference::list(run, run.len())
             }
             Dial::Fault(place, _) => {
+                let mut list = instructions(run);
                 let beyond = place.checked_sub(lengths(&list).count());
-                if let Some(outage) = beyond.and_then(|nth| untimed(run).nth(nth)) {
+                if let Some(outage) = beyond.and_then(|nth| outages(run).nth(nth)) {
                     return outage.lasting(run, (value != FOR_GOOD).then(|| Span::us(value)));
                 }
                 let turned = lengths(&list).nth(*place);
                 if let Some((at, _)) = turned {
                     list[at].set_length(Some(Span::us(value)));
                 }
+                list
             }
-        }
+        };
         played_out(run, &list, setup).0
     }
 }
@@ -181,19 +187,26 @@ impl Sweep {
         faults.chain(quantities).collect()
     }
 
-    /// Returns [`Sweep::all`], plus a sweep of the recovery time for each crash or pause without a duration. The added
-    /// sweeps come before those of the settings.
+    /// Returns [`Sweep::all`], plus a sweep of the recovery time for each crash or pause without a duration. A partition
+    /// has one such sweep, instead of one for each wire. The added sweeps come before those of the settings.
     #[doc(hidden)]
     pub fn with_returns(run: &Timeline) -> Vec<Sweep> {
         let (mut all, timed) = (Sweep::all(run), faults(run).len());
-        let returns = (timed..).zip(untimed(run)).filter_map(|(place, outage)| {
+        let returns = (timed..).zip(outages(run)).filter_map(|(place, outage)| {
             let rest = run.index().time(run.len()).minus(run.index().time(outage.strikes));
             let most = Span::s(2 * outage.lasts.unwrap_or(rest).as_ms().div_ceil(1_000).max(1));
-            let dial = Dial::Fault(place, outage.made.instructions[0].inverse()?);
+            let repair = match outage.action {
+                Action::Cut(from, to) if to == outage.victim => {
+                    Instruction::Do(Action::Heal(to, from))
+                }
+                action => Instruction::Do(action).inverse()?,
+            };
+            let dial = Dial::Fault(place, repair);
             let now = outage.lasts.map_or(FOR_GOOD, Span::as_us);
             Some(Sweep { now, ..Sweep::of(run, dial, most.as_us(), (0, most.as_us())) })
         });
         let settings = all.split_off(timed);
+        all.retain(|sweep| !matches!(sweep.dial, Dial::Fault(_, Instruction::Do(Action::Cut(..)))));
         all.into_iter().chain(returns).chain(settings).collect()
     }
 
@@ -210,6 +223,8 @@ impl Sweep {
             tried: LiteMap::new(),
             arena: run.setup().entry.arena,
             unsettled: Vec::new(),
+            lacking_a_fault: Vec::new(),
+            left_paused: Vec::new(),
         }
     }
 
@@ -268,7 +283,22 @@ impl Sweep {
             self.endless = self.endless.min(value);
         }
         self.unsettled.extend(turned.is_unsettled().then_some(value));
+        let removes_the_fault = value == 0 && matches!(self.dial, Dial::Fault(..));
+        if !removes_the_fault && !RunFault::missing(run, &turned).is_empty() {
+            self.lacking_a_fault.push(value);
+        }
+        if turned.broken().is_empty() && !turned.left_paused().is_empty() {
+            self.left_paused.push(value);
+        }
         true
+    }
+
+    /// Tells whether the run with this value leaves something open: somebody waits or is paused, or a fault is missing.
+    #[doc(hidden)]
+    pub fn is_inconclusive(&self, value: u64) -> bool {
+        [&self.unsettled, &self.lacking_a_fault, &self.left_paused]
+            .iter()
+            .any(|values| values.contains(&value))
     }
 
     /// Returns rounded values that divide the densely sampled range into at most `parts` intervals.
@@ -305,7 +335,9 @@ impl Sweep {
         let told = |value| {
             let ending = self.tried.get(&value)?;
             let waits = ending.broken.is_empty() && self.unsettled.contains(&value);
-            Some((&ending.broken, ending.expired_late, waits, ending.payments(self.arena)))
+            let open =
+                [waits, self.lacking_a_fault.contains(&value), self.left_paused.contains(&value)];
+            Some((&ending.broken, ending.expired_late, open, ending.payments(self.arena)))
         };
         told(one) == told(other)
     }
@@ -371,51 +403,4 @@ fn has_old_copy(claims: &[Claim]) -> bool {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::engine::Script;
-
-    const EXPIRED: &str = include_str!("../../expired-lock.script");
-
-    fn run() -> Timeline {
-        Script::parse(EXPIRED).unwrap().play().timeline
-    }
-
-    fn swept(name: &str) -> Sweep {
-        let run = run();
-        let is_it = |sweep: &Sweep| match sweep.dial {
-            Dial::Setting(quantity) => quantity.name == name,
-            Dial::Fault(..) => name == "fault",
-        };
-        let mut sweep = Sweep::all(&run).into_iter().find(is_it).unwrap();
-        while sweep.go_on(&run) {}
-        sweep
-    }
-
-    /// Returns the start of each range, in tenths of a second, and how often the order is charged in that range.
-    fn charges(sweep: &Sweep) -> Vec<(u64, u32)> {
-        let times = |one: &Stretch| (one.from / 100_000, one.ending.books.payments[0].times());
-        sweep.stretches().iter().map(times).collect()
-    }
-
-    #[test]
-    fn a_pause_charges_twice_only_if_it_outlasts_the_lease() {
-        let sweep = swept("fault");
-        assert_eq!((sweep.now, sweep.most), (40_000_000, 80_000_000));
-        assert_eq!(charges(&sweep), [(0, 1), (282, 2)]);
-    }
-
-    #[test]
-    fn a_lease_that_outlasts_the_pause_prevents_it() {
-        let sweep = swept("lease");
-        assert_eq!(charges(&sweep), [(10, 2), (407, 1)]);
-    }
-
-    #[test]
-    fn the_same_value_is_the_same_run() {
-        let run = run();
-        for sweep in Sweep::all(&run) {
-            assert_eq!(sweep.dial.turn(&run, sweep.now).fingerprint(), run.fingerprint());
-        }
-    }
-}
+mod tests;
