@@ -202,7 +202,7 @@ fn compare_keeps_a_bank_cut_off_and_names_a_missing_fault() {
         at 11ms cut bank-south <-> bank-north 20s\nplay until quiet";
     let cuts = |change| compared(cut_off, change).matches("cut bank-south ->").count();
     assert_eq!(cuts("banks=4"), 2 + 4);
-    let late = "run lock/redis\nset work 40s\nset watchdog off\nat 0s submit order 42\n\
+    let late = "run lock/redis\nset work 40s\nset fencing off\nset watchdog off\nat 0s submit order 42\n\
         when worker-b acquires pause worker-b 1s\nplay until quiet";
     assert!(compared(late, "work=2s").ends_with("fault did not happen here: pause worker-b\n"));
 }

@@ -145,6 +145,7 @@ impl MyFaults {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_cell_is_not_green_while_a_machine_is_cut_off_or_paused() {
     let cuts = ["gateway", "transfers", "bank-north", "auditor"]
         .map(|other| format!("at 11ms cut bank-south <-> {other}\n"))

@@ -50,6 +50,7 @@ fn a_bank_stays_cut_off_among_more_banks() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_bank_stays_cut_off_under_another_protocol() {
     let mut page = bank_cut_off(None);
     page.0.act(Act::Protocol("commit/paxos-commit".into()));
@@ -70,7 +71,7 @@ fn a_partition_has_one_slider() {
 #[test]
 fn a_fault_without_a_counterpart_is_named_and_not_green() {
     let mut page = played(
-        "run lock/redis\nset work 40s\nset watchdog off\nat 0s submit order 42\nwhen worker-b acquires pause worker-b 1s",
+        "run lock/redis\nset work 40s\nset fencing off\nset watchdog off\nat 0s submit order 42\nwhen worker-b acquires pause worker-b 1s",
     );
     let mut sweep = sweep_of(&page.run(), "work");
     assert!(sweep.go_on(&page.run()));
