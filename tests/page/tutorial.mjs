@@ -37,7 +37,7 @@ export async function followTutorial(site, picture = async () => {}) {
   await page.keyboard.press("Escape");
 
   await press("Weak spots");
-  await expect(page.locator(".spots-fix b")).toHaveText(["still 2.0 s", "1.8 ms: smaller, but open", "none found", "none found"]);
+  await expect(page.locator(".spots-fix b")).toHaveText(["still 2.0 s", "1.8 ms: smaller, but open", /^closes it/, /^closes it/]);
   await picture(page, "weak-spots");
   await page.keyboard.press("Escape");
 

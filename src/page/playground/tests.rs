@@ -129,8 +129,8 @@ fn every_protocol_opens_with_a_request_under_way_and_three_things_to_try() {
 
 #[test]
 fn every_suggestion_does_what_it_promises_in_both_languages() {
-    let mut count = 0;
     for entry in catalog::all() {
+        assert!(stories::suggestions(entry).next().is_some(), "{} has no suggestion", id(entry));
         for (nth, script) in stories::suggestions(entry).enumerate() {
             let mut page = Page::of(&id(entry));
             page.do_task(nth);
@@ -148,10 +148,8 @@ fn every_suggestion_does_what_it_promises_in_both_languages() {
                 "{}",
                 entry.id
             );
-            count += usize::from(nth == 0);
         }
     }
-    assert_eq!(count, catalog::all().count());
 }
 
 #[test]

@@ -133,18 +133,40 @@ pub fn ending_among(lang: Lang, sweep: &Sweep, stretch: &Stretch) -> String {
 
 /// Builds the figure that shows the ending for each combination of two parameters.
 pub fn map(lang: Lang, title: &str, run: &Timeline, dials: [&Dial; 2], map: &Map) -> figure::Map {
+    map_with_gaps(lang, title, run, dials, map, &[])
+}
+
+/// Builds the figure of [`map`], and marks the [cells that lack a fault](Map::with_gaps).
+#[doc(hidden)]
+pub fn map_with_gaps(
+    lang: Lang,
+    title: &str,
+    run: &Timeline,
+    dials: [&Dial; 2],
+    map: &Map,
+    gaps: &[(usize, usize)],
+) -> figure::Map {
     let names = run.world().names();
     let mut kinds: Vec<Kind> = Vec::new();
-    let mut kind = |of: &Ending| {
-        let name = ending(lang, run.setup().entry.arena, of);
-        let kind = Kind { name, is_good: of.broken.is_empty() };
+    let mut kind = |row: usize, column: usize| {
+        let of = &map.endings[row][column];
+        let mut kind =
+            Kind { name: ending(lang, run.setup().entry.arena, of), is_good: of.broken.is_empty() };
+        if kind.is_good && gaps.contains(&(row, column)) {
+            kind = Kind { name: LACKS_A_FAULT.say(lang).into(), is_good: false };
+        }
         let known = kinds.iter().position(|known| *known == kind);
         known.unwrap_or_else(|| {
             kinds.push(kind);
             kinds.len() - 1
         })
     };
-    let cells = map.endings.iter().map(|row| row.iter().map(&mut kind).collect()).collect();
+    let cells = map
+        .endings
+        .iter()
+        .enumerate()
+        .map(|(row, endings)| (0..endings.len()).map(|column| kind(row, column)).collect())
+        .collect();
     let [x, y] = dials.map(|it| {
         let seconds = Text::new("{}, in seconds", "{}（秒）").say(lang);
         let title = dial(lang, &names, it);

@@ -1,7 +1,7 @@
 //! Varies two parameters of a run, and records the outcome of each combination in a grid.
 
 use super::what_if::{Dial, Ending, Sweep};
-use crate::engine::Timeline;
+use crate::engine::{RunFault, Timeline};
 
 /// The number of intervals into which the first parameter's range is divided.
 const COLUMNS: u64 = 30;
@@ -18,17 +18,30 @@ pub struct Map {
 
 impl Map {
     pub fn of(run: &Timeline, x: &Sweep, y: &Sweep) -> Map {
-        let (columns, rows) = (x.grid(COLUMNS), y.grid(ROWS));
-        let ending = |of_x: u64, of_y: u64| {
-            // Change the fault first. Another setting may make a fault impossible, which shifts the indices of the
-            // later faults.
-            Ending::of(&match y.dial {
-                Dial::Fault(..) => x.dial.turn(&y.dial.turn(run, of_y), of_x),
-                Dial::Setting(_) => y.dial.turn(&x.dial.turn(run, of_x), of_y),
-            })
-        };
-        let row = |of_y: &u64| columns.iter().map(|of_x| ending(*of_x, *of_y)).collect();
-        Map { endings: rows.iter().map(row).collect(), x: columns, y: rows }
+        Map::with_gaps(run, x, y).0
+    }
+
+    /// Also lists the row and column of each cell in which a fault of `run` does not happen.
+    #[doc(hidden)]
+    pub fn with_gaps(run: &Timeline, x: &Sweep, y: &Sweep) -> (Map, Vec<(usize, usize)>) {
+        let mut map = Map { x: x.grid(COLUMNS), y: y.grid(ROWS), endings: Vec::new() };
+        let mut gaps = Vec::new();
+        for (row, &of_y) in map.y.iter().enumerate() {
+            let ending = |(column, &of_x): (usize, &u64)| {
+                // Change the fault first. Another setting may make a fault impossible, which shifts the indices of the
+                // later faults.
+                let turned = match y.dial {
+                    Dial::Fault(..) => x.dial.turn(&y.dial.turn(run, of_y), of_x),
+                    Dial::Setting(_) => y.dial.turn(&x.dial.turn(run, of_x), of_y),
+                };
+                if !RunFault::missing(run, &turned).is_empty() {
+                    gaps.push((row, column));
+                }
+                Ending::of(&turned)
+            };
+            map.endings.push(map.x.iter().enumerate().map(ending).collect());
+        }
+        (map, gaps)
     }
 }
 
@@ -36,6 +49,17 @@ impl Map {
 mod tests {
     use super::*;
     use crate::engine::Script;
+
+    #[test]
+    #[ignore = "thorough"]
+    fn a_cell_without_the_victim_is_a_gap() {
+        let text = "run lock/redis\nset workers 3\nat 0s submit order 42\nat 1s pause worker-c 1s\nplay until quiet";
+        let run = Script::parse(text).unwrap().play().timeline;
+        let all = Sweep::all(&run);
+        let workers = all.iter().find(|sweep| sweep.dial.name(&run) == "workers").unwrap();
+        let (map, gaps) = Map::with_gaps(&run, &all[0], workers);
+        assert!(!gaps.is_empty() && gaps.iter().all(|(row, _)| map.y[*row] < 3));
+    }
 
     #[test]
     #[ignore = "thorough"]
