@@ -205,17 +205,21 @@ fn a_fix_is_tried_on_a_payment_that_goes_through() {
 fn no_fix_is_credited_with_the_work_of_another() {
     assert_eq!(
         fixes("lock/redisson --set watchdog=off --fault pause")[1],
-        "Watchdog: on|instead|still 12.0 s"
+        "Watchdog: on: lock()|instead|still 12.0 s"
     );
 }
 
 #[test]
 #[ignore = "thorough"]
 fn another_harm_is_named_and_not_compared() {
+    assert_eq!(
+        fixes("double-spend --fault second-request")[2],
+        "Write back the checked balance||1.3 s: update lost"
+    );
     let rows = fixes("lock/row --set unique-key=off --fault pause");
     assert!(
         rows.iter()
-            .any(|row| row.starts_with("One key per order") && row.ends_with("two hold the lock")),
+            .any(|row| row.starts_with("One key per order") && row.contains("two hold the lock")),
         "{rows:?}"
     );
 }

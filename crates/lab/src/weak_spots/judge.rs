@@ -84,10 +84,7 @@ impl FixJudge {
         let row = map.rows.len() - 1;
         let (fix, unfixed) = (&plan.fixes[row - 1], usize::from(plan.is_cured));
         let has_window = plan.unmapped_harm().is_none();
-        // Harm that the run's other faults do without the fix, too, is left to the trial.
-        let known = if has_window { SpotOutcome::harm_of(&plan.baseline.run) } else { None };
-        if let Some(harm) = SpotOutcome::harm_of(&baseline.run).filter(|harm| Some(*harm) != known)
-        {
+        if let Some(harm) = harm_before_the_fault(plan, baseline) {
             let text = words::harmed_anyway(lang, baseline, harm.1);
             return Err(FixVerdict::new(FixGrade::Open, harm.0, text).shown_by(&baseline.run));
         }
@@ -123,9 +120,7 @@ impl FixJudge {
         let is_whole = RunFault::missing(&plan.baseline.run, &baseline.run).is_empty();
         let doubt = match own {
             _ if !has_window => None,
-            Some(own) if outcome == SpotOutcome::NotJudged => {
-                Some(words::not_judged(lang, own.marks))
-            }
+            Some(own) if outcome == SpotOutcome::NotJudged => Some(words::not_judged(lang, own)),
             Some(_) if is_whole => None,
             _ => Some(words::NO_COUNTERPART.say(lang).into()),
         };
@@ -227,6 +222,17 @@ impl FixJudge {
         let text = fill(text.say(lang), &[cause.as_str(), run.as_it_stands(law).breach.say(lang)]);
         FixVerdict::new(grade, SpotOutcome::of_breach(law), text).shown_by(run)
     }
+}
+
+/// Returns the harm that a fix's run does before the map's fault is added. Ignores harm that the user's other faults do
+/// without the fix, too: the trial judges that.
+pub(super) fn harm_before_the_fault(
+    plan: &SpotPlan,
+    fixed: &Baseline,
+) -> Option<(SpotOutcome, Option<Law>)> {
+    SpotOutcome::harm_of(&fixed.run).filter(|harm| {
+        plan.unmapped_harm().is_some() || Some(*harm) != SpotOutcome::harm_of(&plan.baseline.run)
+    })
 }
 
 fn outlasts_patience(fault: SpotFault, setup: &Setup) -> bool {

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use super::judge::FixJudge;
+use super::judge::{FixJudge, harm_before_the_fault};
 use super::{MapRow, SpotMap, SpotMark, SpotsReport};
 use crate::engine::weak_spots::{Baseline, Reduction, Spot, SpotFault, SpotPlan};
 use crate::json;
@@ -133,13 +133,13 @@ impl SpotPainter {
             self.map.is_painted = true;
             return;
         };
-        if let Some(harmed) = plan.unmapped_harm() {
-            self.baseline =
-                Baseline::new(harmed.clone(), Reduction::Nothing).under(fix.setup.clone());
+        let faultless =
+            plan.unmapped_harm().map(|harmed| Baseline::new(harmed.clone(), Reduction::Nothing));
+        self.baseline = faultless.as_ref().unwrap_or(own).under(fix.setup.clone());
+        if faultless.is_some() || harm_before_the_fault(plan, &self.baseline).is_some() {
             self.map.rows.push(MapRow::default());
             return;
         }
-        self.baseline = own.under(fix.setup.clone());
         self.fault = fix.fault;
         let middle = own.run.index().time(plan.steps.start().midpoint(*plan.steps.end()));
         let around = if *plan.steps.start() == 1 { 0 } else { self.baseline.step_at(middle) };

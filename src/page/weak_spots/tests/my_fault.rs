@@ -155,9 +155,13 @@ fn no_refuted_fix_of_a_lesson_is_green_and_its_cure_is_green_or_names_what_remai
             && SpotOutcome::harm_of(&run).is_some()
         {
             let verdict = plan.fixes.iter().position(|row| row.setup == cured.setup).map(verdict);
-            if !verdict.as_ref().is_some_and(|verdict| {
-                matches!(verdict.grade, FixGrade::Closed | FixGrade::Partial)
-            }) {
+            let names_what_remains = |verdict: &FixVerdict| match verdict.grade {
+                FixGrade::Closed | FixGrade::Partial | FixGrade::Moved => true,
+                FixGrade::Open => verdict.text.ends_with("smaller, but open"),
+                // A cluster that has lost its majority for good holds elections for ever.
+                FixGrade::Undecided => verdict.text.contains("it still runs after"),
+            };
+            if !verdict.as_ref().is_some_and(names_what_remains) {
                 wrong.push(format!(
                     "{}, cure: {:?}",
                     built_in.id,

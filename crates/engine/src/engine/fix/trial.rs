@@ -97,7 +97,10 @@ impl Trial {
         if let Some(breach) = judged.find_map(|law| Breach::in_run(run, *law)) {
             return Some(Conclusion::Fails(breach));
         }
-        if !run.is_quiet() {
+        // The user's fault may be one under which every protocol retries for ever, such as the loss of a majority.
+        let is_for_good = |fault: &RunFault| fault.whole().length() == Some(None);
+        let may_go_on = case.is_free && RunFault::all(run).iter().any(is_for_good);
+        if !run.is_quiet() && !may_go_on {
             return Some(Conclusion::NeverEnds);
         }
         // The lesson's payment may be one that ought to be declined.

@@ -139,8 +139,14 @@ pub(crate) fn window_left(
     }
 }
 
-pub(crate) fn not_judged(lang: Lang, runs: usize) -> String {
-    say(lang, "{} runs not judged", "{} 次运行未判定", &[&runs.to_string()])
+/// Counts the runs of a row that were not judged, and says why one of them was not.
+pub(crate) fn not_judged(lang: Lang, own: Exposure) -> String {
+    say(
+        lang,
+        "none found, but at {} of its marks: {}",
+        "未发现，但有 {} 处{}",
+        &[&own.marks.to_string(), &own.worst.ending],
+    )
 }
 
 /// Says that there was no window to close. `is_unfixed` tells whether `row` is the one without any fix.
