@@ -183,20 +183,26 @@ impl LanePainter<'_> {
         (self.x_at(first.spot.after, first.time.0), end)
     }
 
-    /// Points from below at the place of the user's own fault.
+    /// Points from below at the place of the user's own fault. For a message, that is its arrival, as several may leave
+    /// from one point.
     fn mine(&self) -> Html {
         let Some(Spot { after, node, target, wait_us }) = self.plan.my_spot() else {
             return Html::default();
         };
+        let mut lane = NodeId(node);
         let x = match target {
             // The pointer is a little inside its mark, so that it cannot be taken for the one before.
             SpotTarget::Lane => self
                 .x_at(after, self.plan.baseline.run.index().time(after).as_us() + wait_us)
                 .max(self.x(after) + LEAST_WIDTH / 2.0),
             SpotTarget::Sending(_) => self.x(after + 1),
-            SpotTarget::Message(_) => self.x(after),
+            SpotTarget::Message(number) => {
+                let message = self.plan.baseline.run.index().messages()[number as usize];
+                lane = message.to;
+                self.x(message.ended.map_or(usize::MAX, |(step, _)| step as usize))
+            }
         };
-        let (y, text) = (self.scene.frame.line(NodeId(node)), words::YOURS.say(self.lang));
+        let (y, text) = (self.scene.frame.line(lane), words::YOURS.say(self.lang));
         let label = Label::at(
             text.to_owned(),
             Face::Strong,

@@ -254,6 +254,13 @@ impl State {
             let first_fault = RunFault::all(&run).first().map_or(1, |fault| fault.step);
             return self.watch_from_map(shown, run, first_fault);
         }
+        let is_unfixed = shown.plan.is_cured && nth == 0;
+        if let Some(exposure) = shown.map.exposure(&shown.plan, nth + 1)
+            && exposure.worst.outcome.hurts()
+            && !is_unfixed
+        {
+            return self.watch_spot(shown, nth + 1, exposure.worst.spot);
+        }
         let old = shown.run.look();
         if fix.setup != *old.setup() {
             let list = interference::list(&old, old.len());

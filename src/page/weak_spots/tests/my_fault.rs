@@ -59,7 +59,7 @@ fn the_harmful_fault_is_mine_and_a_later_one_stays() {
     assert_eq!(plan.fault, SpotFault::Pause(Span::s(40)));
     assert_eq!(
         words::premise(Lang::En, &plan),
-        "This moves your own fault. Your other faults stay."
+        "Your fault is tried at other places, too. Your other faults stay."
     );
 }
 
@@ -78,6 +78,11 @@ fn a_longer_lease_is_neutral_until_a_longer_pause_refutes_it_and_its_row_opens_t
     assert!(scripts::whole(&visitor.ending()).contains("pause worker-a 100s"));
     visitor.act(Act::Play(PlayAct::Undo));
     assert_eq!(visitor.finding(), WINDOW);
+    visitor.press(SpotsMessage::Fix(1));
+    assert!(
+        visitor.0.weak_spots.shown.is_none()
+            && scripts::whole(&visitor.ending()).contains("watchdog on")
+    );
 }
 
 #[test]

@@ -310,9 +310,10 @@ pub fn premise(lang: Lang, plan: &SpotPlan) -> String {
             "这次运行已有的故障没有造成损害，所以这里试的是再加一个。",
         )),
         Reduction::Nothing => None,
-        Reduction::Faults if is_moved => {
-            Some(Text::new("This moves your own fault.", "这里移动的是你的故障。"))
-        }
+        Reduction::Faults if is_moved => Some(Text::new(
+            "Your fault is tried at other places, too.",
+            "这里把你的故障也放到了其他位置。",
+        )),
         Reduction::Faults => {
             Some(Text::new("This takes the place of your own fault.", "这里用它取代了你的故障。"))
         }

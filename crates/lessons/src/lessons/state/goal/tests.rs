@@ -155,8 +155,9 @@ fn core_lock_and_commit_lessons_with_damage_have_a_goal_fix_it_and_a_challenge()
 #[test]
 fn a_map_is_the_hint_only_if_one_of_its_marks_wins() {
     assert!(at_goal("in-doubt-for-ever").goal().unwrap().has_map());
-    // A slow wire delays the Cancel as much as the Try.
-    assert!(!at_goal("the-try-that-came-late").goal().unwrap().has_map());
+    // Only the Try is delayed, so the Cancel overtakes it.
+    assert!(at_goal("the-try-that-came-late").goal().unwrap().has_map());
+    assert!(!at_goal("three-phases-and-a-partition").goal().unwrap().has_map());
 }
 
 #[test]
