@@ -5,6 +5,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::layer::Layer;
 use super::learn::table;
 use super::notice::Notice;
 use super::route::Route;
@@ -89,41 +90,32 @@ pub(crate) struct PlaceState {
 
 impl State {
     pub(crate) fn route(&self) -> Route {
-        if let Some(chapter) = self.table_shown() {
-            return Route::Table(chapter);
-        }
-        if self.shows_homework()
-            && let Some(route) = self.homework_route()
-        {
-            return route;
-        }
-        if let Some(route) =
-            self.rush_shown().and(self.rush_route()).or_else(|| self.weak_spots_route())
-        {
-            return route;
-        }
-        let Screen { place, is_home } = self.screen;
-        if is_home { Route::Home(place) } else { Route::of_run(place, self.addressed_run()) }
+        let route = match self.top_screen() {
+            Layer::Designs(chapter) => Some(Route::Table(chapter)),
+            Layer::Homework => self.homework_route(),
+            Layer::RushHour => self.rush_route(),
+            Layer::Home => None,
+            Layer::WeakSpots => self.weak_spots_route(),
+            _ => Some(Route::of_run(self.screen.place, self.addressed_run())),
+        };
+        route.unwrap_or(Route::Home(self.screen.place))
     }
 
     /// Returns the title of the home, lesson or run that is shown.
     pub(crate) fn title(&self) -> String {
-        if let Some(chapter) = self.table_shown() {
-            return [table::TITLE.say(self.lang), chapter.title.say(self.lang)].join(" · ");
+        let lang = self.lang;
+        match self.top_screen() {
+            Layer::Designs(chapter) => {
+                [table::TITLE.say(lang), chapter.title.say(lang)].join(" · ")
+            }
+            Layer::Homework => homework::TITLE.say(lang).into(),
+            Layer::RushHour => rush::TITLE.say(lang).into(),
+            Layer::Home => self.screen.place.title().say(lang).into(),
+            Layer::WeakSpots => {
+                [weak_spots::words::TITLE.say(lang), &self.title_of_run()].join(" · ")
+            }
+            _ => self.title_of_run(),
         }
-        if self.shows_homework() {
-            return homework::TITLE.say(self.lang).into();
-        }
-        if self.rush_shown().is_some() {
-            return rush::TITLE.say(self.lang).into();
-        }
-        if self.screen.is_home {
-            return self.screen.place.title().say(self.lang).into();
-        }
-        if self.weak_spots.shown.is_some() {
-            return [weak_spots::words::TITLE.say(self.lang), &self.title_of_run()].join(" · ");
-        }
-        self.title_of_run()
     }
 
     pub(crate) fn title_of_run(&self) -> String {

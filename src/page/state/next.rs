@@ -1,6 +1,7 @@
 //! Decides where Next and Previous lead, in a lesson and in a presentation. Elsewhere they go by key moments.
 
-use super::{DisplayMode, Notice, State};
+use super::{Notice, State};
+use crate::page::layer::Layer;
 use crate::page::teach::turning::SlidePosition;
 
 /// The control behind a Next or a Previous.
@@ -14,19 +15,21 @@ pub(super) enum PressedBy {
 
 impl State {
     /// Goes one screen on, or back. `was_warned`: the last press has stopped at a question without an answer.
-    ///
-    /// Screens lie on top of each other, and the uppermost takes the press: an exercise, the course's slides,
-    /// interludes, Fix it, the votes, the lesson's parts.
     pub(super) fn go_next(&mut self, onward: bool, by: PressedBy, was_warned: bool) {
-        if self.click_weak_spots(onward) {
-            return;
-        }
-        if !self.has_lesson_at_hand() {
-            if !self.screen.is_home {
-                self.go_to_key_moment(onward);
+        for layer in self.layers() {
+            match layer {
+                Layer::WeakSpots => self.turn_on_map(onward),
+                Layer::RunFromMap => self.turn_in_run_from_map(onward),
+                Layer::Lesson => self.turn_in_lesson(onward, by, was_warned),
+                Layer::Player if !self.screen.is_home => self.go_to_key_moment(onward),
+                _ => continue,
             }
             return;
         }
+    }
+
+    /// Goes through a lesson's screens: an exercise, the course's slides, interludes, Fix it, the votes and the parts.
+    fn turn_in_lesson(&mut self, onward: bool, by: PressedBy, was_warned: bool) {
         if self.turn_from_attempt(onward) {
             return;
         }
@@ -69,12 +72,5 @@ impl State {
         if !onward && screen(self) != left {
             self.enter_part_from_behind();
         }
-    }
-
-    /// Tells whether the open place has the lesson. Only a presentation leads back to one in another place.
-    fn has_lesson_at_hand(&self) -> bool {
-        self.lesson_at().is_some_and(|at| {
-            self.runs[at].place == self.screen.place || self.guise == DisplayMode::Presented
-        })
     }
 }

@@ -38,8 +38,7 @@ pub(super) fn use_next(state: &State) {
     let has_tried =
         state.run().lecture().is_some_and(|lecture| lecture.try_report(state.lang).is_some())
             && !state.is_under_way();
-    let phase =
-        (has_tried, state.shows_question(), state.is_at_fix(), state.weak_spots.shown.is_some());
+    let phase = (has_tried, state.shows_question(), state.is_at_fix(), state.top_screen());
     let screen = (state.screen, part, phase, state.run().look().setup().entry.id);
     let before = use_mut_ref(|| screen);
     use_effect(move || {

@@ -4,9 +4,11 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::browser;
+use crate::page::layer::Layer;
 use crate::page::place::Place;
 use crate::page::route::Route;
 use crate::page::state::{Act, State};
+use crate::page::teach::homework::view::student;
 use crate::page::{code, learn, playground, rush, teach};
 
 /// Draws the open place's home, unless the place shows the player.
@@ -55,13 +57,13 @@ pub(super) fn use_home(state: &State, act: &Callback<Act>) -> Html {
 }
 
 pub(crate) fn content(state: &State, act: &Callback<Act>) -> Html {
-    match state.screen.place {
-        Place::Learn => learn::view::home(state, act),
-        Place::Playground if let Some(shown) = state.rush_shown() => {
-            rush::view::screen(state, shown)
-        }
-        Place::Playground => playground::view::home(state, act),
-        Place::Code(editor) => code::view::home(editor, state, act),
-        Place::Teach => teach::view::home(state, act),
+    match (state.top_screen(), state.screen.place) {
+        (Layer::Designs(chapter), _) => learn::view::table::table(state, chapter),
+        (Layer::Homework, _) => student::screen(state),
+        (Layer::RushHour, _) if let Some(shown) = &state.rush => rush::view::screen(state, shown),
+        (_, Place::Learn) => learn::view::home(state),
+        (_, Place::Playground) => playground::view::home(state, act),
+        (_, Place::Code(editor)) => code::view::home(editor, state, act),
+        (_, Place::Teach) => teach::view::home(state, act),
     }
 }

@@ -173,9 +173,6 @@ impl State {
     }
 
     pub(super) fn weak_spots_route(&self) -> Option<Route> {
-        if self.screen.is_home {
-            return None;
-        }
         let shown = self.weak_spots.shown.as_ref()?;
         Some(Route::WeakSpots(
             self.screen.place,
@@ -184,30 +181,27 @@ impl State {
         ))
     }
 
-    /// Lets a clicker walk a map: into its worst window, or else to the run without the cure. In a mark's run it goes
-    /// by key moments, and then back. Returns whether it took the press.
-    pub(super) fn click_weak_spots(&mut self, onward: bool) -> bool {
-        let Some(ShownMap { plan, map, .. }) = self.weak_spots.shown.clone() else {
-            if self.map_behind_undo().is_none() {
-                return false;
-            }
-            let here = self.run().look().position();
-            if onward && !self.run().look().broken().is_empty()
-                || here == if onward { self.run().look().len() } else { 0 }
-            {
-                self.undo();
-            } else {
-                self.go_to_key_moment(onward);
-            }
-            return true;
-        };
+    /// Lets a clicker go through a mark's run by key moments, and then back to the map.
+    pub(super) fn turn_in_run_from_map(&mut self, onward: bool) {
+        let here = self.run().look().position();
+        if onward && !self.run().look().broken().is_empty()
+            || here == if onward { self.run().look().len() } else { 0 }
+        {
+            self.undo();
+        } else {
+            self.go_to_key_moment(onward);
+        }
+    }
+
+    /// Lets a clicker walk a map: into its worst window, or else to the run without the cure.
+    pub(super) fn turn_on_map(&mut self, onward: bool) {
+        let Some(ShownMap { plan, map, .. }) = self.weak_spots.shown.clone() else { return };
         match map.worst_window(&plan) {
             _ if !onward => self.close_weak_spots(),
             Some(worst) => self.in_weak_spots(SpotsMessage::Watch(0, worst.likeliest().spot)),
             None if plan.is_cured && map.is_painted => self.in_weak_spots(SpotsMessage::Fix(0)),
             None => {}
         }
-        true
     }
 
     fn watch_spot(&mut self, shown: &ShownMap, row: usize, spot: Spot) {

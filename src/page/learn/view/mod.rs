@@ -13,7 +13,7 @@ mod list;
 pub(crate) mod map;
 pub(crate) mod progress;
 pub(super) mod question;
-mod table;
+pub(crate) mod table;
 mod term_card;
 pub(crate) mod terms;
 pub(crate) mod words;
@@ -21,7 +21,7 @@ pub(crate) mod your_turn;
 
 use yew::prelude::*;
 
-use crate::page::state::{Act, State};
+use crate::page::state::State;
 use crate::page::teach::homework::view::student;
 use crate::words::Text;
 
@@ -31,13 +31,7 @@ const GLOSS: Text = Text::new(
     "看支付系统怎样出错，预测接下来会发生什么，再看怎样修复。",
 );
 
-pub(crate) fn home(state: &State, _act: &Callback<Act>) -> Html {
-    if let Some(chapter) = state.table_shown() {
-        return table::table(state, chapter);
-    }
-    if state.shows_homework() {
-        return student::screen(state);
-    }
+pub(crate) fn home(state: &State) -> Html {
     html! {
         <div class="map">
             <div class="map-top">

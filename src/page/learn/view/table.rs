@@ -18,7 +18,7 @@ const SUBTITLE: Text = Text::new("The designs under four faults", "各方案在�
 const NEXT: Text = Text::new("Next chapter", "下一章");
 const END: Text = Text::new("The course ends with this chapter.", "这是课程的最后一章。");
 
-pub(super) fn table(state: &State, chapter: &Chapter) -> Html {
+pub(crate) fn table(state: &State, chapter: &Chapter) -> Html {
     let (lang, table) = (state.lang, &state.learn.table);
     let onward = match CHAPTERS.get(chapter.number()) {
         Some(next) => {

@@ -1,0 +1,98 @@
+//! The screens that lie on top of each other, and their order.
+//!
+//! Escape, Next, the address, the focus and the views all read [`State::layers`], and rank nothing themselves.
+
+use super::learn::fix::FixMessage;
+use super::state::{DisplayMode, LabAct, State};
+use crate::lessons::chapters::Chapter;
+
+/// A screen, or a part of one that opens and closes. The uppermost comes first.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Layer {
+    /// A chapter's table of designs.
+    Designs(&'static Chapter),
+    Homework,
+    RushHour,
+    /// A place's front page, or its editor.
+    Home,
+    WeakSpots,
+    /// The menu of the selected machine, message or step.
+    Menu,
+    Comparison,
+    /// An answer of the worker, in the story's place.
+    Sheet,
+    /// A run that was opened from a map of weak spots.
+    RunFromMap,
+    Presentation,
+    /// The verdict on the fix that was chosen in Fix it.
+    ChosenFix,
+    Lesson,
+    /// The run, which is always there.
+    Player,
+}
+
+impl Layer {
+    /// Tells whether it has the whole window and its own address, and hides the layers below.
+    fn fills_window(self) -> bool {
+        matches!(
+            self,
+            Layer::Designs(_)
+                | Layer::Homework
+                | Layer::RushHour
+                | Layer::Home
+                | Layer::WeakSpots
+                | Layer::Player
+        )
+    }
+}
+
+impl State {
+    /// Lists the open layers, the uppermost first.
+    pub(crate) fn layers(&self) -> Vec<Layer> {
+        let has_chosen_fix = self.attempts().is_some_and(|tried| tried.chosen.is_some());
+        let layers = [
+            self.table_shown().map(Layer::Designs),
+            self.shows_homework().then_some(Layer::Homework),
+            self.rush_shown().is_some().then_some(Layer::RushHour),
+            self.screen.is_home.then_some(Layer::Home),
+            self.weak_spots.shown.is_some().then_some(Layer::WeakSpots),
+            self.selected.is_some().then_some(Layer::Menu),
+            self.comparison.is_some().then_some(Layer::Comparison),
+            self.lab.is_open().then_some(Layer::Sheet),
+            self.map_behind_undo().is_some().then_some(Layer::RunFromMap),
+            (self.guise == DisplayMode::Presented).then_some(Layer::Presentation),
+            has_chosen_fix.then_some(Layer::ChosenFix),
+            self.has_lesson_at_hand().then_some(Layer::Lesson),
+            Some(Layer::Player),
+        ];
+        layers.into_iter().flatten().collect()
+    }
+
+    /// Returns the uppermost layer that fills the window.
+    pub(crate) fn top_screen(&self) -> Layer {
+        self.layers().into_iter().find(|layer| layer.fills_window()).unwrap_or(Layer::Player)
+    }
+
+    /// Closes the uppermost layer that Escape can close.
+    pub(super) fn escape(&mut self) {
+        for layer in self.layers() {
+            match layer {
+                Layer::WeakSpots => self.close_weak_spots(),
+                Layer::Menu => self.selected = None,
+                Layer::Comparison => self.comparison = None,
+                Layer::Sheet => self.in_the_lab(LabAct::Leave),
+                Layer::Presentation => self.leave_presentation(),
+                Layer::ChosenFix => self.update_fix(FixMessage::Back),
+                _ => continue,
+            }
+            return;
+        }
+    }
+
+    /// Tells whether the open place has the lesson. Only a presentation leads back to one in another place.
+    fn has_lesson_at_hand(&self) -> bool {
+        self.lesson_at().is_some_and(|at| {
+            self.runs[at].place == self.screen.place || self.guise == DisplayMode::Presented
+        })
+    }
+}
