@@ -4,13 +4,13 @@
 
 use super::learn::fix::FixMessage;
 use super::state::{DisplayMode, LabAct, State};
-use crate::lessons::chapters::Chapter;
+use super::table::TableSubject;
 
 /// A screen, or a part of one that opens and closes. The uppermost comes first.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Layer {
-    /// A chapter's table of designs.
-    Designs(&'static Chapter),
+    /// A table of designs or protocols.
+    Table(TableSubject),
     Homework,
     RushHour,
     /// A place's front page, or its editor.
@@ -36,7 +36,7 @@ impl Layer {
     fn fills_window(self) -> bool {
         matches!(
             self,
-            Layer::Designs(_)
+            Layer::Table(_)
                 | Layer::Homework
                 | Layer::RushHour
                 | Layer::Home
@@ -51,7 +51,7 @@ impl State {
     pub(crate) fn layers(&self) -> Vec<Layer> {
         let has_chosen_fix = self.attempts().is_some_and(|tried| tried.chosen.is_some());
         let layers = [
-            self.table_shown().map(Layer::Designs),
+            self.table_shown().map(Layer::Table),
             self.shows_homework().then_some(Layer::Homework),
             self.rush_shown().is_some().then_some(Layer::RushHour),
             self.screen.is_home.then_some(Layer::Home),

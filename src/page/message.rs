@@ -10,6 +10,7 @@ use super::playground::choice::Choice;
 use super::route::Route;
 use super::rush::RushMessage;
 use super::state::{Act, DisplayMode, State};
+use super::table::TableMessage;
 use super::teach::TeachMessage;
 use super::teach::homework::HomeworkMessage;
 use super::weak_spots::SpotsMessage;
@@ -45,6 +46,7 @@ pub(crate) enum Message {
     /// Choose the pictures, or leave that to the lesson and the window.
     View(Option<View>),
     Playground(Choice),
+    Table(TableMessage),
     Rush(RushMessage),
     WeakSpots(SpotsMessage),
     /// Play these faults in the place of the run's own, to their result.
@@ -85,6 +87,7 @@ impl State {
                 self.choose(choice);
                 self.begin_playing();
             }
+            Message::Table(message) => self.update_table(message),
             Message::Rush(message) => self.in_rush(message),
             Message::WeakSpots(message) => self.in_weak_spots(message),
             Message::Replay(faults) => self.replay_with(&faults),

@@ -6,11 +6,11 @@
 use serde::{Deserialize, Serialize};
 
 use super::layer::Layer;
-use super::learn::table;
 use super::notice::Notice;
 use super::route::Route;
 use super::run::Run;
 use super::state::{Dialog, DisplayMode, Lab, State};
+use super::table::TableSubject;
 use super::teach::class::Stage;
 use super::teach::homework::view as homework;
 use super::teach::turning::SlidePosition;
@@ -91,7 +91,7 @@ pub(crate) struct PlaceState {
 impl State {
     pub(crate) fn route(&self) -> Route {
         let route = match self.top_screen() {
-            Layer::Designs(chapter) => Some(Route::Table(chapter)),
+            Layer::Table(subject) => Some(subject.route()),
             Layer::Homework => self.homework_route(),
             Layer::RushHour => self.rush_route(),
             Layer::Home => None,
@@ -105,8 +105,9 @@ impl State {
     pub(crate) fn title(&self) -> String {
         let lang = self.lang;
         match self.top_screen() {
-            Layer::Designs(chapter) => {
-                [table::TITLE.say(lang), chapter.title.say(lang)].join(" · ")
+            Layer::Table(subject) => {
+                let chapter = subject.chapter().map_or("", |chapter| chapter.title.say(lang));
+                [subject.title().say(lang), chapter].join(" · ")
             }
             Layer::Homework => homework::TITLE.say(lang).into(),
             Layer::RushHour => rush::TITLE.say(lang).into(),
@@ -161,7 +162,8 @@ impl State {
         self.enter_place(route.place());
         match route {
             Route::Home(place) => self.go_home(*place),
-            Route::Table(chapter) => self.open_table(chapter),
+            Route::Table(chapter) => self.open_table(TableSubject::Designs(chapter)),
+            Route::Protocols(arena) => self.open_table(TableSubject::Protocols(arena)),
             Route::Homework(tasks) => {
                 if self.open_homework(tasks).is_none() {
                     self.go_home(Place::Learn);
@@ -199,7 +201,7 @@ impl State {
         self.stop_playing();
         self.screen.is_home = true;
         self.dialog = None;
-        self.learn.table.hides_map = false;
+        self.tables.hides_home = false;
         self.learn.shows_homework = false;
         if place == Place::Playground
             && let Some(rush) = &mut self.rush

@@ -8,6 +8,7 @@
 //! | `learn/double-spend/fix` | its Fix it |
 //! | `learn/locks/table` | a chapter's table of designs |
 //! | `learn/homework/locks-break.balance-fix` | exercises as homework |
+//! | `playground/lock/table` | the table of an arena's protocols |
 //! | `playground/agree/raft` | a run; other places have theirs too |
 //! | `playground/lock/redis/rush-hour?loss=2` | its rush hour, with the options of `faultline rush-hour` |
 //! | `playground/lock/redis/weak-spots/pause-40s` | its weak spots; without a fault, for the classic one |
@@ -21,7 +22,7 @@ use super::opening::FIRST_LESSON;
 use super::place::{Editor, Place};
 use super::playground;
 use super::run::Run;
-use crate::catalog::{self, Entry};
+use crate::catalog::{self, ARENAS, Arena, Entry};
 use crate::engine::rush::RushHour;
 use crate::lessons::chapters::{CHAPTERS, Chapter};
 use crate::lessons::{self, LessonState};
@@ -39,6 +40,8 @@ pub(crate) enum Route {
     /// A run's weak spots for a fault, which may be wrong or empty.
     WeakSpots(Place, &'static Entry, String),
     Table(&'static Chapter),
+    /// The table of all protocols of an arena.
+    Protocols(&'static Arena),
     /// A protocol and options, as `RushHour::read` takes them. They may be wrong.
     Rush(String),
     /// The short names of exercises. They may be wrong.
@@ -95,6 +98,11 @@ impl Route {
                 if let Some(chapter) = CHAPTERS.iter().find(|chapter| chapter.id == *id) =>
             {
                 return Some(Route::Table(chapter));
+            }
+            ["playground", id, "table"]
+                if let Some(arena) = ARENAS.iter().find(|arena| arena.id == *id) =>
+            {
+                return Some(Route::Protocols(arena));
             }
             ["learn", "homework", tasks] => return Some(Route::Homework((*tasks).into())),
             ["learn", rest @ ..] => (Place::Learn, rest),
@@ -153,7 +161,7 @@ impl Route {
             | Route::Run(place, _)
             | Route::WeakSpots(place, ..) => *place,
             Route::Table(_) | Route::Homework(_) => Place::Learn,
-            Route::Rush(_) => Place::Playground,
+            Route::Protocols(_) | Route::Rush(_) => Place::Playground,
         }
     }
 
@@ -162,7 +170,11 @@ impl Route {
         match &mut self {
             Route::Lesson { part, .. } | Route::WeakSpots(.., part) => part.clear(),
             Route::Rush(text) => text.truncate(split_options(text).0.len()),
-            Route::Home(_) | Route::Run(..) | Route::Table(_) | Route::Homework(_) => {}
+            Route::Home(_)
+            | Route::Run(..)
+            | Route::Table(_)
+            | Route::Protocols(_)
+            | Route::Homework(_) => {}
         }
         self
     }
@@ -197,6 +209,7 @@ impl fmt::Display for Route {
             Route::Lesson { id, part, .. } if part.is_empty() => write!(f, "/{id}"),
             Route::Lesson { id, part, .. } => write!(f, "/{id}/{part}"),
             Route::Table(chapter) => write!(f, "/{}/table", chapter.id),
+            Route::Protocols(arena) => write!(f, "/{}/table", arena.id),
             Route::Homework(tasks) => write!(f, "/homework/{tasks}"),
             Route::Rush(text) => {
                 let (protocol, options) = split_options(text);

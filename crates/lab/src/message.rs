@@ -21,7 +21,7 @@ pub enum Topic {
     Fix,
     Rush,
     Spots,
-    /// A request for a chapter's table. It replaces the sheet's job, and is answered with sheets.
+    /// A request for a table's page. It replaces the sheet's job, and is answered with sheets.
     Designs,
     /// A request for a Mermaid diagram. It is answered at once, and disturbs no job.
     Mermaid,

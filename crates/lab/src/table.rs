@@ -1,5 +1,7 @@
 //! Every protocol of an arena under the same faults, as a table of runs.
 
+pub(crate) mod glyphs;
+
 use super::footnotes::Footnotes;
 use super::my_faults::MyFaults;
 use super::runner::{Job, Working};
@@ -65,8 +67,9 @@ impl Table {
         self.rows.iter().map(&mut line).collect()
     }
 
-    /// The second table: what the protocols cost.
-    fn costs(&self, lang: Lang) -> Vec<Line> {
+    /// Adds the second table: what the protocols cost.
+    fn add_costs(&self, sheet: Sheet, lang: Lang) -> Sheet {
+        let Some(costs) = &self.arena.trials.costs else { return sheet };
         let cell = |cost: &Option<Cost>| {
             let text = cost.as_ref().map_or_else(|| "–".into(), |cost| say::cost(lang, cost));
             Item { text, ..Item::default() }
@@ -75,7 +78,11 @@ impl Table {
             head: head(lang, candidate),
             cells: costs.iter().map(cell).collect(),
         };
-        self.costs.iter().map(line).collect()
+        let heads = costs.columns.iter().map(|column| column.title.say(lang).to_owned());
+        sheet
+            .with(Block::Heading(costs.title.say(lang).to_owned()))
+            .saying(Tone::Quiet, costs.gloss.say(lang))
+            .with(Block::Table(heads.collect(), self.costs.iter().map(line).collect()))
     }
 }
 
@@ -115,14 +122,6 @@ impl Job for Table {
         let lines = self.fates(lang, &mut sheet.runs, &mut footnotes);
         let heads = trials.all.iter().map(|trial| trial.title.say(lang).to_owned());
         sheet = footnotes.add_to(sheet.with(Block::Table(heads.collect(), lines)), lang);
-        if state.done
-            && let Some(costs) = &trials.costs
-        {
-            let heads = costs.columns.iter().map(|column| column.title.say(lang).to_owned());
-            sheet = sheet.with(Block::Heading(costs.title.say(lang).to_owned()));
-            sheet = sheet.saying(Tone::Quiet, costs.gloss.say(lang));
-            sheet = sheet.with(Block::Table(heads.collect(), self.costs(lang)));
-        }
-        sheet
+        if state.done { self.add_costs(sheet, lang) } else { sheet }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::query::Query;
 use crate::lessons::chapters::{CHAPTERS, Chapter};
-use crate::page::learn::table::TITLE;
+use crate::page::table::DESIGNS;
 
 /// Words that ask for a comparison, with commas between them.
 const COMPARING: &str = "difference, vs, versus, compare, comparison, choose, which one, which design, \
@@ -48,7 +48,7 @@ pub(super) fn asked_for(query: &Query) -> Vec<&'static Chapter> {
     if !with_two.is_empty() || count(COMPARING) == 0 {
         return with_two;
     }
-    let names_nothing = query.is_among(&[COMPARING, AROUND, TITLE.en, TITLE.zh]);
+    let names_nothing = query.is_among(&[COMPARING, AROUND, DESIGNS.en, DESIGNS.zh]);
     chapters(&|chapter, subject, designs| {
         let names = [chapter.title.en, chapter.title.zh, subject, designs];
         names_nothing || names.into_iter().any(|names| count(names) > 0)

@@ -14,7 +14,6 @@ pub(crate) mod progress;
 #[cfg(test)]
 mod recipe_tests;
 pub(crate) mod review;
-pub(crate) mod table;
 #[cfg(test)]
 mod tests;
 pub(crate) mod view;
@@ -36,7 +35,6 @@ pub(crate) struct Learn {
     pub(crate) answers: Vec<(String, Bookmark)>,
     pub(crate) scores: Vec<course::Score>,
     pub(crate) fixes: fix::AttemptsByLesson,
-    pub(crate) table: table::Table,
     pub(crate) homework: Homework,
     /// Whether the home shows the homework in place of the map.
     pub(crate) shows_homework: bool,

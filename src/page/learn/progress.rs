@@ -173,7 +173,7 @@ impl State {
     }
 
     /// Returns the route to where a lesson was left, or else to its cover.
-    pub(super) fn way_into(&self, id: &str) -> Route {
+    pub(crate) fn way_into(&self, id: &str) -> Route {
         self.learn.stops.within(id).map_or_else(|| Route::lesson(id), Stop::route)
     }
 }

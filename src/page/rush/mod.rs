@@ -216,6 +216,7 @@ impl State {
         self.make_way();
         self.stop_playing();
         self.screen.is_home = true;
+        self.tables.hides_home = false;
         // A first visit stands at a cover before it follows its address.
         let lesson =
             matches!(&from, Route::Lesson { part, .. } if !part.is_empty()).then_some(from);

@@ -196,7 +196,7 @@ pub(super) struct Workspace {
     pub recent_runs: Vec<usize>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rush_hour: Option<SavedRush>,
-    /// The address of the table or the homework that is shown in the place of Learn's map.
+    /// The address of the table or the homework that is shown in the place of a home.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub over_map: Option<String>,
 }

@@ -14,14 +14,15 @@ use crate::words::text::fill;
 use crate::words::{Text, rush};
 
 pub(crate) const ALL_LESSONS: Text = Text::new("All lessons", "全部课程");
+pub(crate) const ALL_PROTOCOLS: Text = Text::new("All protocols", "全部协议");
 const TABLE: Text = Text::new("Back to the table", "回到对比表");
 const CORE: Text = Text::new("core lesson {}/{}", "核心课 {}/{}");
 const FURTHER: Text = Text::new("further {}/{}", "进阶课 {}/{}");
 
 pub(crate) fn crumb(state: &State) -> Html {
     let (place, lang) = (state.screen.place, state.lang);
-    if let Some(chapter) = state.table_of_run() {
-        return way_back(Route::Table(chapter), TABLE.say(lang));
+    if let Some(subject) = state.table_of_run() {
+        return way_back(subject.route(), TABLE.say(lang));
     }
     if let Some(rush) = state.back_to_rush() {
         return way_back(rush, BACK.say(lang));
@@ -44,7 +45,7 @@ pub(crate) fn crumb(state: &State) -> Html {
     }
     let home = match place {
         Place::Learn => ALL_LESSONS,
-        Place::Playground => Text::new("All protocols", "全部协议"),
+        Place::Playground => ALL_PROTOCOLS,
         Place::Code(_) => Text::new("Back to the editor", "回到编辑器"),
         Place::Teach => Text::new("Back to Teach", "回到教学"),
     };

@@ -9,7 +9,7 @@ use crate::page::place::Place;
 use crate::page::route::Route;
 use crate::page::state::{Act, State};
 use crate::page::teach::homework::view::student;
-use crate::page::{code, learn, playground, rush, teach};
+use crate::page::{code, learn, playground, rush, table, teach};
 
 /// Draws the open place's home, unless the place shows the player.
 #[hook]
@@ -51,14 +51,16 @@ pub(super) fn use_home(state: &State, act: &Callback<Act>) -> Html {
                 </main>
             }
             // A table's styles stay while a cell's run is shown, so that it has its full height when it comes back.
-            if state.learn.table.hides_map { <link rel="stylesheet" href="static/lab.css" /> }
+            if state.tables.hides_home { <link rel="stylesheet" href="static/lab.css" /> }
         </>
     }
 }
 
 pub(crate) fn content(state: &State, act: &Callback<Act>) -> Html {
     match (state.top_screen(), state.screen.place) {
-        (Layer::Designs(chapter), _) => learn::view::table::table(state, chapter),
+        (Layer::Table(_), _) if let Some(shown) = state.table() => {
+            table::view::screen(state, shown)
+        }
         (Layer::Homework, _) => student::screen(state),
         (Layer::RushHour, _) if let Some(shown) = &state.rush => rush::view::screen(state, shown),
         (_, Place::Learn) => learn::view::home(state),

@@ -19,6 +19,7 @@ use crate::kernel::{Action, InFlight};
 use crate::message::Topic;
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
+pub(crate) use words::column_head;
 use worst::{Cell, CellHarm};
 
 struct DesignTable {
@@ -73,20 +74,21 @@ impl DesignTable {
     }
 }
 
-/// A request for a chapter's table.
+/// A request for the table of a chapter's designs, or of an arena's protocols.
 #[derive(Serialize, Deserialize)]
 pub struct DesignsAsk {
     topic: Topic,
     pub(crate) number: u32,
     pub(crate) lang: Lang,
-    /// The chapter's id.
-    pub(crate) chapter: String,
+    /// The id of the chapter or the arena.
+    #[serde(rename = "chapter")]
+    pub(crate) subject: String,
 }
 
 impl DesignsAsk {
     /// Writes the request. Its reports carry `number`.
-    pub fn table(number: u32, lang: Lang, chapter: &str) -> String {
-        json::write(&DesignsAsk { topic: Topic::Designs, number, lang, chapter: chapter.into() })
+    pub fn table(number: u32, lang: Lang, subject: &str) -> String {
+        json::write(&DesignsAsk { topic: Topic::Designs, number, lang, subject: subject.into() })
     }
 }
 
@@ -142,7 +144,7 @@ impl Job for Designs {
             let head = Item { text, note, ..Item::default() };
             lines.push(Line { head, cells: columns.iter().map(item).collect() });
         }
-        let heads = columns.iter().map(|fault| words::head(lang, fault)).collect();
+        let heads = columns.iter().map(|fault| column_head(lang, fault.title)).collect();
         footnotes
             .add_to(sheet.with(Block::Table(heads, lines)), lang)
             .saying(Tone::Quiet, words::SMALL_PRINT.say(lang))

@@ -21,8 +21,8 @@ const MESSAGES: Text = Text::new("{} messages", "{} 条消息");
 const ADVICE: Text = Text::new("When to use “{}”? {}", "“{}”什么时候用？{}");
 
 /// Words a column's head. No line breaks between a number and its unit.
-pub(super) fn head(lang: Lang, fault: &Fault) -> String {
-    let words = fault.title.say(lang).split_inclusive(' ');
+pub(crate) fn column_head(lang: Lang, title: Text) -> String {
+    let words = title.say(lang).split_inclusive(' ');
     let is_number = |word: &str| word.trim_end().ends_with(|last: char| last.is_ascii_digit());
     words
         .map(|word| if is_number(word) { word.replace(' ', "\u{a0}") } else { word.into() })

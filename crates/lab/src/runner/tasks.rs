@@ -6,6 +6,7 @@ use crate::designs::Designs;
 use crate::fix::Judge;
 use crate::message::ToWorker;
 use crate::rush::Crowd;
+use crate::table::glyphs::GlyphTable;
 use crate::weak_spots::SpotPainter;
 use crate::words::Lang;
 
@@ -133,7 +134,10 @@ impl Task for SheetTask {
             ToWorker::Designs(ask) => {
                 self.number = ask.number;
                 self.lang = ask.lang;
-                self.begin(or(Trouble::Unknown, Designs::of(&ask.chapter)));
+                self.begin(match Designs::of(&ask.subject) {
+                    Some(designs) => Box::new(designs),
+                    None => or(Trouble::Unknown, GlyphTable::of(&ask.subject)),
+                });
                 self.report()
             }
             _ => None,

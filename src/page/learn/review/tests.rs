@@ -80,7 +80,7 @@ fn every_review_is_won_by_its_line_its_hints_and_a_fix_that_holds() {
         learner.chooses_a_fix(review, true);
         assert_eq!(learner.0.done, [review.id]);
         learner.acts([Act::Clicker { onward: true }]);
-        assert_eq!(learner.0.table_shown().unwrap().review(), review.id);
+        assert_eq!(learner.0.table_shown().unwrap().chapter().unwrap().review(), review.id);
     }
 }
 

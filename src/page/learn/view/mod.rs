@@ -13,7 +13,7 @@ mod list;
 pub(crate) mod map;
 pub(crate) mod progress;
 pub(super) mod question;
-pub(crate) mod table;
+mod table;
 mod term_card;
 pub(crate) mod terms;
 pub(crate) mod words;

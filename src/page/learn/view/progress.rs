@@ -43,7 +43,7 @@ const SAVE: Text = Text::new("Save progress", "保存进度");
 const OPEN: Text = Text::new("Open progress", "导入进度");
 
 /// Draws the link that goes on from where the learner stopped.
-pub(super) fn onward(state: &State) -> Html {
+pub(crate) fn onward(state: &State) -> Html {
     let (lang, stops) = (state.lang, &state.learn.stops);
     let link =
         |to, verb: Text, title: &str, detail: &str| way_on(to, verb.say(lang), title, detail);
@@ -61,7 +61,7 @@ pub(super) fn onward(state: &State) -> Html {
 }
 
 /// Draws a large link, with `verb` on its button.
-pub(super) fn way_on(to: Route, verb: &str, title: &str, detail: &str) -> Html {
+pub(crate) fn way_on(to: Route, verb: &str, title: &str, detail: &str) -> Html {
     html! {
         <Link {to} class="map-continue">
             <span>{ verb }{ icon(Icon::Step) }</span><b>{ title }</b><small>{ detail }</small>

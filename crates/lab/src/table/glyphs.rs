@@ -1,0 +1,119 @@
+//! The table of an arena's protocols as the page shows it: a glyph for each run, and words where it ends unusually.
+
+use super::{Table, head};
+use crate::catalog::ARENAS;
+use crate::engine::trials::{Candidate, Ending, Fate, candidates};
+use crate::footnotes::Footnotes;
+use crate::protocols::trial::Trial;
+use crate::runner::{Job, Working};
+use crate::sheet::{Block, Item, Line, Place, Sheet, Tone};
+use crate::words::text::{fill, labelled};
+use crate::words::{Lang, Text, trials as say};
+
+const NO_HARM: Text = Text::new("no harm", "没有损失");
+const HARM: Text = Text::new("harm", "造成损失");
+const STUCK: Text = Text::new("stuck", "卡住");
+const NOT_APPLICABLE: Text = Text::new("does not apply", "不适用");
+const LEAD: Text = Text::new(
+    "Each fault strikes at one fixed moment, so a tick is no proof. Select a cell to see its run.",
+    "每种故障只在一个固定的时机注入，所以打勾不等于证明。点任意一格，查看那次运行。",
+);
+
+/// The job that fills the table. A cell's `note` has its whole outcome, and its `text` the words to show.
+pub(crate) struct GlyphTable(Table);
+
+impl GlyphTable {
+    pub(crate) fn of(arena_id: &str) -> Option<GlyphTable> {
+        let mut table = Table::of(ARENAS.iter().find(|arena| arena.id == arena_id)?, 0);
+        // The page folds the mistakes away, so they are played last.
+        let (recommended, mistakes): (Vec<_>, Vec<_>) =
+            table.left.partition(|candidate| candidate.set.is_empty());
+        table.left = [recommended, mistakes].concat().into_iter();
+        Some(GlyphTable(table))
+    }
+
+    /// Draws a candidate's row, which is blank until it has been played. Adds its cells' scripts to `runs`.
+    fn line(
+        &self,
+        lang: Lang,
+        candidate: &Candidate,
+        runs: &mut Vec<String>,
+        footnotes: &mut Footnotes,
+    ) -> Line {
+        let (Table { arena, rows, .. }, head) = (&self.0, head(lang, candidate));
+        let is_same =
+            |other: &Candidate| other.entry.id == candidate.entry.id && other.set == candidate.set;
+        let Some(row) = rows.iter().find(|row| is_same(&row.candidate)) else {
+            return Line { head, cells: vec![Item::default(); arena.trials.all.len()] };
+        };
+        let first_good = row.endings.iter().flatten().find(|ending| ending.fate == Fate::Good);
+        let usual = first_good.map(|ending| say::ending(lang, arena, ending));
+        let cell = |(trial, ending): (&Trial, &Option<Ending>)| {
+            let Some(ending) = ending else {
+                let legend = legend(lang, None);
+                return Item { text: String::new(), note: legend.text, ..legend };
+            };
+            let note = say::ending(lang, arena, ending);
+            let text = match ending.fate {
+                Fate::Good if usual.as_ref() == Some(&note) => String::new(),
+                Fate::Stuck => STUCK.say(lang).into(),
+                _ => note.clone(),
+            };
+            let place = Some(Place { run: runs.len() as u32, step: ending.step as u32 });
+            runs.push(script(candidate, trial, ending));
+            let item = Item { text, note, place, ..legend(lang, Some(ending.fate)) };
+            footnotes.star(item, candidate.assumptions())
+        };
+        Line { head, cells: arena.trials.all.iter().zip(&row.endings).map(cell).collect() }
+    }
+}
+
+/// Returns a fate's glyph and its meaning. `None`: the protocol has nothing that the fault could hit.
+fn legend(lang: Lang, fate: Option<Fate>) -> Item {
+    let (glyph, tone, meaning) = match fate {
+        Some(Fate::Good) => ("✓", Tone::Good, NO_HARM),
+        Some(Fate::Broken) => ("✕", Tone::Bad, HARM),
+        Some(Fate::Stuck) => ("!", Tone::Open, STUCK),
+        None => ("–", Tone::Quiet, NOT_APPLICABLE),
+    };
+    Item { at: glyph.into(), text: meaning.say(lang).into(), tone, ..Item::default() }
+}
+
+/// Writes a cell's run as a script that says, in both languages, which cell it is.
+fn script(candidate: &Candidate, trial: &Trial, ending: &Ending) -> String {
+    let [(title_en, task_en), (title_zh, task_zh)] = [Lang::En, Lang::Zh].map(|lang| {
+        let (protocol, mistakes) = say::candidate(lang, candidate);
+        let task = if mistakes.is_empty() {
+            Text::new("Outcome: {}.", "结果：{}。")
+        } else {
+            Text::new("Outcome: {}. {}.", "结果：{}。{}。")
+        };
+        let outcome = say::ending(lang, candidate.entry.arena, ending);
+        (
+            labelled(lang, &protocol, trial.title.say(lang)),
+            fill(task.say(lang), &[outcome, mistakes]),
+        )
+    });
+    format!("title {title_en}\nzh {title_zh}\ntask {task_en}\nzh {task_zh}\n{}", ending.script)
+}
+
+impl Job for GlyphTable {
+    fn work(&mut self) -> bool {
+        self.0.work()
+    }
+
+    fn sheet(&self, lang: Lang, _: &Working) -> Sheet {
+        let (arena, mut footnotes) = (self.0.arena, Footnotes::default());
+        let fates = [Some(Fate::Good), Some(Fate::Broken), Some(Fate::Stuck), None];
+        let mut sheet = Sheet::default()
+            .saying(Tone::Plain, LEAD.say(lang))
+            .with(Block::List(fates.map(|fate| legend(lang, fate)).into()));
+        let line = |candidate| self.line(lang, &candidate, &mut sheet.runs, &mut footnotes);
+        let lines = candidates(arena).into_iter().map(line).collect();
+        let heads =
+            arena.trials.all.iter().map(|trial| crate::designs::column_head(lang, trial.title));
+        sheet = sheet.with(Block::Table(heads.collect(), lines));
+        sheet = footnotes.add_to(sheet, lang).saying(Tone::Quiet, arena.trials.gloss.say(lang));
+        self.0.add_costs(sheet, lang)
+    }
+}

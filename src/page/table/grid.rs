@@ -1,0 +1,98 @@
+//! A table with a row for each protocol. The rows with other settings are folded away below it.
+
+use yew::prelude::*;
+
+use super::TableMessage;
+use crate::lab::sheet::{Item, Line};
+use crate::page::message::Message;
+use crate::page::state::{Act, LabAct};
+use crate::page::view::context::{use_act, use_lang, use_send};
+use crate::page::view::on_click;
+use crate::words::Text;
+use crate::words::text::fill;
+
+const VARIANT: Text = Text::new("1 variant", "1 种变体");
+const VARIANTS: Text = Text::new("{} variants", "{} 种变体");
+
+#[derive(Properties, PartialEq)]
+pub(super) struct ProtocolGridProps {
+    pub(super) heads: Vec<String>,
+    /// A head's text names the protocol, and its note the settings of a variant.
+    pub(super) lines: Vec<Line>,
+    /// The titles of the protocols whose variants are shown.
+    pub(super) unfolded: Vec<String>,
+}
+
+/// A phone lays out the rows as grids. The roles keep them a table for screen readers.
+#[component]
+pub(super) fn ProtocolGrid(
+    ProtocolGridProps { heads, lines, unfolded }: &ProtocolGridProps,
+) -> Html {
+    let (lang, send, act) = (use_lang(), use_send(), use_act());
+    let row = |head: Html, line: &Line| {
+        html! {
+            <tr role="row">
+                <th scope="row" role="rowheader">{ head }</th>
+                { for line.cells.iter().map(|item| cell(item, &act)) }
+            </tr>
+        }
+    };
+    let protocol = |lines: &[Line]| {
+        let (title, variants) = (&lines[0].head.text, &lines[1..]);
+        let is_unfolded = unfolded.contains(title);
+        let toggle = Message::Table(TableMessage::ToggleVariants(title.clone()));
+        let count = if variants.len() == 1 { VARIANT } else { VARIANTS };
+        let head = html! {
+            if variants.is_empty() {
+                { title }
+            } else {
+                <button type="button" aria-expanded={is_unfolded.to_string()} onclick={send.reform(move |_| toggle.clone())}>
+                    { title }{ " " }<small>{ fill(count.say(lang), &[variants.len().to_string()]) }</small>
+                </button>
+            }
+        };
+        html! {
+            <tbody role="rowgroup">
+                { row(head, &lines[0]) }
+                if is_unfolded { { for variants.iter().map(|line| row(line.head.note.clone().into(), line)) } }
+            </tbody>
+        }
+    };
+    html! {
+        <table class="protocol-grid" role="table">
+            <thead role="rowgroup">
+                <tr role="row">
+                    <td role="cell"></td>
+                    for head in heads { <th scope="col" role="columnheader"><span>{ head }</span></th> }
+                </tr>
+            </thead>
+            { for lines.chunk_by(|above, below| above.head.text == below.head.text).map(protocol) }
+        </table>
+    }
+}
+
+fn cell(item: &Item, act: &Callback<Act>) -> Html {
+    let outcome = (!item.note.is_empty()).then(|| item.note.clone());
+    // A footnote's star stays in sight where there is no room for the words.
+    let (words, star) = item.text.split_at(item.text.trim_end_matches('*').len());
+    html! {
+        <td role="cell" class={item.tone.name()} title={outcome}>
+            if let Some(place) = item.place {
+                <button type="button" aria-label={format!("{} {}{star}", item.at, item.note)}
+                    onclick={on_click(act, Act::Lab(LabAct::Visit(place)))}>
+                    <b>{ &item.at }{ star }</b>{ " " }<span>{ words }</span>
+                </button>
+            } else {
+                { &item.at }{ &item.text }
+            }
+        </td>
+    }
+}
+
+pub(super) fn legend(items: &[Item]) -> Html {
+    html! {
+        <ul class="grid-legend">
+            for item in items { <li><b class={item.tone.name()}>{ &item.at }</b>{ &item.text }</li> }
+        </ul>
+    }
+}

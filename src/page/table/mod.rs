@@ -1,0 +1,235 @@
+//! The tables that a home shows in its own place: a chapter's designs in Learn, and an arena's protocols in the
+//! Playground. The worker computes them (`lab::designs`, `lab::table`), and each cell opens a run.
+
+mod grid;
+#[cfg(test)]
+mod tests;
+pub(crate) mod view;
+
+use std::rc::Rc;
+
+use crate::catalog::Arena;
+use crate::lab::ask::Report;
+use crate::lab::sheet::{self, Sheet};
+use crate::lessons::chapters::{CHAPTERS, Chapter};
+use crate::page::place::{Place, Screen};
+use crate::page::route::Route;
+use crate::page::run::{self, Run};
+use crate::page::scripts;
+use crate::page::state::{Act, State};
+use crate::words::{Lang, Text};
+
+pub(crate) const DESIGNS: Text = Text::new("Which design, when?", "方案怎么选？");
+
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum TableSubject {
+    Designs(&'static Chapter),
+    Protocols(&'static Arena),
+}
+
+impl TableSubject {
+    fn id(self) -> &'static str {
+        match self {
+            TableSubject::Designs(chapter) => chapter.id,
+            TableSubject::Protocols(arena) => arena.id,
+        }
+    }
+
+    pub(crate) fn route(self) -> Route {
+        match self {
+            TableSubject::Designs(chapter) => Route::Table(chapter),
+            TableSubject::Protocols(arena) => Route::Protocols(arena),
+        }
+    }
+
+    pub(crate) fn title(self) -> Text {
+        match self {
+            TableSubject::Designs(_) => DESIGNS,
+            TableSubject::Protocols(arena) => arena.trials.title,
+        }
+    }
+
+    pub(crate) fn chapter(self) -> Option<&'static Chapter> {
+        match self {
+            TableSubject::Designs(chapter) => Some(chapter),
+            TableSubject::Protocols(arena) => {
+                CHAPTERS.iter().find(|chapter| chapter.arenas.contains(&arena))
+            }
+        }
+    }
+}
+
+#[derive(Clone, Default, PartialEq)]
+pub(crate) struct Tables {
+    /// The tables of this visit, the latest last. None is computed twice.
+    opened: Vec<Table>,
+    /// Whether the latest stands in the place of its home.
+    pub(crate) hides_home: bool,
+}
+
+#[derive(Clone, PartialEq)]
+pub(crate) struct Table {
+    subject: TableSubject,
+    /// The number and the language of the ask for it.
+    asked: Option<(u32, Lang)>,
+    sheet: Rc<Sheet>,
+    is_done: bool,
+    /// The titles of the protocols whose variants are shown.
+    unfolded: Vec<String>,
+    /// The run of the cell that was opened last.
+    run: Option<Run>,
+    /// The step of that run that shows the cell's outcome.
+    outcome_step: usize,
+}
+
+#[derive(Clone, PartialEq)]
+pub(crate) enum TableMessage {
+    /// Show or hide the variants of the protocol with this title.
+    ToggleVariants(String),
+    BackToRun,
+}
+
+impl Table {
+    fn new(subject: TableSubject) -> Table {
+        Table {
+            subject,
+            asked: None,
+            sheet: Rc::default(),
+            is_done: false,
+            unfolded: Vec::new(),
+            run: None,
+            outcome_step: 0,
+        }
+    }
+}
+
+impl Tables {
+    /// Finds the table whose cell has opened a run.
+    fn of_run(&self, run: &Run) -> Option<&Table> {
+        self.opened.iter().find(|table| table.run.as_ref().is_some_and(|cell| cell.is(run)))
+    }
+}
+
+impl State {
+    /// Returns the table that is on the screen.
+    pub(crate) fn table(&self) -> Option<&Table> {
+        let table = self.tables.opened.last()?;
+        let home = Screen { place: table.subject.route().place(), is_home: true };
+        (self.tables.hides_home && self.screen == home).then_some(table)
+    }
+
+    pub(crate) fn table_shown(&self) -> Option<TableSubject> {
+        Some(self.table()?.subject)
+    }
+
+    /// Returns the subject of the table that has opened the current run.
+    pub(crate) fn table_of_run(&self) -> Option<TableSubject> {
+        Some(self.tables.of_run(self.run())?.subject)
+    }
+
+    /// Finds the user's latest run in the arena whose table is shown. A lesson's cover is none.
+    fn run_behind_table(&self) -> Option<&Run> {
+        let TableSubject::Protocols(arena) = self.table_shown()? else { return None };
+        self.recent_runs.iter().rfind(|run| {
+            run.look().setup().entry.arena == arena
+                && self.tables.of_run(run).is_none()
+                && run.lecture().is_none_or(|lecture| lecture.number() > 0)
+        })
+    }
+
+    pub(crate) fn open_table(&mut self, subject: TableSubject) {
+        self.make_way();
+        self.go_home(subject.route().place());
+        let known = self.tables.opened.extract_if(.., |table| table.subject == subject).next();
+        self.tables.opened.push(known.unwrap_or_else(|| Table::new(subject)));
+        self.tables.hides_home = true;
+        // A cell's run may have the same address as the user's. Back and a reload must find the user's.
+        if let Some(at) = self.run_behind_table().and_then(|run| self.index_of(run)) {
+            self.recent_runs.retain(|run| self.tables.of_run(run).is_none());
+            if self.runs[at].place == Place::Playground {
+                self.show_run(at);
+            }
+        }
+        self.ask_for_table();
+    }
+
+    pub(crate) fn update_table(&mut self, message: TableMessage) {
+        match message {
+            TableMessage::ToggleVariants(title) => {
+                let Some(Table { unfolded, .. }) = self.tables.opened.last_mut() else { return };
+                if unfolded.contains(&title) {
+                    unfolded.retain(|other| *other != title);
+                } else {
+                    unfolded.push(title);
+                }
+            }
+            TableMessage::BackToRun => {
+                if let Some(at) = self.run_behind_table().and_then(|run| self.index_of(run)) {
+                    self.show_run(at);
+                    self.screen.is_home = false;
+                }
+            }
+        }
+    }
+
+    /// Asks for the table on the screen, unless it is there or on its way in the page's language.
+    pub(crate) fn ask_for_table(&mut self) {
+        let Some(&Table { subject, asked, is_done, .. }) = self.table() else { return };
+        let stands = |(number, lang)| lang == self.lang && (is_done || number == self.lab.number());
+        if asked.is_some_and(stands) {
+            return;
+        }
+        self.ask_for_designs(subject.id());
+        if let Some(table) = self.tables.opened.last_mut() {
+            table.asked = Some((self.lab.number(), self.lang));
+            table.is_done = false;
+        }
+    }
+
+    /// Takes the laboratory's report if it is about a table, and returns any other.
+    pub(crate) fn receive_table_report(&mut self, report: Report) -> Option<Report> {
+        let has_asked =
+            |table: &&mut Table| table.asked.is_some_and(|(number, _)| number == report.number);
+        let Some(table) = self.tables.opened.iter_mut().find(has_asked) else {
+            return Some(report);
+        };
+        table.sheet = Rc::new(report.sheet);
+        table.is_done = report.is_done;
+        if report.is_done {
+            // The table may have displaced that search.
+            self.ask_for_par();
+        }
+        None
+    }
+
+    /// Opens a cell's run and plays it to its outcome. It replaces the last cell's run, unless that was changed.
+    pub(crate) fn open_cell(&mut self, cell: sheet::Place) {
+        let Some(table) = self.tables.opened.last_mut() else { return };
+        let Some(script) = table.sheet.runs.get(cell.run as usize) else { return };
+        let Ok((mut run, _)) = scripts::open(self.lang, script) else { return };
+        table.outcome_step = cell.step as usize;
+        run.change(|timeline| run::go_to(timeline, table.outcome_step));
+        let before = table.run.replace(run.clone()).and_then(|run| self.index_of(&run));
+        match before.filter(|at| self.runs[*at].earlier.is_empty()) {
+            Some(at) => {
+                self.replace_run(at, run);
+                self.show_run(at);
+            }
+            None => self.open(run),
+        }
+        self.screen.is_home = false;
+        self.fit = true;
+        self.perform(Act::Seek(if self.still { cell.step as usize } else { 0 }));
+        self.playing = !self.still;
+        self.to_beat = false;
+    }
+
+    /// Counts the steps to a cell's outcome. `None` past it, and in any run but the cell's unchanged one.
+    pub(crate) fn steps_to_cell_outcome(&self) -> Option<usize> {
+        let table = self.tables.of_run(self.run())?;
+        if !self.run().earlier.is_empty() {
+            return None;
+        }
+        table.outcome_step.checked_sub(self.run().look().position())
+    }
+}
