@@ -70,6 +70,12 @@ fn plain(name: &str) -> String {
     name.chars().filter(|c| !matches!(c, '-' | '_')).map(|c| c.to_ascii_lowercase()).collect()
 }
 
+/// Tells whether [`route`] reads the header `name`.
+#[cfg(not(target_arch = "wasm32"))]
+pub(super) fn reads_header(name: &str) -> bool {
+    [KEY_HEADERS, TOKENS, &["contenttype", "contentencoding"]].concat().contains(&&*plain(name))
+}
+
 /// Decides where a request goes, or says why that is not simulated.
 pub(super) fn route(
     method: &str,

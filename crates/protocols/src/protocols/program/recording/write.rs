@@ -6,6 +6,7 @@ use miniz_oxide::deflate::compress_to_vec;
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::{HEAD, Recording, hash};
+use crate::protocols::program::http::reads_header;
 use crate::python::{Data, Paused, Reply};
 
 /// The number of Base64 characters in a line.
@@ -38,7 +39,7 @@ impl Recording {
     }
 }
 
-/// Empties the request headers that may hold a secret. The bank does not read them, and users share scripts.
+/// Empties every request header that the bank does not read. Any of them may hold a secret, and users share scripts.
 fn drop_credentials(item: &mut Data) {
     let Data::List(item) = item else { return };
     let [Data::Str(kind), _, _, _, _, headers @ ..] = &mut item[..] else { return };
@@ -46,9 +47,7 @@ fn drop_credentials(item: &mut Data) {
         return;
     }
     for header in headers.chunks_exact_mut(2) {
-        let is_secret =
-            |name: &str| ["auth", "api", "cookie", "secret"].iter().any(|it| name.contains(it));
-        if matches!(&header[0], Data::Str(name) if is_secret(&name.to_ascii_lowercase())) {
+        if matches!(&header[0], Data::Str(name) if !reads_header(name)) {
             header[1] = Data::Str(String::new());
         }
     }
@@ -70,6 +69,14 @@ mod tests {
                 "",
                 "Authorization",
                 secret,
+                "X-Access-Token",
+                secret,
+                "X-Signature",
+                secret,
+                "X-Fencing-Token",
+                "7",
+                "Content-Type",
+                "application/json",
                 "Idempotency-Key",
                 "k",
             ];
