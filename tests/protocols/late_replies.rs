@@ -133,3 +133,22 @@ fn a_python_worker_takes_no_reply_from_before_its_crash() {
          program\n{RETRIES_REDIS}"
     ));
 }
+
+#[test]
+fn the_bank_forgets_its_keys_after_a_restart_too() {
+    crate::common::as_expected(
+        "run lock/python
+set key-life one-day
+at 0s submit order 42
+at 10s crash bank 1s
+play until 90000s
+submit order 42
+play 60s
+expect order 42 charged 2 times
+program
+import bank
+def pay(order):
+    bank.charge(order, key=str(order))
+",
+    );
+}

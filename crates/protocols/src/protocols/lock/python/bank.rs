@@ -101,7 +101,12 @@ impl Actor for Bank {
         }
     }
 
-    fn boot(&self, _: &mut Cx<'_, '_, Self>) {}
+    fn boot(&self, cx: &mut Cx<'_, '_, Self>) {
+        // The keys survive a crash, but their timer does not. Their day starts again.
+        if self.forgets && !cx.disk().ledger.charges().is_empty() {
+            cx.set_timer(Forget, DAY);
+        }
+    }
 
     fn on_message(
         &self,
