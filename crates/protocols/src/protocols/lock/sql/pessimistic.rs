@@ -323,9 +323,9 @@ const DETECTION: Switch = Switch {
             "on",
             Text::new("on", "开"),
             Text::new(
-                "A session that has waited for a second checks, and is ended if it is part of \
-                 a cycle.",
-                "会话等待一秒后开始检测，若处在循环中就被终止。",
+                "A session checks after waiting for a second. If it is part of a cycle, its \
+                 transaction is aborted.",
+                "会话等待一秒后开始检测，若处在循环中，它的事务就被中止。",
             ),
         ),
         mistake(

@@ -360,10 +360,7 @@ pub(super) const TAKE_OVER: Switch = Switch {
 const RELEASE_BY: Switch = Switch {
     name: "release-by",
     title: Text::new("Release by", "释放的依据"),
-    gloss: Text::new(
-        "How a release finds the row to delete.",
-        "释放锁时，凭什么找到要删除的那一行。",
-    ),
+    gloss: Text::new("How a release finds the lock’s row.", "释放锁时，凭什么找到锁所在的那一行。"),
     values: &[
         choice(
             "owner",
