@@ -3,6 +3,8 @@
 use std::sync::Arc;
 
 use super::*;
+use crate::engine::script::{FixableScript, Variation};
+use crate::engine::weak_spots::OpenFault;
 use crate::engine::{RunFault, Script, Until};
 use crate::lessons::{self, Lesson, LessonState, Side};
 use crate::page::place::Editor;
@@ -125,4 +127,52 @@ fn no_built_in_cure_omits_anything() {
         wrong.extend(omissions.into_iter().flatten().map(|told| (lesson.id, told)));
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn a_variation_repeats_the_moves_only_under_replay_faults() {
+    let lines = "say One.\nvary Shorter.\nwith set lease 10s\nvary Calm.\nwith no faults\n\
+        cure set fencing on\nsay Two.\nvary Shorter.\nwith set lease 10s";
+    let faults_and_harm = |first: &str| {
+        let all = Variation::of_script(&format!("{first}{lines}"));
+        let runs = all.iter().map(Variation::play_to_its_point);
+        runs.map(|run| (RunFault::all(&run).len(), !run.broken().is_empty())).collect::<Vec<_>>()
+    };
+    assert_eq!(faults_and_harm(PAUSED), [(0, false); 3]);
+    assert_eq!(
+        faults_and_harm(&Script::for_editing(PAUSED.into())),
+        [(1, true), (0, false), (1, false)]
+    );
+}
+
+#[test]
+fn only_faults_may_follow_with_no() {
+    let refusal = Script::parse(&format!("{PAUSED}say One.\nvary So.\nwith no set lease 9s"))
+        .unwrap_err()
+        .to_string();
+    assert!(refusal.contains("with no faults"), "{refusal}");
+}
+
+#[test]
+fn a_goal_asks_for_the_replayed_fault_and_keeps_the_other_moves() {
+    let text = "run lock/redis\nset fencing off\nreplay faults\ntry[goal] Charge twice.\nsubmit order 42\n\
+        play until worker-a acquires\npause worker-a\nplay 40s\nresume worker-a\nplay until quiet\nsay Twice.";
+    let fault = OpenFault::of(&Variation::of_script(text)[0].play()).unwrap();
+    assert_eq!(fault.lasts, Some(Span::s(40)));
+    let charges = |run: &Timeline| run.world().books().payments[0].times();
+    assert_eq!(charges(&fault.without), 1);
+    for (step, expected) in [(0, 1), (fault.after, 2)] {
+        let run = fault.placed(step, &[fault.action]).unwrap();
+        assert_eq!((charges(&run), fault.added_in(&run)), (expected, vec![(step, fault.action)]));
+    }
+}
+
+#[test]
+fn a_fix_restarts_the_node_of_a_replayed_crash() {
+    let text = "run lock/redis\nreplay faults\nsubmit order 42\nplay 6 steps\ncrash worker-a\nsay Down.\n\
+        goal an_order_is_charged_once\nattack 1\nfix A\nwith restart 12s\nfix B\nwith set lease 2s";
+    let FixableScript { script, fix_it } = FixableScript::parse(text).unwrap();
+    let fix_it = fix_it.unwrap();
+    let run = fix_it.fixes[0].terms(&script, &fix_it).0.play().timeline;
+    assert_eq!(RunFault::all(&run)[0].lasts, Some(Span::s(12)));
 }

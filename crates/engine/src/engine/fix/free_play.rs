@@ -31,6 +31,7 @@ pub(super) fn exercise(law: Law) -> FixIt {
         victims: Vec::new(),
     };
     FixIt {
+        replays_faults: false,
         goal: Goal { law, text: Said::default() },
         attack: Attack { faults, ..Attack::default() },
         remains: Vec::new(),

@@ -48,6 +48,7 @@ fn read(
         errors: Vec::new(),
         reached: Section::Title,
         has_sequels: runs.len() > 1,
+        replays_faults: false,
         earlier_parts: 0,
         variations: instead.is_none().then(Vec::new),
     };
@@ -92,10 +93,16 @@ fn read_run<'t>(
             FixableScript { script, fix_it: None }
         }
         None => {
-            let replays = lines.iter().any(|line| line.peek_text() == "replay");
+            reader.replays_faults = lines.iter().any(|line| line.peek_text() == "replay");
+            let earlier = reader.variations.as_ref().map_or(0, Vec::len);
             let (mut script, lines) = reader.body(script, body, names);
-            if replays && let Some(cure) = &mut script.task.cure {
-                cure.changes.push(replay_line::MARK);
+            if reader.replays_faults {
+                if let Some(cure) = &mut script.task.cure {
+                    cure.changes.push(replay_line::MARK);
+                }
+                for variation in reader.variations.iter_mut().flatten().skip(earlier) {
+                    variation.replayed = Some(script.clone());
+                }
             }
             FixableScript { fix_it: lines.read(&script.setup, reader), script }
         }
@@ -130,6 +137,8 @@ pub(super) struct Reader {
     pub(super) errors: Vec<ScriptError>,
     reached: Section,
     has_sequels: bool,
+    /// Whether the current run has the line `replay faults`.
+    pub(super) replays_faults: bool,
     /// The number of lesson parts in the runs before the current one.
     earlier_parts: usize,
     /// The variations parsed so far. `None` if the script's setup is replaced, as they may not be valid for the new
@@ -320,7 +329,7 @@ impl Reader {
             (Some(VariationUse::Window), _) if script.task.cure.is_none() => {
                 self.report(words.fail(ErrorKind::Follows { line: "cure" }))
             }
-            (Some(VariationUse::Goal), _) if script.rules.is_empty() => {
+            (Some(VariationUse::Goal), _) if script.rules.is_empty() && !self.replays_faults => {
                 self.report(words.fail(ErrorKind::Follows { line: "when" }))
             }
             (Some(usage), _) => variations.push(Variation::of(

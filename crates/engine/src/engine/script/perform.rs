@@ -111,7 +111,7 @@ impl Script {
 }
 
 /// Makes a move. Playing up to a time also passes recorded manual steps, which [`Timeline::play`] does not foresee.
-fn make_along(run: &mut Timeline, one: &Move) -> Result<(), MoveError> {
+pub(super) fn make_along(run: &mut Timeline, one: &Move) -> Result<(), MoveError> {
     let end = match one {
         Move::Play(Until::For(span)) => run.now() + *span,
         Move::Play(Until::Time(time)) => *time,

@@ -1,5 +1,5 @@
 //! `replay faults`: a cure repeats all that was done to the first run, as a change of a setting does in the Playground.
-//! Without this line, a cure inherits only the rules.
+//! Without this line, a cure inherits only the rules. The same holds for variations, and for a fix that restarts nodes.
 //!
 //! Adding a field to the public [`Cure`] would be a breaking change. So the line is stored as the cure's last change,
 //! one that adds no rules.
@@ -8,7 +8,7 @@ use super::error::{Name, ScriptError};
 use super::vocabulary::unknown;
 use super::words::Words;
 use super::{Change, Cure, Lined, Performance, Script};
-use crate::engine::interference::{self, Timing};
+use crate::engine::interference::{self, Interference, Timing};
 use crate::engine::{Instruction, Move, Timeline, Until};
 use crate::kernel::Action;
 
@@ -22,6 +22,25 @@ pub(super) fn read(mut line: Words<'_>) -> Result<(), ScriptError> {
     }
     let found = format!("replay {}", line.peek_text());
     Err(line.fail(unknown(Name::Instruction, found.trim_end(), [LINE.to_owned()].into_iter())))
+}
+
+impl Cure {
+    /// Repeats `list`, which comes from `first`, under this cure. Records the run up to its last manual step, and
+    /// rewinds it.
+    pub(super) fn replay(&self, first: &Timeline, mut list: Vec<Interference>) -> Timeline {
+        for change in &self.changes {
+            let Change::Restart(after) = change else { continue };
+            for made in &mut list {
+                if let Some(Action::Crash { .. } | Action::CrashSending { .. }) = made.action() {
+                    made.lasts = Some(*after);
+                }
+            }
+        }
+        let (setup, added) = (self.setup(first.setup()), self.rules(first.setup(), &[]));
+        let (mut run, _) = interference::play_with(first, &list, setup, Timing::ByCue, added);
+        run.seek(0);
+        run
+    }
 }
 
 impl Script {
@@ -63,21 +82,9 @@ impl Script {
     }
 
     /// Records the cured run up to its last manual step, and rewinds it.
-    fn replay(&self, cure: &Cure) -> Timeline {
+    pub(super) fn replay(&self, cure: &Cure) -> Timeline {
         let first = self.play().timeline;
-        let mut list = interference::list(&first, first.len());
-        for change in &cure.changes {
-            let Change::Restart(after) = change else { continue };
-            for made in &mut list {
-                if let Some(Action::Crash { .. } | Action::CrashSending { .. }) = made.action() {
-                    made.lasts = Some(*after);
-                }
-            }
-        }
-        let (setup, added) = (cure.setup(&self.setup), cure.rules(&self.setup, &[]));
-        let (mut run, _) = interference::play_with(&first, &list, setup, Timing::ByCue, added);
-        run.seek(0);
-        run
+        cure.replay(&first, interference::list(&first, first.len()))
     }
 
     /// Returns the cured run of a script with `replay faults`, with the replayed steps as its own moves.

@@ -4,13 +4,15 @@
 //! Adding a field to [`Part`](super::Part) would be a breaking change, so variations are read from the script's text.
 
 use super::cure::{Change, Cure, change};
+use super::perform::make_along;
 use super::phrase::Phrase;
 use super::task::moment_line;
 use super::vocabulary::unknown;
 use super::words::Words;
 use super::{Name, Script, ScriptError, Vocabulary, parse};
 use crate::catalog::Setup;
-use crate::engine::{Instruction, Rule, Timeline, Until};
+use crate::engine::interference::{self, Interference};
+use crate::engine::{Instruction, Move, Rule, Timeline, Until};
 use crate::kernel::Action;
 use crate::text::Said;
 
@@ -73,6 +75,48 @@ pub struct Variation {
     pub stop: Option<Until>,
     setup: Setup,
     rules: Vec<Rule>,
+    /// The script's cure if the variation is below it, or else an empty one.
+    cure: Cure,
+    with_lines: Vec<WithLine>,
+    /// The whole script, if it says `replay faults`. Its first run then takes the place of `rules`.
+    pub(super) replayed: Option<Script>,
+}
+
+/// A `with` line of a variation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum WithLine {
+    NoFaults,
+    Change(Change),
+}
+
+impl WithLine {
+    /// Replays all that was done to `run`, with this line's change.
+    fn replay(&self, run: &Timeline) -> Timeline {
+        let mut list = interference::list(run, run.len());
+        let mut cure = Cure::default();
+        match self {
+            WithLine::NoFaults => list.retain(Interference::is_request),
+            WithLine::Change(change) => {
+                if let Some(last) =
+                    list.iter().rposition(|made| adds_request(change, &made.instructions[0]))
+                {
+                    list.remove(last);
+                }
+                cure.changes.push(change.clone());
+            }
+        }
+        cure.replay(run, list)
+    }
+}
+
+fn is_request(instruction: &Instruction) -> bool {
+    matches!(instruction, Instruction::Do(Action::Command(_)))
+}
+
+/// Tells whether `instruction` is a request that `change` makes, too.
+fn adds_request(change: &Change, instruction: &Instruction) -> bool {
+    let Change::Rules(added) = change else { return false };
+    is_request(instruction) && added.iter().any(|rule| rule.instruction == *instruction)
 }
 
 impl Variation {
@@ -90,7 +134,19 @@ impl Variation {
     ) -> Variation {
         let Script { setup, rules, .. } = script.cured_by_rules().unwrap_or_else(|| script.clone());
         let (premise, reason) = Default::default();
-        Variation { usage, parts_above, text, premise, reason, stop: None, setup, rules }
+        Variation {
+            usage,
+            parts_above,
+            text,
+            premise,
+            reason,
+            stop: None,
+            setup,
+            rules,
+            cure: script.task.cure.clone().unwrap_or_default(),
+            with_lines: Vec::new(),
+            replayed: None,
+        }
     }
 
     /// Parses a line that continues the variation.
@@ -111,40 +167,55 @@ impl Variation {
     /// Applies `with no faults`, or a change in the syntax of a cure. If the change adds a request that the run already
     /// has, it replaces the last such request.
     fn change(&mut self, mut words: Words<'_>) -> Result<(), ScriptError> {
-        let is_request =
-            |rule: &Rule| matches!(rule.instruction, Instruction::Do(Action::Command(_)));
         words.take();
-        if words.take_if("no") && words.take_if("faults") {
-            self.rules.retain(is_request);
+        if words.take_if("no") {
+            if !words.take_if("faults") {
+                let found = format!("with no {}", words.peek_text());
+                let known = ["with no faults".to_owned()].into_iter();
+                return Err(words.fail(unknown(Name::Instruction, found.trim_end(), known)));
+            }
+            self.rules.retain(|rule| is_request(&rule.instruction));
+            self.with_lines.push(WithLine::NoFaults);
             return words.end();
         }
         let vocabulary = &Vocabulary::of(&self.setup);
         let change = change(Phrase { vocabulary, words }, &self.setup)?;
-        if let Change::Rules(more) = &change {
-            let is_given = |rule: &Rule| more.iter().any(|new| new.instruction == rule.instruction);
-            if let Some(last) =
-                self.rules.iter().rposition(|rule| is_request(rule) && is_given(rule))
-            {
-                self.rules.remove(last);
-            }
+        if let Some(last) =
+            self.rules.iter().rposition(|rule| adds_request(&change, &rule.instruction))
+        {
+            self.rules.remove(last);
         }
+        self.with_lines.push(WithLine::Change(change.clone()));
         let cure = Cure { changes: vec![change], moves: Vec::new() };
         self.rules = cure.rules(&self.setup, &self.rules);
         self.setup = cure.setup(&self.setup);
         Ok(())
     }
 
+    /// Returns the variation's run before its first step. Steps that are replayed are already recorded.
+    fn start(&self) -> Timeline {
+        match &self.replayed {
+            Some(script) => self
+                .with_lines
+                .iter()
+                .fold(script.replay(&self.cure), |run, line| line.replay(&run)),
+            None => Timeline::new(self.setup.clone(), self.rules.clone()),
+        }
+    }
+
     /// Plays the variation until nothing more changes.
     pub fn play(&self) -> Timeline {
-        let mut run = Timeline::new(self.setup.clone(), self.rules.clone());
+        let mut run = self.start();
+        run.seek(run.len());
         run.play_out();
         run
     }
 
     /// Plays the variation up to `stop`. If that is not set or not reached, plays to the damage or to the end.
     pub fn play_to_its_point(&self) -> Timeline {
-        let mut run = Timeline::new(self.setup.clone(), self.rules.clone());
-        if self.stop.is_none_or(|stop| run.play(stop).is_err()) {
+        let mut run = self.start();
+        if self.stop.is_none_or(|stop| make_along(&mut run, &Move::Play(stop)).is_err()) {
+            run.seek(run.len());
             run.play_out();
             run.seek(run.telling_step());
         }

@@ -4,7 +4,7 @@ use super::own_try::{Effects, OwnTry, has_damage_of, has_turns};
 use super::{Interlude, LessonState};
 use crate::engine::script::{Variation, VariationUse};
 use crate::engine::weak_spots::{MOST_PLAYED, OpenFault, Spot, SpotPlan};
-use crate::engine::{By, Timeline, Until};
+use crate::engine::{Timeline, Until};
 use crate::kernel::{Action, Refusal};
 use crate::ledger::Claimed;
 use crate::lessons::rehearsal::Rehearsal;
@@ -74,9 +74,7 @@ impl FaultGoal {
         if !self.is_order() {
             return self.fault.without.clone();
         }
-        let mut run = Timeline::new(self.solution.setup().clone(), self.solution.rules().to_vec());
-        while run.position() <= self.fault.after && run.step().is_ok() {}
-        run
+        self.fault.just_made_in(&self.solution)
     }
 
     /// Judges a run at its end.
@@ -99,12 +97,18 @@ impl FaultGoal {
         };
         let role = self.fault.role_hit_by(self.fault.action);
         left(run) == left(&self.solution)
-            && by_hand(run).iter().all(|action| self.fault.role_hit_by(*action) == role)
+            && self
+                .fault
+                .added_in(run)
+                .iter()
+                .all(|(_, action)| self.fault.role_hit_by(*action) == role)
     }
 
-    /// Judges a run whose steps by hand follow the step `after`.
-    fn verdict(&self, run: &Timeline, after: usize) -> Text {
-        let made = by_hand(run);
+    /// Judges the learner's steps in a finished run.
+    fn verdict(&self, run: &Timeline) -> Text {
+        let added = self.fault.added_in(run);
+        let after = added.first().map_or(0, |(before, _)| *before);
+        let made: Vec<_> = added.into_iter().map(|(_, action)| action).collect();
         let is_allowed = |action: &Action| {
             self.fault.is_of_kind(*action)
                 || self.is_order() && matches!(action, Action::Fire { .. } | Action::Deliver(_))
@@ -129,11 +133,6 @@ impl FaultGoal {
             }
         }
     }
-}
-
-fn by_hand(run: &Timeline) -> Vec<Action> {
-    let log = run.branch().log().iter();
-    log.filter(|entry| matches!(entry.by, By::Hand { .. })).map(|entry| entry.step.action).collect()
 }
 
 impl LessonState {
@@ -192,6 +191,9 @@ impl LessonState {
         };
         let is_made = make(&mut run).is_ok();
         if is_made {
+            if let Some(goal) = self.goal().filter(|goal| !goal.is_order()) {
+                goal.fault.resume(self.position(), &mut run);
+            }
             self.show_attempt(run);
         }
         is_made
@@ -203,13 +205,7 @@ impl LessonState {
         run.seek(run.len());
         if !(self.asks_for_order() && has_turns(&run)) {
             run.play_out_within(MOST_PLAYED);
-            let after = run
-                .branch()
-                .log()
-                .iter()
-                .position(|entry| matches!(entry.by, By::Hand { .. }))
-                .unwrap_or(0);
-            verdict = Some(self.goal().map_or(MARK, |goal| goal.verdict(&run, after)));
+            verdict = Some(self.goal().map_or(MARK, |goal| goal.verdict(&run)));
             run.seek(run.telling_step().max(here));
             if let Some(goal) = self.goal().filter(|goal| !goal.is_order()) {
                 effects = Effects::of(&run, run.position(), &goal.fault.without);

@@ -2,10 +2,11 @@
 
 use std::mem::discriminant;
 
+use super::baseline::played;
 use super::{Baseline, MOST_PLAYED, Reduction, SpotFault, SpotPlan};
-use crate::engine::interference::{self, Interference};
+use crate::engine::interference::{self, Interference, Source};
 use crate::engine::partition::Partition;
-use crate::engine::{Instruction, RunFault, Timeline};
+use crate::engine::{By, Instruction, RunFault, Timeline};
 use crate::kernel::{Action, InFlight, NodeId, Span};
 use crate::protocols::Role;
 use crate::protocols::card::Machine;
@@ -18,24 +19,23 @@ pub struct OpenFault {
     pub action: Action,
     pub after: usize,
     pub lasts: Option<Span>,
-    /// The run without this fault but with all other rules, played to its end.
+    /// The run without this fault but with all else that was done to it, played to its end.
     pub without: Timeline,
     made: Interference,
     kind: Option<SpotFault>,
 }
 
 impl OpenFault {
-    /// Takes the last rule out of a run that has been played. Returns `None` if that rule had no effect.
+    /// Takes the last fault out of a run that has been played. Returns `None` if it had no effect.
     pub fn of(run: &Timeline) -> Option<OpenFault> {
-        let fault = interference::list(run, 0).pop()?;
-        let others = &run.rules()[..run.rules().len() - fault.instructions.len()];
-        let mut without = Timeline::new(run.setup().clone(), others.to_vec());
-        without.play_out_within(MOST_PLAYED);
+        let faults = RunFault::all(run);
+        let (fault, others) = split_off_last(run, &faults)?;
+        let without = played(run, &others, run.setup().clone());
         let mut log = run.branch().log().iter().enumerate();
         let after = log.position(|(step, entry)| {
             without.branch().log().get(step).is_none_or(|calm| calm.step != entry.step)
         })?;
-        let kind = match RunFault::all(run).into_iter().find(|known| known.made == fault) {
+        let kind = match faults.iter().find(|known| known.made == fault || known.whole() == fault) {
             Some(known) => Some(known.kind(run)),
             None => fault.is_request().then_some(SpotFault::SecondRequest),
         };
@@ -96,6 +96,29 @@ impl OpenFault {
         self.without.until(step.min(self.without.len()))
     }
 
+    /// Copies `run`, from which this fault was taken, up to the step that injects it.
+    pub fn just_made_in(&self, run: &Timeline) -> Timeline {
+        run.until(self.after + 1)
+    }
+
+    /// Repeats the script's manual steps after `step` in `run`, which got the fault there. Keeps its playhead.
+    pub fn resume(&self, step: usize, run: &mut Timeline) {
+        let here = run.position();
+        interference::resume(&self.without, step, run);
+        run.seek(here);
+    }
+
+    /// Lists the manual steps of `run` that are not the script's own, each with the number of steps before it.
+    pub fn added_in(&self, run: &Timeline) -> Vec<(usize, Action)> {
+        let mut added = manual_steps(run);
+        for (_, own) in manual_steps(&self.without) {
+            if let Some(at) = added.iter().position(|(_, action)| *action == own) {
+                added.remove(at);
+            }
+        }
+        added
+    }
+
     /// Plans the weak-spot map for this fault. Returns `None` for cuts, duplicated messages and clock faults.
     pub fn plan(&self) -> Option<SpotPlan> {
         use SpotFault::{CutOff, CutOffForGood, DuplicatedMessage, Mine};
@@ -133,7 +156,30 @@ impl OpenFault {
         for action in actions {
             run.give(Span::ZERO, &Instruction::Do(*action), self.lasts).ok()?;
         }
+        interference::resume(&self.without, step, &mut run);
         run.play_out_within(MOST_PLAYED);
         Some(run)
     }
+}
+
+/// Splits what was done to `run` into the entry to place and all others. That entry is the last fault if it is manual,
+/// or the last manual request if there are no `faults`, or else the last rule.
+fn split_off_last(
+    run: &Timeline,
+    faults: &[RunFault],
+) -> Option<(Interference, Vec<Interference>)> {
+    let is_manual = |made: &Interference| matches!(made.source, Source::Hand(..));
+    if let Some(last) = faults.last().filter(|last| is_manual(&last.made)) {
+        return Some((last.whole(), RunFault::list_without(run, std::slice::from_ref(last))));
+    }
+    let mut list = interference::list(run, run.len());
+    let last =
+        list.iter().rposition(|made| !is_manual(made) || faults.is_empty() && made.is_request())?;
+    Some((list.remove(last), list))
+}
+
+fn manual_steps(run: &Timeline) -> Vec<(usize, Action)> {
+    let log = run.branch().log().iter().enumerate();
+    let manual = log.filter(|(_, entry)| matches!(entry.by, By::Hand { .. }));
+    manual.map(|(before, entry)| (before, entry.step.action)).collect()
 }

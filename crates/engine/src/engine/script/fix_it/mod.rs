@@ -35,6 +35,8 @@ pub struct FixIt {
     pub remains: Vec<Remains>,
     /// The two to four candidate fixes, in the script's order.
     pub fixes: Vec<Fix>,
+    /// Whether the script has the line `replay faults`.
+    pub(crate) replays_faults: bool,
 }
 
 /// The law that a fix must keep.
@@ -126,8 +128,13 @@ impl Fix {
     pub fn terms(&self, lesson: &Script, fix_it: &FixIt) -> (Script, FixIt) {
         let Some(after) = self.restart() else { return (lesson.clone(), fix_it.clone()) };
         let cure = Cure { changes: vec![Change::Restart(after)], moves: Vec::new() };
-        let (rules, moves) =
-            (cure.rules(&lesson.setup, &lesson.rules), vec![Move::Play(Until::Quiet)]);
+        let (rules, mut moves) = if fix_it.replays_faults {
+            let run = lesson.replay(&cure);
+            (run.rules().to_vec(), run.moves(run.len()))
+        } else {
+            (cure.rules(&lesson.setup, &lesson.rules), Vec::new())
+        };
+        moves.push(Move::Play(Until::Quiet));
         let attack = Attack { blocking: false, ..fix_it.attack.clone() };
         (Script::new(lesson.setup.clone(), rules, moves), FixIt { attack, ..fix_it.clone() })
     }

@@ -81,7 +81,13 @@ impl<'t> Lines<'t> {
                 }
             }
         }
-        Some(FixIt { goal: terms.goal?, attack: terms.attack, remains: terms.remains, fixes })
+        Some(FixIt {
+            goal: terms.goal?,
+            attack: terms.attack,
+            remains: terms.remains,
+            fixes,
+            replays_faults: reader.replays_faults,
+        })
     }
 
     fn read_fixes(&self, setup: &Setup, known: &Vocabulary, reader: &mut Reader) -> Vec<Fix> {

@@ -28,7 +28,7 @@ fn read(lines: &str) -> FixableScript {
 #[test]
 fn a_lesson_states_its_goal_its_attack_and_its_fixes() {
     let FixableScript { script, fix_it } = read(FIX_IT);
-    let FixIt { goal, attack, remains, fixes } = fix_it.unwrap();
+    let FixIt { goal, attack, remains, fixes, .. } = fix_it.unwrap();
     assert_eq!(
         (goal.law.name, goal.text.say(Lang::Zh)),
         ("an_order_is_charged_once", "Alice 只付一次。")
