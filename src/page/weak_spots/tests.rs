@@ -51,10 +51,11 @@ impl Visitor {
     fn work_until(&mut self, is_ready: fn(&SpotMap) -> bool) {
         let (mut worker, now) = (Runner::default(), std::cell::Cell::new(0.0));
         assert_eq!(worker.ask(self.0.weak_spots.request.as_ref().unwrap()), None);
-        while !is_ready(&self.shown().map)
-            && let Some(report) = worker.work(|| now.replace(now.get() + 10.0))
-        {
+        while !is_ready(&self.shown().map) && worker.is_busy() {
+            let Some(report) = worker.work(|| now.replace(now.get() + 10.0)) else { continue };
+            let before = self.shown().map;
             self.0.act(Act::Lab(LabAct::Answered(report)));
+            assert!(before != self.shown().map, "a report without news");
         }
     }
 

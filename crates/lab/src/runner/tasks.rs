@@ -58,7 +58,7 @@ impl Task for SpotsTask {
         // The slice is longer, because the page draws the map again for each report.
         let report = self.painter.as_mut()?.work(&|| clock() - begun < 3.0 * SLICE_MS);
         self.painter.take_if(|painter| painter.is_done());
-        Some(report)
+        report
     }
 }
 

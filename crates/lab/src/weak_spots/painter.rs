@@ -64,16 +64,25 @@ impl SpotPainter {
         self.map.is_done
     }
 
-    /// Works while there is time. Returns the report. The last marks are reported before the first search begins.
-    pub(crate) fn work(&mut self, has_time: &dyn Fn() -> bool) -> String {
-        let was_painted = self.map.is_painted;
+    /// Works while there is time. Returns a report if there is news. The last marks are reported before the first
+    /// search begins.
+    pub(crate) fn work(&mut self, has_time: &dyn Fn() -> bool) -> Option<String> {
+        let (was_painted, waiting) = (self.map.is_painted, self.judges.len());
         self.go_on();
-        let mut news = self.paint_while(|map| map.is_painted == was_painted && has_time()).clone();
+        self.paint_while(|map| map.is_painted == was_painted && has_time());
+        if was_painted && self.judges.len() == waiting {
+            return None;
+        }
+        let mut news = self.map.clone();
         for (row, reported) in news.rows.iter_mut().zip(&self.reported) {
             row.marks.drain(..*reported);
         }
         self.reported = self.map.rows.iter().map(|row| row.marks.len()).collect();
-        json::write(&SpotsReport { topic: Topic::Spots, number: self.number, news: Some(news) })
+        Some(json::write(&SpotsReport {
+            topic: Topic::Spots,
+            number: self.number,
+            news: Some(news),
+        }))
     }
 
     fn go_on(&mut self) {
