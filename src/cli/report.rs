@@ -28,6 +28,8 @@ pub(super) struct RunReport<'r> {
     /// Nodes ask again and again from here on, and nothing changes.
     pub(super) goes_round: bool,
     pub(super) laws: Vec<LawLine>,
+    /// What the result leaves open: a machine that is still paused.
+    pub(super) caveats: Vec<String>,
     /// The step that meets code which is not simulated. Later steps say nothing about the real program.
     #[serde(skip)]
     pub(super) gap: Option<u32>,
@@ -291,6 +293,7 @@ impl<'r> RunReport<'r> {
                 Seed::Least => SeedReport::Word("least"),
             },
             steps: Steps { timeline, vocabulary: Vocabulary::of(setup) },
+            caveats: Vec::from_iter(narrate::still_paused(Lang::En, timeline)),
             goes_round: timeline.world().world().goes_round()
                 && (timeline.slow_wires().is_empty() || timeline.is_quiet()),
             laws: laws(timeline),

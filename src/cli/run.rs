@@ -117,6 +117,9 @@ impl RunOutput {
             }
             (Outcome::Bad, ..) => "No law is broken, but an expectation is not met.".into(),
             _ if self.has_omissions => "No law is broken, but this run does not repeat the first one, so it does not test the cure.".into(),
+            _ if let Some(paused) = narrate::still_paused(Lang::En, &self.performance.timeline) => {
+                format!("No law is broken so far, but {paused}. Add a `resume` to see what follows.")
+            }
             (_, _, Some(report)) => {
                 format!(
                     "No law is broken, but the run ends before “{}” is decided.",

@@ -33,6 +33,9 @@ pub(super) fn write(out: &mut impl Write, report: &RunReport<'_>) -> io::Result<
     for UndoneReport { line, text, why } in &report.undone {
         writeln!(out, "never happened{}: {text}; {why}", line_words(*line))?;
     }
+    for caveat in &report.caveats {
+        writeln!(out, "{caveat}, so the result may change")?;
+    }
     write_laws(out, report)?;
     write_expectations(out, &report.expectations)?;
     if !report.questions.is_empty() {

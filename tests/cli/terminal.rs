@@ -2,7 +2,7 @@
 
 use std::process::{Command, Stdio};
 
-use crate::common::command::{run, stdout};
+use crate::common::command::{run, run_with_input, stdout};
 
 fn in_terminal(arguments: &str) -> String {
     let command = format!("'{}' {arguments} 2>/dev/null", env!("CARGO_BIN_EXE_faultline"));
@@ -49,4 +49,15 @@ fn why_begins_with_the_columns_of_your_sql() {
         |told: &str| told.find("A: withdraw(80)").unwrap() < told.find("app-a").unwrap();
     assert!(columns_come_first(&in_terminal(&format!("why {FILE}"))));
     assert!(!columns_come_first(&stdout(&run(&["why", FILE]))));
+}
+
+#[test]
+fn a_machine_that_is_still_paused_is_named_in_a_pipe_too() {
+    for (length, is_named) in [("", true), ("40s", false)] {
+        let script = format!(
+            "run lock/redis\nat 0s submit order 42\nat 1s pause worker-a {length}\nplay until quiet"
+        );
+        let told = stdout(&run_with_input(&["run", "-"], script.as_bytes()));
+        assert_eq!(told.contains("worker-a is still paused"), is_named, "{told}");
+    }
 }
