@@ -47,6 +47,9 @@ pub(crate) struct SavedTimeline {
     pub current: usize,
     pub position: usize,
     pub branches: Vec<SavedBranch>,
+    /// Whether the change that led to this run left out a fault.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub lacks_a_fault: bool,
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
@@ -73,7 +76,7 @@ impl SavedRun {
         let of_lesson = run.teach_aside(|lecture| save_timeline(lecture.narrated_mut()));
         SavedRun {
             lesson,
-            timeline: of_lesson.unwrap_or_else(|| run.survey(save_timeline)),
+            timeline: of_lesson.unwrap_or_else(|| run.saved()),
             guide: run.guide.clone(),
             place: Some(run.place),
             undo: save_undo(run),
@@ -131,6 +134,7 @@ impl SavedRun {
             (None, Some(own)) => Run::with_origin(own, timeline),
             (None, None) => Run::new(timeline),
         };
+        run.lacks_a_fault = self.timeline.lacks_a_fault;
         run.guide.clone_from(&self.guide);
         run.earlier = undo.iter().rev().cloned().map(Into::into).collect();
         run.place = self.place.unwrap_or(run.place);
@@ -196,7 +200,7 @@ pub(crate) fn save_timeline(timeline: &mut Timeline) -> SavedTimeline {
     let branches = branches.collect();
     timeline.switch(current);
     timeline.seek(position);
-    SavedTimeline { branches, current: current.0, position }
+    SavedTimeline { branches, current: current.0, position, lacks_a_fault: false }
 }
 
 fn save_branch(timeline: &Timeline) -> SavedBranch {

@@ -137,6 +137,7 @@ fn run(from: &mut Reader) -> Option<SavedRun> {
         current: from.number()?,
         position: from.number()?,
         branches: from.list(branch)?,
+        lacks_a_fault: false,
     };
     Some(SavedRun {
         tryout: None,

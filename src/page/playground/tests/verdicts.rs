@@ -5,6 +5,7 @@ use crate::engine::Script;
 use crate::engine::what_if::{Dial, Sweep};
 use crate::page::comparison::CompareWith;
 use crate::page::run::Run;
+use crate::page::saved;
 use crate::words::what_if::ending_among;
 
 fn played(script: &str) -> Page {
@@ -105,5 +106,17 @@ fn no_setting_is_credited_if_the_worker_finishes_in_time() {
         for mistakes in cures::avoided_mistakes(page.run().setup()) {
             assert_eq!(cures::harm_prevented(&page.run(), mistakes), None);
         }
+    }
+}
+
+#[test]
+fn a_missing_fault_is_remembered_after_undo_and_a_reload() {
+    let mut page = lock("on", "play 6 steps\ncrash redis");
+    page.0.protocol("lock/none");
+    page.give(Action::Pause(page.node("bank")), None);
+    for is_lacking in [true, true, false] {
+        page.0 = saved::restore(&saved::save(&page.0), State::new(Lang::En, true)).unwrap();
+        assert_eq!(page.0.run().lacks_a_fault, is_lacking);
+        page.play(PlayAct::Undo);
     }
 }
