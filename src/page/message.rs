@@ -65,6 +65,8 @@ pub(crate) enum Message {
     ToggleStream,
     /// Make a deposit at this replica.
     DepositAt(NodeId),
+    /// Wake a machine that was left paused, and show what follows.
+    Wake(NodeId),
 }
 
 impl State {
@@ -103,6 +105,7 @@ impl State {
             Message::Resize(members) => self.resize(members),
             Message::ToggleStream => self.toggle_stream(),
             Message::DepositAt(replica) => self.request(0, Some(replica)),
+            Message::Wake(node) => self.wake(node),
             Message::Learn(message) => self.update_learn(message),
             Message::Fix(message) => self.update_fix(message),
             Message::Review(message) => self.update_review(message),

@@ -3,7 +3,7 @@
 use super::{Guide, RequestAction, RequestButton, Task};
 use crate::catalog::Entry;
 use crate::engine::interference::{self, Interference};
-use crate::engine::{Lapse, Timeline, cures, replay, turns};
+use crate::engine::{Instruction, Lapse, Timeline, cures, replay, turns};
 use crate::kernel::{Action, NodeId, Span};
 use crate::ledger::Settlement;
 use crate::page::notice::Notice;
@@ -256,6 +256,15 @@ impl State {
                 drop(old);
                 self.react();
             }
+        }
+    }
+
+    /// Wakes a paused machine and plays on. Under reduced motion, goes straight to the result.
+    pub(crate) fn wake(&mut self, node: NodeId) {
+        self.playback.is_paused = false;
+        self.perform(Act::Give(vec![Instruction::Do(Action::Resume(node))], None));
+        if !self.playing {
+            self.change(run::to_end);
         }
     }
 

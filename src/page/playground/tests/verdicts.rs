@@ -4,6 +4,7 @@ use super::*;
 use crate::engine::Script;
 use crate::engine::what_if::{Dial, Sweep};
 use crate::page::comparison::CompareWith;
+use crate::page::message::Message;
 use crate::page::run::Run;
 use crate::page::saved;
 use crate::words::what_if::ending_among;
@@ -94,8 +95,7 @@ fn a_worker_that_is_still_paused_is_named_and_charges_when_woken() {
     let mut page = lock("off", "play 6 steps\npause worker-a");
     assert_eq!(narrate::still_paused(Lang::En, &page.run()).unwrap(), "worker-a is still paused");
     assert!(cures::unharmed_end(&page.run()).is_none());
-    page.give(Action::Resume(page.node("worker-a")), None);
-    page.0.act(Act::ToEnd);
+    page.0.update(Message::Wake(page.node("worker-a")));
     assert_eq!((page.charges(), page.run().left_paused()), (2, vec![]));
 }
 

@@ -4,10 +4,9 @@
 use yew::prelude::*;
 
 use super::story::{PlayProps, use_in_sight};
+use crate::engine::Timeline;
 use crate::engine::cures::{self, Harm, Slowed};
 use crate::engine::interference::{Interference, Source};
-use crate::engine::{Instruction, Timeline};
-use crate::kernel::Action;
 use crate::page::message::Message;
 use crate::page::playground;
 use crate::page::run::Run;
@@ -53,13 +52,13 @@ fn is_unharmed(run: &Timeline, list: &[Interference]) -> bool {
 }
 
 /// Names the machines that the run leaves paused. Outside a lesson, each has a button that wakes it.
-fn wake_offer(run: &Run, lang: Lang, act: &Callback<Act>) -> Option<Html> {
+fn wake_offer(run: &Run, lang: Lang, send: &Callback<Message>) -> Option<Html> {
     let paused = narrate::still_paused(lang, &run.look())?;
     let names = run.look().world().names();
     let nodes = if run.lecture().is_none() { run.look().left_paused() } else { Vec::new() };
     let buttons = nodes.into_iter().map(|node| {
-        let wake = Act::Give(vec![Instruction::Do(Action::Resume(node))], None);
-        html! { <button type="button" onclick={on_click(act, wake)}>{ fill(WAKE.say(lang), &[&names[node.index()]]) }</button> }
+        let onclick = send.reform(move |_: MouseEvent| Message::Wake(node));
+        html! { <button type="button" {onclick}>{ fill(WAKE.say(lang), &[&names[node.index()]]) }</button> }
     });
     Some(html! { <><p>{ fill(PAUSED.say(lang), &[paused]) }</p>{ for buttons }</> })
 }
@@ -113,7 +112,7 @@ pub(crate) fn NoHarmNote(PlayProps { run }: &PlayProps) -> Html {
     });
     let saved = if repeat.is_some() { NEEDED } else { SAVED };
     let slowed = asked.as_ref().and(slowed.borrow().clone());
-    let paused = wake_offer(run, lang, act);
+    let paused = wake_offer(run, lang, &send);
     let place =
         use_in_sight((paused.is_some() || harm.is_some() || slowed.is_some()).then_some(()));
     let slower = slowed.map(|Slowed { wire, list, law }| {
