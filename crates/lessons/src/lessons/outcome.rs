@@ -26,7 +26,8 @@ pub struct Outcome {
 
 impl Outcome {
     /// `timeline` must be at its end.
-    pub(super) fn of(lang: Lang, script: &Script, timeline: &Timeline) -> Outcome {
+    #[doc(hidden)]
+    pub fn of(lang: Lang, script: &Script, timeline: &Timeline) -> Outcome {
         let books = timeline.world().books();
         let messages = timeline.index().messages().len();
         let label = label(lang, script, timeline);

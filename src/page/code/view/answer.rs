@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::page::cured_runs::cured_runs;
 use crate::page::diagram::use_size;
 use crate::page::place::Editor;
 use crate::page::route::Route;
@@ -127,6 +128,7 @@ fn ScriptRun(ScriptRunProps { state }: &ScriptRunProps) -> Html {
             { stage_place(state, &act, &place, size) }
             { caption(&facts) }
             { board(&facts) }
+            { cured_runs(state.run()) }
             { transport(state, &act) }
         </div>
     }

@@ -12,6 +12,7 @@ use super::switches::switches;
 use super::tasks::Tasks;
 use crate::lab::Command;
 use crate::page::code::view::sql;
+use crate::page::cured_runs::cured_runs;
 use crate::page::learn::view::lesson::task;
 use crate::page::place::Place;
 use crate::page::playground;
@@ -45,6 +46,7 @@ pub(crate) fn free_play(state: &State, act: &Callback<Act>) -> Html {
             <div class={classes!("story", is_bare.then_some("playground"))}>
                 { crumb(state) }
                 { task(state, run.look().setup().entry.gloss.say(lang)) }
+                { cured_runs(run) }
                 if is_free {
                     if is_bare { { switches(state, act) } }
                     // It plays the run again and again, which would hold a live one up.
