@@ -6,10 +6,11 @@
 use super::{Guide, stories, tries};
 use crate::engine::interference::{self, Interference, Source};
 use crate::engine::script::Expectation;
-use crate::engine::{By, Instruction, Script, Timeline, Trigger};
+use crate::engine::{By, Instruction, RunFault, Script, Timeline, Trigger};
 use crate::kernel::Span;
 use crate::ledger::{Law, Verdict};
 use crate::lessons::Closing;
+use crate::page::run::go_to;
 use crate::protocols::playground::{Deed, Try};
 use crate::words::text::Said;
 
@@ -136,6 +137,29 @@ impl Task {
             }
             Task::Try(to_try) => tries::fault(run, to_try),
         }
+    }
+
+    /// Copies `run`, and makes the task's remaining faults in the copy. Returns `None` if there are none, if the user
+    /// has made other faults, or if that would give away a challenge.
+    pub(crate) fn completed(&self, run: &Timeline) -> Option<Timeline> {
+        let (all, left) =
+            self.attack().map_or((1, 1), |attack| (attack.faults.len(), attack.left(run).len()));
+        if matches!(self, Task::Closing(..))
+            || self.is_done(run)
+            || RunFault::all(run).len() > all - left
+        {
+            return None;
+        }
+        let mut copy = run.clone();
+        for _ in 0..left {
+            let moment = self.moment(&copy)?;
+            go_to(&mut copy, moment);
+            let fault = self.fault(&copy)?;
+            for instruction in &fault.instructions {
+                copy.give(Span::ZERO, instruction, fault.lasts).ok()?;
+            }
+        }
+        Some(copy)
     }
 
     pub(crate) fn is_due(&self, run: &Timeline) -> bool {

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::view::CROPPED;
 use crate::engine::weak_spots::{Spot, SpotFault, SpotOutcome, SpotPlan, SpotTarget};
 use crate::kernel::NodeId;
 use crate::lab::weak_spots::{FixGrade, FixVerdict, SpotMap, SpotMark, SpotWindow, words};
@@ -183,7 +184,7 @@ impl LanePainter<'_> {
         (self.x_at(first.spot.after, first.time.0), end)
     }
 
-    /// Points from below at the place of the user's own fault. For a message, that is its arrival, as several may leave
+    /// Points at the place of the user's own fault. For a message, that is its arrival, as several may leave
     /// from one point.
     fn mine(&self) -> Html {
         let Some(Spot { after, node, target, wait_us }) = self.plan.my_spot() else {
@@ -202,19 +203,46 @@ impl LanePainter<'_> {
                 self.x(message.ended.map_or(usize::MAX, |(step, _)| step as usize))
             }
         };
-        let (y, text) = (self.scene.frame.line(lane), words::YOURS.say(self.lang));
-        let label = Label::at(
-            text.to_owned(),
-            Face::Strong,
-            x - width(text, Face::Strong) / 2.0 - 2.0,
-            y + 22.0,
-        );
+        let y = self.scene.frame.line(lane);
+        let (label, side) = self.place_my_tag(x, y);
         html! {
             <g class="spot-backdrop spot-label spot-mine">
-                { path("spot-pointer", format!("M{} {}l6 11h-12z", px(x), px(y + 5.0))) }
+                { path("spot-pointer", format!("M{} {}l6 {}h-12z", px(x), px(y + 5.0 * side), px(11.0 * side))) }
                 { plate("spot-text", &Some(label)) }
             </g>
         }
+    }
+
+    /// Places the tag that points at `x`, `y` where it covers the least text. Also returns its side of the lane: 1 for
+    /// below, -1 for above.
+    fn place_my_tag(&self, x: f64, y: f64) -> (Label, f64) {
+        let (scene, text) = (self.scene, words::YOURS.say(self.lang));
+        let labels = (scene.arrows.iter().map(|arrow| &arrow.label))
+            .chain(scene.flights.iter().map(|flight| &flight.label))
+            .chain(scene.marks.iter().map(|mark| &mark.label))
+            .flatten();
+        let covered = |tag: Rect| {
+            let rooms =
+                labels.clone().map(|label| Rect { x: label.room.x + scene.shift, ..label.room });
+            let shared = |room: Rect| {
+                ((room.x + room.w).min(tag.x + tag.w) - room.x.max(tag.x))
+                    * ((room.y + room.h).min(tag.y + tag.h) - room.y.max(tag.y))
+            };
+            rooms.filter(|room| room.overlaps(&tag)).map(shared).sum::<f64>()
+        };
+        let wide = width(text, Face::Strong) + 4.0;
+        let tag = |left: f64, side: f64| {
+            Label::at(text.to_owned(), Face::Strong, x - left, y + 22.0 * side)
+        };
+        let mut best = (tag(wide / 2.0, 1.0), 1.0);
+        for side in [1.0, -1.0] {
+            for label in [wide / 2.0, 6.0, wide - 6.0].map(|left| tag(left, side)) {
+                if label.room.y >= CROPPED.0 && covered(label.room) < covered(best.0.room) {
+                    best = (label, side);
+                }
+            }
+        }
+        best
     }
 
     /// Numbers the steps that have room.

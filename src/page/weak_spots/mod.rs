@@ -22,7 +22,7 @@ use super::state::{PlayAct, State};
 use crate::engine::script::FixableScript;
 use crate::engine::weak_spots::{Spot, SpotFault, SpotPlan};
 use crate::engine::{RunFault, Script, Timeline, interference, replay};
-use crate::lab::weak_spots::{SpotMap, SpotsAsk, SpotsReport};
+use crate::lab::weak_spots::{SpotMap, SpotsAsk, SpotsReport, words};
 use crate::words::Lang;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -44,14 +44,25 @@ pub(crate) struct WeakSpots {
     /// The last message to the worker, and its number.
     pub(super) request: Option<Rc<str>>,
     number: u32,
-    /// The entry of Undo that a press on a map has left, and that map's fault and middle step.
-    way_back: Option<(Rc<SavedTimeline>, SpotFault, usize)>,
+    way_back: Option<WayBack>,
+}
+
+/// The map from which a run was opened.
+#[derive(Clone, PartialEq)]
+struct WayBack {
+    /// The entry of Undo that the press has left.
+    entry: Rc<SavedTimeline>,
+    map: ShownMap,
+    /// The row that was pressed: 0 for the run itself, then the fixes.
+    row: usize,
 }
 
 #[derive(Clone)]
 pub(crate) struct ShownMap {
     /// The run as it was when the map was planned.
     run: Run,
+    /// That run with the faults of its chosen suggestion, if they are still to be made. It is mapped instead.
+    suggested: Option<Run>,
     lang: Lang,
     plan: Rc<SpotPlan>,
     map: Rc<SpotMap>,
@@ -64,6 +75,10 @@ impl PartialEq for ShownMap {
 }
 
 impl ShownMap {
+    fn mapped(&self) -> &Run {
+        self.suggested.as_ref().unwrap_or(&self.run)
+    }
+
     fn middle(&self) -> usize {
         self.plan.steps.start().midpoint(*self.plan.steps.end())
     }
@@ -74,6 +89,13 @@ impl ShownMap {
             self.run.guide.lesson().map(|lesson| format!("/{}", lesson.id)).unwrap_or_default();
         format!("/{WEAK_SPOTS}/{}/{}{lesson}", self.plan.fault, self.middle())
     }
+}
+
+/// Copies a run, and makes the remaining faults of the suggestion that the user has chosen.
+fn with_suggested_faults(run: &Run) -> Option<Run> {
+    run.guide.task.as_ref()?;
+    let task = run.tasks().into_iter().find(|task| run.guide.follows(task))?;
+    task.completed(&run.look()).map(Run::new)
 }
 
 impl State {
@@ -107,15 +129,19 @@ impl State {
         let (run, lang) = (self.run().clone(), self.lang);
         let script = run.script();
         let lesson = run.guide.lesson().or(script.as_deref()).map_or("", |lesson| &lesson.source);
-        let mut plan = SpotPlan::of(&run.look(), fault, FixableScript::parse(lesson).ok().as_ref());
+        let suggested = with_suggested_faults(&run);
+        let mapped = suggested.as_ref().unwrap_or(&run);
+        let mut plan =
+            SpotPlan::of(&mapped.look(), fault, FixableScript::parse(lesson).ok().as_ref());
         if let Some(step) = around {
             plan.steps = plan.baseline.steps_around(step);
         }
         let spots = &mut self.weak_spots;
         spots.number += 1;
         spots.request =
-            Some(SpotsAsk::map(spots.number, lang, (&run.look(), lesson), &plan).into());
-        spots.shown = Some(ShownMap { run, lang, plan: Rc::new(plan), map: Rc::default() });
+            Some(SpotsAsk::map(spots.number, lang, (&mapped.look(), lesson), &plan).into());
+        spots.shown =
+            Some(ShownMap { run, suggested, lang, plan: Rc::new(plan), map: Rc::default() });
     }
 
     /// Opens the map that an address or a link's tail names. Back, from a mark's run, is Undo.
@@ -213,12 +239,12 @@ impl State {
             None => baseline.struck(*fault, spot),
         };
         if let Some(struck) = struck {
-            self.watch_from_map(shown, struck, spot.after + 1);
+            self.watch_from_map(shown, row, struck, spot.after + 1);
         }
     }
 
     /// Plays a run from `step` on. Undo returns to the map.
-    fn watch_from_map(&mut self, shown: &ShownMap, mut struck: Timeline, step: usize) {
+    fn watch_from_map(&mut self, shown: &ShownMap, row: usize, mut struck: Timeline, step: usize) {
         if self.still {
             seek_result(&mut struck)
         } else {
@@ -227,11 +253,11 @@ impl State {
         self.close_weak_spots();
         self.revise((struck, Vec::new()));
         self.runs[self.at].guide.task = None;
-        self.weak_spots.way_back = self
-            .run()
-            .earlier
-            .last()
-            .map(|entry| (Rc::clone(entry), shown.plan.fault, shown.middle()));
+        self.weak_spots.way_back = self.run().earlier.last().map(|entry| WayBack {
+            entry: Rc::clone(entry),
+            map: shown.clone(),
+            row,
+        });
         self.fit = true;
         self.to_beat = false;
         self.playback.is_paused = false;
@@ -246,7 +272,7 @@ impl State {
         if let Some(Ok(script)) = refutation.map(|script| Script::parse(script)) {
             let run = script.play().timeline;
             let first_fault = RunFault::all(&run).first().map_or(1, |fault| fault.step);
-            return self.watch_from_map(shown, run, first_fault);
+            return self.watch_from_map(shown, nth + 1, run, first_fault);
         }
         let is_unfixed = shown.plan.is_cured && nth == 0;
         if let Some(exposure) = shown.map.exposure(&shown.plan, nth + 1)
@@ -255,7 +281,7 @@ impl State {
         {
             return self.watch_spot(shown, nth + 1, exposure.worst.spot);
         }
-        let old = shown.run.look();
+        let old = shown.mapped().look();
         if fix.setup != *old.setup() {
             let list = interference::list(&old, old.len());
             let revised = replay::revised(&old, &list, fix.setup.clone());
@@ -267,16 +293,31 @@ impl State {
 
     /// Returns the fault and the middle step of the map to which Undo would lead.
     pub(super) fn map_behind_undo(&self) -> Option<(SpotFault, usize)> {
-        let (entry, fault, middle) = self.weak_spots.way_back.as_ref()?;
-        Rc::ptr_eq(entry, self.run().earlier.last()?).then_some((*fault, *middle))
+        self.way_back_to_map().map(|back| (back.map.plan.fault, back.map.middle()))
+    }
+
+    fn way_back_to_map(&self) -> Option<&WayBack> {
+        let last = self.run().earlier.last()?;
+        self.weak_spots.way_back.as_ref().filter(|back| Rc::ptr_eq(&back.entry, last))
+    }
+
+    /// Names the fix from whose row the shown run was opened.
+    fn watched_fix(&self) -> Option<String> {
+        let WayBack { map, row, .. } = self.way_back_to_map()?;
+        let nth = row.checked_sub(1)?;
+        let is_unfixed = map.plan.is_cured && nth == 0;
+        (!is_unfixed).then(|| words::fix(self.lang, &map.plan, nth).0)
     }
 
     /// Takes back the last change, and shows the map on which it was made.
     pub(super) fn undo(&mut self) {
-        let (map, Some(run)) = (self.map_behind_undo(), self.run().undone()) else { return };
+        let (back, Some(run)) = (self.way_back_to_map().cloned(), self.run().undone()) else {
+            return;
+        };
         self.put(run);
-        if let Some((fault, middle)) = map {
-            self.open_weak_spots(Some(fault), Some(middle));
+        if let Some(WayBack { map, .. }) = back {
+            self.runs[self.at].guide.task.clone_from(&map.run.guide.task);
+            self.open_weak_spots(Some(map.plan.fault), Some(map.middle()));
         }
     }
 }

@@ -18,7 +18,7 @@ use crate::page::diagram::use_size;
 use crate::page::menu::lengths::Timers;
 use crate::page::message::Message;
 use crate::page::run::Run;
-use crate::page::state::DisplayMode;
+use crate::page::state::{DisplayMode, State};
 use crate::page::teach::view::class::links_are_local;
 use crate::page::view::context::{use_lang, use_send};
 use crate::page::view::export::{Export, Format, use_exports};
@@ -27,12 +27,19 @@ use crate::page::view::share::{Copied, LOCAL, ShareLink, qr, use_link};
 use crate::scene::Viewport;
 use crate::sorted;
 use crate::words::stage::HOW_LONG;
-use crate::words::text::labelled;
+use crate::words::text::{fill, labelled};
 use crate::words::{Lang, Text, Ui};
 
 const BACK: Text = Text::new("Back to the run", "回到运行");
 const WATCH: Text = Text::new("Press to watch it", "点击观看");
 const PRESS: Text = Text::new("Press any mark to watch its run.", "点击任意标记，观看那次运行。");
+const SUGGESTED: Text = Text::new(
+    "The suggestion that you chose counts as your fault.",
+    "你选中的建议在这里算作你的故障。",
+);
+const FURTHER_HARM: Text =
+    Text::new("Where would a fault do further harm?", "故障还会在哪里造成更多损害？");
+const WITH_FIX: Text = Text::new("This run has the fix “{}”.", "这次运行已采用修复方案“{}”。");
 const SEARCH: Text = Text::new("search all runs", "搜索所有运行");
 const PAGES: [Text; 2] =
     [Text::new("Earlier steps", "更早的步骤"), Text::new("Later steps", "更晚的步骤")];
@@ -45,7 +52,7 @@ const PICTURES: [(Format, Text); 2] = [
 /// A step has at least so many pixels. A narrow window scrolls.
 const LEAST_STEP: usize = 12;
 /// The room for key moments that a map does not need at its top, and all that it does not need.
-const CROPPED: (f64, f64) = (22.0, 36.0);
+pub(super) const CROPPED: (f64, f64) = (22.0, 36.0);
 
 fn sends(send: &Callback<Message>, message: SpotsMessage) -> Callback<MouseEvent> {
     send.reform(move |_| Message::WeakSpots(message))
@@ -69,6 +76,15 @@ pub(crate) fn ToWeakSpots() -> Html {
     }
 }
 
+/// Names the fix of a run that was opened from its row.
+pub(crate) fn watched_fix_note(state: &State) -> Html {
+    html! {
+        if let Some(fix) = state.watched_fix() {
+            <p class="run-note" role="note">{ fill(WITH_FIX.say(state.lang), &[fix.trim_end_matches(['.', '。'])]) }</p>
+        }
+    }
+}
+
 #[derive(Properties, PartialEq)]
 pub(crate) struct MapProps {
     pub(crate) shown: ShownMap,
@@ -88,6 +104,15 @@ pub(crate) fn WeakSpotsScreen(MapProps { shown, guise }: &MapProps) -> Html {
     let pages = pages.into_iter().zip(PAGES).filter_map(|(step, text)| {
         Some(html! { <>{ " " }<button type="button" class="link" onclick={sends(&send, SpotsMessage::Around(step?))}>{ text.say(lang) }</button>{ " ·" }</> })
     });
+    let premise = html! {
+        <small>
+            if shown.suggested.is_some() { { SUGGESTED.say(lang) }{ " " } }
+            { words::premise(lang, plan) }{ for pages }{ " " }{ PRESS.say(lang) }
+        </small>
+    };
+    // If the harm needs no fault, the rows are the answer. The lanes unfold when the user chooses a fault.
+    let folds_lanes = plan.unmapped_harm().is_some() && !plan.fixes.is_empty();
+    let first_fault = use_memo((), |()| plan.fault);
     html! {
         <main class={classes!("weak-spots", guise.name())} aria-label={words::TITLE.say(lang)} aria-busy={(!map.is_painted).to_string()}>
             <div class="spots-head">
@@ -95,12 +120,12 @@ pub(crate) fn WeakSpotsScreen(MapProps { shown, guise }: &MapProps) -> Html {
                     onclick={sends(&send, SpotsMessage::Close)}>{ subject.clone() }</button>
                 <FaultChoice shown={shown.clone()} />
             </div>
-            { legend(lang, plan.fault) }
+            if !folds_lanes { { legend(lang, plan.fault) } }
             <Marks shown={shown.clone()} watch={send.reform(|(row, spot)| Message::WeakSpots(SpotsMessage::Watch(row, spot)))}>
-                <MapLanes shown={shown.clone()} />
+                if !folds_lanes { <MapLanes shown={shown.clone()} /> }
                 <p class="spots-finding">
                     <b class={worst} role="status">{ words::finding(lang, plan, map) }</b>{ " " }
-                    <small>{ words::premise(lang, plan) }{ for pages }{ " " }{ PRESS.say(lang) }</small>
+                    if !folds_lanes { { premise.clone() } }
                 </p>
                 <div class="spots-below">
                     if !plan.fixes.is_empty() { <FixRows shown={shown.clone()} /> }
@@ -109,6 +134,14 @@ pub(crate) fn WeakSpotsScreen(MapProps { shown, guise }: &MapProps) -> Html {
                         <button type="button" class="link" onclick={send.reform(|_| Message::Act(ask(Command::BreakAny)))}>{ SEARCH.say(lang) }</button>
                     </p>
                 </div>
+                if folds_lanes {
+                    <details class="spots-further" open={plan.fault != *first_fault}>
+                        <summary>{ FURTHER_HARM.say(lang) }</summary>
+                        { legend(lang, plan.fault) }
+                        <MapLanes shown={shown.clone()} />
+                        <p class="spots-finding">{ premise }</p>
+                    </details>
+                }
             </Marks>
         </main>
     }
@@ -310,7 +343,7 @@ fn FixRows(MapProps { shown: ShownMap { plan, map, lang, .. }, .. }: &MapProps) 
 pub(crate) fn ShareMap(MapProps { shown, .. }: &MapProps) -> Html {
     let (lang, ui) = (shown.lang, Ui::of(shown.lang));
     // A link ends at the playhead, and faults may lie beyond it.
-    let whole = use_memo(shown.run.clone(), |run| {
+    let whole = use_memo(shown.mapped().clone(), |run| {
         let mut whole = Run::new(run.look().clone());
         whole.change(|run| run.seek(run.len()));
         whole.origin.clone_from(&run.origin);

@@ -24,7 +24,7 @@ use crate::page::view::context::{Link, use_act, use_lang};
 use crate::page::view::crumb::crumb;
 use crate::page::view::laws::ask;
 use crate::page::view::on_click;
-use crate::page::weak_spots::view::ToWeakSpots;
+use crate::page::weak_spots::view::{ToWeakSpots, watched_fix_note};
 use crate::words::narrate::phrase;
 use crate::words::{Text, Ui};
 
@@ -47,6 +47,7 @@ pub(crate) fn free_play(state: &State, act: &Callback<Act>) -> Html {
                 { crumb(state) }
                 { task(state, run.look().setup().entry.gloss.say(lang)) }
                 { cured_runs(run) }
+                { watched_fix_note(state) }
                 if is_free {
                     if is_bare { { switches(state, act) } }
                     // It plays the run again and again, which would hold a live one up.

@@ -74,6 +74,7 @@ fn a_longer_lease_is_neutral_until_a_longer_pause_refutes_it_and_its_row_opens_t
     visitor.wait();
     assert_eq!(visitor.verdict(0).text, "only moves it: a pause of 100 s");
     visitor.press(SpotsMessage::Fix(0));
+    assert!(visitor.0.watched_fix().unwrap().contains("lease"));
     assert_eq!(visitor.ending().world().books().payments[0].times(), 2);
     assert!(scripts::whole(&visitor.ending()).contains("pause worker-a 100s"));
     visitor.act(Act::Play(PlayAct::Undo));
@@ -176,4 +177,32 @@ fn no_refuted_fix_of_a_lesson_is_green_and_its_cure_is_green_or_names_what_remai
         }
     }
     assert!(wrong.is_empty() && refuted >= 61, "{wrong:#?}, {refuted} refuted");
+}
+
+#[test]
+fn a_suggestion_that_is_only_chosen_has_the_map_of_one_that_is_made() {
+    for entry in sweep(catalog::all()).chain(catalog::find("commit", "tcc")) {
+        let mut visitor = Visitor::at(&format!("playground/{}", playground::id(entry)));
+        let mapped = |state: &mut State| {
+            state.in_weak_spots(SpotsMessage::Open);
+            let plan = state.weak_spots.shown.take().unwrap().plan;
+            (plan.fault, plan.my_spot())
+        };
+        visitor.act(Act::Play(PlayAct::Approach(0)));
+        let chosen = mapped(&mut visitor.0);
+        assert_eq!(RunFault::all(&visitor.0.run().look()), []);
+        visitor.follow_suggestion();
+        assert_eq!(chosen, mapped(&mut visitor.0), "{}", entry.id);
+    }
+}
+
+#[test]
+fn undo_returns_to_the_map_of_the_chosen_suggestion() {
+    let mut visitor = Visitor::at("playground/lock/redis");
+    visitor.act(Act::Play(PlayAct::Approach(0)));
+    visitor.press(SpotsMessage::Open);
+    visitor.act(NEXT);
+    assert_eq!(visitor.0.watched_fix(), None);
+    visitor.act(Act::Play(PlayAct::Undo));
+    assert_eq!(visitor.my_outcome(), SpotOutcome::Harm);
 }
