@@ -23,7 +23,7 @@ const fn beat(from: usize, ms: u16, en: &'static str, zh: &'static str) -> Beat 
     Beat { from, ms, words: Text::new(en, zh) }
 }
 
-pub(super) static FILMS: [Film; 2] = [
+pub(super) static FILMS: [Film; 3] = [
     Film {
         lesson: FIRST_LESSON,
         label: Text::new("Lock expiry", "锁过期"),
@@ -47,6 +47,17 @@ pub(super) static FILMS: [Film; 2] = [
             beat(5, 2_400, "app-b checks: enough for 70.00.", "app-b 一查：够付 70.00。"),
             beat(8, 3_800, "app-a subtracts, and commits.", "app-a 扣款并提交。"),
             beat(18, 3_400, "app-b subtracts, too.", "app-b 也照样扣款。"),
+        ],
+    },
+    Film {
+        lesson: "in-doubt-for-ever",
+        label: Text::new("Two-phase commit", "两阶段提交"),
+        beats: &[
+            beat(0, 2_200, "One transfer, two banks.", "一笔转账，两家银行。"),
+            beat(2, 3_300, "Both lock an account, and vote yes.", "两家都锁住账户，投了赞成票。"),
+            beat(5, 2_400, "The coordinator crashes.", "协调者崩溃了。"),
+            beat(8, 3_000, "Commit or abort? Neither knows.", "提交还是回滚？谁也不知道。"),
+            beat(14, 3_600, "They wait, with the accounts locked.", "只能一直等，账户也一直锁着。"),
         ],
     },
 ];

@@ -155,7 +155,7 @@ fn is_undone(state: &State, lecture: &LessonState) -> bool {
         || lecture.is_at_fix() && !state.has_fixed(lecture.lesson())
 }
 
-/// Offers the two scenarios of the first screen beside each other, and the map.
+/// Offers the scenarios of the first screen beside each other, and the map.
 fn scenarios(lang: Lang, lesson: &Lesson, act: &Callback<Act>) -> Html {
     html! {
         <div class="systems scenarios" role="group" aria-label={SCENARIO.say(lang)}>
