@@ -13,7 +13,7 @@ async fn the_map_has_every_lesson_and_the_playground_every_protocol() {
     assert_eq!((count(".map-chapter .map-row"), count(".map-recipes .map-row")), (72, 8));
     assert_eq!(part(".map-row").all().len(), 37, "the core is in sight");
     page.press(link("Playground")).await;
-    let links = part("a[href^='#playground/']").all();
+    let links = part("li a[href^='#playground/']").all();
     let protocols: HashSet<_> = links.iter().map(|link| link.get_attribute("href")).collect();
     assert_eq!(protocols.len(), 72);
 }

@@ -6,22 +6,6 @@ use crate::page::place::Place;
 use crate::page::run::Run;
 use crate::page::state::State;
 use crate::protocols::descriptor::Guarantee;
-use crate::words::Text;
-
-/// The protocols that people come for, under the names that they know.
-pub(super) const WELL_KNOWN: [(&str, Text); 11] = [
-    ("agree/raft", Text::new("Raft", "Raft")),
-    ("agree/paxos", Text::new("Paxos", "Paxos")),
-    ("commit/two-phase", Text::new("2PC", "2PC")),
-    ("commit/saga", Text::new("Saga", "Saga")),
-    ("commit/tcc", Text::new("TCC", "TCC")),
-    ("lock/redis", Text::new("Redis lock", "Redis 锁")),
-    ("lock/redlock", Text::new("Redlock", "Redlock")),
-    ("lock/zookeeper-sequential", Text::new("ZooKeeper", "ZooKeeper")),
-    ("lock/etcd", Text::new("etcd", "etcd")),
-    ("queue/celery", Text::new("Celery", "Celery")),
-    ("checkout/ask-and-reconcile", Text::new("Webhooks", "支付回调")),
-];
 
 pub(super) fn guarantee(entry: &Entry) -> Option<&'static Guarantee> {
     entry.descriptor().guarantee.as_ref()
@@ -67,7 +51,6 @@ impl State {
 mod tests {
     use super::*;
     use crate::page::message::Message;
-    use crate::page::playground::find;
     use crate::page::state::{Act, PlayAct};
     use crate::protocols::settings::Value;
     use crate::words::Lang;
@@ -78,13 +61,6 @@ mod tests {
             let text = guarantee(entry).expect(entry.id).text;
             assert!(text.say(Lang::En).len() <= 90, "{} needs more than a line", entry.id);
             assert!(text.say(Lang::Zh).ends_with('。'), "{} lacks its Chinese", entry.id);
-        }
-    }
-
-    #[test]
-    fn the_well_known_protocols_exist() {
-        for (id, _) in WELL_KNOWN {
-            assert!(find(id).is_some(), "{id}");
         }
     }
 

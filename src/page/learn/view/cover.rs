@@ -1,4 +1,4 @@
-//! A chapter's picture. Its place is there at once; its run is played later, in a task of its own, and only once.
+//! A close-up of a lesson's run. Its place is there at once; its run is played later, in a task of its own, and only once.
 
 use std::cell::RefCell;
 use std::sync::Arc;
@@ -17,41 +17,53 @@ use crate::words::Lang;
 /// The time between two pictures, in which the browser paints and takes input.
 const TURN_MS: u32 = 30;
 
+type PictureKey = (&'static Cover, Option<usize>, Lang);
+
 thread_local! {
-    static DRAWN: RefCell<Vec<((&'static Cover, Lang), Html)>> = const { RefCell::new(Vec::new()) };
+    static DRAWN: RefCell<Vec<(PictureKey, Html)>> = const { RefCell::new(Vec::new()) };
 }
 
 #[derive(Properties, PartialEq)]
-pub(super) struct ChapterPictureProps {
-    pub(super) cover: &'static Cover,
+pub(crate) struct LessonPictureProps {
+    pub(crate) cover: &'static Cover,
+    /// The step to show, if not that of the damage.
+    #[prop_or_default]
+    pub(crate) step: Option<usize>,
+    /// The text for screen readers. Without one, the picture only illustrates the text beside it.
+    #[prop_or_default]
+    pub(crate) label: Option<&'static str>,
     /// The picture's place in the order of drawing, from 1.
-    pub(super) turn: u32,
+    pub(crate) turn: u32,
 }
 
 #[component]
-pub(super) fn ChapterPicture(&ChapterPictureProps { cover, turn }: &ChapterPictureProps) -> Html {
+pub(crate) fn LessonPicture(
+    &LessonPictureProps { cover, step, label, turn }: &LessonPictureProps,
+) -> Html {
     let (lang, redraw) = (use_lang(), use_force_update());
-    let wanted = (cover, lang);
+    let wanted = (cover, step, lang);
     let drawn =
         DRAWN.with_borrow(|all| Some(all.iter().find(|(key, _)| *key == wanted)?.1.clone()));
     let is_missing = drawn.is_none();
     use_effect_with(wanted, move |_| {
         let draw = move || {
-            let drawn = close_up(cover, lang).as_ref().map(drawing).unwrap_or_default();
+            let drawn = close_up(cover, step, lang).as_ref().map(drawing).unwrap_or_default();
             DRAWN.with_borrow_mut(|all| all.push((wanted, drawn)));
             redraw.force_update();
         };
         let timer = is_missing.then(|| busy::draw_after(turn * TURN_MS, draw));
         move || drop(timer)
     });
-    let label = lessons::find(cover.lesson).map(|lesson| lesson.teaser(lang));
-    html! { <div class="map-picture" role="img" aria-label={label} title={label}>{ drawn }</div> }
+    html! { <div class="map-picture" role={label.and(Some("img"))} aria-label={label} title={label}>{ drawn }</div> }
 }
 
-fn close_up(cover: &Cover, lang: Lang) -> Option<CloseUp> {
+pub(crate) fn close_up(cover: &Cover, step: Option<usize>, lang: Lang) -> Option<CloseUp> {
     let mut lecture = LessonState::new(Arc::clone(lessons::find(cover.lesson)?)).ok()?;
     lecture.turn_to(0);
     lecture.arrive();
+    if let Some(step) = step {
+        lecture.timeline_mut().seek(step);
+    }
     Some(CloseUp::of(lecture.timeline_of(Side::Mistake), cover.machines, lang))
 }
 
@@ -76,7 +88,7 @@ mod tests {
     #[test]
     fn every_picture_has_its_machines_shows_damage_and_is_low_enough_to_be_read() {
         for Chapter { id, cover, .. } in CHAPTERS {
-            let CloseUp { size, cards, .. } = close_up(cover, Lang::En).unwrap();
+            let CloseUp { size, cards, .. } = close_up(cover, None, Lang::En).unwrap();
             assert_eq!(cards.len(), cover.machines.concat().len(), "{id}");
             assert!(cards.iter().any(|card| card.class.contains("s-damaged")), "{id}");
             assert!(size.1 < 0.62 * size.0, "{id}: {size:?}");

@@ -5,14 +5,17 @@ use yew::prelude::*;
 use super::advice::advice;
 use super::appendix::recipes;
 use super::course::course;
-use super::cover::ChapterPicture;
+use super::cover::LessonPicture;
 use super::list::{fold, rows};
 use super::{progress, table};
+use crate::lessons;
 use crate::lessons::chapters::{CHAPTERS, Chapter};
 use crate::page::state::State;
-use crate::words::Text;
+use crate::page::view::jump::jump_to;
 use crate::words::text::fill;
+use crate::words::{Lang, Text};
 
+const BY_CHAPTER: Text = Text::new("Chapters", "章节");
 const MORE: Text = Text::new("{} more", "还有 {} 节进阶课");
 const DONE: Text = Text::new("{} done", "已学完 {} 课");
 const HAS_OPEN: Text = Text::new("one is open", "有一课已打开");
@@ -23,6 +26,7 @@ pub(crate) fn map(state: &State) -> Html {
     let (lang, own) = (state.lang, &state.teach.own);
     html! {
         <>
+            { chapter_jumps(lang) }
             if !state.plan.lessons.is_empty() { { course(state) } }
             <div class="map-chapters">
                 { for CHAPTERS.iter().map(|listed| chapter(state, listed)) }
@@ -40,11 +44,25 @@ pub(crate) fn map(state: &State) -> Html {
     }
 }
 
+/// Names all chapters in one line. Each name scrolls to the section with its chapter's id.
+pub(crate) fn chapter_jumps(lang: Lang) -> Html {
+    html! {
+        <nav class="chapter-jumps" aria-label={BY_CHAPTER.say(lang)}>
+            for chapter in CHAPTERS {
+                <button type="button" data-chapter={chapter.number().to_string()} onclick={|_| jump_to(chapter.id)}>
+                    <span aria-hidden="true">{ chapter.number() }</span>{ chapter.title.say(lang) }
+                </button>
+            }
+        </nav>
+    }
+}
+
 fn chapter(state: &State, chapter: &'static Chapter) -> Html {
     let lang = state.lang;
     let [mut core, further] = [true, false]
         .map(|is_core| chapter.level(is_core).map(|lesson| lesson.id).collect::<Vec<_>>());
     core.push(chapter.review());
+    let label = lessons::find(chapter.cover.lesson).map(|lesson| lesson.teaser(lang));
     let done = further.iter().filter(|id| state.has_done(id)).count();
     let summary = html! {
         <>
@@ -54,9 +72,9 @@ fn chapter(state: &State, chapter: &'static Chapter) -> Html {
         </>
     };
     html! {
-        <section class="map-chapter">
+        <section class="map-chapter" id={chapter.id} tabindex="-1" data-chapter={chapter.number().to_string()}>
             <h3><span>{ chapter.number() }</span>{ " " }{ chapter.title.say(lang) }</h3>
-            <ChapterPicture cover={&chapter.cover} turn={chapter.number() as u32} />
+            <LessonPicture cover={&chapter.cover} {label} turn={chapter.number() as u32} />
             <p>{ chapter.line.say(lang) }</p>
             <div>{ rows(state, &core) }{ table::row(state, chapter) }{ fold(state, chapter.id, summary, rows(state, &further)) }</div>
         </section>

@@ -4,7 +4,7 @@ mod advice;
 pub(crate) mod appendix;
 pub mod challenge;
 mod course;
-mod cover;
+pub(crate) mod cover;
 pub(crate) mod ending;
 pub(crate) mod finder;
 mod goal;

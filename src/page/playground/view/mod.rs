@@ -3,6 +3,7 @@
 mod choice;
 pub(crate) mod cluster;
 pub(crate) mod faults;
+mod featured;
 pub(crate) mod no_harm;
 pub(crate) mod story;
 mod switches;
