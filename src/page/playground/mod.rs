@@ -5,6 +5,7 @@ pub(crate) mod choice;
 pub(crate) mod cluster;
 mod requests;
 mod stories;
+pub(crate) mod summary;
 mod tasks;
 #[cfg(test)]
 mod tests;

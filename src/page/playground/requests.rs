@@ -12,6 +12,7 @@ use crate::protocols::wording::Phrase;
 use crate::words::Text;
 
 const USED: Text = Text::new("{} sent, limit {} per run", "已发起 {} 次，上限 {} 次");
+const SENT: Text = Text::new("{} sent", "已发起 {} 次");
 const USED_UP: Text = Text::new("Limit: {} per run", "已达上限：{} 次");
 const NOT_RUNNING: Text = Text::new("{} is not running", "{} 未在运行");
 const REPEATS: Text = Text::new("Repeats the request", "重发同一请求，相当于再点一次");
@@ -54,14 +55,12 @@ impl RequestButton {
         buttons
     }
 
-    /// States the button's limit, and how much of it a run has used.
+    /// Counts the button's requests in a run, and states its limit if a few presses reach that.
     pub(crate) fn limit(&self, run: &Timeline) -> Phrase {
         match self.further {
             Further::Retry => REPEATS.into(),
             Further::Added { .. } => {
-                let (world, used) = (run.world().world(), self.used(run).len());
-                let most = world.protocol().most_further_commands();
-                USED.with([(used + world.further_given()).into(), (used + most).into()])
+                SENT.with([(self.used(run).len() + run.world().world().further_given()).into()])
             }
             _ => USED.with([self.used(run).len().into(), self.commands.len().into()]),
         }

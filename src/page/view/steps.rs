@@ -14,6 +14,7 @@ use crate::engine::{By, Timeline, partition};
 use crate::kernel::{InFlight, TimerChange};
 use crate::key_moments::KeyMoment;
 use crate::page::playground::cluster::Quorum;
+use crate::page::playground::summary::summary;
 use crate::page::say;
 use crate::page::state::{Act, State};
 use crate::protocols::simulation::StepRecord;
@@ -37,6 +38,7 @@ pub fn caption(props: &BoardProps) -> Html {
             if *cuts { stage::SPLIT } else { stage::JOINED }.say(props.lang),
             &[narrate::groups(props.lang, &names, partition)],
         ),
+        Some(_) if let Some(summary) = summary(props.lang, &props.run) => summary,
         Some(caption) => caption,
         None => ui.before_first.to_owned(),
     };

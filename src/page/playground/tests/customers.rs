@@ -33,7 +33,7 @@ impl Page {
 fn one_gateway_makes_deposits_in_order_at_any_replica() {
     let mut page = Page::of("agree/raft");
     for (number, replica) in (2..).zip(["a", "a", "c", "b", "c"]) {
-        assert_eq!(page.note(), Ok(format!("{} sent, limit 241 per run", number - 1)));
+        assert_eq!(page.note(), Ok(format!("{} sent", number - 1)));
         page.deposit_at(&format!("replica-{replica}"));
         assert_eq!(
             page.last_sent(),
@@ -72,10 +72,7 @@ fn a_script_keeps_the_requests_that_it_has_yet_to_make() {
     );
     page.deposit_at("replica-b");
     assert_eq!(page.last_sent(), "gateway-a -> replica-b: POST /deposits/3");
-    assert_eq!(
-        (page.run().rules().len(), page.note()),
-        (2, Ok("3 sent, limit 242 per run".into()))
-    );
+    assert_eq!((page.run().rules().len(), page.note()), (2, Ok("3 sent".into())));
 }
 
 #[test]

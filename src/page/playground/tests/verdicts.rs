@@ -1,4 +1,4 @@
-//! Tests that verdicts, What if? and Compare keep the user's fault, and claim no more than the run shows.
+//! Tests that verdicts, sliders and Compare keep the user's fault, and claim no more than the run shows.
 
 use super::*;
 use crate::engine::Script;

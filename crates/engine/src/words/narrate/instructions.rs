@@ -45,9 +45,14 @@ fn lasting(lang: Lang, phrase: String, lasts: Option<Span>) -> String {
     }
 }
 
-/// Formats the two sides of a partition, such as `replica-a | replica-b, replica-c`.
+/// Formats the two sides of a partition, such as `replica-a | replica-b, replica-c`. A large side with all other nodes is
+/// not spelled out: it may include an idle one, which no picture shows.
 pub fn groups(lang: Lang, names: &[String], partition: &Partition) -> String {
+    const MOST_NAMED: usize = 3;
     let group = |nodes: &Vec<_>| {
+        if nodes.len() > MOST_NAMED && nodes.len() + 1 == names.len() {
+            return Text::new("all others", "其余节点").say(lang).to_owned();
+        }
         nodes
             .iter()
             .map(|it| name(names, *it))
@@ -230,7 +235,7 @@ fn action_phrase(
     let (text, values) = match *action {
         Action::Elapse => (Text::new("let time pass", "让时间流逝"), vec![]),
         Action::Deliver(at) => (Text::new("deliver {} now", "立即送达{}"), vec![message(at)]),
-        Action::Drop(at) => (Text::new("drop {}", "丢弃{}"), vec![message(at)]),
+        Action::Drop(at) => (Text::new("lose {}", "丢弃{}"), vec![message(at)]),
         Action::Duplicate(at) => (Text::new("duplicate {}", "重复投递{}"), vec![message(at)]),
         Action::Delay(at, by) => {
             (Text::new("delay {} by {}", "把{}延迟 {}"), vec![message(at), time(by)])

@@ -48,7 +48,7 @@ pub fn refusal(lang: Lang, names: &[String], refusal: &Refusal) -> String {
         ),
         Refusal::ReceiverPaused(id) => (
             Text::new(
-                "{} is paused and receives nothing. Resume it, or drop the message.",
+                "{} is paused and receives nothing. Resume it, or lose the message.",
                 "{} 已暂停，什么也收不到。请先恢复它，或丢弃这条消息。",
             ),
             vec![node(id)],

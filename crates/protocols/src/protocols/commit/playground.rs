@@ -22,7 +22,7 @@ pub(crate) static PLAYGROUND: Playground = Playground {
             further: Further::None,
         },
         Request {
-            label: Text::new("Click again", "再点一次"),
+            label: Text::new("Send it again", "再发一次"),
             command: "submit transfer 7",
             further: Further::Retry,
         },
