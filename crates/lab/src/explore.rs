@@ -29,8 +29,8 @@ const MOST_BYTES: u64 = 512 << 20;
 /// The most faults tried for a challenge's par.
 const MOST_PAR: u8 = 3;
 
-/// Leads to the form.
-const OTHER: Text = Text::new("Other bounds", "调整范围");
+/// The label of the button that leads to the form.
+const OPTIONS: Text = Text::new("More faults, or a proof…", "更多故障或证明…");
 const HOLDS: Text = Text::new("It holds", "成立");
 const BREAKS: Text = Text::new("It breaks", "发现反例");
 const OPENED: Text = Text::new(
@@ -46,7 +46,7 @@ const WHY: Text = Text::new("Why?", "为什么？");
 const LONG_MS: f64 = 20_000.0;
 
 pub struct Search {
-    /// The command behind “Other bounds”.
+    /// The command that leads to the form.
     again: Command,
     judge: Judge,
     /// The states of the rounds that have ended, and the progress of the current one.
@@ -176,13 +176,14 @@ impl Search {
                 .saying(Tone::Quiet, progress(lang, now, per_second as u64));
         }
         // These never change, so they keep the focus.
-        let buttons = [(PAUSE, Command::Pause), (STOP, Command::Stop), (OTHER, self.again.clone())];
+        let buttons =
+            [(PAUSE, Command::Pause), (STOP, Command::Stop), (OPTIONS, self.again.clone())];
         let sheet = sheet.with(Block::Buttons(buttons.map(|it| button(lang, it.0, it.1)).into()));
         let patience = Text::new(
             "This is a large search. To finish sooner, allow fewer faults or fewer kinds of them, or use \
-             fewer workers and servers (under “Protocol and settings”). If you stop now, you still get a \
+             fewer workers and servers (under “All settings”). If you stop now, you still get a \
              result for what was searched.",
-            "这次搜索范围很大。减少故障数或故障种类，或在“协议与设置”里减少 worker 和服务器，都能更快结束。现在停止，\
+            "这次搜索范围很大。减少故障数或故障种类，或在“全部设置”里减少 worker 和服务器，都能更快结束。现在停止，\
              已搜索的部分仍会给出结果。",
         );
         if state.spent_ms > LONG_MS { sheet.saying(Tone::Quiet, patience.say(lang)) } else { sheet }
@@ -225,6 +226,26 @@ impl Search {
             gaps.iter()
                 .fold(sheet, |sheet, gap| sheet.saying(Tone::Plain, grid::warning(lang, gap))),
         )
+    }
+
+    /// Lists the bounds and the statistics. The page folds what follows the last heading, and a proof's bounds stay in sight.
+    fn small_print(&self, lang: Lang) -> Vec<Block> {
+        let heading = |text: Text| Block::Heading(text.say(lang).to_owned());
+        let note = |text| Block::Text(Item { text, tone: Tone::Quiet, ..Item::default() });
+        let mut blocks = vec![heading(Text::new("Bounds", "搜索范围"))];
+        blocks.extend(self.judge.notes(lang).into_iter().map(note));
+        if self.judge.survey.worst_breach().is_none() {
+            blocks.push(heading(Text::new("How it was searched", "搜索详情")));
+        }
+        if !self.judge.passes_program() {
+            blocks.extend(self.judge.counts(lang).into_iter().map(note));
+        }
+        let draws = Text::new(
+            "The search uses the shortest delays and waits (seed least) and tries everything else.",
+            "延迟和等待都取最小值（seed least），其他可能性全部尝试。",
+        );
+        blocks.push(note(draws.say(lang).to_owned()));
+        blocks
     }
 
     fn item(&self, lang: Lang, row: LawRow<'_>) -> Item {
@@ -300,7 +321,7 @@ impl Job for Search {
             .scope(lang)
             .into_iter()
             .fold(sheet, |sheet, line| sheet.saying(Tone::Plain, line));
-        let mut buttons = vec![button(lang, OTHER, self.again.clone())];
+        let mut buttons = vec![button(lang, OPTIONS, self.again.clone())];
         if let (Some((finding, law)), Some(place)) =
             (self.judge.survey.worst_breach(), self.visit())
         {
@@ -317,17 +338,8 @@ impl Job for Search {
             self.judge.rows(lang).into_iter().map(|row| self.item(lang, row)).collect();
         // Rows that lead to a run come first.
         rows.sort_by_key(|row| row.place.is_none());
-        let bounds = Block::Heading(Text::new("Bounds", "搜索范围").say(lang).to_owned());
-        let sheet = sheet.with(Block::Buttons(buttons)).with(Block::List(rows)).with(bounds);
-        let draws = Text::new(
-            "The search uses the shortest delays and waits (seed least) and tries everything else.",
-            "延迟和等待都取最小值（seed least），其他可能性全部尝试。",
-        );
-        let mut notes = self.judge.notes(lang);
-        if !self.judge.passes_program() {
-            notes.extend(self.judge.counts(lang));
-        }
-        let notes = notes.into_iter().chain([draws.say(lang).to_owned()]);
-        notes.fold(sheet, |sheet, note| sheet.saying(Tone::Quiet, note))
+        sheet.blocks.extend([Block::Buttons(buttons), Block::List(rows)]);
+        sheet.blocks.extend(self.small_print(lang));
+        sheet
     }
 }

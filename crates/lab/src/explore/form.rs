@@ -21,14 +21,14 @@ pub struct Form {
     laws: &'static [Law],
     /// The first law that the run breaks, or else the first of all.
     first: Option<Law>,
-    prove: bool,
     can_click_twice: bool,
 }
 
 impl Form {
-    pub fn of(run: &Timeline, prove: bool) -> Form {
+    /// Creates the form, which is the same for both goals: a search that finds nothing is the proof.
+    pub fn of(run: &Timeline, _prove: bool) -> Form {
         let laws = run.world().laws();
-        Form { laws, first: first_law(run), prove, can_click_twice: can_click_twice(run) }
+        Form { laws, first: first_law(run), can_click_twice: can_click_twice(run) }
     }
 
     /// The fields that are the same for every law.
@@ -51,25 +51,20 @@ impl Form {
             ("asynchronous", say(Text::new("events in any order", "事件顺序任意"))),
         ]);
         let first = self.first.map_or("", |law| law.name);
+        let most = Text::new("Maximum faults", "最多故障数");
         let mut fields = vec![
             field("law", Text::new("The law", "不变量"), laws, first),
+            field("faults", most, Kind::Number(MOST_FAULTS), "1"),
             field("from", Text::new("From", "起点"), from, "start"),
+            field("way", Text::new("Method", "方式"), way, "timed"),
         ];
-        if self.prove {
-            fields.push(field("way", Text::new("Method", "方式"), way, "timed"));
+        if filled.value("way") == Some("asynchronous") {
+            let timers = Text::new("Maximum timers", "最多定时器数");
+            fields.push(field("timers", timers, Kind::Number(MOST_TIMERS), "5"));
         }
-        let most = Text::new("Maximum faults", "最多故障数");
-        fields.push(field("faults", most, Kind::Number(MOST_FAULTS), "1"));
         if self.can_click_twice {
             let click = Text::new("The customer clicks twice", "用户点两次");
             fields.push(field(SECOND_CLICK, click, Kind::Check, ""));
-        }
-        if self.prove {
-            let timers = Text::new(
-                "Maximum timers (for events in any order)",
-                "最多定时器数（仅当事件顺序任意时）",
-            );
-            fields.push(field("timers", timers, Kind::Number(MOST_TIMERS), "5"));
         }
         fields
     }
@@ -100,7 +95,7 @@ fn proposed(lang: Lang, filled: &Filled, law: Option<Law>) -> Vec<Field> {
         kind: Kind::Check,
         value: if is_allowed(filled, law, fault) { "on".to_owned() } else { String::new() },
     });
-    std::iter::once(whom).chain(kinds).collect()
+    kinds.chain([whom]).collect()
 }
 
 /// Explains these defaults.
@@ -144,40 +139,23 @@ fn choice<'v>(values: impl IntoIterator<Item = (&'v str, String)>) -> Kind {
 
 impl Job for Form {
     fn sheet(&self, lang: Lang, state: &Working) -> Sheet {
-        let (title, gloss, start) = if self.prove {
-            (
-                Ui::of(lang).try_prove,
-                Text::new(
-                    "This checks every state that can be reached within these bounds. Either the law holds \
-                     in all of them, or you get the shortest run that breaks it.",
-                    "在下面的范围内，检查每一个可能到达的状态。要么不变量始终成立，要么得到违反它的最短运行。",
-                ),
-                Text::new("Check every state", "检查每一个状态"),
-            )
-        } else {
-            (
-                Ui::of(lang).find_break,
-                Text::new(
-                    "This tries every fault at every moment: first none, then one, then two. What it finds \
-                     opens as a run.",
-                    "在每个时刻尝试每种故障：先没有故障，再一个，再两个。找到后会作为一次运行打开。",
-                ),
-                Text::new("Start the search", "开始搜索"),
-            )
-        };
+        let gloss = Text::new(
+            "The search checks every state within these bounds. You get the shortest run that breaks the law, or a proof that none does.",
+            "搜索会检查以下范围内的每一个状态：要么找到违反不变量的最短运行，要么证明不存在这样的运行。",
+        );
         let law = state.filled.value("law").and_then(catalog::law).or(self.first);
-        let goal = if self.prove { Goal::Prove } else { Goal::Break };
         let start = Button {
-            label: start.say(lang).to_owned(),
-            command: Command::Search(goal),
+            label: Text::new("Start the search", "开始搜索").say(lang).to_owned(),
+            command: Command::Search(Goal::Prove),
             run: 0,
             primary: true,
         };
-        Sheet::new(title)
+        Sheet::new(Ui::of(lang).find_break)
             .saying(Tone::Quiet, gloss.say(lang))
             .asking(self.bounds(lang, &state.filled))
-            .saying(Tone::Quiet, reason(law).say(lang))
+            .with(Block::Heading(Text::new("Faults to try", "要尝试的故障").say(lang).into()))
             .asking(proposed(lang, &state.filled, law))
+            .saying(Tone::Quiet, reason(law).say(lang))
             .with(Block::Buttons(vec![start, super::random::button(lang)]))
     }
 }

@@ -1,7 +1,7 @@
 //! Random runs with many faults, as a job.
 
 use super::{
-    BREAKS, FoundRun, OPENED, OTHER, PAUSE, PAUSED, SEARCHING, STOP, question, why_button,
+    BREAKS, FoundRun, OPENED, OPTIONS, PAUSE, PAUSED, SEARCHING, STOP, question, why_button,
 };
 use crate::engine::Timeline;
 use crate::engine::explore::{Bounds, RandomRuns, at_the_start};
@@ -67,6 +67,7 @@ impl Job for Random {
             Text::new("More random runs", "再来一批随机运行"),
             Command::Random(self.seed + 1),
         );
+        let options = button(OPTIONS, Command::Form(Goal::Break));
         let (sheet, buttons) = match &self.found {
             Some((law, shown)) => {
                 let small =
@@ -76,7 +77,7 @@ impl Job for Random {
                         .saying(Tone::Bad, headline)
                         .saying(Tone::Plain, OPENED.say(lang))
                         .saying(Tone::Plain, small.say(lang));
-                (sheet, vec![why_button(lang, *law, 1), more])
+                (sheet, vec![why_button(lang, *law, 1), more, options])
             }
             None if self.has_ended => {
                 let sheet = Sheet::new(Text::new("Nothing found", "没有发现问题").say(lang));
@@ -84,11 +85,12 @@ impl Job for Random {
                 let sheet = mistakes.fold(sheet.saying(Tone::Open, headline), |sheet, it| {
                     sheet.saying(Tone::Plain, it)
                 });
-                (sheet, vec![more, button(OTHER, Command::Form(Goal::Break))])
+                (sheet, vec![more, options])
             }
             None => {
                 let sheet = Sheet::new(if state.paused { PAUSED } else { SEARCHING }.say(lang));
-                let buttons = vec![button(PAUSE, Command::Pause), button(STOP, Command::Stop)];
+                let buttons =
+                    vec![button(PAUSE, Command::Pause), button(STOP, Command::Stop), options];
                 (sheet.saying(Tone::Quiet, say::counted_runs(lang, self.batch.done())), buttons)
             }
         };
