@@ -9,6 +9,7 @@ use super::learn::review::ReviewMessage;
 use super::playground::choice::Choice;
 use super::route::Route;
 use super::rush::RushMessage;
+use super::settings::SliderMove;
 use super::state::{Act, DisplayMode, State};
 use super::table::TableMessage;
 use super::teach::TeachMessage;
@@ -48,6 +49,7 @@ pub(crate) enum Message {
     Playground(Choice),
     Table(TableMessage),
     Rush(RushMessage),
+    Slider(SliderMove),
     WeakSpots(SpotsMessage),
     /// Play these faults in the place of the run's own, to their result.
     Replay(Vec<Interference>),
@@ -91,6 +93,7 @@ impl State {
             }
             Message::Table(message) => self.update_table(message),
             Message::Rush(message) => self.in_rush(message),
+            Message::Slider(moved) => self.move_slider(moved),
             Message::WeakSpots(message) => self.in_weak_spots(message),
             Message::Replay(faults) => self.replay_with(&faults),
             Message::Teach(message) => self.in_teach(message),
@@ -144,6 +147,7 @@ impl State {
         self.renew_weak_spots();
         // What the worker is to compute for that.
         self.renew_form();
+        self.renew_sliders();
         self.judge_next();
         self.ask_for_table();
         self.ask_for_dots();

@@ -154,8 +154,8 @@ test("text from a link, a script or a name is never markup", async () => {
   await page.getByRole("button", { name: markup }).waitFor();
 
   const settings = await sheet(page, "Protocol and settings");
-  await settings.getByLabel("Ask again").fill(markup);
-  await settings.getByLabel("Ask again").press("Enter");
+  await settings.getByRole("textbox", { name: "Ask again" }).fill(markup);
+  await settings.getByRole("textbox", { name: "Ask again" }).press("Enter");
   await settings.getByRole("alert").first().waitFor();
 
   await page.reload();

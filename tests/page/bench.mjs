@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { begin, breakTheLock, codeOf, doHomework, setLockExercise } from "./classroom.mjs";
 import { ACTIVITIES, faultline, ignore, root, showPane, start, started } from "./harness.mjs";
 import { audit, machines } from "./lighthouse.mjs";
-import { place, runScript, sheet } from "./visitor.mjs";
+import { openForm, place, runScript, sheet } from "./visitor.mjs";
 
 const VISITS = 15;
 const AUDITS = 5;
@@ -243,17 +243,17 @@ async function proveWithoutTime(page, timers) {
   const settings = await sheet(page, "Protocol and settings");
   await settings.getByRole("group", { name: /^Fencing tokens/ }).getByRole("radio", { name: /^on/ }).check();
   await page.keyboard.press("Escape");
-  await page.getByRole("button", { name: "Try to prove it", exact: true }).click();
+  await openForm(page, "Find a way to break it");
   const lab = page.locator(".lab");
   await lab.getByLabel("Method").selectOption("asynchronous");
   await lab.getByLabel("Maximum faults").selectOption("0");
   await lab.getByLabel(/^Maximum timers/).selectOption(String(timers));
   const began = performance.now();
-  await lab.getByRole("button", { name: "Check every state", exact: true }).click();
+  await lab.getByRole("button", { name: "Start the search", exact: true }).click();
   const said = lab.getByText(/[\d,]+ states were searched/);
-  await said.waitFor({ timeout: 300_000 });
+  await said.waitFor({ state: "attached", timeout: 300_000 });
   const seconds = (performance.now() - began) / 1000;
-  return { states: Number(/([\d,]+) states/.exec(await said.innerText())[1].replaceAll(",", "")), seconds };
+  return { states: Number(/([\d,]+) states/.exec(await said.textContent())[1].replaceAll(",", "")), seconds };
 }
 
 /** Others use the machine, too, so the best of several counts. */

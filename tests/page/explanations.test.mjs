@@ -1,7 +1,7 @@
 // What the page says about a run is what it shows. tests/app/ checks the same over many runs, without a browser.
 import { after, before, test } from "node:test";
 import { assertAccessible, expect, start } from "./harness.mjs";
-import { headlineIs, runScript, tool } from "./visitor.mjs";
+import { headlineIs, runScript, sheet } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -14,13 +14,12 @@ test("a late charge is harmless for its key, and a slider follows the run that i
   const { page, close } = await visit();
   await runScript(page, LATE_CHARGE);
   await page.locator(".saviour").getByText(/^No harm done.*the same idempotency key/).waitFor();
-  await tool(page, "What if?");
-  await page.getByRole("heading", { name: "These make no difference here" }).waitFor();
-  await page.getByText("Tried 2, 3, 4, 5, 6").waitFor();
-  await page.locator(".lab-list button", { hasText: "up to 10 s" }).click();
+  await sheet(page, "Protocol and settings");
+  await page.getByText("No difference here. Tried 2, 3, 4, 5, 6").waitFor();
+  await page.locator(".number-field:has(#set-lease) button", { hasText: "up to 10 s" }).click();
   await headlineIs(page, "Order 42 charged twice");
-  await page.getByRole("heading", { name: "Lease: 10 s", exact: true }).waitFor();
+  await expect(page.getByRole("textbox", { name: "Lease" })).toHaveValue("10s");
   await expect(page.getByRole("slider", { name: "Lease" })).toHaveValue("10000000");
-  await assertAccessible(page, "what if");
+  await assertAccessible(page, "settings");
   await close();
 });

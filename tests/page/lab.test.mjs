@@ -48,27 +48,35 @@ test("before anybody asks, nothing of it is loaded", async () => {
 test("a slider shows from which pause on Alice pays twice, and the run follows it", async () => {
   const { page, close } = await site.open(still);
   await charged(page);
-  await button(page, "What if?").click();
-  const pause = lab(page).getByRole("slider", { name: "How long to pause worker-a" });
-  await pause.waitFor();
-  await lab(page).getByText("This step decided it").waitFor();
+  const settings = await sheet(page, "Protocol and settings");
+  const pause = settings.getByRole("slider", { name: "How long to pause worker-a" });
   for (const [us, said, headline] of [
     ["20000000", "20 s", "Order 42 charged once"],
     ["60000000", "60 s", "Order 42 charged twice"],
   ]) {
     await pause.fill(us);
-    await lab(page).getByRole("heading", { name: `How long to pause worker-a: ${said}`, exact: true }).waitFor();
+    await expect(pause).toHaveAttribute("aria-valuetext", new RegExp(`^${said.replace(" ", ".")}: ${headline}`));
     await headlineIs(page, headline);
   }
-  await expect(openRuns(page)).toHaveCount(2);
+  const length = settings.getByRole("textbox", { name: "How long to pause worker-a" });
+  await length.fill("soon");
+  await length.press("Enter");
+  await settings.getByRole("alert").getByText("Write a length").waitFor();
+  await length.fill("1234 ms");
+  await length.press("Enter");
+  await headlineIs(page, "Order 42 charged once");
   await assertAccessible(page, "the sliders");
+  await settings.getByRole("button", { name: "Undo" }).click();
+  await expect(length).toHaveValue("40s");
   await close();
 });
 
-test("a chance is measured, and its curve leads to one of its runs", async () => {
-  const { page, close } = await site.open(still);
-  await button(page, "What if?").click();
-  await inLab(page, "Measured curves").click();
+test("a chance is measured from Rush hour, and its curve leads to one of its runs", async () => {
+  const { page, close } = await site.open({ ...still, first: true, path: "#playground/lock/redis" });
+  await page.getByRole("link", { name: "Rush hour" }).click();
+  await button(page, "Measured curves").click();
+  await inLab(page, "Close").click();
+  await button(page, "Measured curves").click();
   ignore(page, "computing");
   await inLab(page, "How long a pause until the customer pays twice?").click();
   await lab(page).locator("svg").getByText("chance of a double charge").waitFor();
@@ -82,6 +90,8 @@ test("a chance is measured, and its curve leads to one of its runs", async () =>
   await assertAccessible(page, "measured curves");
   await lab(page).locator(".lab-list button", { hasText: "lease 10 s" }).click();
   await headlineIs(page, "Order 42 charged twice");
+  await page.getByRole("link", { name: "Back to Rush hour" }).click();
+  await page.locator(".rush").waitFor();
   await close();
 });
 
@@ -119,7 +129,7 @@ test("with fencing the same search proves, and says within which bounds", async 
   const settings = await sheet(page, "Protocol and settings");
   await settings.getByRole("group", { name: /^Fencing tokens/ }).getByRole("radio", { name: /^on/ }).check();
   await page.keyboard.press("Escape");
-  await search(page, "Try to prove it", "Check every state", "It holds");
+  await search(page, "Find a way to break it", "Start the search", "It holds");
   await lab(page).getByText("“An order is charged once” holds under 1 fault.").waitFor();
   await lab(page).getByText(/first 60.s: crash, pause, cut, drop, duplicate, delay/).waitFor();
   await assertAccessible(page, "the proof");
@@ -130,7 +140,7 @@ test("with fencing the same search proves, and says within which bounds", async 
 
 test("with another law other bounds are proposed; what was filled in stays, and so does the focus", async () => {
   const { page, close } = await site.open(still);
-  await button(page, "Try to prove it").click();
+  await openForm(page, "Find a way to break it");
   const law = lab(page).getByLabel("The law");
   const box = (kind) => lab(page).locator(`input[name=${kind}]`);
   const isTicked = (kind, ticked) => box(kind).and(page.locator(ticked ? ":checked" : ":not(:checked)")).waitFor();
@@ -160,17 +170,17 @@ test("with another law other bounds are proposed; what was filled in stays, and 
   await isTicked("cut", true);
   await isTicked("drop", false);
   // What is ticked is what is searched.
-  await inLab(page, "Check every state").click();
+  await inLab(page, "Start the search").click();
   await lab(page).getByText(/: crash, cut, duplicate, delay\.$/).waitFor();
   await close();
 });
 
 test("a search can be paused, resumed and stopped", async () => {
   const { page, close } = await site.open(still);
-  await button(page, "Try to prove it").click();
+  await openForm(page, "Find a way to break it");
   await lab(page).getByLabel("Maximum faults").selectOption("4");
   await lab(page).getByLabel("The law").selectOption("money_is_conserved");
-  await inLab(page, "Check every state").click();
+  await inLab(page, "Start the search").click();
   ignore(page, "computing");
   await lab(page).getByText(/[\d,]+ states seen, [\d,]+ to explore/).waitFor();
   const pause = inLab(page, "Pause or resume");
@@ -192,10 +202,10 @@ test("a search can be paused, resumed and stopped", async () => {
 
 test("two presses in one turn are two", async () => {
   const { page, close } = await site.open(still);
-  await button(page, "Try to prove it").click();
+  await openForm(page, "Find a way to break it");
   await lab(page).getByLabel("Maximum faults").selectOption("4");
   await lab(page).getByLabel("The law").selectOption("money_is_conserved");
-  await inLab(page, "Check every state").click();
+  await inLab(page, "Start the search").click();
   ignore(page, "computing");
   await lab(page).getByText(/[\d,]+ states seen/).waitFor();
   const press = (times) =>
@@ -256,13 +266,13 @@ for (const { width, height, touch } of sizes) {
 
   for (const theme of themes) {
     for (const [language, names] of Object.entries({
-      en: [["Find a way to break it", "Start the search"], ["Try to prove it", "Check every state"]],
-      zh: [["寻找反例", "开始搜索"], ["尝试证明", "检查每一个状态"]],
+      en: [["Find a way to break it", "Start the search"]],
+      zh: [["寻找反例", "开始搜索"]],
     })) {
       test(`at ${width} × ${height}, ${theme}, ${language}, what starts a search is in sight`, async () => {
         const { page, close } = await site.open({ ...still, width, height, touch, theme, language });
         for (const [open, begin] of names) {
-          await openForm(page, open, { "寻找反例": "调整范围" }[open]);
+          await openForm(page, open, { "寻找反例": "更多故障或证明…" }[open]);
           await focusIs(page.locator("#lab-title"));
           const start = inLab(page, begin);
           await start.waitFor();

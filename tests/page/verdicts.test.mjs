@@ -111,7 +111,7 @@ for (const [arena, [proved, law]] of Object.entries(PROVED)) {
     await t.test(`${proved} is proved`, async () => {
       await afresh();
       await choose(page, proved, [["fencing", "on"]]); // the page opens without
-      const said = await search(page, "Try to prove it", "Check every state", { law }, "It holds");
+      const said = await search(page, "Find a way to break it", "Start the search", { law }, "It holds");
       assert.match(said, /” holds under 1 fault/);
     });
     await close();
@@ -134,6 +134,7 @@ test("a bank that books without end still gets an answer, which says what is und
   await choose(page, "commit/tcc", [["confirm", "not-idempotent"]]);
   await page.getByRole("button", { name: "Find a way to break it" }).first().click();
   await lab(page).getByRole("heading", { name: "It breaks" }).waitFor();
+  await lab(page).locator("summary").click();
   await lab(page).getByText("The undecided ones may break, too").waitFor();
   await expect(lab(page).getByText("undecided", { exact: true })).toHaveCount(2);
   await close();
@@ -146,7 +147,7 @@ test("random runs find what takes two crashes of Redis, and prove nothing of two
   ]) {
     const { page, close } = await site.open({ ...still, prepare });
     await choose(page, id, [["fencing", "on"]]);
-    await openForm(page, "Try to prove it");
+    await openForm(page, "Find a way to break it");
     await lab(page).getByRole("button", { name: "Try random runs" }).click();
     await lab(page).getByRole("heading", { name: outcome, level: 2 }).waitFor();
     await lab(page).getByText(said).waitFor();

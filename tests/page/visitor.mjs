@@ -123,7 +123,7 @@ export async function tabTo(page, target, most = 120) {
 }
 
 /** Opens the form of a search. "Find a way to break it" searches at once, and has its form behind a button. */
-export async function openForm(page, name, other = "Other bounds") {
+export async function openForm(page, name, other = "More faults, or a proof…") {
   await showTools(page);
   await page.getByRole("button", { name, exact: true }).first().click();
   const form = page.locator(".lab").getByRole("heading", { name, level: 2 });

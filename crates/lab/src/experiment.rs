@@ -14,7 +14,8 @@ use crate::figure::Drawing;
 use crate::words::text::fill;
 use crate::words::{Lang, Text, experiment as say};
 
-const TITLE: Text = Text::new("Measured curves", "实测曲线");
+#[doc(hidden)]
+pub const TITLE: Text = Text::new("Measured curves", "实测曲线");
 
 const COSTS: &str = "costs";
 /// For each point. Then 95 % intervals are at most 0.12 wide.

@@ -9,6 +9,7 @@
 //! | `fix` | the verdict on a lesson's fix | its progress, then the verdict |
 //! | `rush` | the customers of a rush hour | their outcomes, in batches |
 //! | `spots` | a map of weak spots | its marks, in batches |
+//! | `tracks` | the coloured tracks of a run's sliders | each track when it is finished |
 //! | `mermaid` | a run as a Mermaid diagram | the diagram, as plain text |
 //!
 //! An [`Answer`] holds a whole [`Sheet`](sheet::Sheet), with fields and buttons for the next ask. So the
@@ -23,7 +24,6 @@ use faultline_pictures::scene;
 use faultline_protocols::{ledger, protocols};
 
 pub mod ask;
-pub mod compare;
 mod compat;
 #[doc(hidden)]
 pub mod designs;
@@ -45,21 +45,22 @@ pub mod message;
 mod my_faults;
 mod occupancy;
 pub mod operations;
-pub mod picture;
 pub mod runner;
 #[doc(hidden)]
 pub mod rush;
-pub mod shape;
 pub mod sheet;
 #[doc(hidden)]
 pub mod specimen;
 pub mod table;
+#[doc(hidden)]
+pub mod tracks;
 mod transcript;
 pub mod verdict;
 #[doc(hidden)]
 pub mod weak_spots;
-pub mod what_if;
 pub mod why;
 
 pub use ask::{Answer, Ask, Command, Goal, Shown};
+#[allow(deprecated)]
+pub use compat::{compare, picture, shape, what_if};
 pub use runner::Runner;

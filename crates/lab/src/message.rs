@@ -9,6 +9,7 @@ use crate::fix::{FixAsk, FixReport};
 use crate::json;
 use crate::mermaid::MermaidAsk;
 use crate::rush::{RushAsk, RushReport};
+use crate::tracks::{TrackReport, TracksAsk};
 use crate::weak_spots::{SpotsAsk, SpotsReport};
 
 /// The kind of work that a message is about.
@@ -19,6 +20,7 @@ pub enum Topic {
     #[default]
     Sheet,
     Fix,
+    Tracks,
     Rush,
     Spots,
     /// A request for a table's page. It replaces the sheet's job, and is answered with sheets.
@@ -42,6 +44,7 @@ impl Topic {
 pub(crate) enum ToWorker {
     Sheet(Ask),
     Fix(FixAsk),
+    Tracks(TracksAsk),
     Rush(RushAsk),
     Spots(SpotsAsk),
     Designs(DesignsAsk),
@@ -59,6 +62,7 @@ impl ToWorker {
                 })
             }
             Topic::Fix => json::read(text).map(ToWorker::Fix),
+            Topic::Tracks => json::read(text).map(ToWorker::Tracks),
             Topic::Rush => json::read(text).map(ToWorker::Rush),
             Topic::Spots => json::read(text).map(ToWorker::Spots),
             Topic::Designs => json::read(text).map(ToWorker::Designs),
@@ -70,6 +74,7 @@ impl ToWorker {
 pub enum FromWorker {
     Sheet(Report),
     Fix(FixReport),
+    Track(TrackReport),
     Rush(RushReport),
     Spots(SpotsReport),
 }
@@ -80,6 +85,7 @@ impl FromWorker {
         match Topic::of(text)? {
             Topic::Sheet => json::read(text).map(FromWorker::Sheet),
             Topic::Fix => json::read(text).map(FromWorker::Fix),
+            Topic::Tracks => json::read(text).map(FromWorker::Track),
             Topic::Rush => json::read(text).map(FromWorker::Rush),
             Topic::Spots => json::read(text).map(FromWorker::Spots),
             Topic::Designs | Topic::Mermaid => None,

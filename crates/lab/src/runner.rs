@@ -1,7 +1,7 @@
 //! Runs the worker's jobs in short slices, so that the page can show their progress and stop them.
 //!
-//! Up to four jobs are pending at once. Each slice goes to the first that has work to do: the map of weak
-//! spots, the rush hour, the trial of a fix, and last the [`Job`] that fills a sheet. A new job replaces only
+//! Several jobs can be pending at once. Each slice goes to the first that has work to do: the map of weak
+//! spots, the sliders' tracks, the rush hour, the trial of a fix, and last the [`Job`] that fills a sheet. A new job replaces only
 //! the one of its own kind.
 
 mod tasks;
@@ -9,7 +9,6 @@ mod tasks;
 mod tests;
 
 use super::ask::{Ask, Command, Goal};
-use super::compare::Compare;
 use super::designs::Designs;
 use super::experiment;
 use super::explore::{self, Search};
@@ -19,7 +18,6 @@ use super::history::History;
 use super::message::ToWorker;
 use super::sheet::{Place, Sheet, Tone};
 use super::table::Table;
-use super::what_if::WhatIf;
 use super::why::Why;
 use crate::catalog;
 use crate::engine::Timeline;
@@ -73,11 +71,17 @@ pub struct Runner {
 
 impl Default for Runner {
     fn default() -> Runner {
-        Runner { tasks: tasks::by_priority() }
+        Runner { tasks: tasks::by_priority(crate::compat::job_for) }
     }
 }
 
 impl Runner {
+    /// Creates a runner without the sheets of `compat`, which thus stay out of the worker's program.
+    #[doc(hidden)]
+    pub fn for_page() -> Runner {
+        Runner { tasks: tasks::by_priority(job_for) }
+    }
+
     /// Takes an ask. Returns an answer if there is one at once.
     pub fn ask(&mut self, text: &str) -> Option<String> {
         match ToWorker::read(text)? {
@@ -97,7 +101,7 @@ impl Runner {
     }
 }
 
-fn job_for(ask: &Ask, filled: &Filled) -> Box<dyn Job> {
+pub(crate) fn job_for(ask: &Ask, filled: &Filled) -> Box<dyn Job> {
     if let Some(designs) = Designs::from_experiment(&ask.command) {
         return Box::new(designs);
     }
@@ -106,7 +110,6 @@ fn job_for(ask: &Ask, filled: &Filled) -> Box<dyn Job> {
     let arena = run.setup().entry.arena;
     match &ask.command {
         Command::History => Box::new(History::of(&run)),
-        Command::WhatIf => Box::new(WhatIf::of(run)),
         Command::Experiments => Box::new(experiment::Menu),
         Command::Experiment(name) => experiment::begin(name, arena),
         Command::Table => Box::new(Table::of(arena, ask.runs.len()).with_faults_of(run)),
@@ -118,7 +121,6 @@ fn job_for(ask: &Ask, filled: &Filled) -> Box<dyn Job> {
                 .map(|law| Why::of(run, asked.step as usize, law)),
         ),
         Command::Grid => or(Trouble::Unknown, Grid::of(&run, ask.runs.len())),
-        Command::Compare => or(Trouble::Unreadable, Compare::of(ask, filled)),
         Command::Form(goal) => Box::new(explore::Form::of(&run, *goal == Goal::Prove)),
         Command::BreakAny => or(Trouble::Unreadable, Search::any(run)),
         Command::Random(seed) => Box::new(explore::Random::of(&run, *seed)),
@@ -129,13 +131,17 @@ fn job_for(ask: &Ask, filled: &Filled) -> Box<dyn Job> {
         Command::Par(law) => {
             or(Trouble::Unreadable, catalog::law(law).and_then(|law| Search::par(run, law)))
         }
-        Command::Refresh | Command::Pause | Command::Stop | Command::Leave | Command::Unknown => {
-            Box::new(Trouble::Unknown)
-        }
+        Command::Refresh
+        | Command::Pause
+        | Command::Stop
+        | Command::Leave
+        | Command::WhatIf
+        | Command::Compare
+        | Command::Unknown => Box::new(Trouble::Unknown),
     }
 }
 
-fn or(trouble: Trouble, job: Option<impl Job + 'static>) -> Box<dyn Job> {
+pub(crate) fn or(trouble: Trouble, job: Option<impl Job + 'static>) -> Box<dyn Job> {
     match job {
         Some(job) => Box::new(job),
         None => Box::new(trouble),
@@ -148,7 +154,7 @@ pub fn replay(script: &str) -> Option<Timeline> {
     error.is_none().then_some(timeline)
 }
 
-enum Trouble {
+pub(crate) enum Trouble {
     Unreadable,
     /// With the shortest delays, the run does not reach the step to search from.
     NotFromHere,

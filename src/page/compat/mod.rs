@@ -16,3 +16,6 @@ pub use shell::{
     BarProps, DialogsProps, LessonProps, bar, dialogs, lesson_panel, next_wait, use_links,
 };
 pub use walking::{use_keys, walking};
+
+/// Whether What if? and Side by side are compiled in. The library has them, and the site's program does not.
+pub(super) const HAS_RETIRED_SHEETS: bool = !cfg!(all(target_arch = "wasm32", feature = "browser"));

@@ -82,6 +82,8 @@ pub(crate) enum RushMessage {
     WatchNextBad,
     /// Search for a run that breaks a row's protocol.
     Search(usize),
+    /// Open the measured curves.
+    Curves,
     OneOrder,
     /// Take a presentation's next step.
     Onward,
@@ -194,6 +196,13 @@ impl State {
         let rush = self.rush.as_ref()?;
         let is_found = self.lab.is_about(rush.run.as_ref()?);
         (is_found || rush.run.as_ref()?.is(self.run())).then(|| Route::rush(&rush.plan))
+    }
+
+    /// Returns the way back from the measured curves, unless one of their runs was opened.
+    pub(crate) fn rush_behind_curves(&self) -> Option<Route> {
+        let rush = self.rush.as_ref()?;
+        (self.lab.has_curves() && rush.run.as_ref()?.is(self.run()))
+            .then(|| Route::rush(&rush.plan))
     }
 
     /// Returns the route to the rush hour of a setup: the last one, or a new one.
@@ -309,12 +318,8 @@ impl State {
             RushMessage::WatchNextBad => {
                 watched = rush.next(now, |_, kind| kind.is_harm());
             }
-            RushMessage::Search(row) => {
-                let Some(played) = rush.rows.get(row) else { return };
-                let run = Run::new(playground::under_way(played.row.setup.clone(), Vec::new()));
-                self.open_from_rush(run);
-                self.perform(Act::Lab(LabAct::Ask(Command::BreakAny, None)));
-            }
+            RushMessage::Search(row) => self.ask_about_row(row, Command::BreakAny),
+            RushMessage::Curves => self.ask_about_row(0, Command::Experiments),
             RushMessage::OneOrder => {
                 let setup = rush.plan.setup().clone();
                 self.show_one_order(setup);
@@ -331,6 +336,13 @@ impl State {
         if let Some(dot) = watched {
             self.watch_customer(dot);
         }
+    }
+
+    /// Opens a sheet beside one order of a row's protocol.
+    fn ask_about_row(&mut self, row: usize, command: Command) {
+        let Some(played) = self.rush.as_ref().and_then(|rush| rush.rows.get(row)) else { return };
+        self.open_from_rush(Run::new(playground::under_way(played.row.setup.clone(), Vec::new())));
+        self.perform(Act::Lab(LabAct::Ask(command, None)));
     }
 
     /// Opens a customer's run at its damage, or else at its end.

@@ -7,6 +7,7 @@ use super::crumb::crumb;
 use super::icons::{Icon, icon};
 use super::on_click;
 use super::sheet::SheetBlock;
+use crate::lab::sheet::Block;
 use crate::page::place::{Place, Screen};
 use crate::page::state::{Act, Lab, LabAct, State};
 use crate::words::{Text, Ui};
@@ -52,11 +53,29 @@ pub(super) fn lab_sheet(state: &State, act: &Callback<Act>) -> Html {
     }
 }
 
+/// Draws the sheet's blocks. A search's small print is folded under its heading.
 pub(crate) fn sheet_blocks(lab: &Lab) -> Html {
-    let blocks = lab.blocks().enumerate().map(|(at, block)| {
+    let mut blocks: Vec<Block> = lab.blocks().collect();
+    let before_texts = blocks.iter().rposition(|block| !matches!(block, Block::Text(_)));
+    let small_print = match before_texts {
+        Some(at) if lab.is_search() && matches!(blocks[at], Block::Heading(_)) => {
+            blocks.split_off(at)
+        }
+        _ => Vec::new(),
+    };
+    let draw = |(at, block): (usize, Block)| {
         // The key keeps the focus on a field or button while the blocks around it change.
         let key = block.field_name().map_or_else(|| at.to_string(), str::to_owned);
         html! { <SheetBlock {key} {block} /> }
-    });
-    html! { <div>{ for blocks }</div> }
+    };
+    let class =
+        classes!(lab.is_search().then_some("lab-search"), lab.has_curves().then_some("lab-curves"));
+    html! {
+        <>
+            <div {class}>{ for blocks.into_iter().enumerate().map(draw) }</div>
+            if let [Block::Heading(title), notes @ ..] = &small_print[..] {
+                <details class="small-print"><summary>{ title }</summary>{ for notes.iter().cloned().enumerate().map(draw) }</details>
+            }
+        </>
+    }
 }

@@ -1,4 +1,4 @@
-//! Protocol and settings: a change reruns the same faults as a new run.
+//! Protocol and settings: a change reruns the same faults.
 
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -7,12 +7,25 @@ use super::board::BoardProps;
 use super::context::{Shell, use_act, use_lang};
 use super::on_click;
 use crate::kernel;
-use crate::page::state::{Act, Dialog};
+use crate::page::settings::NumberSlider;
+use crate::page::settings::numbers::numbers;
+use crate::page::state::{Act, Dialog, PlayAct};
 use crate::protocols::ARENAS;
-use crate::protocols::settings::{Choice, Quantity, Range, Settings, Switch, Value};
-use crate::words::{Ui, narrate};
+use crate::protocols::settings::{Choice, Settings, Switch, Value};
+use crate::words::{Text, Ui};
 
+const HOW: Text = Text::new(
+    "Drag a slider, and the run follows. Its colours show how each value ends under the same faults.",
+    "拖动滑块，运行随之改变。颜色表示同样的故障下，各个取值会得到什么结果。",
+);
+const UNDO: Text = Text::new("Undo", "撤销");
+
+/// Draws the settings outside [`App`](super::app::App), without sliders.
 pub fn settings_panel(props: &BoardProps) -> Html {
+    Shell::of_acts(props.lang, &props.act).around(settings(props, &[]))
+}
+
+pub(super) fn settings(props: &BoardProps, sliders: &[NumberSlider]) -> Html {
     let ui = Ui::of(props.lang);
     let run = props.run.look();
     let setup = run.setup();
@@ -21,9 +34,10 @@ pub fn settings_panel(props: &BoardProps) -> Html {
         let select: HtmlSelectElement = event.target_unchecked_into();
         Act::Protocol(select.value())
     });
-    Shell::of_acts(props.lang, &props.act).around(html! {
+    html! {
         <div class="settings">
-            <p class="gloss">{ ui.replay_gloss }</p>
+            <button type="button" class="undo" disabled={!props.run.can_undo()}
+                onclick={on_click(&props.act, Act::Play(PlayAct::Undo))}>{ UNDO.say(props.lang) }</button>
             <label class="field">
                 <span>{ ui.protocol }</span>
                 <select onchange={choose}>
@@ -39,20 +53,16 @@ pub fn settings_panel(props: &BoardProps) -> Html {
                     }) }
                 </select>
             </label>
-            <p class="gloss">{ setup.entry.gloss.say(props.lang) }</p>
-            <button type="button" class="link" onclick={props.act.reform(|_| Act::Dialog(Some(Dialog::Limits)))}>{ ui.limits }</button>
-            <h3>{ ui.switches }</h3>
-            if switches.is_empty() { <p class="gloss">{ ui.no_switches }</p> }
+            <p class="gloss">{ HOW.say(props.lang) }</p>
+            { numbers(props.lang, &setup.settings, sliders) }
+            if !switches.is_empty() { <h3>{ ui.switches }</h3> }
             { for switches.iter().map(|switch| choice(props, &setup.settings, switch)) }
-            <h3>{ ui.workload }</h3>
-            { for setup.settings.knobs().quantities.iter().map(|quantity| html! {
-                <Number key={quantity.name} quantity={*quantity}
-                    value={setup.settings.get(quantity.name).map_or_else(String::new, |value| value.to_string())} />
-            }) }
-            <h3>{ ui.seed }</h3>
             <Seed seed={setup.seed} />
+            <p class="buttons-row">
+                <button type="button" class="link" onclick={on_click(&props.act, Act::Dialog(Some(Dialog::Limits)))}>{ ui.limits }</button>
+            </p>
         </div>
-    })
+    }
 }
 
 /// The values side by side, with the common mistake marked.
@@ -84,57 +94,11 @@ fn choice(props: &BoardProps, settings: &Settings, switch: &'static Switch) -> H
     };
     html! {
         <fieldset class="switch">
-            <legend>{ switch.title.say(props.lang) }{ " " }<code>{ switch.name }</code></legend>
+            <legend>{ switch.title.say(props.lang) }</legend>
             <p class="gloss">{ switch.gloss.say(props.lang) }</p>
             <div class="segments">{ for switch.values.iter().map(value) }</div>
             <dl class="meanings">{ for switch.values.iter().map(meaning) }</dl>
         </fieldset>
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct NumberProps {
-    quantity: Quantity,
-    value: String,
-}
-
-/// An invalid value shows an error and changes nothing.
-#[component]
-fn Number(props: &NumberProps) -> Html {
-    let (lang, act) = (use_lang(), use_act());
-    let ui = Ui::of(lang);
-    let wrong = use_state(|| None::<(String, String)>);
-    let name = props.quantity.name;
-    let (least, most) = match props.quantity.range {
-        Range::Time { least, most, .. } => (least.to_string(), most.to_string()),
-        Range::Count { least, most, .. } => (least.to_string(), most.to_string()),
-    };
-    let set = {
-        let (quantity, wrong) = (props.quantity, wrong.clone());
-        Callback::from(move |event: Event| {
-            let input: HtmlInputElement = event.target_unchecked_into();
-            let text = input.value().trim().to_owned();
-            match quantity.read(&text) {
-                Ok(_) => {
-                    wrong.set(None);
-                    act.emit(Act::Set(quantity.name, text));
-                }
-                Err(why) => wrong.set(Some((text, narrate::setting_error(lang, &why)))),
-            }
-        })
-    };
-    let hint = format!("hint-{name}");
-    let shown = wrong.as_ref().map_or_else(|| props.value.clone(), |(text, _)| text.clone());
-    html! {
-        <div class="field">
-            <label for={format!("set-{name}")}>{ props.quantity.title.say(lang) }{ " " }<code>{ name }</code></label>
-            <p class="gloss">{ props.quantity.gloss.say(lang) }</p>
-            <input id={format!("set-{name}")} type="text" inputmode="text" autocomplete="off" spellcheck="false"
-                value={shown} onchange={set} aria-describedby={hint.clone()} aria-invalid={wrong.is_some().to_string()} />
-            <small id={hint} class={classes!(wrong.is_some().then_some("wrong"))} role={wrong.is_some().then_some("alert")}>
-                { wrong.as_ref().map_or_else(|| (ui.range)(&least, &most), |(_, why)| why.clone()) }
-            </small>
-        </div>
     }
 }
 

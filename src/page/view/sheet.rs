@@ -1,5 +1,6 @@
 //! Draws the blocks of the laboratory's sheets.
 
+mod compat;
 mod field;
 mod svg;
 
@@ -8,7 +9,8 @@ use yew::prelude::*;
 use super::context::use_act;
 use super::on_click;
 use super::share::Copied;
-use crate::lab::sheet::{Block, Button, File, Item, Line, MARKDOWN, Place, Row, Tone};
+use crate::lab::sheet::{Block, Button, File, Item, Line, MARKDOWN, Place, Tone};
+use crate::page::compat::HAS_RETIRED_SHEETS;
 use crate::page::state::{Act, LabAct};
 use field::SheetField;
 
@@ -31,12 +33,13 @@ pub(crate) fn SheetBlock(BlockProps { block }: &BlockProps) -> Html {
                 { for items.iter().map(|one| html! { <li class={one.tone.name()}>{ item(one, act) }</li> }) }
             </ol>
         },
-        Block::Rows(names, rows) => side_by_side(names, rows, act),
+        Block::Rows(..) | Block::Picture(_) if !HAS_RETIRED_SHEETS => Html::default(),
+        Block::Rows(names, rows) => compat::side_by_side(names, rows, act),
         Block::Table(heads, lines) => table(heads, lines, act),
         Block::Bars(moments, lanes) => html! {
             <div class="lab-bars" aria-hidden="true">{ for lanes.iter().map(|one| svg::lane(*moments, one, act)) }</div>
         },
-        Block::Picture(widths) => widths.iter().map(|one| svg::canvas(one, act)).collect(),
+        Block::Picture(widths) => widths.iter().map(|one| compat::canvas(one, act)).collect(),
         Block::Field(field) => html! { <SheetField field={field.clone()} /> },
         Block::Buttons(buttons) => html! {
             <div class="buttons-row">{ for buttons.iter().map(|one| button(one, act)) }</div>
@@ -89,24 +92,6 @@ fn item(item: &Item, act: &Callback<Act>) -> Html {
     }
 }
 
-fn side_by_side(names: &[String], rows: &[Row], act: &Callback<Act>) -> Html {
-    html! {
-        <table class="lab-rows">
-            <thead>
-                <tr><td></td>{ for names.iter().map(|name| html! { <th scope="col">{ name }</th> }) }</tr>
-            </thead>
-            <tbody>
-                { for rows.iter().map(|row| html! {
-                    <tr class={row.differs.then_some("differs")}>
-                        <td>{ if row.differs { "≠" } else { "" } }</td>
-                        { for row.cells.iter().map(|cell| html! { <td>{ item(cell, act) }</td> }) }
-                    </tr>
-                }) }
-            </tbody>
-        </table>
-    }
-}
-
 /// Draws a table. Narrow screens lay out its rows as cards, so each cell carries its column's head, and the roles
 /// keep it a table for screen readers.
 fn table(heads: &[String], lines: &[Line], act: &Callback<Act>) -> Html {
@@ -155,7 +140,7 @@ fn download(file: &File) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab::sheet::{Bar, Field, Kind, Lane, Sheet};
+    use crate::lab::sheet::{Bar, Field, Kind, Lane, Row, Sheet};
 
     #[test]
     fn a_text_is_never_taken_for_more() {

@@ -66,10 +66,10 @@ pub fn use_worker(lab: &Lab, act: &Callback<Act>) {
     use_worker_for(lab, Default::default(), act);
 }
 
-/// Also sends each new request of Fix it, Rush hour and Weak spots.
+/// Also sends each new request of Fix it, Rush hour, Weak spots and Settings.
 #[hook]
-pub(super) fn use_worker_for(lab: &Lab, requests: [Option<Rc<str>>; 3], act: &Callback<Act>) {
-    let [fix, rush, spots] = requests;
+pub(super) fn use_worker_for(lab: &Lab, requests: [Option<Rc<str>>; 4], act: &Callback<Act>) {
+    let [fix, rush, spots, tracks] = requests;
     let (connection, act) = (use_mut_ref(|| None::<WorkerConnection>), act.clone());
     let send = move |text: Rc<str>| {
         if post(&mut connection.borrow_mut(), &text, &act).is_none() {
@@ -81,6 +81,7 @@ pub(super) fn use_worker_for(lab: &Lab, requests: [Option<Rc<str>>; 3], act: &Ca
         move |request: &Option<Rc<str>>| request.iter().cloned().for_each(send_request);
     use_effect_with(fix, send_request.clone());
     use_effect_with(spots, send_request.clone());
+    use_effect_with(tracks, send_request.clone());
     use_effect_with(rush, send_request);
     let last_sent = use_mut_ref(|| 0);
     let outgoing: Vec<_> = lab.outgoing(*last_sent.borrow()).collect();

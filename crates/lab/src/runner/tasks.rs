@@ -1,12 +1,14 @@
 //! The kinds of work that share the worker's time, and their priority.
 
-use super::{Job, Trouble, Working, job_for, or};
+use super::{Job, Trouble, Working, or};
 use crate::ask::{Ask, Command, Report};
 use crate::designs::Designs;
+use crate::filled::Filled;
 use crate::fix::Judge;
 use crate::message::ToWorker;
 use crate::rush::Crowd;
 use crate::table::glyphs::GlyphTable;
+use crate::tracks::TrackPainter;
 use crate::weak_spots::SpotPainter;
 use crate::words::Lang;
 
@@ -14,6 +16,9 @@ use crate::words::Lang;
 const SLICE_MS: f64 = 30.0;
 /// Milliseconds between two reports of progress.
 const REPORT_EVERY_MS: f64 = 200.0;
+
+/// A function that creates the job for a sheet.
+type JobFactory = fn(&Ask, &Filled) -> Box<dyn Job>;
 
 /// One kind of work. It has at most one job at a time.
 pub(super) trait Task {
@@ -27,12 +32,13 @@ pub(super) trait Task {
 }
 
 /// Creates all tasks, the most urgent first. The user watches the map fill, while a sheet's search may take minutes.
-pub(super) fn by_priority() -> Vec<Box<dyn Task>> {
+pub(super) fn by_priority(job_for: JobFactory) -> Vec<Box<dyn Task>> {
     vec![
         Box::new(SpotsTask::default()),
+        Box::new(TracksTask::default()),
         Box::new(RushTask::default()),
         Box::new(FixTask::default()),
-        Box::new(SheetTask::default()),
+        Box::new(SheetTask::new(job_for)),
     ]
 }
 
@@ -59,6 +65,30 @@ impl Task for SpotsTask {
         let report = self.painter.as_mut()?.work(&|| clock() - begun < 3.0 * SLICE_MS);
         self.painter.take_if(|painter| painter.is_done());
         report
+    }
+}
+
+/// The work on the tracks of the sliders in Settings.
+#[derive(Default)]
+struct TracksTask {
+    painter: Option<TrackPainter>,
+}
+
+impl Task for TracksTask {
+    fn receive(&mut self, message: &ToWorker) -> Option<String> {
+        if let ToWorker::Tracks(ask) = message {
+            self.painter = ask.painter();
+        }
+        None
+    }
+
+    fn has_work(&self) -> bool {
+        self.painter.as_ref().is_some_and(TrackPainter::is_busy)
+    }
+
+    fn run_slice(&mut self, clock: &dyn Fn() -> f64) -> Option<String> {
+        let begun = clock();
+        self.painter.as_mut()?.work(&|| clock() - begun < SLICE_MS)
     }
 }
 
@@ -116,8 +146,8 @@ impl Task for FixTask {
 }
 
 /// The work on a sheet, which may be a chapter's table.
-#[derive(Default)]
 struct SheetTask {
+    job_for: JobFactory,
     job: Option<Box<dyn Job>>,
     /// The number of the last ask.
     number: u32,
@@ -161,6 +191,11 @@ impl Task for SheetTask {
 }
 
 impl SheetTask {
+    fn new(job_for: JobFactory) -> SheetTask {
+        let state = Working::default();
+        SheetTask { job_for, job: None, number: 0, lang: Lang::default(), state, reported_ms: 0.0 }
+    }
+
     fn ask(&mut self, ask: &Ask) -> Option<String> {
         self.number = ask.number;
         self.lang = ask.lang;
@@ -176,7 +211,7 @@ impl SheetTask {
                 self.state.done = true;
             }
             Command::Leave => self.job = None,
-            _ => self.begin(job_for(ask, &self.state.filled)),
+            _ => self.begin((self.job_for)(ask, &self.state.filled)),
         }
         self.report()
     }

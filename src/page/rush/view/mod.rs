@@ -15,6 +15,7 @@ use yew::prelude::*;
 use super::{Rush, RushMessage};
 use crate::engine::rush::Counts;
 use crate::kernel::Span;
+use crate::lab::experiment;
 use crate::page::message::Message;
 use crate::page::place::Place;
 use crate::page::route::Route;
@@ -149,7 +150,12 @@ fn RushScreen(ScreenProps { rush, now_ms, guise }: &ScreenProps) -> Html {
                 </div>
             </div>
             { Html::clone(&controls) }
-            <p class="gloss">{ String::clone(&workload) }{ " " }{ words::limit(lang, &rush.plan) }</p>
+            <p class="gloss">
+                { String::clone(&workload) }{ " " }{ words::limit(lang, &rush.plan) }{ " " }
+                if *guise == DisplayMode::Whole {
+                    <button type="button" class="link" onclick={send.on_click(RushMessage::Curves)}>{ experiment::TITLE.say(lang) }</button>
+                }
+            </p>
         </div>
     }
 }

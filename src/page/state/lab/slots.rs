@@ -4,8 +4,6 @@ use super::{Run, State};
 use crate::catalog::Setup;
 use crate::engine::BranchId;
 use crate::lab::ask::Shown;
-use crate::lab::compare;
-use crate::lessons::Side;
 use crate::page::{say, scripts};
 
 /// A run that a sheet refers to.
@@ -65,42 +63,5 @@ impl State {
             Some(self.slot(at, Some(home.branch)))
         });
         home.unwrap_or_else(|| slot.clone())
-    }
-
-    /// Returns the runs to compare. At a lesson's end, its broken run comes first, and its cured run is the rival.
-    pub(super) fn lay_side_by_side(&mut self, shown: Slot) -> Vec<Slot> {
-        let (mut slots, others) = (self.lesson_runs().unwrap_or_default(), self.others(&shown));
-        self.lab.values.push(compare::choice((!slots.is_empty()).then_some(1)));
-        match slots.iter_mut().find(|slot| slot.shown.script == shown.shown.script) {
-            Some(same) => same.home = shown.home,
-            None => slots.push(shown),
-        }
-        [slots, others].concat()
-    }
-
-    /// Returns both runs of a lesson that has come to its end, without the learner's changes.
-    fn lesson_runs(&self) -> Option<Vec<Slot>> {
-        let lecture = self.run().lecture()?;
-        let sides = [Side::Mistake, Side::Cure].into_iter().zip(lecture.outcomes(self.lang)?);
-        let slots = sides.map(|(side, outcome)| {
-            let run = lecture.rehearsed(side);
-            let (script, step) = (scripts::whole(run), run.len() as u32);
-            Slot { shown: Shown { title: outcome.label, script, step }, home: None }
-        });
-        Some(slots.collect())
-    }
-
-    /// Every other branch of every open run.
-    fn others(&self, one: &Slot) -> Vec<Slot> {
-        let branches = |at: usize| self.runs[at].look().branches().len();
-        let all = (0..self.runs.len()).flat_map(|at| (0..branches(at)).map(move |id| (at, id)));
-        let is_one = |at: usize, id| {
-            let home = one.home.as_ref();
-            home.is_some_and(|home| home.run.is(&self.runs[at]) && home.branch == id)
-        };
-        all.map(|(at, id)| (at, BranchId(id)))
-            .filter(|(at, id)| !is_one(*at, *id))
-            .map(|(at, id)| self.slot(at, Some(id)))
-            .collect()
     }
 }

@@ -4,6 +4,7 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use crate::lab::sheet::{Field, Kind};
+use crate::page::compat::HAS_RETIRED_SHEETS;
 use crate::page::state::{Act, LabAct};
 use crate::page::view::context::use_act;
 
@@ -28,6 +29,7 @@ pub(super) fn SheetField(props: &SheetFieldProps) -> Html {
     let options = match kind {
         Kind::Number(most) => (0..=most).map(|it| (it.to_string(), it.to_string())).collect(),
         Kind::Choice(options) => options,
+        Kind::Slider { .. } if !HAS_RETIRED_SHEETS => return Html::default(),
         Kind::Slider { least, most, step } => {
             let oninput = fill.reform(|event: InputEvent| {
                 event.target_unchecked_into::<HtmlInputElement>().value()

@@ -1,9 +1,8 @@
-//! Draws the bars and pictures of a sheet.
+//! Draws the bars of a sheet.
 
 use yew::prelude::*;
 
 use super::visit;
-use crate::lab::shape::{Canvas, Shape};
 use crate::lab::sheet::{Bar, Lane, Place};
 use crate::page::state::Act;
 
@@ -32,35 +31,12 @@ fn bar(moments: u32, bar: &Bar, act: &Callback<Act>) -> Html {
     group(class, bar.item.place, content, act)
 }
 
-pub(super) fn canvas(canvas: &Canvas, act: &Callback<Act>) -> Html {
-    let Canvas { class, name, size: [width, height], shapes } = canvas;
-    html! {
-        <svg class={classes!("lab-picture", class)} viewBox={format!("0 0 {width} {height}")} role="img" aria-label={name.clone()}>
-            { for shapes.iter().map(|one| shape(one, act)) }
-        </svg>
-    }
-}
-
-fn shape(one: &Shape, act: &Callback<Act>) -> Html {
-    match one {
-        Shape::Rect { class, at: [x, y], size: [width, height], radius } => {
-            let [x, y, width, height, rx] = [x, y, width, height, radius].map(|it| it.to_string());
-            html! { <rect {class} {x} {y} {width} {height} {rx} /> }
-        }
-        Shape::Path { class, data } => html! { <path {class} d={data.clone()} /> },
-        Shape::Text { class, at: [x, y], text } => {
-            html! { <text {class} x={x.to_string()} y={y.to_string()}>{ text }</text> }
-        }
-        Shape::Dot([x, y]) => html! { <circle cx={x.to_string()} cy={y.to_string()} r="4" /> },
-        Shape::Group { class, tooltip, place, shapes } => {
-            let title = tooltip.iter().map(|text| html! { <title>{ text }</title> });
-            let content = title.chain(shapes.iter().map(|one| shape(one, act))).collect();
-            group(class.into(), *place, content, act)
-        }
-    }
-}
-
-fn group(class: Classes, place: Option<Place>, content: Html, act: &Callback<Act>) -> Html {
+pub(super) fn group(
+    class: Classes,
+    place: Option<Place>,
+    content: Html,
+    act: &Callback<Act>,
+) -> Html {
     let onclick = place.map(|place| visit(place, act));
     html! { <g {class} data-place={place.map(|place| place.to_string())} {onclick}>{ content }</g> }
 }

@@ -59,9 +59,12 @@ pub struct Ui {
     pub history: &'static str,
     pub lab_waits: &'static str,
     /// The label of the tool that tries other values for the run's numbers.
+    #[deprecated(note = "the page no longer shows this label; use your own text")]
     pub what_if: &'static str,
     pub find_break: &'static str,
+    #[deprecated(note = "the page no longer shows this label; use your own text")]
     pub try_prove: &'static str,
+    #[deprecated(note = "the page no longer shows this label; use your own text")]
     pub side_by_side: &'static str,
     pub challenge: &'static str,
     pub challenge_take: &'static str,
@@ -116,9 +119,11 @@ pub struct Ui {
     pub close_run: &'static str,
     pub protocol: &'static str,
     pub mistake: &'static str,
+    #[deprecated(note = "the page no longer shows this label; use your own text")]
     pub replay_gloss: &'static str,
     pub workload: &'static str,
     pub switches: &'static str,
+    #[deprecated(note = "the page no longer shows this label; use your own text")]
     pub no_switches: &'static str,
     pub seed: &'static str,
     pub seed_gloss: &'static str,

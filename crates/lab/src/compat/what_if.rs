@@ -4,14 +4,14 @@ use std::cell::RefCell;
 
 use litemap::LiteMap;
 
-use super::ask::Shown;
-use super::experiment;
-use super::runner::{Job, Working};
-use super::sheet::{Bar, Block, Field, Item, Kind, Lane, Place, Sheet, Tone};
+use crate::ask::Shown;
 use crate::engine::Timeline;
 use crate::engine::lost::{Lost, WAYS};
 use crate::engine::script::Script;
-use crate::engine::what_if::{Ending, Stretch, Sweep};
+use crate::engine::what_if::{Stretch, Sweep};
+use crate::experiment;
+use crate::runner::{Job, Working};
+use crate::sheet::{Bar, Block, Field, Item, Kind, Lane, Place, Sheet, Tone};
 use crate::words::text::labelled;
 use crate::words::{Lang, Text, Ui, narrate, what_if as say};
 
@@ -102,7 +102,7 @@ impl WhatIf {
             Item {
                 at: say::range(lang, sweep, stretch),
                 text: say::ending_among(lang, sweep, stretch),
-                tone: tone(stretch.ending, sweep.is_inconclusive(stretch.from)),
+                tone: crate::tracks::tone(sweep, stretch),
                 place,
                 ..Item::default()
             }
@@ -147,15 +147,6 @@ impl WhatIf {
         });
         runs.push(script.clone());
         Place { run: runs.len() as u32, step: *step }
-    }
-}
-
-fn tone(ending: &Ending, is_inconclusive: bool) -> Tone {
-    match ending.broken.first() {
-        None if ending.expired_late || is_inconclusive => Tone::Open,
-        None => Tone::Good,
-        Some(_) if ending.broken.iter().all(|law| law.costs_only_time()) => Tone::Open,
-        Some(_) => Tone::Bad,
     }
 }
 

@@ -1,12 +1,22 @@
-//! The laboratory's interface of version 0.1, for programs that use it: commands as words, sheets as HTML.
+//! The laboratory's interface of version 0.1, for programs that use it: commands as words, sheets as HTML, and the
+//! sheets that the page no longer has.
 
 #![allow(deprecated)]
 
+#[deprecated(note = "use `engine::compare`")]
+pub mod compare;
+#[deprecated(note = "use `scene::Scene`")]
+pub mod picture;
+pub mod shape;
+#[deprecated(note = "use `engine::what_if` and `engine::lost`")]
+pub mod what_if;
+
 use std::ops::Deref;
 
-use super::ask::{Command, Goal};
-use super::filled::Filled;
-use super::sheet::{Block, Sheet};
+use crate::ask::{Ask, Command, Goal};
+use crate::filled::Filled;
+use crate::runner::{self, Job, Trouble};
+use crate::sheet::{Block, Sheet};
 
 #[deprecated(note = "use `Command::Refresh`")]
 pub const SAY: &str = ".say";
@@ -23,6 +33,19 @@ pub const EXPERIMENT: &str = "experiment";
 #[deprecated(note = "use `!Command::begins_job`")]
 pub fn is_aside(command: &str) -> bool {
     !Command::from(command).begins_job()
+}
+
+/// Creates the job of any command, including those that the page no longer sends.
+pub(crate) fn job_for(ask: &Ask, filled: &Filled) -> Box<dyn Job> {
+    match (&ask.command, ask.runs.first()) {
+        (Command::WhatIf, Some(asked)) => {
+            runner::or(Trouble::Unreadable, runner::replay(&asked.script).map(what_if::WhatIf::of))
+        }
+        (Command::Compare, Some(_)) => {
+            runner::or(Trouble::Unreadable, compare::Compare::of(ask, filled))
+        }
+        _ => runner::job_for(ask, filled),
+    }
 }
 
 impl From<&str> for Command {

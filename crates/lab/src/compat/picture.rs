@@ -2,12 +2,12 @@
 //! the diagram.
 
 use super::shape::{Canvas, Length, Shape};
-use super::sheet::Place;
 use crate::engine::Timeline;
 use crate::kernel::{Fate, NodeId, Span};
 use crate::protocols::simulation::Health;
 use crate::scene::labels::{Face, width};
 use crate::scene::{Arrow, Bar, BarKind, Mark, Scale, Scene, Viewport, duration};
+use crate::sheet::Place;
 use crate::words::Lang;
 
 /// The style sheet shows the one that fits.

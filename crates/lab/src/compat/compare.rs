@@ -1,18 +1,18 @@
 //! The same faults under rival designs: two runs as pictures, one above the other, and in words.
 
-use super::ask::{Ask, Shown};
-use super::filled::Filled;
 use super::picture::Picture;
-use super::runner::{Job, Working, replay};
-use super::sheet::{Block, Field, Item, Kind, Place, Row, Sheet, Tone};
+use crate::ask::{Ask, Shown};
 use crate::catalog::Setup;
 use crate::engine::compare::{Alike, Comparison, Side};
 use crate::engine::replay::played_out;
 use crate::engine::script::Script;
 use crate::engine::{Timeline, interference};
+use crate::filled::Filled;
 use crate::protocols::Entry;
 use crate::protocols::settings::{Setting, Value};
+use crate::runner::{Job, Working, replay};
 use crate::scene::Scale;
+use crate::sheet::{Block, Field, Item, Kind, Place, Row, Sheet, Tone};
 use crate::words::narrate::{news_of_run, setting, step_sentence, value};
 use crate::words::text::fill;
 use crate::words::{Lang, Text, Ui, compare as say};

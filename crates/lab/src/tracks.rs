@@ -1,0 +1,160 @@
+//! The coloured tracks of the sliders in Settings: how a run ends with each value of each of its numbers.
+
+use serde::{Deserialize, Serialize};
+
+use crate::engine::Timeline;
+use crate::engine::what_if::{Stretch, Sweep};
+use crate::message::Topic;
+use crate::protocols::program::Language;
+use crate::sheet::Tone;
+use crate::words::{Lang, what_if as say};
+use crate::{json, runner};
+
+/// A run that is played to its end, and a sweep for each of its numbers. The page and the worker make it from the same
+/// script, so that they count the sweeps alike.
+pub struct SweptRun {
+    pub run: Timeline,
+    pub sweeps: Vec<Sweep>,
+}
+
+impl SweptRun {
+    pub fn of(script: &str) -> Option<SweptRun> {
+        let mut run = runner::replay(script)?;
+        run.play_out();
+        let sweeps = Sweep::with_returns(&run).into_iter().map(Sweep::widened).collect();
+        Some(SweptRun { run, sweeps })
+    }
+}
+
+/// The outcomes of all values of one number.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Track {
+    /// The end of a slider that shows the run's own value and the first change of outcome.
+    pub reach: u64,
+    /// Whether the number affects the outcome.
+    pub matters: bool,
+    /// The sentence that names the values that were tried.
+    pub tried: String,
+    pub stretches: Vec<TrackStretch>,
+}
+
+/// Neighbouring values with the same outcome.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct TrackStretch {
+    pub from: u64,
+    pub to: u64,
+    pub tone: Tone,
+    /// The values in words, such as `up to 29.9 s`.
+    pub range: String,
+    pub outcome: String,
+}
+
+impl Track {
+    fn of(lang: Lang, sweep: &Sweep) -> Track {
+        let describe = |stretch: &Stretch| TrackStretch {
+            from: stretch.from,
+            to: stretch.to,
+            tone: tone(sweep, stretch),
+            range: say::range(lang, sweep, stretch),
+            outcome: say::ending_among(lang, sweep, stretch),
+        };
+        Track {
+            reach: sweep.reach(),
+            matters: sweep.matters(),
+            tried: say::tried(lang, sweep),
+            stretches: sweep.stretches().iter().map(describe).collect(),
+        }
+    }
+}
+
+pub(crate) fn tone(sweep: &Sweep, &Stretch { from, ending, .. }: &Stretch) -> Tone {
+    match ending.broken.first() {
+        None if ending.expired_late || sweep.is_inconclusive(from) => Tone::Open,
+        None => Tone::Good,
+        Some(_) if ending.broken.iter().all(|law| law.costs_only_time()) => Tone::Open,
+        Some(_) => Tone::Bad,
+    }
+}
+
+/// A request for a run's tracks, which replaces any before it.
+#[derive(Default, Serialize, Deserialize)]
+pub struct TracksAsk {
+    topic: Topic,
+    number: u32,
+    /// Whether static/lab.js has to load the interpreter or the parser first.
+    needs_python: bool,
+    needs_sql: bool,
+    lang: Lang,
+    script: String,
+    /// The indices of the wanted sweeps, the most urgent first.
+    sweeps: Vec<usize>,
+}
+
+impl TracksAsk {
+    /// Writes the request for some sweeps of a script, whose program is in `language`. Its reports carry `number`.
+    pub fn tracks(
+        number: u32,
+        lang: Lang,
+        script: String,
+        language: Option<Language>,
+        sweeps: Vec<usize>,
+    ) -> String {
+        let needs_python = language == Some(Language::Python);
+        let needs_sql = language == Some(Language::Sql);
+        let topic = Topic::Tracks;
+        json::write(&TracksAsk { topic, number, needs_python, needs_sql, lang, script, sweeps })
+    }
+
+    /// Writes the request to stop.
+    pub fn nothing() -> String {
+        json::write(&TracksAsk { topic: Topic::Tracks, ..TracksAsk::default() })
+    }
+
+    pub(crate) fn painter(&self) -> Option<TrackPainter> {
+        let swept = SweptRun::of(&self.script)?;
+        let known = self.sweeps.iter().copied().filter(|index| *index < swept.sweeps.len());
+        let waiting = known.rev().collect();
+        Some(TrackPainter { number: self.number, lang: self.lang, swept, waiting })
+    }
+}
+
+/// One finished track.
+#[derive(Serialize, Deserialize)]
+pub struct TrackReport {
+    topic: Topic,
+    pub number: u32,
+    /// The index in [`SweptRun::sweeps`].
+    pub sweep: usize,
+    pub track: Track,
+}
+
+/// The work on a request, one track after another.
+pub(crate) struct TrackPainter {
+    number: u32,
+    lang: Lang,
+    swept: SweptRun,
+    /// The indices of the unfinished sweeps, the current one last.
+    waiting: Vec<usize>,
+}
+
+impl TrackPainter {
+    pub(crate) fn is_busy(&self) -> bool {
+        !self.waiting.is_empty()
+    }
+
+    /// Tries values while there is time. Returns a report as soon as a track is finished.
+    pub(crate) fn work(&mut self, has_time: &dyn Fn() -> bool) -> Option<String> {
+        let sweep = &mut self.swept.sweeps[*self.waiting.last()?];
+        while sweep.go_on(&self.swept.run) {
+            if !has_time() {
+                return None;
+            }
+        }
+        Some(json::write(&TrackReport {
+            topic: Topic::Tracks,
+            number: self.number,
+            sweep: self.waiting.pop()?,
+            track: Track::of(self.lang, sweep),
+        }))
+    }
+}

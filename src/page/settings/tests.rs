@@ -1,0 +1,90 @@
+use super::SliderMove;
+use crate::lab::Runner;
+use crate::lab::sheet::Tone;
+use crate::page::message::Message;
+use crate::page::scripts;
+use crate::page::state::{Act, Dialog, LabAct, OpenRun, PlayAct, State};
+use crate::words::Lang;
+
+const PAUSED: &str = "run lock/redis\nset fencing off\nat 0s submit order 42\nplay 6 steps\n\
+                      pause worker-a 40s\nplay until quiet\n";
+const CRASHED: &str = "run commit/two-phase\nat 0s submit transfer 7\nplay 4 steps\ncrash transfers\nplay until quiet\n";
+const FAULT: &str = "outage-1";
+
+fn settings_of(script: &str) -> State {
+    let mut page = State::new(Lang::En, true);
+    page.act(Act::Open(OpenRun(scripts::open(Lang::En, script).unwrap().0)));
+    page.act(Act::Dialog(Some(Dialog::Settings)));
+    page
+}
+
+/// Drags a thumb over some seconds, and lets it go at the last.
+fn slide(page: &mut State, id: &str, seconds: &[u64]) {
+    for (nth, second) in (1..).zip(seconds) {
+        let (value, is_held) = (second * 1_000_000, nth < seconds.len());
+        page.update(Message::Slider(SliderMove { slider: id.into(), value, is_held }));
+    }
+}
+
+fn first_report(page: &State) -> Act {
+    let mut runner = Runner::for_page();
+    runner.ask(page.sliders.request.as_ref().unwrap());
+    Act::Lab(LabAct::Answered(runner.work(|| 0.0).unwrap()))
+}
+
+fn is_broken(page: &State) -> bool {
+    !page.run().look().broken().is_empty()
+}
+
+#[test]
+fn each_slide_is_one_undo_and_opens_no_further_run() {
+    let mut page = settings_of(PAUSED);
+    slide(&mut page, "lease", &[35, 50, 60]);
+    assert!(!is_broken(&page));
+    let runs = page.runs.len();
+    slide(&mut page, FAULT, &[0, 50, 80]);
+    assert!(is_broken(&page) && page.runs.len() == runs);
+    page.act(Act::Set("fencing", "on".into()));
+    for was_broken in [true, false, true] {
+        page.act(Act::Play(PlayAct::Undo));
+        assert_eq!(is_broken(&page), was_broken);
+    }
+    assert!(!page.run().can_undo());
+}
+
+#[test]
+fn a_track_stays_for_its_own_slider_and_is_renewed_for_another() {
+    let mut page = settings_of(PAUSED);
+    let report = first_report(&page);
+    page.act(report.clone());
+    let track = page.sliders.all[0].track.clone().unwrap();
+    assert_eq!(track.stretches[0].tone, Tone::Good);
+    assert!(track.stretches.last().unwrap().outcome.contains("charged twice"));
+    slide(&mut page, FAULT, &[20]);
+    assert_eq!(page.sliders.all[0].awaited_sweep, None);
+    slide(&mut page, "lease", &[10]);
+    page.act(report);
+    assert_eq!(page.sliders.all[0].awaited_sweep, Some(0), "that report is too late");
+}
+
+#[test]
+fn a_crash_for_good_keeps_its_one_slider_when_it_gets_a_length() {
+    let mut page = settings_of(CRASHED);
+    let count = page.sliders.all.len();
+    for second in [1, 0, 2] {
+        slide(&mut page, FAULT, &[second]);
+        assert!(!is_broken(&page));
+        assert_eq!((page.sliders.all.len(), &*page.sliders.all[0].id), (count, FAULT));
+    }
+}
+
+#[test]
+fn closing_the_settings_stops_the_worker() {
+    let mut page = settings_of(PAUSED);
+    let mut runner = Runner::for_page();
+    for is_busy in [true, false] {
+        runner.ask(page.sliders.request.as_ref().unwrap());
+        assert_eq!(runner.is_busy(), is_busy);
+        page.act(Act::DialogClosed(Dialog::Settings));
+    }
+}
