@@ -1,6 +1,10 @@
 //! Compare: another run above the one that is shown, on one timeline.
 
+mod view;
+
 use std::rc::Rc;
+
+pub(crate) use view::button;
 
 use super::route::Route;
 use super::run::Run;

@@ -26,6 +26,7 @@ pub(crate) enum Layer {
     Presentation,
     /// The verdict on the fix that was chosen in Fix it.
     ChosenFix,
+    Inspect,
     Lesson,
     /// The run, which is always there.
     Player,
@@ -62,6 +63,7 @@ impl State {
             self.map_behind_undo().is_some().then_some(Layer::RunFromMap),
             (self.guise == DisplayMode::Presented).then_some(Layer::Presentation),
             has_chosen_fix.then_some(Layer::ChosenFix),
+            self.inspected().is_some().then_some(Layer::Inspect),
             self.has_lesson_at_hand().then_some(Layer::Lesson),
             Some(Layer::Player),
         ];
@@ -83,6 +85,7 @@ impl State {
                 Layer::Sheet => self.in_the_lab(LabAct::Leave),
                 Layer::Presentation => self.leave_presentation(),
                 Layer::ChosenFix => self.update_fix(FixMessage::Back),
+                Layer::Inspect => self.inspect(None),
                 _ => continue,
             }
             return;

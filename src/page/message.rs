@@ -3,6 +3,7 @@
 use super::code::CodeMessage;
 use super::comparison::CompareWith;
 use super::flow::Hold;
+use super::inspect::InspectTab;
 use super::learn::LearnMessage;
 use super::learn::fix::FixMessage;
 use super::learn::review::ReviewMessage;
@@ -37,7 +38,8 @@ pub(crate) enum Message {
         onward: bool,
     },
     Compare(CompareWith),
-    ToggleTools,
+    /// Open Inspect at a tab, or close it.
+    Inspect(Option<InspectTab>),
     /// Show or hide the whole code.
     ToggleCode,
     /// Leave it to the lesson again which code is shown.
@@ -122,7 +124,7 @@ impl State {
             }
             Message::KeyMoment { onward } => self.go_to_key_moment(onward),
             Message::Compare(rival) => self.compare(rival),
-            Message::ToggleTools => self.toggle_tools(),
+            Message::Inspect(tab) => self.inspect(tab),
             Message::ToggleCode => self.shows_code = Some(!self.shows_whole_code()),
             Message::ResetCode => self.shows_code = None,
             Message::ToggleMore => self.wants_more = !self.wants_more,

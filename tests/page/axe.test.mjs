@@ -16,7 +16,7 @@ const steps = async (page, count) => {
 };
 const opened = (page) => page.getByRole("dialog").waitFor();
 const dialog = (name) => async (page) => {
-  await page.locator(".bar, .tabs").getByRole("button", { name }).click();
+  await page.locator(".bar, .drawer").getByRole("button", { name }).click();
   await opened(page);
 };
 const SCRIPT = /^(Script|脚本)$/;
@@ -27,7 +27,7 @@ const further = (nth) => async (page) => {
   await page.locator(".sheet dl.prose, .sheet ul.prose").waitFor();
 };
 
-/** Asks the laboratory by one of the buttons below the laws, or below the runs. */
+/** Asks the laboratory by one of the buttons of Inspect. */
 const asked = (button, then) => async (page) => {
   await press(page, "End", 2);
   await page.locator(".board.bad").waitFor();
@@ -43,7 +43,13 @@ const views = {
     for (const fold of await map.locator("summary").all()) await fold.click();
     await map.locator(".close-up").nth(6).waitFor();
   },
-  "the settings": dialog(/Settings|设置/),
+  "the steps": async (page) => {
+    await steps(page, 9);
+    await tool(page, /^(Steps|步骤)$/);
+  },
+  "a node": (page) => page.getByRole("tab").nth(2).click(),
+  "the run as a script": (page) => page.getByRole("tab").last().click(),
+  "the settings": dialog(/All settings|全部设置/),
   "the script": async (page) => {
     await tool(page, SCRIPT);
     await editorIn(page).content.waitFor();
@@ -84,10 +90,10 @@ const views = {
   },
   "why a law broke": asked(".laws .why", (page) => page.locator(".lab-list li").first().waitFor()),
   "the bounds of a search": asked(".tabs button:text-matches('prove|证明')", (page) => page.locator(".lab .check").first().waitFor()),
-  "what a search found": asked(".laws .buttons-row button:nth-child(1)", async (page) => {
+  "what a search found": asked("[name=search]", async (page) => {
     await page.locator(".lab p.bad").waitFor();
   }),
-  "the history of a run": asked(".laws .buttons-row button:nth-child(2)", (page) => page.locator(".lab-bars").first().waitFor()),
+  "the history of a run": asked("[role=tab]:nth-child(4)", (page) => page.locator(".history li").first().waitFor()),
   "two runs compared": async (page) => {
     await page.evaluate(() => (location.hash = "learn/the-lock-that-expired/advice"));
     await page.getByRole("button", { name: /Both timelines|对比时间线/ }).click();

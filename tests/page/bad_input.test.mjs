@@ -2,7 +2,7 @@
 // still steps, and the run that was there before is still there.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertAccessible, editorIn, expect, openPanels, settle, start } from "./harness.mjs";
+import { assertAccessible, editorIn, expect, showLaws, settle, start } from "./harness.mjs";
 import { assertSteps, goTo, leave, place, runScript, sheet, stepIs, told, walk } from "./visitor.mjs";
 
 let site;
@@ -148,12 +148,12 @@ test("text from a link, a script or a name is never markup", async () => {
   await linked.getByRole("link", { name: "Open in the player" }).click();
   await linked.waitFor({ state: "detached" });
 
-  await openPanels(page);
+  await showLaws(page);
   await page.getByLabel("Name of this branch").fill(markup);
   await page.getByLabel("Name of this branch").press("Enter");
   await page.getByRole("button", { name: markup }).waitFor();
 
-  const settings = await sheet(page, "Protocol and settings");
+  const settings = await sheet(page, "All settings");
   await settings.getByRole("textbox", { name: "Ask again" }).fill(markup);
   await settings.getByRole("textbox", { name: "Ask again" }).press("Enter");
   await settings.getByRole("alert").first().waitFor();

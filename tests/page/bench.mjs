@@ -240,7 +240,7 @@ async function longRun(site) {
 
 /** Proves the lock with its fencing tokens, whatever order things happen in. Returns how many states and seconds that took. */
 async function proveWithoutTime(page, timers) {
-  const settings = await sheet(page, "Protocol and settings");
+  const settings = await sheet(page, "All settings");
   await settings.getByRole("group", { name: /^Fencing tokens/ }).getByRole("radio", { name: /^on/ }).check();
   await page.keyboard.press("Escape");
   await openForm(page, "Find a way to break it");

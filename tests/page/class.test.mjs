@@ -243,7 +243,7 @@ test("a mistake is to be cured: the settings do not name it, and the page says w
   await page.getByText("with which settings does every law hold?").waitFor();
   await page.keyboard.press("End");
   await headlineIs(page, "Order 42 charged twice");
-  const settings = await sheet(page, "Protocol and settings");
+  const settings = await sheet(page, "All settings");
   await expect(settings.locator(".mistake")).toHaveCount(0);
   await settings.locator("input[name=fencing][value=on]").check();
   await page.getByText("Solved: under these faults, every law holds.").waitFor();

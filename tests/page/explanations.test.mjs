@@ -14,7 +14,7 @@ test("a late charge is harmless for its key, and a slider follows the run that i
   const { page, close } = await visit();
   await runScript(page, LATE_CHARGE);
   await page.locator(".saviour").getByText(/^No harm done.*the same idempotency key/).waitFor();
-  await sheet(page, "Protocol and settings");
+  await sheet(page, "All settings");
   await page.getByText("No difference here. Tried 2, 3, 4, 5, 6").waitFor();
   await page.locator(".number-field:has(#set-lease) button", { hasText: "up to 10 s" }).click();
   await headlineIs(page, "Order 42 charged twice");

@@ -38,6 +38,7 @@ export const chromiumArgs = [
 // A test's page lives for seconds, so V8 is to optimise only code that runs long, such as a search.
 const OPTIMISE_LATE = "--js-flags=--wasm-tiering-budget=130000000";
 
+const LAWS = ".tabs [role=tab]:nth-child(2)";
 const SUB_PATH = "some/where";
 
 // `make journeys` names another site, and `make page` an optimised program.
@@ -107,7 +108,7 @@ export async function start({ measures = false } = {}) {
 
   /**
    * Opens the page in a context of its own (empty storage, empty cache), and begins the lesson where motion is
-   * unwanted. All panels are open, and on a laptop code and timeline too; `first` leaves the page as a first visit finds it.
+   * unwanted. Inspect is open, and on a laptop code and timeline too; `first` leaves the page as a first visit finds it.
    * `path` is appended to the page's address, for a link's fragment; `touch` makes it a phone;
    * `prepare` may change the browser before the page's first script runs; `ignores` lists activities that are not awaited.
    */
@@ -168,7 +169,7 @@ export async function start({ measures = false } = {}) {
 export const started = (page) =>
   page.waitForFunction(() => performance.getEntriesByName("faultline-started").length > 0);
 
-/** Opens every panel, and goes from the damage to the start of its run if the page stands still. */
+/** Opens the laws, and goes from the damage to the start of its run if the page stands still. */
 export async function settle(page) {
   const begin = page.locator(".prologue .lesson-nav .primary");
   if (await page.evaluate(() => matchMedia("(prefers-reduced-motion: reduce)").matches)) {
@@ -178,10 +179,11 @@ export async function settle(page) {
       await expect(page.locator(".scrubber input")).toHaveValue("0");
     }
   }
-  await showTools(page);
   // All in one turn: hundreds of tests begin here, and a real click takes a tenth of a second.
   const panes = page.viewportSize().width >= 700 ? ", .views :is([name=code], [name=both])[aria-pressed=false]" : "";
-  await page.locator(`.tabs button[aria-expanded=false]${panes}`).evaluateAll((buttons) => buttons.forEach((button) => button.click()));
+  const pressAll = (selector) => page.locator(selector).evaluateAll((buttons) => buttons.forEach((button) => button.click()));
+  await pressAll(`[name=inspect][aria-expanded=false]${panes}`);
+  await pressAll(LAWS);
   await page.evaluate(() => (scrollTo(0, 0), document.activeElement.blur()));
 }
 
@@ -194,17 +196,15 @@ export async function showPane(page, name) {
   if (name === "timeline" && page.viewportSize().height >= 800 && (await both.isVisible())) await both.click();
 }
 
-/** Shows the tools, which are behind a button. */
+/** Opens Inspect, where a lesson also has its other tools. */
 export async function showTools(page) {
-  const toolbox = page.locator(".toolbox[aria-expanded=false]");
-  if (await toolbox.isVisible()) await toolbox.click();
+  const inspect = page.locator("[name=inspect][aria-expanded=false]");
+  if (await inspect.isVisible()) await inspect.click();
 }
 
-export async function openPanels(page) {
+export async function showLaws(page) {
   await showTools(page);
-  const closed = page.locator(".tabs button[aria-expanded=false]");
-  for (let left = await closed.count(); left > 0; left--) await closed.first().click();
-  await expect(closed).toHaveCount(0);
+  await page.locator(LAWS).click();
 }
 
 /** The code editor in `scope`, a page or a part of it. Each function waits until the editor has loaded. */

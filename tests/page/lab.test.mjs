@@ -48,7 +48,7 @@ test("before anybody asks, nothing of it is loaded", async () => {
 test("a slider shows from which pause on Alice pays twice, and the run follows it", async () => {
   const { page, close } = await site.open(still);
   await charged(page);
-  const settings = await sheet(page, "Protocol and settings");
+  const settings = await sheet(page, "All settings");
   const pause = settings.getByRole("slider", { name: "How long to pause worker-a" });
   for (const [us, said, headline] of [
     ["20000000", "20 s", "Order 42 charged once"],
@@ -126,7 +126,7 @@ test("journey: the double charge is found, opened where it happens, and explaine
 
 test("with fencing the same search proves, and says within which bounds", async () => {
   const { page, close } = await site.open(still);
-  const settings = await sheet(page, "Protocol and settings");
+  const settings = await sheet(page, "All settings");
   await settings.getByRole("group", { name: /^Fencing tokens/ }).getByRole("radio", { name: /^on/ }).check();
   await page.keyboard.press("Escape");
   await search(page, "Find a way to break it", "Start the search", "It holds");
@@ -295,12 +295,12 @@ for (const { width, height, touch } of sizes) {
 test("the history as bars, with what has no place", async () => {
   const { page, close } = await site.open(still);
   await charged(page);
-  await button(page, "The history as bars").click();
-  await title(page, "The history as bars").waitFor();
-  await lab(page).getByText(/As a mutex.*: not linearizable\. Operation 4 has no place/).waitFor();
-  await lab(page).getByText(/As a lock with a lease.*: linearizable\./).waitFor();
-  await lab(page).getByText(/As a register for each order.*: linearizable/).waitFor();
-  await lab(page).locator(".lab-list .bad button").first().click();
+  await page.getByRole("tab", { name: "History" }).click();
+  const history = page.getByRole("tabpanel");
+  await history.getByText(/As a mutex.*: not linearizable\. Operation 4 has no place/).waitFor();
+  await history.getByText(/As a lock with a lease.*: linearizable\./).waitFor();
+  await history.getByText(/As a register for each order.*: linearizable/).waitFor();
+  await history.locator("li.bad button").first().click();
   await stepIs(page, 14);
   await assertAccessible(page, "the history");
   await close();

@@ -156,7 +156,7 @@ test("a message is dragged by its label, too", async () => {
 for (const { width, height } of screens.slice(0, 3)) {
   test(`at ${width} × ${height} settings do not cover the ledger`, async () => {
     const { page, close } = await site.open({ ...still, width, height });
-    const dialog = await sheet(page, "Protocol and settings");
+    const dialog = await sheet(page, "All settings");
     const right = await dialog.evaluate((it) => it.getBoundingClientRect().right);
     const left = await headline(page).evaluate((it) => it.getBoundingClientRect().left);
     assert(right <= left, `the sheet ends at ${right}, the headline begins at ${left}`);

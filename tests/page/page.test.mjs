@@ -212,6 +212,7 @@ test("a message is dragged to make it later; dragged back it stays", async () =>
 
 test("while the playhead is dragged the diagram follows at once, the words when it rests", async () => {
   const { page, close } = await site.open({ ...still, prepare: installClock });
+  await page.getByRole("tab", { name: "Steps" }).click();
   await walk(page, 12);
   const isDrawn = async (step, listed, waits) => {
     await stepIs(page, step);
@@ -250,7 +251,11 @@ test("in Chinese no English sentence is left", async () => {
     await page.keyboard.press("ArrowRight");
     if (step % 6 === 0) await expect.poll(english, `after step ${step}`).toStrictEqual([]);
   }
-  const tools = page.locator(":is(.tools, .tabs) button[aria-haspopup]");
+  for (const tab of await page.locator("[role=tab]:not(:last-child)").all()) {
+    await tab.click();
+    await expect.poll(english).toStrictEqual([]);
+  }
+  const tools = page.locator(".tools button[aria-haspopup], [name=settings]");
   for (let nth = 0; nth < (await tools.count()); nth++) {
     await tools.nth(nth).click();
     await page.getByRole("dialog").waitFor();

@@ -76,10 +76,10 @@ for (const size of [
     const { page, close } = await open();
     await control(page, "How could that happen?").click();
     await page.locator(".dots").waitFor();
-    await expect(page.locator(".toolbox, .tabs button, .lesson-notes")).toHaveText(["Tools"], { useInnerText: true });
+    await expect(page.locator("[name=inspect], .tabs button, .lesson-notes")).toHaveText(["Inspect"], { useInnerText: true });
     await tool(page, "Laws");
     await page.locator(".drawer").waitFor();
-    await control(page, /^Tools$/).click();
+    await control(page, /^Inspect$/).click();
     await page.locator(".drawer").waitFor({ state: "detached" });
     await goTo(page, "playground");
     await control(page, /^Raft$/).click();

@@ -1,7 +1,7 @@
 // The recipes in circulation are short lessons: to the broken law and on to the cure, by keyboard and by slide remote.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertAccessible, expect, openPanels, start } from "./harness.mjs";
+import { assertAccessible, expect, showLaws, start } from "./harness.mjs";
 import { goTo, headlineIs, place, tabTo } from "./visitor.mjs";
 
 let site;
@@ -47,7 +47,7 @@ for (const [recipe, books, again, forth, back] of [
     assert.equal(said.size, 3, "each part says something of its own");
     await page.waitForURL(/#learn\/the-[a-z-]+\/damage$/);
     await headlineIs(page, books);
-    await openPanels(page);
+    await showLaws(page);
     await page.locator(".laws li.broken").first().waitFor();
     await assertAccessible(page, "the broken law of a recipe");
 

@@ -68,19 +68,18 @@ test("on a phone, each icon of the bar has a word, and the Playground’s hint a
   await assertInSight(tools.last());
   await button(page, "Break it yourself").tap();
   await expect(page.locator(".stage-drawing").getByText("tap or drag")).toBeInViewport({ ratio: 1 });
+  for (const question of await page.locator(".questions > button").all()) await assertInSight(question);
   await showTools(page);
-  await assertInSight(button(page, "What if?"));
-  await button(page, "What if?").tap();
-  await page.locator("#lab-title").waitFor();
+  await assertInSight(page.getByRole("tab", { name: "Script" }));
   await close();
 });
 
-test("on a phone, a long text leaves Code and Timeline in sight, and Tools brings the tools there", async () => {
+test("on a phone, a long text leaves Code and Timeline in sight, and Inspect brings the tools there", async () => {
   const { page, close } = await open({ ...PHONE, height: 664, path: "#learn/double-spend/damage" });
   await button(page, "More").tap();
   for (const name of ["Code", "Timeline"]) await assertInSight(button(page, name));
   await showTools(page);
-  await assertInSight(button(page, "What if?"));
+  await assertInSight(button(page, "All settings"));
   await close();
 });
 

@@ -37,7 +37,7 @@ const KINDS = ["crash", "pause", "cut", "drop", "duplicate", "delay"];
 
 /** Opens a protocol as it is, and sets some of its settings. */
 async function choose(page, id, set) {
-  const dialog = await sheet(page, "Protocol and settings");
+  const dialog = await sheet(page, "All settings");
   if (id !== "lock/redis") {
     await dialog.getByLabel("Protocol").selectOption(id);
     await expect(page.locator(".run-list > li")).toHaveCount(2);

@@ -86,10 +86,14 @@ export async function goTo(page, route) {
   return home;
 }
 
-/** Presses one of the player's tools. */
+/** Presses a tab of Inspect, or a button that a lesson keeps there. From the Script tab, goes on to the editor. */
 export async function tool(page, name) {
-  await showTools(page);
-  await page.locator(".tabs").getByRole("button", { name }).click();
+  const player = page.locator("main.page");
+  const wanted = player.getByRole("button", { name, exact: true }).or(player.getByRole("tab", { name, exact: true })).first();
+  if (!(await wanted.isVisible())) await showTools(page);
+  const isScript = await wanted.evaluate((element) => element.matches("[role=tab]:last-child"));
+  await wanted.click();
+  if (isScript) await page.locator(".run-script [name=edit]").click();
 }
 
 /** Opens a dialog of the bar or of the tools, or the editor with the run's script. */

@@ -38,7 +38,7 @@ async fn crashing_the_paused_worker_prevents_the_second_charge() {
 #[wasm_bindgen_test]
 async fn fencing_in_the_settings_runs_the_same_faults_again_beside_the_old_run() {
     let page = Page::open("#learn/the-lock-that-expired/damage").await;
-    page.use_tool("Protocol and settings").await;
+    page.use_tool("All settings").await;
     page.press(field("on*").inside(group("Fencing tokens*"))).await;
     page.press(button("Close")).await;
     page.keys(&["End"]).await;

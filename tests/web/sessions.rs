@@ -32,14 +32,14 @@ async fn a_visit_without_an_address_comes_back_to_the_same_part_and_language() {
 }
 
 #[wasm_bindgen_test]
-async fn panels_open_when_asked_for_and_are_remembered() {
+async fn inspect_opens_when_asked_for_and_is_remembered() {
     let page = Page::open("").await;
     page.lacks(part(".laws"));
     page.use_tool("Laws").await;
     page.reload().await;
     page.says("Two workers never have a valid lease at once");
     page.lacks(part(".steps"));
-    page.use_tool("Laws").await;
+    page.press(button("Close Inspect")).await;
     page.lacks(part(".laws"));
 }
 

@@ -145,9 +145,23 @@ fn closing_a_run_shows_another_of_the_same_place() {
 fn the_playgrounds_panels_do_not_crowd_a_lesson() {
     let mut page = at("playground/lock/redis");
     page.act(Act::Tab(Tab::Laws));
-    assert!(!page.hides_tools());
+    assert!(page.inspected().is_some());
     follow(&mut page, "");
-    assert!(page.hides_tools() && reloaded(&page).hides_tools());
+    assert!(page.inspected().is_none() && reloaded(&page).inspected().is_none());
+}
+
+#[test]
+fn inspect_survives_a_reload_and_escape_closes_it_after_what_lies_above() {
+    use crate::page::inspect::InspectTab;
+    use crate::page::weak_spots::SpotsMessage;
+    let mut page = at("playground/lock/redis");
+    page.update(Message::Inspect(Some(InspectTab::Script)));
+    assert_eq!(reloaded(&page).inspected(), Some(InspectTab::Script));
+    page.update(Message::WeakSpots(SpotsMessage::Open));
+    page.act(Act::Escape);
+    assert!(page.top_screen() == Layer::Player && page.inspected().is_some());
+    page.act(Act::Escape);
+    assert_eq!(page.inspected(), None);
 }
 
 #[test]

@@ -11,6 +11,7 @@ use crate::engine::script::View;
 use crate::json;
 use crate::lessons::Bookmark;
 use crate::page::code::saved::SavedEditors;
+use crate::page::inspect::InspectTab;
 use crate::page::learn::Map;
 use crate::page::learn::course::Score;
 use crate::page::learn::fix::AttemptsByLesson;
@@ -137,6 +138,7 @@ preferences! {
     lang: Lang,
     theme: Theme,
     tabs: Vec<Tab>,
+    inspect_tab: Option<InspectTab>,
     shows_tools: bool,
     shows_code: Option<bool>,
     wants_more: bool,

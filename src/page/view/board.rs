@@ -69,7 +69,18 @@ pub(crate) fn marked_headline(
     parts.map(part).collect()
 }
 
+/// Chooses the broken law that the verdict is about, with the step that broke it.
+pub(super) fn headline_law(breaks: &[(Law, u32)]) -> Option<(Law, u32)> {
+    let usual = HEADLINE_LAWS.iter().find_map(|usual| breaks.iter().find(|(law, _)| law == usual));
+    usual.or(breaks.first()).copied()
+}
+
 pub fn board(props: &BoardProps) -> Html {
+    verdict(props, true)
+}
+
+/// Draws the verdict. `has_why`: no other Why? stands beside it.
+pub(super) fn verdict(props: &BoardProps, has_why: bool) -> Html {
     let ui = Ui::of(props.lang);
     let run = props.run.look();
     let mut books = run.world().books();
@@ -92,8 +103,6 @@ pub fn board(props: &BoardProps) -> Html {
     if run.position() == 0 && !bad {
         headline = ui.not_begun.to_owned();
     }
-    let usual = HEADLINE_LAWS.iter().find_map(|usual| breaks.iter().find(|(law, _)| law == usual));
-    let broken = usual.or(breaks.first());
     let untested = props.run.untested(props.lang);
     let lacks_logic = !grid::missing_logic(run.setup()).is_empty();
     let is_inconclusive =
@@ -118,12 +127,14 @@ pub fn board(props: &BoardProps) -> Html {
                 <span>{ marked_headline(props.lang, arena, calls, &books, &headline) }</span>
             </p>
             <p class="headline-link">
-                if let Some(&(law, step)) = broken {
+                if let Some((law, step)) = headline_law(&breaks) {
                     <button type="button" class="link" title={(ui.go_to_step)(step)}
                         onclick={on_click(&props.act, Act::Seek(step as usize))}>
                         { (ui.broken_at)(step) }
                     </button>
-                    <button type="button" class="small" onclick={on_click(&props.act, ask(Command::Why(law.name.into())))}>{ ui.why }</button>
+                    if has_why {
+                        <button type="button" class="small" onclick={on_click(&props.act, ask(Command::Why(law.name.into())))}>{ ui.why }</button>
+                    }
                 }
             </p>
             { super::untested::note(props.lang, &run, &untested) }

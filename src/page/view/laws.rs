@@ -21,11 +21,6 @@ pub fn laws(props: &BoardProps) -> Html {
         <section class="panel laws" aria-labelledby="laws-title">
             <h2 id="laws-title">{ ui.laws }</h2>
             <ul>{ for judge(&run).into_iter().map(row) }</ul>
-            <div class="buttons-row">
-                { for [(ui.find_break, Command::BreakAny), (ui.history, Command::History)].into_iter().map(|(label, command)| {
-                    html! { <button type="button" onclick={on_click(&props.act, ask(command))}>{ label }</button> }
-                }) }
-            </div>
         </section>
     }
 }

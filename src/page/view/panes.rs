@@ -5,15 +5,16 @@
 use yew::prelude::*;
 
 use super::context::{use_lang, use_send};
-use super::icons::{self, Icon, icon};
+use super::icons;
 use crate::engine::script::{Show, View};
 use crate::lessons::ReviewTask;
-use crate::page::comparison::{COMPARE, CompareWith};
+use crate::page::comparison::{self, COMPARE, CompareWith};
+use crate::page::inspect::{INSPECT, InspectTab};
 use crate::page::message::Message;
 use crate::page::place::Place;
 use crate::page::state::{Act, DisplayMode, State};
 use crate::protocols::program::Language;
-use crate::words::{Text, Ui, stage as words};
+use crate::words::{Text, stage as words};
 
 const CODE: Text = Text::new("Code", "代码");
 
@@ -142,11 +143,17 @@ impl State {
 
 impl Panes {
     pub(super) fn buttons(&self, state: &State, has_timeline: bool) -> Html {
-        let has_tools = state.guise == DisplayMode::Whole && state.run().review_task().is_none();
+        let can_inspect = state.guise == DisplayMode::Whole && state.run().review_task().is_none();
+        // A projector has no Inspect, through which a lesson reaches Compare.
+        let offers_compare = !can_inspect
+            && state.is_at_fix()
+            && state.has_left_a_run()
+            && state.comparison.is_none();
+        let compare = if offers_compare { comparison::button(state) } else { Html::default() };
         html! {
             <PaneButtons has_code={state.shows_whole_code()} view={self.view} {has_timeline} is_lesson={state.run().lecture().is_some()}
-                compares={(state.has_left_a_run() || state.comparison.is_some()).then_some(state.comparison.is_some())}
-                shows_tools={has_tools.then(|| !state.hides_tools())} hide_timeline={self.hide_timeline.clone()} />
+                is_comparing={state.comparison.is_some()} {compare}
+                is_inspecting={can_inspect.then(|| state.inspected().is_some())} hide_timeline={self.hide_timeline.clone()} />
         }
     }
 }
@@ -157,17 +164,16 @@ struct PaneButtonsProps {
     view: Option<View>,
     has_timeline: bool,
     is_lesson: bool,
-    /// `None` where no run has been left.
-    compares: Option<bool>,
-    /// `None` where there are none.
-    shows_tools: Option<bool>,
+    is_comparing: bool,
+    /// `None` where there is no Inspect.
+    is_inspecting: Option<bool>,
+    compare: Html,
     hide_timeline: Callback<MouseEvent>,
 }
 
 #[component]
 fn PaneButtons(props: &PaneButtonsProps) -> Html {
     let (lang, send) = (use_lang(), use_send());
-    use_sight_of_tools(props.shows_tools);
     let sends = |message: Message| send.reform(move |_: MouseEvent| message.clone());
     let choose = |view| sends(Message::Act(Act::View(view)));
     let toggle = |name: &'static str, sign: Html, label: Text, is_on: bool, onclick| {
@@ -175,9 +181,9 @@ fn PaneButtons(props: &PaneButtonsProps) -> Html {
             <button type="button" {name} aria-pressed={is_on.to_string()} {onclick}>{ sign }<span>{ label.say(lang) }</span></button>
         }
     };
-    let (tools, code) = (Ui::of(lang).tools, sends(Message::ToggleCode));
+    let code = sends(Message::ToggleCode);
     let shown = match props.view {
-        _ if props.compares == Some(true) => None,
+        _ if props.is_comparing => None,
         Some(view) => Some(view),
         None => Some(if props.has_timeline { View::Both } else { View::Stage }),
     };
@@ -188,31 +194,23 @@ fn PaneButtons(props: &PaneButtonsProps) -> Html {
         };
         toggle(view.name(), sign, label, shown == Some(view), onclick)
     };
-    let compare = props.compares.map(|is_on| {
-        let rival = if is_on { CompareWith::Nothing } else { CompareWith::JustLeft };
-        toggle(
-            "compare",
-            sign("M2 2.5h12v4H2zM2 9.5h12v4H2z"),
-            COMPARE,
-            is_on,
-            sends(Message::Compare(rival)),
-        )
-    });
     let displaced = (props.has_timeline && !props.has_code).then_some(&props.hide_timeline);
     // A lesson has one button until its timeline is open.
     let is_closed = props.is_lesson && props.view == Some(View::Stage);
     html! {
         <div class="views" role="group" aria-label={words::VIEW.say(lang)}>
-            { compare.unwrap_or_default() }
+            { props.compare.clone() }
             <div class={classes!("pictures", is_closed.then_some("closed"))}>
                 { picture(View::Stage, sign("M1.5 5h4v6h-4zM10.5 5h4v6h-4zM5.5 8h5"), words::STAGE) }
                 { picture(View::Both, sign("M2 2.5h12v11H2zM2 9h12"), words::BOTH) }
                 { picture(View::Timeline, icons::timeline(), words::TIMELINE) }
             </div>
             { toggle("code", icons::code(), CODE, props.has_code, closing_other_pane(&code, displaced)) }
-            if let Some(is_shown) = props.shows_tools {
-                <button type="button" class="toolbox" name="tools" aria-expanded={is_shown.to_string()}
-                    onclick={sends(Message::ToggleTools)}>{ icon(Icon::Settings) }<span>{ tools }</span></button>
+            if let Some(is_open) = props.is_inspecting {
+                <button type="button" name="inspect" aria-expanded={is_open.to_string()}
+                    onclick={sends(Message::Inspect((!is_open).then_some(InspectTab::Steps)))}>
+                    { sign("M7 2.5a4.5 4.5 0 1 0 0 9a4.5 4.5 0 0 0 0-9M10.5 10.5l3.5 3.5") }<span>{ INSPECT.say(lang) }</span>
+                </button>
             }
         </div>
     }
@@ -247,17 +245,4 @@ fn closing_other_pane(
         }
         own.emit(event);
     })
-}
-
-/// Scrolls to the tools when they are opened: on a phone they are below the story.
-#[hook]
-fn use_sight_of_tools(are_shown: Option<bool>) {
-    let before = use_mut_ref(|| are_shown);
-    use_effect_with(are_shown, move |&are_shown| {
-        if (before.replace(are_shown), are_shown) == (Some(false), Some(true))
-            && let Ok(Some(tools)) = gloo::utils::document().query_selector(".tabs")
-        {
-            tools.scroll_into_view_with_bool(false);
-        }
-    });
 }

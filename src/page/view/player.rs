@@ -8,29 +8,26 @@ use super::board::{BoardProps, board};
 use super::context::use_act;
 use super::divider::Divider;
 use super::lab::lab_sheet;
-use super::laws::laws;
 use super::named::point_out;
-use super::node::{InspectorProps, inspector};
 use super::panes::{CodeExtent, use_panes};
+use super::questions::run_head;
 use super::rule::use_sources;
-use super::runs::{RunsProps, runs};
 use super::stage::{dock, lanes_place, stage_place, use_sight_of_lane};
-use super::steps::{steps, under_stage, use_steps};
-use super::tools::Tools;
+use super::steps::{under_stage, use_steps};
 use super::transport::transport;
 use crate::engine::script::View;
 use crate::lessons::ReviewTask;
 use crate::page::code::view::listing::program_story;
 use crate::page::diagram::use_size;
+use crate::page::inspect::view::{drawer, use_sight_of_drawer};
 use crate::page::learn::fix::view::run_label;
 use crate::page::learn::view::challenge::challenge;
 use crate::page::learn::view::ending::use_before_and_after;
 use crate::page::learn::view::lesson::lesson;
 use crate::page::listing::CodePanel;
-use crate::page::place::Place;
 use crate::page::playground::view::cluster::ClusterBar;
-use crate::page::playground::view::story::{free_play, run_head};
-use crate::page::state::{Act, DisplayMode, State, Tab};
+use crate::page::playground::view::story::free_play;
+use crate::page::state::{Act, DisplayMode, State};
 use crate::page::teach::view::agenda::opening;
 use crate::page::teach::view::exercise;
 use crate::page::teach::view::presenting::remote;
@@ -67,7 +64,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
     let panes = use_panes(state);
     let ending = use_before_and_after(state, panes.is_ending);
     use_sight_of_lane(&place, size, state);
-    use_opened(state.tabs.len());
+    use_sight_of_drawer(state.inspected().is_some());
     let list = use_steps(state);
     let beside = use_mut_ref(|| None);
 
@@ -83,7 +80,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
     if !state.dragged {
         *beside = None;
     }
-    let SidePanels { story, caption, panels } = beside.get_or_insert_with(|| SidePanels {
+    let SidePanels { story, caption, drawer } = beside.get_or_insert_with(|| SidePanels {
         story: frozen(if state.lab.is_open() {
             lab_sheet(state, &act)
         } else {
@@ -91,24 +88,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         }),
         // A lesson's story has it, in the place of its sentence.
         caption: if has_sentence { Html::default() } else { under_stage(state, &facts) },
-        panels: {
-            let panel = |tab: &Tab| match tab {
-                Tab::Steps => steps(&facts, &list),
-                Tab::Laws => laws(&facts),
-                Tab::Node => {
-                    let (run, shelf, act) = (run.clone(), shelf.clone(), act.clone());
-                    inspector(&InspectorProps { run, selected: state.node, shelf, lang, act })
-                }
-                Tab::Branches => runs(&RunsProps {
-                    runs: state.runs.clone(),
-                    at: state.at,
-                    lang,
-                    act: act.clone(),
-                }),
-            };
-            let tabs = if state.hides_tools() { &[] } else { state.tabs.as_slice() };
-            frozen(tabs.iter().map(panel).collect())
-        },
+        drawer: frozen(drawer(state, &facts, &list, &shelf)),
     });
     let causes = state.lab.causes(&run).unwrap_or_default();
     let code = match &panes.code {
@@ -118,12 +98,10 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         }
         CodeExtent::Whole => html! { <CodePanel run={run.clone()} {causes} /> },
     };
-    let has_head = state.map_behind_undo().is_some()
-        || state.is_free()
-            && state.screen.place == Place::Playground
-            && state.guise != DisplayMode::Embedded
-            && !panes.has_band
-            && !state.lab.is_open();
+    let is_outside_lesson = run.lecture().is_none() && !panes.has_band;
+    let has_head = state.guise != DisplayMode::Embedded
+        && (is_outside_lesson || state.comparison.is_some())
+        || state.map_behind_undo().is_some();
     let has_lanes = f64::from(size.1) >= Frame::STRIP;
     let has_maps = has_sentence && run.lecture().is_some_and(|lecture| !lecture.maps().is_empty());
     let class = classes!(
@@ -141,7 +119,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         state.shows_more().then_some("more"),
         state.lab.is_wide().then_some("wide"),
         state.lab.is_open().then_some("asks"),
-        state.hides_tools().then_some("no-tools"),
+        state.inspected().is_none().then_some("no-tools"),
         state.dragged.then_some("dragged"),
         state.is_at_prologue().then_some("prologue"),
         (run.review_task() == Some(ReviewTask::Mark) && !state.lab.is_open()).then_some("marking"),
@@ -178,11 +156,9 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
                     { lanes_place(state, &act, &place, size) }
                 </section>
                 { dock(state, &act) }
-                if has_head { { run_head(state, &act) } }
-                { board(&facts) }
-                if !state.hides_tools() { <Tools open={state.tabs.clone()} /> }
+                if has_head { { run_head(state, &facts) } } else { { board(&facts) } }
             </div>
-            if !state.tabs.is_empty() && !state.hides_tools() { <div class="drawer">{ panels.clone() }</div> }
+            { drawer.clone() }
         </main>
     }
 }
@@ -209,7 +185,7 @@ pub(crate) fn story(state: &State, act: &Callback<Act>) -> Html {
 struct SidePanels {
     story: Html,
     caption: Html,
-    panels: Html,
+    drawer: Html,
 }
 
 /// Wraps a drawing, so that Yew does not compare its elements when it gets a clone of it.
@@ -231,17 +207,4 @@ impl PartialEq for FrozenProps {
 #[component]
 fn Frozen(props: &FrozenProps) -> Html {
     Html::clone(&props.drawn)
-}
-
-/// Brings a panel into sight when it is opened: it may be below the first screen.
-#[hook]
-fn use_opened(count: usize) {
-    let before = use_mut_ref(|| count);
-    use_effect_with(count, move |count| {
-        let opened = *count > before.replace(*count);
-        let last = gloo::utils::document().query_selector(".drawer > :last-child").ok().flatten();
-        if opened && let Some(panel) = last {
-            panel.scroll_into_view();
-        }
-    });
 }

@@ -15,7 +15,7 @@ use crate::page::state::{Act, Lab, LabAct};
 /// Starts the laboratory.
 pub(super) const STARTER: &str = "static/lab.js";
 
-struct WorkerConnection {
+pub(crate) struct WorkerConnection {
     worker: Worker,
     /// Whether it failed or could not be loaded.
     dead: Rc<Cell<bool>>,
@@ -92,7 +92,11 @@ pub(super) fn use_worker_for(lab: &Lab, requests: [Option<Rc<str>>; 4], act: &Ca
 }
 
 /// Starts the worker if there is none. `None` if that fails.
-fn post(connection: &mut Option<WorkerConnection>, text: &str, act: &Callback<Act>) -> Option<()> {
+pub(crate) fn post(
+    connection: &mut Option<WorkerConnection>,
+    text: &str,
+    act: &Callback<Act>,
+) -> Option<()> {
     if connection.as_ref().is_none_or(|old| old.dead.get()) {
         *connection = WorkerConnection::open(act);
     }

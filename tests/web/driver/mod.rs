@@ -122,12 +122,12 @@ impl Page {
         self.press(button("Run this script")).await;
     }
 
-    /// Opens one of the player's tools.
+    /// Presses a tab of Inspect, or a button that a lesson keeps there.
     pub(crate) async fn use_tool(&self, name: &str) {
-        if part(".tabs").all().is_empty() {
-            self.press(button("Tools")).await;
+        if button(name).all().is_empty() {
+            self.press(button("Inspect")).await;
         }
-        self.press(button(name).inside(part(".tabs"))).await;
+        self.press(button(name)).await;
     }
 
     /// Presses something on the stage, and chooses from its menu.

@@ -16,6 +16,7 @@ use crate::page::view::context::Shell;
 use crate::page::view::crumb::crumb;
 use crate::page::view::laws::ask;
 use crate::page::view::on_click;
+use crate::page::view::questions::to_settings;
 use crate::words::text::fill;
 use crate::words::{Text, Ui};
 
@@ -48,6 +49,7 @@ pub(crate) fn program_story(state: &State, act: &Callback<Act>) -> Html {
             <div class="buttons-row">
                 <button type="button" class="primary" onclick={on_click(act, ask(Command::BreakAny))}>{ Ui::of(lang).find_break }</button>
                 <button type="button" onclick={on_click(act, Act::Dialog(Some(Dialog::Program)))}>{ EDIT.say(lang) }</button>
+                { to_settings(lang, act) }
             </div>
             if let Some(raised) = raised {
                 <p class="trouble" role="status"><b>{ own::in_line(lang, raised.line as usize) }</b>{ " " }{ raised.error }</p>

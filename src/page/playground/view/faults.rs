@@ -21,7 +21,7 @@ use crate::words::{Lang, Text, Ui, narrate};
 
 const TITLE: Text = Text::new("My faults", "我制造的故障");
 const MOVES: Text = Text::new("My moves", "我的操作");
-pub(super) const UNDO: Text = Text::new("Undo", "撤销");
+pub(crate) const UNDO: Text = Text::new("Undo", "撤销");
 const REMOVE: Text = Text::new("Remove", "删除");
 const LEFT_BEHIND: Text = Text::new(
     "You went back, so this is a new branch. It lacks what came later: {}.",

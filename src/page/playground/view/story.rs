@@ -6,25 +6,23 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::cluster::ClusterButtons;
-use super::faults::{UNDO, faults};
+use super::faults::faults;
 use super::no_harm::NoHarmNote;
 use super::switches::switches;
 use super::tasks::Tasks;
-use crate::lab::Command;
 use crate::page::code::view::sql;
 use crate::page::cured_runs::cured_runs;
 use crate::page::learn::view::lesson::task;
 use crate::page::place::Place;
 use crate::page::playground;
 use crate::page::playground::{RequestButton, cluster};
-use crate::page::route::Route;
 use crate::page::run::Run;
 use crate::page::state::{Act, PlayAct, State};
-use crate::page::view::context::{Link, use_act, use_lang};
+use crate::page::view::context::{use_act, use_lang};
 use crate::page::view::crumb::crumb;
-use crate::page::view::laws::ask;
 use crate::page::view::on_click;
-use crate::page::weak_spots::view::{ToWeakSpots, watched_fix_note};
+use crate::page::view::questions::{to_search, to_settings};
+use crate::page::weak_spots::view::watched_fix_note;
 use crate::words::narrate::phrase;
 use crate::words::{Text, Ui};
 
@@ -48,8 +46,9 @@ pub(crate) fn free_play(state: &State, act: &Callback<Act>) -> Html {
                 { task(state, run.look().setup().entry.gloss.say(lang)) }
                 { cured_runs(run) }
                 { watched_fix_note(state) }
+                if is_bare { { switches(state, act) } }
+                { to_settings(lang, act) }
                 if is_free {
-                    if is_bare { { switches(state, act) } }
                     // It plays the run again and again, which would hold a live one up.
                     if !(state.playing && state.is_endless()) { <NoHarmNote run={run.clone()} /> }
                     if is_bare {
@@ -58,10 +57,10 @@ pub(crate) fn free_play(state: &State, act: &Callback<Act>) -> Html {
                         { made() }
                     }
                 }
-                // Whoever is to cure it begins with the settings, above the diagram.
+                // Whoever is to cure it begins with the settings.
                 if run.script_to_cure().is_none() {
                     <div class="buttons-row">
-                        <button type="button" onclick={on_click(act, ask(Command::BreakAny))}>{ ui.find_break }</button>
+                        { to_search(lang, act) }
                         if is_free && has_left_defaults {
                             <button type="button" onclick={on_click(act, Act::OpenProtocol(playground::id(entry)))}>{ DEFAULTS.say(lang) }</button>
                         }
@@ -77,17 +76,6 @@ pub(crate) fn free_play(state: &State, act: &Callback<Act>) -> Html {
                 <Customers run={run.clone()} streams={state.playback.streams} />
             }
         </>
-    }
-}
-
-/// Draws the buttons above the picture. A phone, whose story is below, also has the protocol's name and Undo there.
-pub(crate) fn run_head(state: &State, act: &Callback<Act>) -> Html {
-    html! {
-        <div class={classes!("run-head", state.map_behind_undo().map(|_| "from-map"))}>
-            <Link to={Route::Home(state.screen.place)}>{ state.title_of_run() }</Link>
-            <button type="button" name="undo" disabled={!state.run().can_undo()} onclick={on_click(act, Act::Play(PlayAct::Undo))}>{ UNDO.say(state.lang) }</button>
-            <ToWeakSpots />
-        </div>
     }
 }
 

@@ -6,7 +6,7 @@ use crate::catalog::Setup;
 use crate::engine::script::Change;
 use crate::lessons::Lesson;
 use crate::page::playground;
-use crate::page::state::{Act, Dialog, PlayAct, State};
+use crate::page::state::{Act, PlayAct, State};
 use crate::page::view::on_click;
 use crate::protocols::settings::{Range, Switch, Value};
 use crate::words::text::fill;
@@ -15,7 +15,6 @@ use crate::words::{Text, Ui, narrate};
 const TITLE: Text =
     Text::new("Switches: a flip plays your faults again", "开关：切换后重放你的故障");
 const CURES: Text = Text::new("Cures in use: {} of {}", "已启用的防护措施：{}/{}");
-const ALL: Text = Text::new("All settings", "全部设置");
 const MOST_SHOWN: usize = 2;
 /// The setting that counts Redlock's servers. A cluster's size is chosen on the stage.
 const MASTERS: &str = "masters";
@@ -94,7 +93,6 @@ pub(crate) fn switches(state: &State, act: &Callback<Act>) -> Html {
                             </li>
                         }
                     </ul>
-                    <button type="button" class="link" onclick={on_click(act, Act::Dialog(Some(Dialog::Settings)))}>{ ALL.say(lang) }</button>
                 </details>
             }
         </section>

@@ -19,6 +19,7 @@ use crate::listings::{LineId, Listings};
 use crate::page::code::{CodeMessage, Opened};
 use crate::page::comparison::CompareWith;
 use crate::page::flow::Hold;
+use crate::page::inspect::InspectTab;
 use crate::page::learn::LearnMessage;
 use crate::page::learn::fix::FixMessage;
 use crate::page::learn::review::ReviewMessage;
@@ -61,7 +62,7 @@ pub(super) fn message(rng: &mut Pcg32, page: &State) -> Option<Message> {
         }
         50 => Message::Playground(Choice::Find("lock".into())),
         51 => Message::GoToStep(rng.random_range(0..30)),
-        52 => Message::ToggleTools,
+        52 => Message::Inspect(page.inspected().xor(Some(InspectTab::History))),
         53 => Message::ToggleCode,
         54 => Message::ResetCode,
         55 => Message::ToggleMore,

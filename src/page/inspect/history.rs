@@ -1,0 +1,104 @@
+//! The History tab: each call with its answer, and whether they are linearizable.
+//!
+//! The tab has a worker of its own, so that it neither waits for a search nor ends one.
+
+use yew::prelude::*;
+
+use crate::lab::message::FromWorker;
+use crate::lab::sheet::{Bar, Block, Lane, Sheet, Tone};
+use crate::lab::{Ask, Command, Shown};
+use crate::page::run::Run;
+use crate::page::scripts;
+use crate::page::state::{Act, LabAct};
+use crate::page::view::context::{use_act, use_lang};
+use crate::page::view::on_click;
+use crate::page::view::sheet::SheetBlock;
+use crate::page::view::worker::post;
+use crate::words::{Text, Ui};
+
+const PLAYING: Text =
+    Text::new("The history is checked when the run stands still.", "运行停下后会检查操作历史。");
+const HOW_TO_READ: Text = Text::new("How to read this", "怎么看");
+
+#[derive(Properties, PartialEq)]
+pub(super) struct HistoryTabProps {
+    pub(super) run: Run,
+    pub(super) is_playing: bool,
+}
+
+#[component]
+pub(super) fn HistoryTab(HistoryTabProps { run, is_playing }: &HistoryTabProps) -> Html {
+    let (lang, act) = (use_lang(), use_act());
+    let (worker, asked) = (use_mut_ref(|| None), use_mut_ref(|| 0));
+    let sheet = use_state(|| None::<Sheet>);
+    let script = (!is_playing).then(|| scripts::whole(&run.look()));
+    use_effect_with((script, lang), {
+        let (sheet, act) = (sheet.setter(), act.clone());
+        move |(script, _)| {
+            sheet.set(None);
+            *asked.borrow_mut() += 1;
+            let Some(script) = script.clone() else { return };
+            let runs = vec![Shown { script, ..Shown::default() }];
+            let ask = Ask {
+                number: *asked.borrow(),
+                lang,
+                command: Command::History,
+                values: Vec::new(),
+                runs,
+            };
+            let receive = Callback::from(move |news: Act| {
+                let Act::Lab(LabAct::Answered(text)) = &news else { return act.emit(news) };
+                if let Some(FromWorker::Sheet(report)) = FromWorker::read(text)
+                    && report.number == *asked.borrow()
+                {
+                    sheet.set(Some(report.sheet));
+                }
+            });
+            if post(&mut worker.borrow_mut(), &ask.write(), &receive).is_none() {
+                receive.emit(Act::Lab(LabAct::Failed));
+            }
+        }
+    });
+    let Some(Sheet { blocks, .. }) = &*sheet else {
+        return html! { <p class="gloss">{ if *is_playing { PLAYING.say(lang) } else { Ui::of(lang).lab_waits } }</p> };
+    };
+    let block = |block: &Block| match block {
+        Block::Bars(moments, lanes) => operations(*moments, lanes, &act),
+        // It repeats the sentences of the bars.
+        Block::List(_) => Html::default(),
+        Block::Text(gloss) if gloss.tone == Tone::Quiet && blocks.len() > 1 => html! {
+            <details><summary>{ HOW_TO_READ.say(lang) }</summary><p class="gloss">{ &gloss.text }</p></details>
+        },
+        _ => html! { <SheetBlock block={block.clone()} /> },
+    };
+    html! {
+        <div class="history">
+            <link rel="stylesheet" href="static/lab.css" />
+            { for blocks.iter().map(block) }
+        </div>
+    }
+}
+
+/// Lists the operations in the order of their calls, each with a bar from its call to its answer.
+fn operations(moments: u32, lanes: &[Lane], act: &Callback<Act>) -> Html {
+    let mut bars: Vec<&Bar> = lanes.iter().flat_map(|lane| &lane.bars).collect();
+    bars.sort_by_key(|bar| bar.from);
+    let row = |Bar { from, to, item, .. }: &Bar| {
+        let step = item.place.map_or(0, |place| place.step as usize);
+        let width = to.unwrap_or(moments) - from;
+        html! {
+            <li class={item.tone.name()}>
+                <button type="button" class="line" onclick={on_click(act, Act::Seek(step))}>
+                    <span class="at">{ &item.at }</span>
+                    <span class="what">
+                        { &item.text }
+                        <svg viewBox={format!("0 0 {moments} 1")} preserveAspectRatio="none" aria-hidden="true">
+                            <rect x={from.to_string()} width={width.to_string()} height="1" />
+                        </svg>
+                    </span>
+                </button>
+            </li>
+        }
+    };
+    html! { <ol>{ for bars.into_iter().map(row) }</ol> }
+}

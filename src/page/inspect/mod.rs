@@ -1,0 +1,77 @@
+//! Inspect: one drawer beside the run, with a tab for each kind of detail.
+
+mod history;
+pub(super) mod view;
+
+use serde::{Deserialize, Serialize};
+
+use super::state::{State, Tab};
+use crate::words::{Lang, Text, Ui};
+
+pub(super) const INSPECT: Text = Text::new("Inspect", "查看详情");
+
+/// A tab of Inspect. The released [`Tab`] cannot gain the last two.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum InspectTab {
+    Steps,
+    Laws,
+    Node,
+    History,
+    Script,
+}
+
+impl InspectTab {
+    pub(crate) const ALL: [InspectTab; 5] =
+        [Self::Steps, Self::Laws, Self::Node, Self::History, Self::Script];
+
+    fn title(self, lang: Lang) -> &'static str {
+        let ui = Ui::of(lang);
+        match self {
+            Self::Steps => ui.steps,
+            Self::Laws => ui.laws,
+            Self::Node => ui.inspector,
+            Self::History => Text::new("History", "操作历史").say(lang),
+            Self::Script => ui.script,
+        }
+    }
+
+    fn of_released(tab: Tab) -> Option<InspectTab> {
+        match tab {
+            Tab::Steps => Some(Self::Steps),
+            Tab::Laws => Some(Self::Laws),
+            Tab::Node => Some(Self::Node),
+            Tab::Branches => None,
+        }
+    }
+}
+
+impl State {
+    /// Returns the tab that is in sight. A lesson shows none that was opened outside the lessons, and a review none at all.
+    pub(crate) fn inspected(&self) -> Option<InspectTab> {
+        let run = self.run();
+        if run.lecture().is_some() && !self.shows_tools || run.review_task().is_some() {
+            return None;
+        }
+        self.inspect_tab.or(self.tabs.iter().rev().copied().find_map(InspectTab::of_released))
+    }
+
+    /// Opens Inspect at a tab, or closes it.
+    pub(super) fn inspect(&mut self, tab: Option<InspectTab>) {
+        self.shows_tools = tab.is_some() && (self.shows_tools || self.run().lecture().is_some());
+        self.inspect_tab = tab;
+        self.tabs.clear();
+    }
+
+    /// Opens or closes a released panel. Inspect shows the one that was opened last.
+    pub(super) fn toggle_tab(&mut self, tab: Tab) {
+        let is_lesson = self.run().lecture().is_some();
+        let was_open = self.tabs.contains(&tab) && (self.shows_tools || !is_lesson);
+        self.shows_tools |= is_lesson;
+        self.inspect_tab = None;
+        self.tabs.retain(|open| *open != tab);
+        if !was_open {
+            self.tabs.push(tab);
+        }
+    }
+}

@@ -1,0 +1,114 @@
+//! The drawer of Inspect. In a lesson it also has the buttons that free play has on its screen.
+
+use yew::prelude::*;
+
+use super::history::HistoryTab;
+use super::{INSPECT, InspectTab};
+use crate::engine::Script;
+use crate::page::message::Message;
+use crate::page::scripts;
+use crate::page::state::{Act, Dialog, State};
+use crate::page::view::board::BoardProps;
+use crate::page::view::context::{use_lang, use_send};
+use crate::page::view::focus::focus_without_scrolling;
+use crate::page::view::icons::{Icon, icon};
+use crate::page::view::laws::laws;
+use crate::page::view::node::{InspectorProps, inspector};
+use crate::page::view::on_click;
+use crate::page::view::questions::{questions, to_search, to_settings};
+use crate::page::view::rule::Shelf;
+use crate::page::view::share::Copied;
+use crate::page::view::steps::{List, steps};
+use crate::words::{Text, Ui};
+
+const COPY: Text = Text::new("Copy the script", "复制脚本");
+const CLOSE: Text = Text::new("Close Inspect", "关闭详情");
+const EDIT: Text = Text::new("Edit in Your code", "在“你的代码”中编辑");
+
+/// Draws the drawer, if it is open.
+pub(crate) fn drawer(state: &State, facts: &BoardProps, list: &List, shelf: &Shelf) -> Html {
+    let Some(tab) = state.inspected() else { return Html::default() };
+    let (run, lang, act) = (facts.run.clone(), facts.lang, facts.act.clone());
+    let content = match tab {
+        InspectTab::Steps => steps(facts, list),
+        InspectTab::Laws => laws(facts),
+        InspectTab::Node => inspector(&InspectorProps {
+            run,
+            selected: state.node,
+            shelf: shelf.clone(),
+            lang,
+            act,
+        }),
+        InspectTab::History => html! { <HistoryTab {run} is_playing={state.playing} /> },
+        InspectTab::Script => script(facts),
+    };
+    html! {
+        <section class="drawer" aria-label={INSPECT.say(lang)}>
+            if state.run().lecture().is_some() && state.comparison.is_none() {
+                <div class="lesson-tools">
+                    { questions(state, &facts.act) }
+                    { to_search(lang, &facts.act) }
+                    { to_settings(lang, &facts.act) }
+                </div>
+            }
+            <InspectTabs open={tab} />
+            <div id="inspected" role="tabpanel" tabindex="0" aria-label={tab.title(lang)}>{ content }</div>
+        </section>
+    }
+}
+
+fn script(BoardProps { run, lang, act }: &BoardProps) -> Html {
+    let text = Script::for_editing(scripts::shared(run).0);
+    html! {
+        <div class="run-script">
+            <div class="buttons-row">
+                <button type="button" name="edit" onclick={on_click(act, Act::Dialog(Some(Dialog::Script)))}>{ EDIT.say(*lang) }</button>
+                <Copied id="run-script" title={Ui::of(*lang).script} button={COPY.say(*lang)} text={text.clone()} is_hidden=true />
+            </div>
+            <pre>{ text }</pre>
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct InspectTabsProps {
+    open: InspectTab,
+}
+
+/// The row of tabs. The arrow keys stay with the run, so that one can step while a tab has the focus.
+#[component]
+fn InspectTabs(&InspectTabsProps { open }: &InspectTabsProps) -> Html {
+    let (lang, send) = (use_lang(), use_send());
+    let choose = |tab| send.reform(move |_: MouseEvent| Message::Inspect(tab));
+    html! {
+        <div class="tabs">
+            <div role="tablist" aria-label={INSPECT.say(lang)}>
+                for tab in InspectTab::ALL {
+                    <button type="button" role="tab" aria-selected={(tab == open).to_string()} aria-controls="inspected"
+                        onclick={choose(Some(tab))}>{ tab.title(lang) }</button>
+                }
+            </div>
+            <button type="button" class="quiet" aria-label={CLOSE.say(lang)} onclick={choose(None)}>{ icon(Icon::Close) }</button>
+        </div>
+    }
+}
+
+/// Brings the drawer into sight when it opens, and takes the focus there and back.
+#[hook]
+pub(crate) fn use_sight_of_drawer(is_open: bool) {
+    let before = use_mut_ref(|| is_open);
+    use_effect_with(is_open, move |&is_open| {
+        let find = |selector| gloo::utils::document().query_selector(selector).ok().flatten();
+        if before.replace(is_open) == is_open {
+            return;
+        }
+        if let Some(drawer) = find(".drawer") {
+            drawer.scroll_into_view();
+        }
+        if let Some(next) =
+            find(if is_open { ".drawer [aria-selected=true]" } else { "[name=inspect]" })
+        {
+            let _ = focus_without_scrolling(&next);
+        }
+    });
+}

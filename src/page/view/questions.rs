@@ -1,0 +1,60 @@
+//! The row above a run: its verdict, and the three questions about it.
+
+use yew::prelude::*;
+
+use super::board::{BoardProps, headline_law, verdict};
+use super::context::Link;
+use super::laws::ask;
+use super::on_click;
+use crate::lab::Command;
+use crate::page::comparison;
+use crate::page::playground::view::faults::UNDO;
+use crate::page::route::Route;
+use crate::page::state::{Act, Dialog, PlayAct, State};
+use crate::page::weak_spots::view::ToWeakSpots;
+use crate::words::{Lang, Text, Ui};
+
+const QUESTIONS: Text = Text::new("Questions about this run", "分析这次运行");
+const NOTHING_BROKE: Text = Text::new("Nothing has broken so far.", "目前还没有出问题。");
+const ALL_SETTINGS: Text = Text::new("All settings", "全部设置");
+
+/// Draws the row. Where the story is out of sight, it also has the protocol's name and Undo.
+pub(super) fn run_head(state: &State, facts: &BoardProps) -> Html {
+    html! {
+        <div class={classes!("verdict-row", state.map_behind_undo().map(|_| "from-map"))}>
+            <Link to={Route::Home(state.screen.place)}>{ state.title_of_run() }</Link>
+            { verdict(facts, false) }
+            if state.run().can_undo() {
+                <button type="button" name="undo" onclick={on_click(&facts.act, Act::Play(PlayAct::Undo))}>{ UNDO.say(state.lang) }</button>
+            }
+            { questions(state, &facts.act) }
+        </div>
+    }
+}
+
+/// Draws Why?, Weak spots and Compare with….
+pub(crate) fn questions(state: &State, act: &Callback<Act>) -> Html {
+    let lang = state.lang;
+    let why = headline_law(&state.run().look().broken())
+        .map(|(law, _)| on_click(act, ask(Command::Why(law.name.into()))));
+    html! {
+        <div class="questions" role="group" aria-label={QUESTIONS.say(lang)}>
+            // A lesson's verdict has its own.
+            if state.run().lecture().is_none() {
+                <button type="button" name="why" disabled={why.is_none()} title={why.is_none().then_some(NOTHING_BROKE.say(lang))}
+                    onclick={why.clone()}>{ Ui::of(lang).why }</button>
+            }
+            <ToWeakSpots />
+            { comparison::button(state) }
+        </div>
+    }
+}
+
+pub(crate) fn to_settings(lang: Lang, act: &Callback<Act>) -> Html {
+    let onclick = on_click(act, Act::Dialog(Some(Dialog::Settings)));
+    html! { <button type="button" class="link" name="settings" aria-haspopup="dialog" {onclick}>{ ALL_SETTINGS.say(lang) }</button> }
+}
+
+pub(crate) fn to_search(lang: Lang, act: &Callback<Act>) -> Html {
+    html! { <button type="button" name="search" onclick={on_click(act, ask(Command::BreakAny))}>{ Ui::of(lang).find_break }</button> }
+}
