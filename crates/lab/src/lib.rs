@@ -10,6 +10,7 @@
 //! | `rush` | the customers of a rush hour | their outcomes, in batches |
 //! | `spots` | a map of weak spots | its marks, in batches |
 //! | `tracks` | the coloured tracks of a run's sliders | each track when it is finished |
+//! | `rivals` | the runs to compare with | their outcomes, one by one |
 //! | `mermaid` | a run as a Mermaid diagram | the diagram, as plain text |
 //!
 //! An [`Answer`] holds a whole [`Sheet`](sheet::Sheet), with fields and buttons for the next ask. So the
@@ -45,6 +46,8 @@ pub mod message;
 mod my_faults;
 mod occupancy;
 pub mod operations;
+#[doc(hidden)]
+pub mod rivals;
 pub mod runner;
 #[doc(hidden)]
 pub mod rush;

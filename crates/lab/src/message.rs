@@ -8,6 +8,7 @@ use crate::designs::DesignsAsk;
 use crate::fix::{FixAsk, FixReport};
 use crate::json;
 use crate::mermaid::MermaidAsk;
+use crate::rivals::{RivalReport, RivalsAsk};
 use crate::rush::{RushAsk, RushReport};
 use crate::tracks::{TrackReport, TracksAsk};
 use crate::weak_spots::{SpotsAsk, SpotsReport};
@@ -23,6 +24,7 @@ pub enum Topic {
     Tracks,
     Rush,
     Spots,
+    Rivals,
     /// A request for a table's page. It replaces the sheet's job, and is answered with sheets.
     Designs,
     /// A request for a Mermaid diagram. It is answered at once, and disturbs no job.
@@ -47,6 +49,7 @@ pub(crate) enum ToWorker {
     Tracks(TracksAsk),
     Rush(RushAsk),
     Spots(SpotsAsk),
+    Rivals(RivalsAsk),
     Designs(DesignsAsk),
     Mermaid(MermaidAsk),
 }
@@ -65,6 +68,7 @@ impl ToWorker {
             Topic::Tracks => json::read(text).map(ToWorker::Tracks),
             Topic::Rush => json::read(text).map(ToWorker::Rush),
             Topic::Spots => json::read(text).map(ToWorker::Spots),
+            Topic::Rivals => json::read(text).map(ToWorker::Rivals),
             Topic::Designs => json::read(text).map(ToWorker::Designs),
             Topic::Mermaid => json::read(text).map(ToWorker::Mermaid),
         }
@@ -77,6 +81,7 @@ pub enum FromWorker {
     Track(TrackReport),
     Rush(RushReport),
     Spots(SpotsReport),
+    Rival(RivalReport),
 }
 
 impl FromWorker {
@@ -88,6 +93,7 @@ impl FromWorker {
             Topic::Tracks => json::read(text).map(FromWorker::Track),
             Topic::Rush => json::read(text).map(FromWorker::Rush),
             Topic::Spots => json::read(text).map(FromWorker::Spots),
+            Topic::Rivals => json::read(text).map(FromWorker::Rival),
             Topic::Designs | Topic::Mermaid => None,
         }
     }

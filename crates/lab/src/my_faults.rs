@@ -1,13 +1,14 @@
 //! The faults of one run under every protocol of its arena, one row a protocol.
 
 use super::footnotes::Footnotes;
+use super::rivals::{DOES_NOT_FIT, RivalRun, RunOutcome, protocols_beside};
 use super::sheet::{Block, Item, Line, Place, Sheet, Tone};
-use crate::catalog::{self, Entry, Setup};
+use crate::catalog::{Entry, Setup};
 use crate::engine::interference::{self, Interference};
-use crate::engine::{By, RunFault, Script, Timeline, cures, replay};
-use crate::ledger::{Law, Settlement};
+use crate::engine::weak_spots::MOST_PLAYED;
+use crate::engine::{Script, Timeline, cures};
+use crate::ledger::Law;
 use crate::protocols::settings::Setting;
-use crate::words::what_if::UNSETTLED;
 use crate::words::{Lang, Text, narrate};
 
 const TITLE: Text = Text::new("Your faults", "你制造的故障");
@@ -19,10 +20,8 @@ const HEADS: [Text; 2] = [
     Text::new("with your settings", "沿用你的设置"),
     Text::new("with a common mistake", "换成常见错误"),
 ];
-const DOES_NOT_FIT: Text = Text::new("a fault does not apply here", "有故障不适用于此协议");
 const NONE: Text = Text::new("–", "–");
 const NO_WORSE: Text = Text::new("no worse", "没有更糟");
-const UNANSWERED: Text = Text::new("the customer still waits", "用户仍在等待");
 
 pub(super) struct MyFaults {
     run: Timeline,
@@ -55,11 +54,8 @@ impl MyFaults {
     pub(super) fn of(mut run: Timeline) -> Option<MyFaults> {
         // A rule that has yet to strike is one of the faults, too.
         run.play_out();
-        let (list, arena) = (interference::list(&run, run.len()), run.setup().entry.arena);
-        let offered = |it: &&Entry| {
-            it.arena == arena && (!it.knobs.run_programs() || it.id == run.setup().entry.id)
-        };
-        let mut left: Vec<_> = catalog::all().filter(offered).collect();
+        let list = interference::list(&run, run.len());
+        let mut left: Vec<_> = protocols_beside(run.setup().entry).collect();
         left.reverse();
         list.iter().any(|it| !it.is_routine()).then(|| MyFaults {
             run,
@@ -85,12 +81,9 @@ impl MyFaults {
     }
 
     fn ending(&self, setup: Setup) -> Option<Ending> {
-        let (run, lapses) = replay::played_out(&self.run, &self.list, setup);
+        let RivalRun { run, lacks_a_fault } = RivalRun::under(&self.run, setup, None, MOST_PLAYED);
         let broken = run.broken().first().map(|(law, _)| *law);
-        let has_come = |line| run.branch().log().iter().any(|it| it.by == By::Rule(line));
-        let is_whole = run.rules().iter().all(|rule| has_come(rule.line))
-            && RunFault::missing(&self.run, &run).is_empty();
-        (lapses.is_empty() && is_whole).then_some(Ending { run, broken })
+        (!lacks_a_fault).then_some(Ending { run, broken })
     }
 
     /// Adds its table to a sheet. `asked` is the number of runs in the ask.
@@ -102,21 +95,16 @@ impl MyFaults {
             let step = run.telling_step() as u32;
             let place = Some(Place { run: asked + sheet.runs.len() as u32, step });
             sheet.runs.push(Script::of(run, "").to_string());
-            let (text, _) = narrate::news_of_run(lang, run, broken.iter().copied());
-            let mut notes: Vec<_> = settings.iter().map(|it| narrate::setting(lang, it)).collect();
-            let waits =
-                run.world().books().payments.iter().any(|it| it.settlement == Settlement::Open);
-            let paused = narrate::still_paused(lang, run);
-            let (tone, remark) = match broken {
-                Some(_) if ending.is_damaged() => (Tone::Bad, None),
-                Some(law) => (Tone::Open, Some(run.as_it_stands(*law).breach)),
-                None if waits => (Tone::Open, Some(UNANSWERED)),
-                None if run.is_unsettled() => (Tone::Open, Some(UNSETTLED)),
-                None if paused.is_some() => (Tone::Open, None),
-                None => (Tone::Good, None),
-            };
-            notes.extend(remark.map(|it| it.say(lang).to_owned()).filter(|it| !text.contains(it)));
-            notes.extend(paused);
+            let mut outcome = RunOutcome::of(lang, run);
+            if let Some(law) = broken
+                && !ending.is_damaged()
+            {
+                outcome.tone = Tone::Open;
+                outcome = outcome.with_caveat(Some(run.as_it_stands(*law).breach.say(lang).into()));
+            }
+            let RunOutcome { news: text, caveats, tone } = outcome;
+            let settings = settings.iter().map(|setting| narrate::setting(lang, setting));
+            let notes: Vec<_> = settings.chain(caveats).collect();
             let item = Item { text, note: notes.join(" · "), tone, place, ..Item::default() };
             footnotes.star(item, run.setup().assumptions())
         };

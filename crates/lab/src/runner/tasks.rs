@@ -6,6 +6,7 @@ use crate::designs::Designs;
 use crate::filled::Filled;
 use crate::fix::Judge;
 use crate::message::ToWorker;
+use crate::rivals::RivalQueue;
 use crate::rush::Crowd;
 use crate::table::glyphs::GlyphTable;
 use crate::tracks::TrackPainter;
@@ -34,12 +35,30 @@ pub(super) trait Task {
 /// Creates all tasks, the most urgent first. The user watches the map fill, while a sheet's search may take minutes.
 pub(super) fn by_priority(job_for: JobFactory) -> Vec<Box<dyn Task>> {
     vec![
+        Box::new(RivalQueue::default()),
         Box::new(SpotsTask::default()),
         Box::new(TracksTask::default()),
         Box::new(RushTask::default()),
         Box::new(FixTask::default()),
         Box::new(SheetTask::new(job_for)),
     ]
+}
+
+impl Task for RivalQueue {
+    fn receive(&mut self, message: &ToWorker) -> Option<String> {
+        if let ToWorker::Rivals(ask) = message {
+            *self = RivalQueue::of(ask);
+        }
+        None
+    }
+
+    fn has_work(&self) -> bool {
+        !self.is_empty()
+    }
+
+    fn run_slice(&mut self, _: &dyn Fn() -> f64) -> Option<String> {
+        self.play_next()
+    }
 }
 
 /// The work on a map of weak spots.

@@ -42,6 +42,19 @@ pub fn played_out(old: &Timeline, list: &[Interference], setup: Setup) -> (Timel
     (new, lapses)
 }
 
+/// Replays like [`played_out`], for at most `steps` after the last fault has ended.
+#[doc(hidden)]
+pub fn played_within(
+    old: &Timeline,
+    list: &[Interference],
+    setup: Setup,
+    steps: usize,
+) -> (Timeline, Vec<Lapse>) {
+    let (mut new, lapses) = interference::play(old, list, setup, Timing::ByCue);
+    new.play_out_within(steps);
+    (new, lapses)
+}
+
 /// Replays a run after the user has changed its faults or its setup. If `old` was showing its result, the new run shows
 /// the new result. Otherwise the new run is positioned at the same time, with its later steps already played. It is
 /// left unfinished only if it has no faults or manual steps, has no result yet, and `old` was at its last step.
