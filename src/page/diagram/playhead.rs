@@ -83,7 +83,16 @@ pub(super) fn controls(scene: &Scene, props: &TimelineProps, pull: Option<Dragge
         return Html::from_iter([disc("diagram-thumb", (x, frame.rail()), 7.5), slider]);
     }
     let now = clock(props.lang, run.now());
-    let (room, spoken) = (frame.knob(x, &now), fill(words.step, &[&step.to_string(), &now]));
+    let spoken = fill(words.step, &[&step.to_string(), &now]);
+    // The time of a playhead that is out of sight stands at the edge, below another moment.
+    let now = if x > frame.width {
+        format!("{now} →")
+    } else if x < frame.gutter {
+        format!("← {now}")
+    } else {
+        now
+    };
+    let room = frame.knob(x, &now);
     let knob = plate("diagram-flag-text", &Some(Label { text: now, x, y: room.y + 13.2, room }));
     let times = scene
         .ticks

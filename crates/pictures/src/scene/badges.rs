@@ -8,8 +8,15 @@ use crate::sorted;
 /// The room for a number, and after a title.
 const DISC: f64 = 22.0;
 const GAP: f64 = 8.0;
-/// The furthest that a title pushes any number from its step.
-const REACH: f64 = 150.0;
+/// The furthest that a title pushes any number, which then still stands over its line.
+const REACH: f64 = DISC / 2.0;
+
+/// The room that a title takes on each side of its number.
+#[derive(Clone, Copy, Default)]
+struct TitleRoom {
+    before: f64,
+    after: f64,
+}
 
 /// A key moment's number and title.
 #[derive(Clone, Debug, PartialEq)]
@@ -55,33 +62,48 @@ pub(super) fn badges(plan: &Plan<'_>, items: &Items) -> Vec<KeyBadge> {
             });
         }
     }
-    let mut order: Vec<_> = (0..badges.len()).collect();
-    sorted::sort_by_key(&mut order, |nth| (badges[*nth].kind, usize::MAX - nth));
-    let mut widths = vec![DISC; badges.len()];
-    let mut reach = REACH;
-    for nth in order {
-        widths[nth] += width(&badges[nth].title, Face::Strong) + GAP;
-        let places = spread(plan, &badges, &widths);
-        let furthest = places
-            .iter()
-            .zip(&badges)
-            .map(|(x, badge)| (x - badge.target.0).abs())
-            .fold(0.0, f64::max);
-        if places[0] < leftmost(plan) - 0.01
-            || furthest > reach && badges[nth].kind != KeyKind::Damage
-        {
-            widths[nth] = DISC;
-        } else {
-            reach = reach.max(furthest + 1.0);
-        }
-    }
-    let places = spread(plan, &badges, &widths);
-    for ((badge, x), width) in badges.iter_mut().zip(places).zip(widths) {
+    let rooms = title_rooms(plan, &badges);
+    let places = spread(plan, &badges, &rooms);
+    for ((badge, x), room) in badges.iter_mut().zip(places).zip(rooms) {
         badge.at.0 = x;
-        badge.label = (width > DISC)
-            .then(|| Label::at(badge.title.clone(), Face::Strong, x + DISC / 2.0, badge.at.1));
+        let left =
+            if room.before > 0.0 { x - DISC / 2.0 - room.before + GAP } else { x + DISC / 2.0 };
+        badge.label = (room.before + room.after > 0.0)
+            .then(|| Label::at(badge.title.clone(), Face::Strong, left, badge.at.1));
     }
     badges
+}
+
+/// Puts each title after its number, or else before it, the most important first. Only the damage's title may push
+/// numbers off their lines; any other is then left out.
+fn title_rooms(plan: &Plan<'_>, badges: &[KeyBadge]) -> Vec<TitleRoom> {
+    let mut order: Vec<_> = (0..badges.len()).collect();
+    sorted::sort_by_key(&mut order, |nth| (badges[*nth].kind, usize::MAX - nth));
+    let mut rooms = vec![TitleRoom::default(); badges.len()];
+    let mut homes = spread(plan, badges, &rooms);
+    for nth in order {
+        let length = width(&badges[nth].title, Face::Strong) + GAP;
+        let sides = [
+            TitleRoom { before: 0.0, after: length },
+            TitleRoom { before: length + GAP / 2.0, after: 0.0 },
+        ];
+        let pushes = sides.map(|side| {
+            rooms[nth] = side;
+            let places = spread(plan, badges, &rooms);
+            if places[0] - rooms[0].before < leftmost(plan) - 0.01 {
+                return f64::INFINITY;
+            }
+            places.iter().zip(&homes).map(|(x, home)| (x - home).abs()).fold(REACH, f64::max)
+        });
+        let best = usize::from(pushes[1] < pushes[0]);
+        rooms[nth] = sides[best];
+        if badges[nth].kind == KeyKind::Damage && pushes[best].is_finite() {
+            homes = spread(plan, badges, &rooms);
+        } else if pushes[best] > REACH {
+            rooms[nth] = TitleRoom::default();
+        }
+    }
+    rooms
 }
 
 /// Returns the first place for a number. In a wide drawing, the corner above the names has buttons.
@@ -90,20 +112,20 @@ fn leftmost(plan: &Plan<'_>) -> f64 {
 }
 
 /// Places the numbers near their steps: halfway between pushing the crowded ones right, and pushing them left.
-fn spread(plan: &Plan<'_>, badges: &[KeyBadge], widths: &[f64]) -> Vec<f64> {
+fn spread(plan: &Plan<'_>, badges: &[KeyBadge], rooms: &[TitleRoom]) -> Vec<f64> {
     let push_right = |mut places: Vec<f64>| {
         let mut free = leftmost(plan);
-        for (x, width) in places.iter_mut().zip(widths) {
-            *x = x.max(free);
-            free = *x + width;
+        for (x, room) in places.iter_mut().zip(rooms) {
+            *x = x.max(free + room.before);
+            free = *x + DISC + room.after;
         }
         places
     };
     let push_left = |mut places: Vec<f64>| {
         let mut free = plan.right() + DISC / 2.0;
-        for (x, width) in places.iter_mut().zip(widths).rev() {
-            *x = x.min(free - width);
-            free = *x;
+        for (x, room) in places.iter_mut().zip(rooms).rev() {
+            *x = x.min(free - DISC - room.after);
+            free = *x - room.before;
         }
         places
     };

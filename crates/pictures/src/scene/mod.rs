@@ -175,7 +175,7 @@ impl Scene {
     pub fn in_sight(timeline: &Timeline, sight: &Sight) -> Scene {
         let mut frame = every_lane(timeline, &sight.viewport);
         if !frame.is_strip {
-            let (mut lanes, names) = (order::lanes(&[timeline]), timeline.world().names());
+            let (mut lanes, names) = (order::lanes(timeline), timeline.world().names());
             if sight.is_bare {
                 let idle: Vec<_> =
                     sight.lanes.iter().filter(|node| !lanes.contains(node)).collect();
@@ -194,9 +194,12 @@ impl Scene {
     #[doc(hidden)]
     pub fn compared(earlier: &Timeline, timeline: &Timeline, sight: &Sight) -> [Scene; 2] {
         let names = [earlier, timeline].map(|run| run.world().names());
+        let order = order::shared_lanes(timeline, earlier);
         let frame = |run: &Timeline| {
-            let lanes =
-                order::lanes(&if names[0] == names[1] { [earlier, timeline] } else { [run; 2] });
+            let own_names = run.world().names();
+            let nodes =
+                order.iter().filter_map(|name| own_names.iter().position(|own| own == name));
+            let lanes: Vec<_> = nodes.map(|node| NodeId(node as u8)).collect();
             let is_folded = |node: &NodeId| {
                 sight
                     .folded

@@ -7,14 +7,13 @@ use crate::protocols::card::Machine;
 /// Only the first messages decide, so that lanes keep their places in a run that goes on.
 const FIRST_MESSAGES: usize = 400;
 
-/// Lists the nodes that take part in any of some runs with the same machines, from top to bottom.
-pub(super) fn lanes(runs: &[&Timeline]) -> Vec<NodeId> {
-    let machines = runs[0].world().machines();
-    let takes_part =
-        |node: &NodeId| runs.iter().any(|run| run.is_empty() || run.index().takes_part(*node));
+/// Lists the nodes that take part in a run, from top to bottom.
+pub(super) fn lanes(run: &Timeline) -> Vec<NodeId> {
+    let machines = run.world().machines();
+    let takes_part = |node: &NodeId| run.is_empty() || run.index().takes_part(*node);
     let mut order: Vec<_> = (0..machines.len() as u8).map(NodeId).filter(takes_part).collect();
     let mut pairs = Vec::new();
-    for line in runs.iter().flat_map(|run| run.index().messages().iter().take(FIRST_MESSAGES)) {
+    for line in run.index().messages().iter().take(FIRST_MESSAGES) {
         let pair = [line.from.min(line.to), line.from.max(line.to)];
         if !pairs.contains(&pair) {
             pairs.push(pair);
@@ -27,6 +26,22 @@ pub(super) fn lanes(runs: &[&Timeline]) -> Vec<NodeId> {
         moves(&order).min_by_key(cost).filter(|moved| cost(moved) < cost(&order))
     {
         order = better;
+    }
+    order
+}
+
+/// Names the lanes of two compared runs in one order. Those of `own` stand as they do without the other run.
+pub(super) fn shared_lanes(own: &Timeline, other: &Timeline) -> Vec<String> {
+    let mut order: Vec<String> = Vec::new();
+    for run in [own, other] {
+        let (names, mut next_row) = (run.world().names(), 0);
+        for name in lanes(run).into_iter().map(|node| &names[node.index()]) {
+            match order.iter().position(|known| known == name) {
+                Some(row) => next_row = row,
+                None => order.insert(next_row, name.clone()),
+            }
+            next_row += 1;
+        }
     }
     order
 }
