@@ -10,6 +10,7 @@ const FORBIDDEN = /[\p{Cc}\ufffe\uffff]/gu;
 /** The width of a picture. A PNG has twice as many pixels each way. */
 const WIDTH = 1280;
 const SHARPNESS = 2;
+const MARGIN = 16;
 
 const plain = (value) =>
   value
@@ -40,8 +41,8 @@ function paint(part, copy) {
   for (const name of ["tabindex", "role"]) copy.removeAttribute(name);
 }
 
-/** Returns the address of an SVG file. */
-export function svg(shown) {
+/** Copies a drawing with its look, as wide as the picture. */
+function painted(shown) {
   const copy = shown.cloneNode(true);
   const copies = copy.querySelectorAll("*");
   shown.querySelectorAll("*").forEach((part, nth) => paint(part, copies[nth]));
@@ -49,19 +50,56 @@ export function svg(shown) {
   const { width, height } = shown.viewBox.baseVal;
   copy.setAttribute("width", WIDTH);
   copy.setAttribute("height", Math.floor((WIDTH * height) / width));
-  copy.insertAdjacentHTML("afterbegin", '<rect width="100%" height="100%" fill="#ffffff"/>');
-  return `data:image/svg+xml,${encodeURIComponent(new XMLSerializer().serializeToString(copy).replace(FORBIDDEN, " "))}`;
+  return copy;
 }
 
-export async function image(shown) {
-  const picture = Object.assign(new Image(), { src: svg(shown), alt: "" });
+function element(name, attributes, ...children) {
+  const made = document.createElementNS("http://www.w3.org/2000/svg", name);
+  for (const [attribute, value] of Object.entries(attributes)) made.setAttribute(attribute, value);
+  made.append(...children);
+  return made;
+}
+
+/** Draws a line of a heading. A long one gets smaller letters. */
+function line(shown) {
+  const { color, fontFamily, fontWeight } = getComputedStyle(shown);
+  const [size, height] = shown.matches("h1") ? [24, 48] : [17, 28];
+  const ruler = Object.assign(document.createElement("canvas").getContext("2d"), { font: `${fontWeight} ${size}px ${fontFamily}` });
+  const fit = Math.min(1, (WIDTH - 4 * MARGIN) / ruler.measureText(shown.textContent).width);
+  const look = { fill: plain(color), "font-family": fontFamily, "font-weight": fontWeight, "font-size": size * fit };
+  return element("svg", { width: WIDTH, height }, element("text", { x: MARGIN, y: height - 10, ...look }, shown.textContent));
+}
+
+/** Returns the address of an SVG file that has some parts, one below the other. */
+function file(parts) {
+  let height = 0;
+  for (const part of parts) {
+    part.setAttribute("y", height);
+    height += Number(part.getAttribute("height"));
+  }
+  const paper = element("rect", { width: "100%", height: "100%", fill: "#ffffff" });
+  const whole = element("svg", { width: WIDTH, height, viewBox: `0 0 ${WIDTH} ${height}` }, paper, ...parts);
+  return `data:image/svg+xml,${encodeURIComponent(new XMLSerializer().serializeToString(whole).replace(FORBIDDEN, " "))}`;
+}
+
+async function decoded(src) {
+  const picture = Object.assign(new Image(), { src, alt: "" });
   await picture.decode();
   return picture;
 }
 
-/** Returns the address of a PNG file. */
-export async function png(shown) {
-  const picture = await image(shown);
+/** Makes an `<img>` of one drawing. */
+export const image = (shown) => decoded(file([painted(shown)]));
+
+/** Returns the address of an SVG file with all headings and drawings in `source`. */
+export function poster(source) {
+  const parts = [...source.querySelectorAll("h1, h2 > :not(:empty), svg:not(.icon, svg *, button *)")];
+  return file(parts.map((part) => (part.matches("svg") ? painted(part) : line(part))));
+}
+
+/** Returns the address of the same as a PNG file. */
+export async function png(source) {
+  const picture = await decoded(poster(source));
   const canvas = Object.assign(document.createElement("canvas"), { width: picture.width * SHARPNESS, height: picture.height * SHARPNESS });
   canvas.getContext("2d").drawImage(picture, 0, 0, canvas.width, canvas.height);
   return canvas.toDataURL();

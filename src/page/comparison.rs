@@ -1,50 +1,109 @@
-//! Compare: another run above the one that is shown, on one timeline.
+//! Compare with…: another run above the one that is shown, on one timeline.
+//!
+//! `list` offers the runs to compare with. A comparison is not stored: its address carries both runs.
 
+mod list;
+mod list_view;
+#[cfg(test)]
+mod tests;
 mod view;
 
 use std::rc::Rc;
 
-pub(crate) use view::button;
+pub(crate) use list::Rivals;
+pub(crate) use list_view::rival_list;
+pub(crate) use view::{ShareComparison, button};
 
+use super::picture_link::played_link;
+use super::playground::acts::seek_result;
 use super::route::Route;
 use super::run::Run;
 use super::state::State;
+use super::weak_spots::with_suggested_faults;
+use crate::engine::weak_spots::MOST_PLAYED;
 use crate::engine::{BranchId, Timeline, interference};
-use crate::lessons::Side;
+use crate::lab::rivals::{DOES_NOT_FIT, RivalScript, RunOutcome};
 use crate::words::text::labelled;
 use crate::words::{Lang, Text, Ui, narrate};
 
-pub(crate) const COMPARE: Text = Text::new("Compare", "对比");
-const SIDES: [Text; 2] = [Text::new("Before", "之前"), Text::new("Now", "现在")];
+/// The word in a link between the lower run and the upper one.
+pub(super) const VERSUS: &str = "/versus/";
 
 /// The most faults in the name of a run.
 const MOST_FAULTS: usize = 2;
 
-/// The run to compare with.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum CompareWith {
-    /// The run before its last change, or a lesson's run without the fix.
-    JustLeft,
-    /// A branch of an open run.
-    Open(usize, BranchId),
-    Nothing,
+pub(crate) enum CompareMessage {
+    OpenList,
+    CloseList,
+    /// Compare with a row of the list.
+    Choose(usize),
+    /// Compare with the run before the last change, or with a lesson's run without the fix.
+    WithRunBefore,
+    /// Leave the list for a branch of an open run.
+    Show(usize, BranchId),
+    /// Go on with the upper run.
+    Adopt,
+    Close,
+}
+
+/// The way in which the upper run is related to the user's.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum RivalKind {
+    Before,
+    Unrelated,
+    /// It has the user's faults under another setup.
+    Variant,
+    /// The same, but one of them has no counterpart.
+    PartialVariant,
+}
+
+impl RivalKind {
+    fn name_in_link(self) -> &'static str {
+        match self {
+            RivalKind::Before => "before",
+            RivalKind::Unrelated => "other",
+            RivalKind::Variant => "variant",
+            RivalKind::PartialVariant => "partial",
+        }
+    }
+
+    pub(super) fn from_link(name: &str) -> RivalKind {
+        let related = [RivalKind::Before, RivalKind::Variant, RivalKind::PartialVariant];
+        related.into_iter().find(|kind| kind.name_in_link() == name).unwrap_or(RivalKind::Unrelated)
+    }
+
+    /// Returns the words for the upper run and the lower one.
+    fn sides(self) -> [Text; 2] {
+        let mine = Text::new("My run", "我的运行");
+        match self {
+            RivalKind::Before => [Text::new("Before", "之前"), Text::new("Now", "现在")],
+            RivalKind::Unrelated => [Text::new("Other run", "另一次运行"), mine],
+            RivalKind::Variant | RivalKind::PartialVariant => {
+                [Text::new("Alternative", "对照方案"), mine]
+            }
+        }
+    }
 }
 
 #[derive(PartialEq)]
 pub(crate) struct RunComparison {
-    /// A copy, played to its end.
-    pub(super) earlier: Run,
+    /// The upper run, at its end.
+    pub(super) rival: Run,
+    kind: RivalKind,
     shown: Run,
-    /// A copy of that, at its result.
+    /// A copy of that, at its end.
     result: Run,
     /// The screen and the tryout that it belongs to.
     home: (Route, Option<usize>),
+    /// The link to both runs, unless they are too large for one.
+    pub(super) link: Option<String>,
 }
 
 impl RunComparison {
     /// Names the upper run (0) or the lower by what it has otherwise.
     pub(super) fn name(&self, side: usize, lang: Lang) -> String {
-        let runs = [self.earlier.look(), self.result.look()];
+        let runs = [self.rival.look(), self.result.look()];
         let (run, own, other) = (&runs[side], runs[side].setup(), runs[1 - side].setup());
         let mut differences = Vec::new();
         if std::ptr::eq(own.entry, other.entry) {
@@ -66,24 +125,31 @@ impl RunComparison {
                 further.take(MOST_FAULTS).map(|made| narrate::interference(lang, run, made)),
             );
         }
-        differences.insert(0, SIDES[side].say(lang).to_owned());
+        differences.insert(0, self.kind.sides()[side].say(lang).to_owned());
         differences.join(" · ")
     }
 
-    /// Says how the upper run (0) or the lower one ends, and whether that is bad.
-    pub(super) fn verdict(&self, side: usize, lang: Lang) -> (String, bool) {
-        let run = [&self.earlier, &self.result][side].look();
-        let (news, is_bad) =
-            narrate::news_of_run(lang, &run, run.broken().into_iter().map(|(law, _)| law));
-        let mut parts = vec![news];
-        parts.extend(narrate::still_paused(lang, &run));
-        // Under one setup, the runs' names already list the faults that differ.
-        let earlier = self.earlier.look();
-        if earlier.setup() != run.setup() {
-            parts.extend(narrate::missing_faults(lang, &earlier, &run));
-        }
-        (parts.join(" · "), is_bad)
+    /// Says how the upper run (0) or the lower one ends.
+    pub(super) fn outcome(&self, side: usize, lang: Lang) -> RunOutcome {
+        let runs = [self.rival.look(), self.result.look()];
+        let (run, other) = (&runs[side], &runs[1 - side]);
+        let missing = match (self.kind, side) {
+            // Under one setup, the runs' names already list the faults that differ.
+            (RivalKind::Before, 1) if run.setup() != other.setup() => {
+                narrate::missing_faults(lang, other, run)
+            }
+            (RivalKind::PartialVariant, 0) => {
+                narrate::missing_faults(lang, other, run).or(Some(DOES_NOT_FIT.say(lang).into()))
+            }
+            _ => None,
+        };
+        RunOutcome::of(lang, run).with_caveat(missing)
     }
+}
+
+/// Joins the link of the lower run and that of the upper one.
+fn joined_link(mine: &str, kind: RivalKind, rival: &str) -> String {
+    format!("{mine}{VERSUS}{}/{rival}", kind.name_in_link())
 }
 
 impl State {
@@ -92,46 +158,105 @@ impl State {
         self.run().can_undo() || self.is_at_fix() && self.run().tryout_number().is_some()
     }
 
-    pub(super) fn compare(&mut self, rival: CompareWith) {
-        self.comparison = None;
-        if self.screen.is_home {
-            return;
+    pub(super) fn update_comparison(&mut self, message: CompareMessage) {
+        let list = self.close_rival_list();
+        match message {
+            _ if self.screen.is_home => {}
+            CompareMessage::OpenList => self.open_rival_list(),
+            CompareMessage::CloseList => {}
+            CompareMessage::Choose(nth) => {
+                if let Some(row) = list.as_ref().and_then(|list| list.rows.get(nth)) {
+                    self.compare_with(&row.script, row.group.kind());
+                }
+            }
+            CompareMessage::WithRunBefore => {
+                if let Some((_, script)) = self.run_before() {
+                    self.compare_with(&script, RivalKind::Before);
+                }
+            }
+            CompareMessage::Show(at, branch) => {
+                self.close_comparison();
+                self.show_run(at);
+                if self.run().look().current() != branch {
+                    self.change(|run| run.switch(branch));
+                }
+            }
+            CompareMessage::Adopt => self.adopt_rival(),
+            CompareMessage::Close => self.close_comparison(),
         }
-        let Some(mut earlier) = self.copy_of(rival) else { return };
-        self.make_way();
-        if self.run().lecture().is_some() {
-            earlier.seek(earlier.len());
+    }
+
+    fn compare_with(&mut self, script: &RivalScript, kind: RivalKind) {
+        let mine = self.finished_copy();
+        let Some(rival) = script.play(&mine) else { return };
+        if self.follows_lesson() {
             self.come_back();
+        } else if with_suggested_faults(self.run()).is_some() {
+            self.revise((mine, Vec::new()));
         } else {
-            earlier.play_out();
-            self.change(Timeline::play_out);
+            self.change(|run| *run = mine);
         }
+        let kind = if rival.lacks_a_fault { RivalKind::PartialVariant } else { kind };
+        self.show_comparison(Run::new(rival.run), kind);
+    }
+
+    /// Copies the shown run, and plays it to its end with its suggestion's faults. A lesson's ends where the lesson does.
+    fn finished_copy(&self) -> Timeline {
+        let mut copy = match self.run().lecture() {
+            Some(lecture) if lecture.is_on_its_way() => lecture.scripted_run().clone(),
+            _ => with_suggested_faults(self.run()).as_ref().unwrap_or(self.run()).look().clone(),
+        };
+        copy.seek(copy.len());
+        // An endless run would grow with each rival.
+        if !self.follows_lesson() && self.comparison.is_none() {
+            copy.play_out_within(MOST_PLAYED);
+        }
+        copy
+    }
+
+    /// Tells whether the shown run is a lesson's, without a fault of the learner's.
+    fn follows_lesson(&self) -> bool {
+        self.run().lecture().is_some_and(|lecture| lecture.is_on_its_way())
+    }
+
+    /// Shows a run above all the steps of the shown one.
+    pub(super) fn show_comparison(&mut self, rival: Run, kind: RivalKind) {
+        self.make_way();
+        self.close_weak_spots();
+        self.change(|run| run.seek(run.len()));
         self.playing = false;
         self.selected = None;
         self.fit = true;
-        let (earlier, shown) = (Run::new(earlier), self.run().clone());
-        let result = Run::new(shown.look().clone());
+        let shown = self.run().clone();
+        let links = played_link(&shown).zip(played_link(&rival));
         self.comparison = Some(Rc::new(RunComparison {
-            earlier,
-            result,
+            link: links.map(|(mine, rival)| joined_link(&mine, kind, &rival)),
+            rival,
+            kind,
+            result: shown.copy_at_last_step(),
             home: (self.route(), shown.tryout_number()),
             shown,
         }));
     }
 
-    fn copy_of(&self, rival: CompareWith) -> Option<Timeline> {
-        match (rival, self.run().lecture()) {
-            (CompareWith::Nothing, _) => None,
-            (CompareWith::JustLeft, Some(lecture)) => {
-                Some(lecture.rehearsed(Side::Mistake).clone())
-            }
-            (CompareWith::JustLeft, None) => Some(self.run().undone()?.look().clone()),
-            (CompareWith::Open(at, branch), _) => {
-                let mut copy = self.runs.get(at)?.look().clone();
-                copy.switch(branch);
-                Some(copy)
-            }
+    /// Closes the comparison. A lesson returns to the step that it tells of.
+    pub(super) fn close_comparison(&mut self) {
+        if self.comparison.take().is_some() && self.follows_lesson() {
+            self.come_back();
         }
+    }
+
+    fn adopt_rival(&mut self) {
+        let Some(comparison) = self.comparison.clone() else { return };
+        self.close_comparison();
+        let mut run = comparison.rival.copy_at_last_step();
+        run.change(seek_result);
+        run.lacks_a_fault = comparison.kind == RivalKind::PartialVariant;
+        if run.look().setup().entry.id == self.run().look().setup().entry.id {
+            run.guide.lesson = self.guide().lesson;
+        }
+        run.return_to_on_undo(self.run());
+        self.open(run);
     }
 
     /// Ends a comparison when its screen or its branch is left, or a sheet opens.
@@ -145,25 +270,4 @@ impl State {
             self.comparison = None;
         }
     }
-}
-
-#[test]
-fn another_branch_ends_a_comparison_and_its_verdict() {
-    use super::state::Act;
-    let mut page = State::new(Lang::En, true);
-    page.open_anew(Run::new(super::opening::first()));
-    page.change(Timeline::fork);
-    page.update(super::message::Message::Compare(CompareWith::Open(page.at, BranchId(0))));
-    assert!(page.comparison.is_some());
-    page.act(Act::Branch(BranchId(0)));
-    assert!(page.comparison.is_none());
-}
-
-#[test]
-fn a_released_session_still_compares_with_the_run_before_its_fix() {
-    let session = &std::fs::read_to_string("tests/data/released/2819c9a/compare.session").unwrap();
-    let mut page = super::saved::restore(session, State::new(Lang::En, true)).unwrap();
-    page.compare(CompareWith::JustLeft);
-    let comparison = page.comparison.unwrap();
-    assert_eq!([0, 1].map(|side| comparison.verdict(side, Lang::En).1), [true, false]);
 }

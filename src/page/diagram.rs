@@ -31,6 +31,7 @@ use buttons::TimelineButtons;
 pub(crate) use dock::Dock;
 use figure::{Figure, Layer};
 use gestures::{Gestures, use_gestures};
+pub(crate) use playhead::heading;
 use shapes::px;
 pub use size::use_size;
 

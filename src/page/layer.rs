@@ -2,6 +2,7 @@
 //!
 //! Escape, Next, the address, the focus and the views all read [`State::layers`], and rank nothing themselves.
 
+use super::comparison::CompareMessage;
 use super::learn::fix::FixMessage;
 use super::state::{DisplayMode, LabAct, State};
 use super::table::TableSubject;
@@ -16,6 +17,8 @@ pub(crate) enum Layer {
     /// A place's front page, or its editor.
     Home,
     WeakSpots,
+    /// The list of Compare with….
+    RivalList,
     /// The menu of the selected machine, message or step.
     Menu,
     Comparison,
@@ -57,6 +60,7 @@ impl State {
             self.rush_shown().is_some().then_some(Layer::RushHour),
             self.screen.is_home.then_some(Layer::Home),
             self.weak_spots.shown.is_some().then_some(Layer::WeakSpots),
+            self.rivals.list.is_some().then_some(Layer::RivalList),
             self.selected.is_some().then_some(Layer::Menu),
             self.comparison.is_some().then_some(Layer::Comparison),
             self.lab.is_open().then_some(Layer::Sheet),
@@ -80,8 +84,9 @@ impl State {
         for layer in self.layers() {
             match layer {
                 Layer::WeakSpots => self.close_weak_spots(),
+                Layer::RivalList => self.update_comparison(CompareMessage::CloseList),
                 Layer::Menu => self.selected = None,
-                Layer::Comparison => self.comparison = None,
+                Layer::Comparison => self.close_comparison(),
                 Layer::Sheet => self.in_the_lab(LabAct::Leave),
                 Layer::Presentation => self.leave_presentation(),
                 Layer::ChosenFix => self.update_fix(FixMessage::Back),

@@ -1,7 +1,7 @@
 //! The page's messages, and the reducer that takes them. It has no side effects: `view::store` performs those.
 
 use super::code::CodeMessage;
-use super::comparison::CompareWith;
+use super::comparison::CompareMessage;
 use super::flow::Hold;
 use super::inspect::InspectTab;
 use super::learn::LearnMessage;
@@ -37,7 +37,7 @@ pub(crate) enum Message {
     KeyMoment {
         onward: bool,
     },
-    Compare(CompareWith),
+    Compare(CompareMessage),
     /// Open Inspect at a tab, or close it.
     Inspect(Option<InspectTab>),
     /// Show or hide the whole code.
@@ -123,14 +123,14 @@ impl State {
                 self.change(|timeline| super::run::go_to(timeline, step));
             }
             Message::KeyMoment { onward } => self.go_to_key_moment(onward),
-            Message::Compare(rival) => self.compare(rival),
+            Message::Compare(message) => self.update_comparison(message),
             Message::Inspect(tab) => self.inspect(tab),
             Message::ToggleCode => self.shows_code = Some(!self.shows_whole_code()),
             Message::ResetCode => self.shows_code = None,
             Message::ToggleMore => self.wants_more = !self.wants_more,
             Message::View(view) => {
                 self.view = view;
-                self.comparison = None;
+                self.close_comparison();
                 self.selected = None;
             }
         }
@@ -143,9 +143,12 @@ impl State {
         self.leave_hidden_exercise();
         self.end_hold();
         self.end_order();
-        self.go_on_to_attack();
         self.keep_changed_try();
         self.end_stale_comparison();
+        self.renew_rival_list();
+        if self.comparison.is_none() && self.rivals.list.is_none() {
+            self.go_on_to_attack();
+        }
         self.renew_weak_spots();
         // What the worker is to compute for that.
         self.renew_form();

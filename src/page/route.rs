@@ -14,7 +14,8 @@
 //! | `playground/lock/redis/weak-spots/pause-40s` | its weak spots; without a fault, for the classic one |
 //! | `lesson-double-spend-3`, `play-agree/raft`, `learn/double-spend/fix/attack` | the released forms, which are only read |
 //!
-//! A link that carries a run or a course is no route: it is opened once, and then gives way to one.
+//! A link that carries a run or a course is no route: it is opened once, and then gives way to one. While a map
+//! or a comparison is shown, the address has a route and a link: see `picture_link`.
 
 use std::fmt;
 

@@ -1,13 +1,94 @@
-//! The button of Compare.
+//! The buttons of Compare with…, and a comparison's link and picture.
+
+use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::CompareWith;
+use super::{CompareMessage, RunComparison, joined_link};
+use crate::page::diagram::TimelineView;
+use crate::page::message::Message;
 use crate::page::state::State;
-use crate::page::view::panes::CompareButton;
+use crate::page::view::context::{use_lang, use_send};
+use crate::page::view::export::{Export, Format, use_exports};
+use crate::page::view::icons::{Icon, icon};
+use crate::page::view::share::{ShareLink, TIMELINE, picture_sharing, use_link};
+use crate::words::Text;
 
+pub(super) const COMPARE_WITH: Text = Text::new("Compare with…", "对比…");
+const ADOPT: Text = Text::new("Go on with the upper run", "改用上方的运行");
+const CLOSE: Text = Text::new("Close the comparison", "关闭对比");
+const LINK: Text = Text::new("Link to this comparison", "这次对比的链接");
+const PICTURES: [(Format, Text); 2] = [
+    (Format::Png, Text::new("Comparison as PNG", "导出对比图 PNG")),
+    (Format::Svg, Text::new("Comparison as SVG", "导出对比图 SVG")),
+];
+
+/// Draws the button that opens the list, and during a comparison the ways out of it.
 pub(crate) fn button(state: &State) -> Html {
-    let with =
-        if state.comparison.is_some() { CompareWith::Nothing } else { CompareWith::JustLeft };
-    html! { <CompareButton {with} /> }
+    html! { <CompareButtons is_comparing={state.comparison.is_some()} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct CompareButtonsProps {
+    is_comparing: bool,
+}
+
+#[component]
+fn CompareButtons(props: &CompareButtonsProps) -> Html {
+    let (lang, send, opener) = (use_lang(), use_send(), use_node_ref());
+    let sends = |message| {
+        let opener = opener.clone();
+        send.reform(move |_: MouseEvent| {
+            // The other two buttons leave the page when they are pressed.
+            let _ = opener.cast::<web_sys::HtmlElement>().map(|button| button.focus());
+            Message::Compare(message)
+        })
+    };
+    html! {
+        <>
+            <button type="button" name="compare" aria-haspopup="dialog" ref={&opener}
+                onclick={sends(CompareMessage::OpenList)}>{ COMPARE_WITH.say(lang) }</button>
+            if props.is_comparing {
+                <button type="button" onclick={sends(CompareMessage::Adopt)}>{ ADOPT.say(lang) }</button>
+                <button type="button" aria-label={CLOSE.say(lang)} title={CLOSE.say(lang)}
+                    onclick={sends(CompareMessage::Close)}>{ icon(Icon::Close) }</button>
+            }
+        </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct ShareComparisonProps {
+    pub(crate) comparison: Rc<RunComparison>,
+    pub(crate) title: String,
+}
+
+#[component]
+pub(crate) fn ShareComparison(
+    ShareComparisonProps { comparison, title }: &ShareComparisonProps,
+) -> Html {
+    let lang = use_lang();
+    let (mine, rival) = (use_link(&comparison.result), use_link(&comparison.rival));
+    let link = match (mine, rival) {
+        (ShareLink::Made(mine), ShareLink::Made(rival)) => {
+            let (_, fragment) = rival.split_once('#').unwrap_or_default();
+            ShareLink::Made(joined_link(&mine, comparison.kind, fragment))
+        }
+        (ShareLink::Made(_), missing) | (missing, _) => missing,
+    };
+    let picture = |format| {
+        Export::Picture(
+            format,
+            "comparison",
+            html! {
+                <>
+                    <h1>{ title }</h1>
+                    <TimelineView run={comparison.result.clone()} {lang} size={TIMELINE} fit=true act={Callback::noop()}
+                        comparison={Some(Rc::clone(comparison))} />
+                </>
+            },
+        )
+    };
+    let exports = use_exports(lang, &PICTURES, &picture);
+    picture_sharing(lang, LINK, &link, exports)
 }

@@ -4,6 +4,8 @@
 mod editors;
 pub mod finder;
 pub mod published;
+#[deprecated(note = "`Act::Tab(Tab::Branches)` opens the list of Compare with…")]
+pub mod runs;
 mod shell;
 #[deprecated(note = "a recipe is a lesson, which `Act::Recipe` opens")]
 pub mod walk;

@@ -71,7 +71,7 @@ impl TimelineLayout {
     /// Returns the layout for a room of so many pixels. It is the one from before if only the playhead has moved.
     pub(super) fn follow(&mut self, props: &TimelineProps, (width, height): (i32, i32)) -> LaidOut {
         let run = props.run.look();
-        let height = if props.comparison.is_some() {
+        let height = if props.comparison.is_some() && props.is_live {
             (height / 2 - HEADING).max(LEAST_COMPARED)
         } else {
             height
@@ -112,7 +112,7 @@ impl TimelineLayout {
         }
         let (scene, earlier, parting) = match &props.comparison {
             Some(comparison) => {
-                let earlier = comparison.earlier.look();
+                let earlier = comparison.rival.look();
                 let scenes = Scene::compared(&earlier, &run, &sight);
                 let steps = first_difference([(&earlier, earlier.len()), (&run, last_drawn)]);
                 let parting = scenes
@@ -141,7 +141,14 @@ impl TimelineLayout {
             headings: props
                 .comparison
                 .as_ref()
-                .map(|comparison| [0, 1].map(|side| heading(comparison, side, props.lang)))
+                .map(|comparison| {
+                    [0, 1].map(|side| {
+                        heading(
+                            &comparison.name(side, props.lang),
+                            &comparison.outcome(side, props.lang),
+                        )
+                    })
+                })
                 .unwrap_or_default(),
             scene: Rc::new(scene),
             earlier,

@@ -8,7 +8,7 @@ use super::figure::each;
 use super::gestures::DraggedMessage;
 use super::shapes::{curve, disc, path, plate, px, rectangle, shift, text, way};
 use super::target::TimelineTarget;
-use crate::page::comparison::RunComparison;
+use crate::lab::rivals::RunOutcome;
 use crate::page::selection::Selection;
 use crate::protocols::simulation::Health;
 use crate::scene::labels::{Face, Label, Rect, width};
@@ -49,10 +49,9 @@ pub(super) fn parting(frame: &Frame, x: f64, lang: Lang, is_lower: bool) -> Html
     html! { <g class="diagram-parting">{ rectangle("diagram-parting-band", &band, 4.0) }{ plate("diagram-flag-text", &label) }</g> }
 }
 
-/// Names one of two compared runs, and says how it ends.
-pub(super) fn heading(comparison: &RunComparison, side: usize, lang: Lang) -> Html {
-    let (name, (verdict, is_bad)) = (comparison.name(side, lang), comparison.verdict(side, lang));
-    html! { <h2 class="diagram-heading"><span>{ name }</span>{ " " }<b class={classes!(is_bad.then_some("bad"))}>{ verdict }</b></h2> }
+/// Names a run above its drawing, and says how it ends.
+pub(crate) fn heading(name: &str, outcome: &RunOutcome) -> Html {
+    html! { <h2 class="diagram-heading"><span>{ name }</span>{ " " }<b class={outcome.tone.name()}>{ outcome.line() }</b></h2> }
 }
 
 fn lanes(scene: &Scene) -> impl Iterator<Item = &Lane> {

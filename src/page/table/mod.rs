@@ -80,6 +80,8 @@ pub(crate) struct Table {
     run: Option<Run>,
     /// The step of that run that shows the cell's outcome.
     outcome_step: usize,
+    /// The entries of Undo that the run was opened with. Any further one is a change by the user.
+    undo_depth: usize,
 }
 
 #[derive(Clone, PartialEq)]
@@ -99,6 +101,7 @@ impl Table {
             unfolded: Vec::new(),
             run: None,
             outcome_step: 0,
+            undo_depth: 0,
         }
     }
 }
@@ -127,14 +130,18 @@ impl State {
         Some(self.tables.of_run(self.run())?.subject)
     }
 
-    /// Finds the user's latest run in the arena whose table is shown. A lesson's cover is none.
+    /// Finds the user's latest run in the arena whose table is shown.
     fn run_behind_table(&self) -> Option<&Run> {
         let TableSubject::Protocols(arena) = self.table_shown()? else { return None };
-        self.recent_runs.iter().rfind(|run| {
-            run.look().setup().entry.arena == arena
-                && self.tables.of_run(run).is_none()
-                && run.lecture().is_none_or(|lecture| lecture.number() > 0)
-        })
+        self.recent_runs
+            .iter()
+            .rfind(|run| run.look().setup().entry.arena == arena && self.is_users_own(run))
+    }
+
+    /// Tells whether a run is neither a cell's nor a lesson's cover.
+    fn is_users_own(&self, run: &Run) -> bool {
+        self.tables.of_run(run).is_none()
+            && run.lecture().is_none_or(|lecture| lecture.number() > 0)
     }
 
     pub(crate) fn open_table(&mut self, subject: TableSubject) {
@@ -204,13 +211,21 @@ impl State {
 
     /// Opens a cell's run and plays it to its outcome. It replaces the last cell's run, unless that was changed.
     pub(crate) fn open_cell(&mut self, cell: sheet::Place) {
+        let mine = self
+            .recent_runs
+            .iter()
+            .rfind(|run| run.place == self.screen.place && self.is_users_own(run));
         let Some(table) = self.tables.opened.last_mut() else { return };
         let Some(script) = table.sheet.runs.get(cell.run as usize) else { return };
         let Ok((mut run, _)) = scripts::open(self.lang, script) else { return };
         table.outcome_step = cell.step as usize;
         run.change(|timeline| run::go_to(timeline, table.outcome_step));
+        if let Some(mine) = mine {
+            run.return_to_on_undo(mine);
+        }
+        let undo_depth = std::mem::replace(&mut table.undo_depth, run.earlier.len());
         let before = table.run.replace(run.clone()).and_then(|run| self.index_of(&run));
-        match before.filter(|at| self.runs[*at].earlier.is_empty()) {
+        match before.filter(|at| self.runs[*at].earlier.len() == undo_depth) {
             Some(at) => {
                 self.replace_run(at, run);
                 self.show_run(at);
@@ -227,7 +242,7 @@ impl State {
     /// Counts the steps to a cell's outcome. `None` past it, and in any run but the cell's unchanged one.
     pub(crate) fn steps_to_cell_outcome(&self) -> Option<usize> {
         let table = self.tables.of_run(self.run())?;
-        if !self.run().earlier.is_empty() {
+        if self.run().earlier.len() > table.undo_depth {
             return None;
         }
         table.outcome_step.checked_sub(self.run().look().position())

@@ -10,6 +10,9 @@ use crate::page::state::{DisplayMode, State};
 #[derive(Clone, PartialEq)]
 struct HistoryEntry {
     route: Route,
+    /// The route, or the address of a map or a comparison.
+    fragment: String,
+    compares: bool,
     /// Whether the query has `present`.
     presents: bool,
     title: String,
@@ -17,13 +20,13 @@ struct HistoryEntry {
 
 impl HistoryEntry {
     fn is_in_bar(&self) -> bool {
-        browser::fragment() == self.route.in_bar()
+        browser::fragment() == self.fragment
             && self.presents == (browser::guise() == DisplayMode::Presented)
     }
 
     fn write(&self, is_entry: bool) {
         if !self.is_in_bar() {
-            browser::set_address(self.presents, &self.route.in_bar(), is_entry);
+            browser::set_address(self.presents, &self.fragment, is_entry);
         }
     }
 }
@@ -39,7 +42,7 @@ pub(super) fn begin(state: &State) {
 }
 
 /// Follows a change of the page. Another home, lesson or protocol gets an entry of its own, unless the address led to it.
-/// So does the lesson that follows the first screen.
+/// So do a comparison, and the lesson that follows the first screen.
 pub(super) fn note(state: &State) {
     let route = state.route();
     let title = if route.in_bar().is_empty() {
@@ -47,7 +50,13 @@ pub(super) fn note(state: &State) {
     } else {
         state.title() + " · Faultline"
     };
-    let new = HistoryEntry { route, presents: state.guise == DisplayMode::Presented, title };
+    let new = HistoryEntry {
+        fragment: state.picture_address().unwrap_or_else(|| route.in_bar()),
+        compares: state.comparison.is_some(),
+        route,
+        presents: state.guise == DisplayMode::Presented,
+        title,
+    };
     let old = SHOWN.replace(Some(new.clone()));
     if old.as_ref() == Some(&new) {
         return;
@@ -64,7 +73,9 @@ pub(super) fn note(state: &State) {
             && old.route != new.route;
         new.write(
             may_add
-                && (leaves_film || old.route.without_part() != new.route.clone().without_part()),
+                && (leaves_film
+                    || old.compares != new.compares
+                    || old.route.without_part() != new.route.clone().without_part()),
         );
     }
 }

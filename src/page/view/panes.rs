@@ -8,7 +8,7 @@ use super::context::{use_lang, use_send};
 use super::icons;
 use crate::engine::script::{Show, View};
 use crate::lessons::ReviewTask;
-use crate::page::comparison::{self, COMPARE, CompareWith};
+use crate::page::comparison;
 use crate::page::inspect::{INSPECT, InspectTab};
 use crate::page::message::Message;
 use crate::page::place::Place;
@@ -218,17 +218,6 @@ fn PaneButtons(props: &PaneButtonsProps) -> Html {
 
 fn sign(d: &'static str) -> Html {
     html! { <svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path {d} /></svg> }
-}
-
-#[derive(Properties, PartialEq)]
-pub(crate) struct CompareButtonProps {
-    pub(crate) with: CompareWith,
-}
-
-#[component]
-pub(crate) fn CompareButton(&CompareButtonProps { with }: &CompareButtonProps) -> Html {
-    let (lang, send) = (use_lang(), use_send());
-    html! { <button type="button" class="link" onclick={send.reform(move |_| Message::Compare(with))}>{ COMPARE.say(lang) }</button> }
 }
 
 /// Wraps a pane's button, so that on a phone it also closes the `other` pane: both need the stage's place.

@@ -66,10 +66,10 @@ pub fn use_worker(lab: &Lab, act: &Callback<Act>) {
     use_worker_for(lab, Default::default(), act);
 }
 
-/// Also sends each new request of Fix it, Rush hour, Weak spots and Settings.
+/// Also sends each new request of Fix it, Rush hour, Weak spots, Settings and Compare with….
 #[hook]
-pub(super) fn use_worker_for(lab: &Lab, requests: [Option<Rc<str>>; 4], act: &Callback<Act>) {
-    let [fix, rush, spots, tracks] = requests;
+pub(super) fn use_worker_for(lab: &Lab, requests: [Option<Rc<str>>; 5], act: &Callback<Act>) {
+    let [fix, rush, spots, tracks, rivals] = requests;
     let (connection, act) = (use_mut_ref(|| None::<WorkerConnection>), act.clone());
     let send = move |text: Rc<str>| {
         if post(&mut connection.borrow_mut(), &text, &act).is_none() {
@@ -82,6 +82,7 @@ pub(super) fn use_worker_for(lab: &Lab, requests: [Option<Rc<str>>; 4], act: &Ca
     use_effect_with(fix, send_request.clone());
     use_effect_with(spots, send_request.clone());
     use_effect_with(tracks, send_request.clone());
+    use_effect_with(rivals, send_request.clone());
     use_effect_with(rush, send_request);
     let last_sent = use_mut_ref(|| 0);
     let outgoing: Vec<_> = lab.outgoing(*last_sent.borrow()).collect();

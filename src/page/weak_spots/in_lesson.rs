@@ -31,6 +31,7 @@ pub(crate) fn LessonMaps(PlayProps { run }: &PlayProps) -> Html {
             }
             ShownMap {
                 suggested: None,
+                link: None,
                 run: run.clone(),
                 lang,
                 map: Rc::new(map),

@@ -13,6 +13,7 @@ pub(super) mod view;
 use std::rc::Rc;
 
 use super::notice::Notice;
+use super::picture_link::played_link;
 use super::playground::Guide;
 use super::playground::acts::seek_result;
 use super::route::{Route, WEAK_SPOTS};
@@ -66,6 +67,8 @@ pub(crate) struct ShownMap {
     lang: Lang,
     plan: Rc<SpotPlan>,
     map: Rc<SpotMap>,
+    /// The link to it, unless its run is too large for one.
+    pub(super) link: Option<Rc<str>>,
 }
 
 impl PartialEq for ShownMap {
@@ -92,7 +95,7 @@ impl ShownMap {
 }
 
 /// Copies a run, and makes the remaining faults of the suggestion that the user has chosen.
-fn with_suggested_faults(run: &Run) -> Option<Run> {
+pub(super) fn with_suggested_faults(run: &Run) -> Option<Run> {
     run.guide.task.as_ref()?;
     let task = run.tasks().into_iter().find(|task| run.guide.follows(task))?;
     task.completed(&run.look()).map(Run::new)
@@ -140,18 +143,20 @@ impl State {
         spots.number += 1;
         spots.request =
             Some(SpotsAsk::map(spots.number, lang, (&mapped.look(), lesson), &plan).into());
-        spots.shown =
-            Some(ShownMap { run, suggested, lang, plan: Rc::new(plan), map: Rc::default() });
+        let mut shown =
+            ShownMap { run, suggested, lang, plan: Rc::new(plan), map: Rc::default(), link: None };
+        shown.link = played_link(shown.mapped()).map(|link| (link + &shown.link_tail()).into());
+        spots.shown = Some(shown);
     }
 
     /// Opens the map that an address or a link's tail names. Back, from a mark's run, is Undo.
     pub(super) fn follow_to_weak_spots(&mut self, tail: &str) {
         let mut names = tail.split('/').filter(|name| !name.is_empty());
         let fault = names.next().and_then(|fault| SpotFault::parse(fault, SpotFault::USUAL_LENGTH));
-        if self.map_behind_undo().is_some_and(|(left, _)| Some(left) == fault) {
+        let around = names.next().and_then(|step| step.parse().ok());
+        if around.is_none() && self.map_behind_undo().is_some_and(|(left, _)| Some(left) == fault) {
             return self.play(PlayAct::Undo);
         }
-        let around = names.next().and_then(|step| step.parse().ok());
         if let Some(lesson) = names.next() {
             self.runs[self.at].guide.lesson = Some(lesson.into());
         }
@@ -301,6 +306,12 @@ impl State {
         self.weak_spots.way_back.as_ref().filter(|back| Rc::ptr_eq(&back.entry, last))
     }
 
+    /// Tells whether Undo would lead to the map with this link.
+    pub(super) fn is_map_behind_undo(&self, link: &str) -> bool {
+        self.shows_own_run()
+            && self.way_back_to_map().is_some_and(|back| back.map.link.as_deref() == Some(link))
+    }
+
     /// Names the fix from whose row the shown run was opened.
     fn watched_fix(&self) -> Option<String> {
         let WayBack { map, row, .. } = self.way_back_to_map()?;
@@ -311,10 +322,8 @@ impl State {
 
     /// Takes back the last change, and shows the map on which it was made.
     pub(super) fn undo(&mut self) {
-        let (back, Some(run)) = (self.way_back_to_map().cloned(), self.run().undone()) else {
-            return;
-        };
-        self.put(run);
+        let back = self.way_back_to_map().cloned();
+        self.take_back_change();
         if let Some(WayBack { map, .. }) = back {
             self.runs[self.at].guide.task.clone_from(&map.run.guide.task);
             self.open_weak_spots(Some(map.plan.fault), Some(map.middle()));

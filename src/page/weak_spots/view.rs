@@ -19,11 +19,10 @@ use crate::page::menu::lengths::Timers;
 use crate::page::message::Message;
 use crate::page::run::Run;
 use crate::page::state::{DisplayMode, State};
-use crate::page::teach::view::class::links_are_local;
 use crate::page::view::context::{use_lang, use_send};
 use crate::page::view::export::{Export, Format, use_exports};
 use crate::page::view::laws::ask;
-use crate::page::view::share::{Copied, LOCAL, ShareLink, qr, use_link};
+use crate::page::view::share::{ShareLink, picture_sharing, use_link};
 use crate::scene::Viewport;
 use crate::sorted;
 use crate::words::stage::HOW_LONG;
@@ -341,29 +340,15 @@ fn FixRows(MapProps { shown: ShownMap { plan, map, lang, .. }, .. }: &MapProps) 
 
 #[component]
 pub(crate) fn ShareMap(MapProps { shown, .. }: &MapProps) -> Html {
-    let (lang, ui) = (shown.lang, Ui::of(shown.lang));
+    let lang = shown.lang;
     // A link ends at the playhead, and faults may lie beyond it.
-    let whole = use_memo(shown.mapped().clone(), |run| {
-        let mut whole = Run::new(run.look().clone());
-        whole.change(|run| run.seek(run.len()));
-        whole.origin.clone_from(&run.origin);
-        whole
-    });
-    let made = use_link(&whole);
-    let link = if let ShareLink::Made(link) = &made {
-        format!("{link}{}", shown.link_tail())
-    } else {
-        String::new()
-    };
+    let whole = use_memo(shown.mapped().clone(), Run::copy_at_last_step);
+    let mut link = use_link(&whole);
+    if let ShareLink::Made(link) = &mut link {
+        link.push_str(&shown.link_tail());
+    }
     let picture =
         |format| Export::Picture(format, "weak-spots", poster(&shown.plan, &shown.map, lang));
     let exports = use_exports(lang, &PICTURES, &picture);
-    html! {
-        <div class="share">
-            if links_are_local() { <p class="local">{ LOCAL.say(lang) }</p> }
-            <Copied id="share-link" title={LINK.say(lang)} button={ui.copy} text={link.clone()} />
-            if made == ShareLink::TooLong { <small class="wrong">{ ui.link_too_long }</small> } else { { qr(lang, &link) } }
-            if shown.map.is_painted { { exports } }
-        </div>
-    }
+    picture_sharing(lang, LINK, &link, if shown.map.is_painted { exports } else { Html::default() })
 }

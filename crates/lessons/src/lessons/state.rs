@@ -299,9 +299,17 @@ impl LessonState {
     /// Whether the learner has not interfered with the run that is shown.
     pub fn is_on_its_way(&self) -> bool {
         let log = self.timeline().branch().log();
-        let scripted = &self.rehearsals[self.shown_run()];
-        let way = self.shown_tryout().map_or(scripted, |tryout| &tryout.rehearsal);
-        way.in_common(log, self.position()) == self.position()
+        self.shown_rehearsal().in_common(log, self.position()) == self.position()
+    }
+
+    /// Returns all of the run that is shown, without the learner's changes.
+    #[doc(hidden)]
+    pub fn scripted_run(&self) -> &Timeline {
+        self.shown_rehearsal().timeline()
+    }
+
+    fn shown_rehearsal(&self) -> &Rehearsal {
+        self.shown_tryout().map_or(&self.rehearsals[self.shown_run()], |tryout| &tryout.rehearsal)
     }
 
     /// `false`: this is the last.

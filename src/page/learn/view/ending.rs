@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::cover::drawing;
 use super::lesson::{BREAK_IT, challenge, is_last, on_press};
 use crate::lessons::{LessonState, Outcome};
-use crate::page::comparison::CompareWith;
+use crate::page::comparison::CompareMessage;
 use crate::page::learn::LearnMessage;
 use crate::page::message::Message;
 use crate::page::route::Route;
@@ -142,5 +142,5 @@ fn ClosingChallenge(ClosingChallengeProps { text }: &ClosingChallengeProps) -> H
 #[component]
 fn BothTimelines() -> Html {
     let (lang, send) = (use_lang(), use_send());
-    html! { <button type="button" class="link" onclick={send.reform(|_| Message::Compare(CompareWith::JustLeft))}>{ BOTH.say(lang) }</button> }
+    html! { <button type="button" class="link" onclick={send.reform(|_| Message::Compare(CompareMessage::WithRunBefore))}>{ BOTH.say(lang) }</button> }
 }

@@ -3,7 +3,7 @@
 use super::*;
 use crate::engine::Script;
 use crate::engine::what_if::{Dial, Sweep};
-use crate::page::comparison::CompareWith;
+use crate::page::comparison::CompareMessage;
 use crate::page::message::Message;
 use crate::page::run::Run;
 use crate::page::saved;
@@ -85,8 +85,8 @@ fn a_fault_without_a_counterpart_is_named_and_not_green() {
     setup.settings.set("work", "2s").unwrap();
     page.0.replay(setup);
     assert!(page.0.run().lacks_a_fault && page.0.notice.is_some());
-    page.0.compare(CompareWith::JustLeft);
-    let (verdict, _) = page.0.comparison.as_ref().unwrap().verdict(1, Lang::En);
+    page.0.update_comparison(CompareMessage::WithRunBefore);
+    let verdict = page.0.comparison.as_ref().unwrap().outcome(1, Lang::En).line();
     assert_eq!(verdict, "Order 42 charged once · fault did not happen here: pause worker-b");
 }
 

@@ -17,7 +17,7 @@ use crate::lessons::exercise::{Exercise, ExerciseKind};
 use crate::lessons::plan::{BUILT_IN, Plan};
 use crate::listings::{LineId, Listings};
 use crate::page::code::{CodeMessage, Opened};
-use crate::page::comparison::CompareWith;
+use crate::page::comparison::CompareMessage;
 use crate::page::flow::Hold;
 use crate::page::inspect::InspectTab;
 use crate::page::learn::LearnMessage;
@@ -78,10 +78,11 @@ pub(super) fn message(rng: &mut Pcg32, page: &State) -> Option<Message> {
         63 if is_free => Message::DepositAt(NodeId(1)),
         64 => Message::KeyMoment { onward: nth > 0 },
         66 => Message::WeakSpots(SpotsMessage::Open),
-        65 => Message::Compare(one(
-            rng,
-            &[CompareWith::JustLeft, CompareWith::Open(nth, crate::engine::BranchId(0))],
-        )?),
+        65 if page.rivals.list.is_some() => Message::Compare(CompareMessage::Choose(nth)),
+        65 if page.comparison.is_some() => Message::Compare(CompareMessage::Adopt),
+        65 => {
+            Message::Compare(one(rng, &[CompareMessage::WithRunBefore, CompareMessage::OpenList])?)
+        }
         _ => return None,
     })
 }

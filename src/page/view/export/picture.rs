@@ -14,9 +14,9 @@ extern "C" {
     /// The module `static/drawing.js`.
     type Painter;
     #[wasm_bindgen(method, catch)]
-    fn svg(this: &Painter, drawing: &Element) -> Result<JsValue, JsValue>;
+    fn poster(this: &Painter, source: &Element) -> Result<JsValue, JsValue>;
     #[wasm_bindgen(method)]
-    fn png(this: &Painter, drawing: &Element) -> Promise;
+    fn png(this: &Painter, source: &Element) -> Promise;
     #[wasm_bindgen(method)]
     fn image(this: &Painter, drawing: &Element) -> Promise;
 }
@@ -31,15 +31,15 @@ async fn painter() -> Result<Painter, JsValue> {
     Ok(import_module("./static/drawing.js").await?.unchecked_into())
 }
 
-/// Saves the drawing in `source` as a file.
+/// Saves the headings and drawings in `source` as one file.
 pub(super) async fn save(source: &Element, format: Format, subject: &str) -> Result<(), JsValue> {
     let painter = painter().await?;
     busy::laid_out().await;
     let drawing = source.query_selector("svg")?.filter(|drawing| drawing.is_connected());
-    let drawing = drawing.ok_or("no drawing")?;
+    drawing.ok_or("no drawing")?;
     let (address, extension) = match format {
-        Format::Svg => (painter.svg(&drawing)?, "svg"),
-        Format::Png => (painter.png(&drawing).await?, "png"),
+        Format::Svg => (painter.poster(source)?, "svg"),
+        Format::Png => (painter.png(source).await?, "png"),
     };
     download(&address, &format!("faultline-{subject}.{extension}"))
 }

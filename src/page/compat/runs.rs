@@ -3,13 +3,11 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::on_click;
-use super::panes::CompareButton;
 use crate::engine::{BranchId, Timeline};
-use crate::page::comparison::CompareWith;
 use crate::page::run::{self, Run};
 use crate::page::say;
 use crate::page::state::{Act, OpenRun};
+use crate::page::view::on_click;
 use crate::words::{Lang, Ui, text::labelled};
 
 pub struct RunsProps {
@@ -32,7 +30,6 @@ pub fn runs(props: &RunsProps) -> Html {
                         onclick={on_click(&props.act, Act::ShowRun(at))}>
                         <span class="what">{ say::run_title(props.lang, at, &run) }</span>
                     </button>
-                    if !shown { <CompareButton with={CompareWith::Open(at, run.current())} /> }
                     if many {
                         <button type="button" class="quiet small" onclick={on_click(&props.act, Act::CloseRun(OpenRun(open.clone())))}
                             aria-label={labelled(props.lang, ui.close_run, &say::run_title(props.lang, at, &run))}>{ "×" }</button>
@@ -78,7 +75,6 @@ fn branches(props: &RunsProps, run: &Timeline, seen: usize) -> Html {
                     </span>
                     <span class="when">{ (ui.steps_long)(branch.log().len()) }</span>
                 </button>
-                if !current { <CompareButton with={CompareWith::Open(props.at, id)} /> }
             </li>
         }
     };

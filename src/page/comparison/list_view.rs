@@ -1,0 +1,142 @@
+//! Draws the list of the runs to compare with, as a dialog.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::CompareMessage;
+use super::list::{RivalGroup, RivalList, RivalRow};
+use super::view::COMPARE_WITH;
+use crate::lab::rivals::RunOutcome;
+use crate::lab::sheet::Tone;
+use crate::page::message::Message;
+use crate::page::route::Route;
+use crate::page::state::{Act, OpenRun, State};
+use crate::page::view::context::Link;
+use crate::page::view::icons::{Icon, icon};
+use crate::page::view::modal::Modal;
+use crate::words::text::labelled;
+use crate::words::{Text, Ui};
+
+const FIXES: Text = Text::new("Fixes, under my faults", "修复方案（故障不变）");
+const PROTOCOLS: Text = Text::new("Other protocols, under my faults", "其他协议（故障不变）");
+const ONE_RUN: Text = Text::new(
+    "Each outcome is of one run. A fault at another moment may end differently.",
+    "每个结果只代表一次运行。故障换个时刻发生，结果可能不同。",
+);
+const PENDING: Text = Text::new("Running…", "运行中……");
+const SHOW: Text = Text::new("Show", "切换");
+const SHOWN: Text = Text::new("shown", "当前");
+const TABLE: Text = Text::new("Table of all protocols", "全部协议对比表");
+
+/// Draws the list, if it is open.
+pub(crate) fn rival_list(state: &State, send: &Callback<Message>) -> Html {
+    match &state.rivals.list {
+        Some(list) => RivalListView { state, list, send }.dialog(),
+        None => Html::default(),
+    }
+}
+
+struct RivalListView<'a> {
+    state: &'a State,
+    list: &'a RivalList,
+    send: &'a Callback<Message>,
+}
+
+impl RivalListView<'_> {
+    fn dialog(&self) -> Html {
+        let (lang, run) = (self.state.lang, self.state.run().look());
+        let ui = Ui::of(lang);
+        let on_close = self.send.reform(|()| Message::Compare(CompareMessage::CloseList));
+        let runs = self.rows(|group| matches!(group, RivalGroup::Run(_)));
+        let branches = self.rows(|group| matches!(group, RivalGroup::Branch(_)));
+        html! {
+            <Modal title={COMPARE_WITH.say(lang)} {lang} {on_close}>
+                <div class="rivals" aria-busy={self.list.is_pending().to_string()}>
+                    <p class="gloss">{ ONE_RUN.say(lang) }</p>
+                    { section(None, self.rows(|group| group == RivalGroup::Before)) }
+                    if runs.len() > 1 || branches.len() > 1 { <h3>{ ui.runs }</h3> }
+                    if runs.len() > 1 { <ul class="run-list">{ runs }</ul> }
+                    if branches.len() > 1 {
+                        <ul class="branch-list">{ branches }</ul>
+                        { self.branch_name_field() }
+                    }
+                    { section(Some(FIXES.say(lang)), self.rows(|group| group == RivalGroup::Fix)) }
+                    { section(Some(PROTOCOLS.say(lang)), self.rows(|group| group == RivalGroup::Protocol)) }
+                    <Link to={Route::Protocols(run.setup().entry.arena)}>{ TABLE.say(lang) }</Link>
+                </div>
+            </Modal>
+        }
+    }
+
+    fn rows(&self, is_wanted: fn(RivalGroup) -> bool) -> Vec<Html> {
+        let rows = self.list.rows.iter().enumerate().filter(|(_, row)| is_wanted(row.group));
+        rows.map(|(nth, row)| self.row(nth, row)).collect()
+    }
+
+    fn row(&self, nth: usize, row: &RivalRow) -> Html {
+        let State { lang, ref runs, at: shown, .. } = *self.state;
+        let home = match row.group {
+            RivalGroup::Run(at) => Some((at, runs[at].look().current())),
+            RivalGroup::Branch(branch) => Some((shown, branch)),
+            _ => None,
+        };
+        let is_shown = home == Some((shown, runs[shown].look().current()));
+        let label = |verb| labelled(lang, verb, &row.title);
+        html! {
+            <li aria-current={is_shown.then_some("true")}>
+                <button type="button" class="rival" disabled={is_shown} onclick={self.sends(Message::Compare(CompareMessage::Choose(nth)))}>
+                    <span>{ &row.title }{ " " }<small>{ &row.remark }</small></span>{ " " }
+                    if let Some(known) = &row.outcome { { outcome(known) } } else { <small>{ PENDING.say(lang) }</small> }
+                </button>
+                if is_shown {
+                    <small>{ SHOWN.say(lang) }</small>
+                } else if let Some((at, branch)) = home {
+                    <button type="button" class="link" aria-label={label(SHOW.say(lang))}
+                        onclick={self.sends(Message::Compare(CompareMessage::Show(at, branch)))}>{ SHOW.say(lang) }</button>
+                }
+                if let RivalGroup::Run(at) = row.group {
+                    <button type="button" class="quiet small" aria-label={label(Ui::of(lang).close_run)}
+                        onclick={self.sends(Message::Act(Act::CloseRun(OpenRun(runs[at].clone()))))}>{ icon(Icon::Close) }</button>
+                }
+            </li>
+        }
+    }
+
+    fn branch_name_field(&self) -> Html {
+        let run = self.state.run().look();
+        let branch = run.current();
+        let onchange = self.send.reform(move |event: Event| {
+            let input: HtmlInputElement = event.target_unchecked_into();
+            Message::Act(Act::NameBranch(branch, input.value()))
+        });
+        // It has no `value`: each outcome that arrives would overwrite what is being typed.
+        html! {
+            <label class="field">
+                <span>{ Ui::of(self.state.lang).branch_name }</span>
+                <input type="text" maxlength="60" placeholder={run.branch().name.clone()} {onchange} />
+            </label>
+        }
+    }
+
+    fn sends(&self, message: Message) -> Callback<MouseEvent> {
+        self.send.reform(move |_| message.clone())
+    }
+}
+
+fn section(title: Option<&'static str>, rows: Vec<Html>) -> Html {
+    html! {
+        if !rows.is_empty() {
+            if let Some(title) = title { <h3>{ title }</h3> }
+            <ul>{ rows }</ul>
+        }
+    }
+}
+
+fn outcome(RunOutcome { news, caveats, tone }: &RunOutcome) -> Html {
+    let sign = match tone {
+        Tone::Good => Icon::Good,
+        Tone::Bad => Icon::Bad,
+        _ => Icon::Open,
+    };
+    html! { <b class={tone.name()}>{ icon(sign) }<span>{ news }{ " " }<small>{ caveats.join(" · ") }</small></span></b> }
+}

@@ -1,0 +1,165 @@
+use super::list::RivalGroup;
+use super::*;
+use crate::lab::sheet::Tone;
+use crate::lab::{Command, Runner};
+use crate::page::message::Message;
+use crate::page::state::{Act, LabAct, OpenRun, PlayAct};
+use crate::page::weak_spots::SpotsMessage;
+use crate::page::{saved, scripts};
+
+const BLOCKED: &str =
+    "run commit/two-phase\nat 0s submit transfer 7\nwhen bank-south promises crash transfers";
+const UNFENCED: &str = "run lock/redis\nset fencing off\nat 0s submit order 42";
+
+fn visit(address: &str) -> State {
+    let mut page = State::new(Lang::En, true);
+    page.act(Act::Follow(address.into()));
+    page
+}
+
+fn with_script(script: &str) -> State {
+    let mut page = visit("playground");
+    page.act(Act::Open(OpenRun(scripts::open(Lang::En, script).unwrap().0)));
+    page
+}
+
+fn reloaded(page: &State) -> State {
+    let mut again = saved::restore(&saved::save(page), State::new(Lang::En, true)).unwrap();
+    again.act(Act::Follow(page.picture_address().unwrap_or(page.route().to_string())));
+    again
+}
+
+fn press(page: &mut State, message: CompareMessage) {
+    page.update(Message::Compare(message));
+}
+
+fn choose(page: &mut State, title: &str) {
+    press(page, CompareMessage::OpenList);
+    let rows = &page.rivals.list.as_ref().unwrap().rows;
+    let nth = rows.iter().position(|row| row.title.contains(title)).expect(title);
+    press(page, CompareMessage::Choose(nth));
+}
+
+fn answer(page: &mut State, request: &str) {
+    let mut worker = Runner::default();
+    worker.ask(request);
+    while worker.is_busy() {
+        if let Some(report) = worker.work(|| 0.0) {
+            page.act(Act::Lab(LabAct::Answered(report)));
+        }
+    }
+}
+
+fn headings(page: &State) -> [String; 2] {
+    let shown = page.comparison.as_ref().expect("a comparison");
+    [0, 1].map(|side| {
+        format!("{}: {}", shown.name(side, Lang::En), shown.outcome(side, Lang::En).line())
+    })
+}
+
+#[test]
+fn a_comparison_is_the_same_after_a_reload_and_in_another_browser() {
+    let mut page = with_script(BLOCKED);
+    choose(&mut page, "3PC");
+    assert_eq!(
+        headings(&page),
+        [
+            "Alternative · Three-phase commit (3PC): Transfer 7 aborted",
+            "My run · Two-phase commit (2PC): Transfer 7 blocked: banks in doubt",
+        ]
+    );
+    let address = page.picture_address().unwrap();
+    for other in [reloaded(&page), visit(&address)] {
+        assert_eq!((headings(&other), other.runs.len()), (headings(&page), page.runs.len()));
+        assert_eq!(other.notice, None);
+    }
+    let cut_off = visit(&address[..address.len() - 9]);
+    assert!(cut_off.comparison.is_none() && cut_off.notice.is_some());
+}
+
+#[test]
+fn the_address_of_a_map_carries_its_settings() {
+    let mut page = with_script(UNFENCED);
+    page.update(Message::WeakSpots(SpotsMessage::Open));
+    let mut other = visit("playground/lock/redis");
+    other.act(Act::Follow(page.picture_address().unwrap()));
+    assert!(other.run().look().setup() == page.run().look().setup());
+    assert_eq!(other.route(), page.route());
+    assert_eq!(reloaded(&page).runs.len(), page.runs.len());
+}
+
+#[test]
+fn undo_returns_from_the_other_run_also_after_a_reload() {
+    let lesson = visit("learn/the-lock-that-expired/wakes");
+    for (mut page, rival) in [(with_script(BLOCKED), "3PC"), (lesson, "No lock")] {
+        let before = (page.route(), page.runs.len());
+        choose(&mut page, rival);
+        press(&mut page, CompareMessage::Adopt);
+        assert!(page.title().contains(rival));
+        let mut page = reloaded(&page);
+        page.act(Act::Play(PlayAct::Undo));
+        assert_eq!((page.route(), page.runs.len()), before);
+        assert!(!page.is_short_of_its_beat());
+    }
+}
+
+#[test]
+fn undo_returns_from_a_finding_also_after_a_reload() {
+    let mut page = with_script(UNFENCED);
+    let mine = (scripts::shared(page.run()).0, page.runs.len());
+    page.act(Act::Lab(LabAct::Ask(Command::BreakAny, None)));
+    let request = page.lab.outgoing(0).last().unwrap();
+    answer(&mut page, &request);
+    assert!(!page.run().look().broken().is_empty());
+    for mut page in [reloaded(&page), page] {
+        page.act(Act::Play(PlayAct::Undo));
+        assert_eq!((scripts::shared(page.run()).0, page.runs.len()), mine);
+    }
+}
+
+#[test]
+fn the_list_has_no_run_that_was_never_opened() {
+    let mut page = with_script(UNFENCED);
+    press(&mut page, CompareMessage::OpenList);
+    let rows = &page.rivals.list.unwrap().rows;
+    assert_eq!(rows.iter().filter(|row| matches!(row.group, RivalGroup::Run(_))).count(), 1);
+}
+
+#[test]
+#[ignore = "thorough"]
+fn no_row_is_green_while_a_machine_is_cut_off_or_paused() {
+    let cuts = ["gateway", "transfers", "bank-north", "auditor"]
+        .map(|other| format!("at 11ms cut bank-south <-> {other}\n"));
+    for script in [
+        format!("run commit/three-phase\nat 0s submit transfer 7\n{}", cuts.concat()),
+        format!("{UNFENCED}\nwhen worker-a acquires pause worker-a"),
+    ] {
+        let mut page = with_script(&script);
+        press(&mut page, CompareMessage::OpenList);
+        let request = page.rivals.request.clone().unwrap();
+        answer(&mut page, &request);
+        for row in &page.rivals.list.unwrap().rows {
+            let outcome = row.outcome.as_ref().unwrap();
+            assert!(matches!(outcome.tone, Tone::Open | Tone::Bad), "{}: {outcome:?}", row.title);
+        }
+    }
+}
+
+#[test]
+fn another_branch_ends_a_comparison_and_its_verdict() {
+    let mut page = with_script(UNFENCED);
+    page.change(Timeline::fork);
+    choose(&mut page, "Main");
+    assert!(page.comparison.is_some());
+    page.act(Act::Branch(BranchId(0)));
+    assert!(page.comparison.is_none());
+}
+
+#[test]
+fn a_released_session_still_compares_with_the_run_before_its_fix() {
+    let session = &std::fs::read_to_string("tests/data/released/2819c9a/compare.session").unwrap();
+    let mut page = saved::restore(session, State::new(Lang::En, true)).unwrap();
+    press(&mut page, CompareMessage::WithRunBefore);
+    let comparison = page.comparison.unwrap();
+    assert_eq!([0, 1].map(|side| comparison.outcome(side, Lang::En).tone), [Tone::Bad, Tone::Good]);
+}

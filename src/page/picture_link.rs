@@ -1,0 +1,106 @@
+//! The links and addresses of a comparison and of a map, which mean nothing without their runs.
+//!
+//! | link | picture |
+//! | --- | --- |
+//! | `run-…/weak-spots/FAULT/STEP/LESSON` | a run's map |
+//! | `run-…/versus/KIND/run-…` | the second run above the first |
+//!
+//! The address bar has `ROUTE/with/LINK`. A browser that has the run, as after a reload or Back, shows the picture over
+//! it. Any other opens the link.
+
+use super::comparison::{CompareMessage, RivalKind, VERSUS};
+use super::notice::Notice;
+use super::route::{Route, WEAK_SPOTS};
+use super::run::Run;
+use super::scripts::{self, Linked};
+use super::state::State;
+use super::weak_spots::with_suggested_faults;
+use crate::engine::link::{self, LinkError, PREFIX};
+use crate::protocols::program;
+
+const WITH: &str = "/with/";
+
+/// Splits a picture's address into its route and its link.
+pub(super) fn split_address(fragment: &str) -> Option<(&str, &str)> {
+    fragment.split_once(WITH).filter(|(_, link)| link.starts_with(PREFIX))
+}
+
+/// Splits a link into its run, and the rest that names a picture.
+pub(super) fn split_link(link: &str) -> (&str, &str) {
+    let picture = link.find(VERSUS).or(link.find(&format!("/{WEAK_SPOTS}")));
+    link.split_at(picture.unwrap_or(link.len()))
+}
+
+/// Writes the link to all steps of a run. It is not compressed, since the browser does that only asynchronously.
+pub(super) fn played_link(run: &Run) -> Option<String> {
+    let (text, end) = scripts::shared(&run.copy_at_last_step());
+    scripts::link(&text, None, &end)
+}
+
+impl State {
+    /// Returns the address of the comparison or the map that is shown.
+    pub(crate) fn picture_address(&self) -> Option<String> {
+        let link = match &self.weak_spots.shown {
+            Some(map) => map.link.as_deref(),
+            None => self.comparison.as_ref()?.link.as_deref(),
+        };
+        Some(format!("{}{WITH}{}", Route::of_run(self.screen.place, self.addressed_run()), link?))
+    }
+
+    pub(super) fn follow_picture_address(&mut self, route: &str, link: &str) {
+        // Back, from a mark's run, is Undo.
+        if self.is_map_behind_undo(link) {
+            return self.undo();
+        }
+        let (run, picture) = split_link(link);
+        if let Some(route) = Route::parse(route)
+            && let Ok(shared) | Err(LinkError::OtherVersion(shared)) = link::unpack(run)
+            && self.return_to_script(&route, &shared.text)
+        {
+            self.update_comparison(CompareMessage::CloseList);
+            self.open_picture(picture);
+            if program::awaited().is_some_and(|language| !language.is_loaded()) {
+                self.editors.waiting_link = Some(format!("{route}{WITH}{link}"));
+            }
+        } else {
+            self.follow(link);
+        }
+    }
+
+    /// Shows the run at a route that has exactly this script. Returns whether there is one.
+    fn return_to_script(&mut self, route: &Route, script: &str) -> bool {
+        let has_script = |run: &Run| scripts::shared(&run.copy_at_last_step()).0 == script;
+        if matches!(route, Route::Lesson { .. }) {
+            self.follow(&route.to_string());
+            return !self.screen.is_home && has_script(self.run());
+        }
+        let is_wanted = |run: &Run| {
+            Route::of_run(run.place, run) == *route
+                && (has_script(run)
+                    || with_suggested_faults(run).is_some_and(|run| has_script(&run)))
+        };
+        let mut shown_first = [self.at].into_iter().chain(0..self.runs.len());
+        let Some(at) = shown_first.find(|at| is_wanted(&self.runs[*at])) else { return false };
+        self.show_run(at);
+        true
+    }
+
+    /// Opens over the shown run the picture that the rest of its link names.
+    pub(super) fn open_picture(&mut self, picture: &str) {
+        let Some(rival) = picture.strip_prefix(VERSUS) else {
+            return self.follow_to_weak_spots(
+                picture.trim_start_matches('/').trim_start_matches(WEAK_SPOTS),
+            );
+        };
+        let (kind, link) = rival.split_once('/').unwrap_or(("", PREFIX));
+        match scripts::open_link(self.lang, link) {
+            Ok(Linked::Run(rival, trouble)) => {
+                self.show_comparison(rival.copy_at_last_step(), RivalKind::from_link(kind));
+                self.notice = trouble.map(Notice::Linked).or(self.notice.take());
+            }
+            Ok(Linked::Text(_, trouble)) | Err(trouble) => {
+                self.notice = Some(Notice::Link(trouble))
+            }
+        }
+    }
+}
