@@ -86,6 +86,7 @@ const views = {
     await showLanes(page);
     await page.locator(".diagram-head").nth(1).click();
     await page.locator(".diagram-dock button").first().click();
+    await page.locator("[name=compare]").click();
     await page.locator(".branch-list > li:nth-child(2)").waitFor({ state: "attached" });
   },
   "why a law broke": asked(".laws .why", (page) => page.locator(".lab-list li").first().waitFor()),

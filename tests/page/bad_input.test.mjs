@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { assertAccessible, editorIn, expect, showLaws, settle, start } from "./harness.mjs";
-import { assertSteps, goTo, leave, place, runScript, sheet, stepIs, told, walk } from "./visitor.mjs";
+import { assertSteps, cause, goTo, leave, place, runScript, sheet, stepIs, told, walk } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -149,9 +149,14 @@ test("text from a link, a script or a name is never markup", async () => {
   await linked.waitFor({ state: "detached" });
 
   await showLaws(page);
+  await walk(page, 2);
+  await page.getByRole("slider", { name: "Step" }).fill("1");
+  await cause(page, "bank", "Crash");
+  await sheet(page, "Compare with…");
   await page.getByLabel("Name of this branch").fill(markup);
   await page.getByLabel("Name of this branch").press("Enter");
   await page.getByRole("button", { name: markup }).waitFor();
+  await page.keyboard.press("Escape");
 
   const settings = await sheet(page, "All settings");
   await settings.getByRole("textbox", { name: "Ask again" }).fill(markup);
@@ -159,6 +164,7 @@ test("text from a link, a script or a name is never markup", async () => {
   await settings.getByRole("alert").first().waitFor();
 
   await page.reload();
+  await sheet(page, "Compare with…");
   await page.getByRole("button", { name: markup }).waitFor();
   await expect(page.locator("img, [onerror]")).toHaveCount(0);
   await expect.poll(() => page.evaluate(() => window.ran)).toBe(undefined);

@@ -397,7 +397,7 @@ async function weakSpots(site) {
   const [times, frames] = [{}, []];
   for (const { arena, id } of JSON.parse(execFileSync(faultline, ["list", "--json"]))) {
     await page.goto(`${site.url}#playground/${arena}/${id}/weak-spots`);
-    await page.waitForURL(`**/${id}/weak-spots/*`);
+    await page.waitForURL(`**/${id}/with/**`);
     const [time, frame] = await page.locator(".weak-spots[aria-busy=false] [aria-pressed=true]").evaluate(timeToPaint);
     times[`${arena}/${id}`] = time;
     frames.push(frame);

@@ -90,6 +90,18 @@ test("a phone that shows only the stage exports everything, and awkward texts st
   await close();
 });
 
+test("a picture has its title, and each run on the screen with its verdict", async () => {
+  const { page, close } = await site.open({ first: true, reducedMotion: "reduce", path: "#learn/the-lock-that-expired/advice" });
+  const words = async (name) => (await textsOf(String(await saved(page, name)))).join(" ");
+  await sheet(page, "Share");
+  for (const name of ["Stage as SVG", "Timeline as SVG"]) assert.match(await words(name), /^The lock that expired Redis lock.* Order 42 charged once/);
+  await page.keyboard.press("Escape");
+  await page.getByRole("button", { name: "Both timelines" }).click();
+  await sheet(page, "Share");
+  assert.match(await words("Comparison as SVG"), /^The lock that expired Before.*charged twice.*worker-b.*Now.*charged once.*worker-b/);
+  await close();
+});
+
 test("a lesson's film loops from the first order to the damage, within 2 MB, and can be stopped", async () => {
   const { page, close } = await site.open({ first: true, reducedMotion: "reduce", path: "#learn/double-spend", ignores: ["loading"] });
   await sheet(page, "Share");

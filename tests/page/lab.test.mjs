@@ -14,7 +14,6 @@ const lab = (page) => page.locator(".lab");
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const inLab = (page, name) => lab(page).getByRole("button", { name, exact: true });
 const title = (page, name) => lab(page).getByRole("heading", { name, level: 2 });
-const openRuns = (page) => page.locator(".run-list > li");
 
 /** Closes the page, in which nothing has gone wrong but what was meant to. */
 async function onlyTroubles(context, troubles, meant) {
@@ -100,7 +99,7 @@ test("journey: the double charge is found, opened where it happens, and explaine
   await button(page, "Find a way to break it").click();
   await title(page, "It breaks").waitFor();
   await lab(page).getByText(/^Not safe: “An order is charged once” breaks with 1 \w+\.$/).waitFor();
-  await expect(openRuns(page)).toHaveCount(2);
+  await expect(button(page, "Undo")).toBeInViewport();
   await headlineIs(page, "Order 42 charged twice");
   const { step } = await place(page);
   await page.keyboard.press("ArrowLeft");

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { expect, ignore, installClock, start } from "./harness.mjs";
-import { cause, focusIs, goTo, headlineIs, place, placeBeyond, stepIs, tabTo, walk } from "./visitor.mjs";
+import { cause, focusIs, goTo, headlineIs, place, placeBeyond, stepIs, tabTo, tool, walk } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -27,8 +27,9 @@ test("journey: a reload comes back to the same step of the same branch, even at 
   await fork(4, "gateway", "Crash");
   await fork(3, "redis", "Pause for good");
   await walk(page, 2);
+  await tool(page, "Compare with…");
   await expect(branches(page)).toHaveCount(3);
-  await branches(page).nth(1).locator(".line").click();
+  await branches(page).nth(1).getByRole("button", { name: /^Show/ }).click();
   await page.getByRole("slider", { name: "Step" }).fill("5");
   await stepIs(page, 5);
   const view = () => page.locator("main").ariaSnapshot();
@@ -37,7 +38,8 @@ test("journey: a reload comes back to the same step of the same branch, even at 
   await page.reload();
   await stepIs(page, 5);
   await expect.poll(view).toBe(before);
-  assert.equal(await branches(page).locator("[aria-current=true]").innerText(), await branches(page).nth(1).locator(".line").innerText());
+  await tool(page, "Compare with…");
+  await expect(branches(page).nth(1)).toHaveAttribute("aria-current", "true");
   await close();
 });
 

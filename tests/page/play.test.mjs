@@ -127,8 +127,8 @@ test("a fault is changed, removed and brought back, and other protocols are put 
   await button(page, "Undo").click();
   await headlineIs(page, "Order 42 charged twice");
   await expect(page.getByLabel("How long: pause worker-a")).toHaveValue("40s");
-  await tool(page, "Compare all protocols");
-  const row = (name) => page.locator(".lab-table").first().getByRole("row", { name });
+  await tool(page, "Compare with…");
+  const row = (name) => page.locator(".rivals ul").last().getByRole("button", { name });
   await row(/^etcd lease Order 42 charged twice/).waitFor();
   await expect(row(/^Redlock/)).toHaveCount(1);
   await close();
@@ -151,8 +151,8 @@ test("typed Python survives a reload, and a second tab deletes nothing of the fi
   await leave(second);
 
   const third = await tab();
-  await tool(third, /^Runs and branches/);
-  await third.locator(".run-list").getByText("No lock").click();
+  await tool(third, "Compare with…");
+  await third.getByRole("button", { name: /^Show.*No lock/ }).click();
   await third.getByRole("heading", { name: "Mine" }).waitFor();
   assert.equal(await (await editor(third)).text(), "def pay(order): pass");
   await close();

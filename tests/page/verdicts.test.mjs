@@ -40,7 +40,7 @@ async function choose(page, id, set) {
   const dialog = await sheet(page, "All settings");
   if (id !== "lock/redis") {
     await dialog.getByLabel("Protocol").selectOption(id);
-    await expect(page.locator(".run-list > li")).toHaveCount(2);
+    await page.waitForURL(`**/${id}`);
   }
   await dialog.getByLabel("Protocol").and(page.locator(`:has(option[value="${id}"]:checked)`)).waitFor();
   for (const [name, value] of set) {
@@ -101,10 +101,9 @@ for (const [arena, [proved, law]] of Object.entries(PROVED)) {
       await t.test(id, async () => {
         await afresh();
         await choose(page, id, [...set, ...(mistake ? [mistake] : [])]);
-        const before = await page.locator(".run-list > li").count();
         const found = await search(page, "Find a way to break it", "Start the search", bounds, "It breaks");
         assert.match(found, /breaks with (no fault|\d)/);
-        await page.waitForFunction((before) => document.querySelectorAll(".run-list > li").length > before, before);
+        await page.getByRole("button", { name: "Undo" }).waitFor();
         await page.locator(".laws li.broken").first().waitFor();
       });
     }

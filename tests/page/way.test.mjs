@@ -140,12 +140,12 @@ test("a link opens, and once, whenever the page is reloaded; and so does the nex
   await page.waitForFunction(() => sessionStorage.reloaded);
   await stepIs(page, 5);
   const runs = page.locator(".run-list > li");
-  await tool(page, "Runs and branches");
-  await expect(runs).toHaveCount(2);
+  await tool(page, "Compare with…");
+  await expect(runs).toHaveCount(0); // a single run is not listed
   assert.equal(new URL(page.url()).hash, "#playground/lock/redis");
   await page.evaluate((link) => (location.hash = link), second);
   await stepIs(page, 7);
-  await expect(runs).toHaveCount(3);
+  await expect(runs).toHaveCount(2);
   await close();
 });
 

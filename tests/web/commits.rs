@@ -1,5 +1,7 @@
 //! Two-phase commit: blocking it, and recovering.
 
+use faultline::page::view::browser;
+
 use crate::driver::*;
 
 #[wasm_bindgen_test]
@@ -71,4 +73,28 @@ async fn a_shop_that_publishes_first_can_crash_before_it_saves() {
     page.press(button("Crash transfers after sending, before saving")).await;
     page.press(button("To the end")).await;
     page.has(button("Restart transfers"));
+}
+
+#[wasm_bindgen_test]
+async fn two_presses_show_3pc_under_the_same_crash_and_so_does_the_link_in_another_browser() {
+    let page = Page::open("#playground/commit/two-phase").await;
+    page.step_until(on_stage("Envelope from bank-south to transfers*")).await;
+    page.cause("transfers, coordinator*", "Crash").await;
+    page.press(button("To the end")).await;
+    page.has(verdict("Transfer 7 blocked: banks in doubt"));
+    page.press(button("Compare with…")).await;
+    page.press(button("Three-phase commit*")).await;
+    page.has(heading("Alternative · Three-phase commit (3PC) Transfer 7 aborted"));
+    page.has(heading("My run · Two-phase commit (2PC) Transfer 7 blocked: banks in doubt"));
+
+    let picture = || part(".diagram").first().text_content();
+    let (seen, in_bar) = (picture(), browser::fragment());
+    page.reload().await;
+    assert_eq!(picture(), seen);
+    page.press(button("Share")).await;
+    let link = page.value(field("Link to this comparison"));
+    for fragment in [link.split_once('#').unwrap().1, &in_bar] {
+        let _other_browser = Page::open(&format!("#{fragment}")).await;
+        assert_eq!(picture(), seen);
+    }
 }

@@ -45,8 +45,8 @@ async fn fencing_in_the_settings_runs_the_same_faults_again_beside_the_old_run()
     page.has(verdict("Order 42 charged once"));
     page.has(part(".faults .what").named("pause worker-a"));
     page.lacks(part(".board.bad"));
-    page.use_tool("Runs and branches*").await;
-    page.press(button("Run 1: *")).await;
+    page.use_tool("Compare with…").await;
+    page.press(button("Show: *")).await;
     page.has(verdict("Order 42 charged twice"));
 }
 

@@ -17,7 +17,7 @@ async fn a_reload_comes_back_to_the_same_step_of_the_same_branch() {
     page.reload().await;
     assert_eq!((page.step(), on_stage("*").names()), before);
     page.has(on_stage("bank-south*crashed*"));
-    page.use_tool("Runs and branches*").await;
+    page.use_tool("Compare with…").await;
     assert_eq!(part(".branch-list > li").all().len(), 2);
 }
 

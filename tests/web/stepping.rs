@@ -38,9 +38,9 @@ async fn a_fault_in_the_past_makes_a_branch_and_the_old_one_stays() {
     page.cause("transfers, coordinator*", "Crash").await;
     page.press(button("To the end")).await;
     page.has(verdict("Transfer 7 blocked: banks in doubt"));
-    page.use_tool("Runs and branches*").await;
+    page.use_tool("Compare with…").await;
     assert_eq!(part(".branch-list > li").all().len(), 2);
-    page.press(button("*").inside(part(".branch-list"))).await;
+    page.press(button("Show: Main")).await;
     page.keys(&["End"]).await;
     page.has(verdict("Transfer 7 done"));
 }

@@ -71,11 +71,12 @@ async fn a_repeat_opens_and_a_lane_folds() {
 }
 
 #[wasm_bindgen_test]
-async fn one_press_compares_with_the_run_just_left_also_after_a_reload() {
+async fn the_list_compares_with_the_run_just_left_also_after_a_reload() {
     let page = charged_twice().await;
     page.press(button("on").inside(group("Fencing tokens*"))).await;
     page.reload().await;
-    page.press(button("Compare")).await;
+    page.press(button("Compare with…")).await;
+    page.press(button("The run before*")).await;
     page.keys(&["Home"]).await;
     page.has(heading("Before · Fencing tokens: off Order 42 charged twice"));
     page.has(heading("Now · Fencing tokens: on Order 42 charged once"));
@@ -84,7 +85,8 @@ async fn one_press_compares_with_the_run_just_left_also_after_a_reload() {
     page.lacks(heading("Before*"));
     page.press(label("charge #2")).await;
     page.press(in_menu("Lose")).await;
-    page.press(button("Compare")).await;
+    page.press(button("Compare with…")).await;
+    page.press(button("The run before*")).await;
     page.has(heading("Now · lose “charge #2”*"));
 }
 

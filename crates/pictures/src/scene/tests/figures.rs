@@ -113,3 +113,12 @@ fn with_fencing_the_run_first_differs_at_the_second_charge() {
     let [above, below] = Scene::compared(&broken, &cured, &sight(&cured));
     assert!([4, 5, 40].into_iter().all(|step| above.x(step) == below.x(step)));
 }
+
+#[test]
+fn a_comparison_keeps_my_order_of_lanes_and_numbers_over_their_lines() {
+    let [mine, rival] = [BLOCKED, &BLOCKED.replace("two-phase", "three-phase")].map(played);
+    for scene in Scene::compared(&rival, &mine, &sight(&mine)) {
+        assert_eq!(lanes(&scene), lanes(&figure(BLOCKED)));
+        assert!(scene.badges.iter().all(|badge| (badge.at.0 - badge.target.0).abs() < 22.0));
+    }
+}
