@@ -19,7 +19,7 @@ pub(super) struct ProtocolGridProps {
     pub(super) heads: Vec<String>,
     /// A head's text names the protocol, and its note the settings of a variant.
     pub(super) lines: Vec<Line>,
-    /// The titles of the protocols whose variants are shown.
+    /// The keys of the rows whose variants are shown.
     pub(super) unfolded: Vec<String>,
 }
 
@@ -39,8 +39,10 @@ pub(super) fn ProtocolGrid(
     };
     let protocol = |lines: &[Line]| {
         let (title, variants) = (&lines[0].head.text, &lines[1..]);
-        let is_unfolded = unfolded.contains(title);
-        let toggle = Message::Table(TableMessage::ToggleVariants(title.clone()));
+        // The first head tells the costs from the outcomes.
+        let key = format!("{title}/{}", heads[0]);
+        let is_unfolded = unfolded.contains(&key);
+        let toggle = Message::Table(TableMessage::ToggleVariants(key));
         let count = if variants.len() == 1 { VARIANT } else { VARIANTS };
         let head = html! {
             if variants.is_empty() {

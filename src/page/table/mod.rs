@@ -74,7 +74,7 @@ pub(crate) struct Table {
     asked: Option<(u32, Lang)>,
     sheet: Rc<Sheet>,
     is_done: bool,
-    /// The titles of the protocols whose variants are shown.
+    /// The keys of the rows whose variants are shown.
     unfolded: Vec<String>,
     /// The run of the cell that was opened last.
     run: Option<Run>,
@@ -86,7 +86,7 @@ pub(crate) struct Table {
 
 #[derive(Clone, PartialEq)]
 pub(crate) enum TableMessage {
-    /// Show or hide the variants of the protocol with this title.
+    /// Show or hide the variants of the row with this key.
     ToggleVariants(String),
     BackToRun,
 }
@@ -162,12 +162,12 @@ impl State {
 
     pub(crate) fn update_table(&mut self, message: TableMessage) {
         match message {
-            TableMessage::ToggleVariants(title) => {
+            TableMessage::ToggleVariants(key) => {
                 let Some(Table { unfolded, .. }) = self.tables.opened.last_mut() else { return };
-                if unfolded.contains(&title) {
-                    unfolded.retain(|other| *other != title);
+                if unfolded.contains(&key) {
+                    unfolded.retain(|other| *other != key);
                 } else {
-                    unfolded.push(title);
+                    unfolded.push(key);
                 }
             }
             TableMessage::BackToRun => {

@@ -7,13 +7,18 @@ use crate::footnotes::Footnotes;
 use crate::protocols::trial::Trial;
 use crate::runner::{Job, Working};
 use crate::sheet::{Block, Item, Line, Place, Sheet, Tone};
-use crate::words::text::{fill, labelled};
+use crate::words::text::labelled;
 use crate::words::{Lang, Text, trials as say};
 
 const NO_HARM: Text = Text::new("no harm", "没有损失");
 const HARM: Text = Text::new("harm", "造成损失");
 const STUCK: Text = Text::new("stuck", "卡住");
 const NOT_APPLICABLE: Text = Text::new("does not apply", "不适用");
+const RECOMMENDED: Text = Text::new("With the recommended settings.", "使用推荐设置。");
+const WITH_FENCING: Text = Text::new(
+    "With the recommended settings: fencing tokens are on wherever a lock has them.",
+    "使用推荐设置：支持栅栏令牌的锁都已开启令牌。",
+);
 const LEAD: Text = Text::new(
     "Each fault strikes at one fixed moment, so a tick is no proof. Select a cell to see its run.",
     "每种故障只在一个固定的时机注入，所以打勾不等于证明。点任意一格，查看那次运行。",
@@ -54,11 +59,8 @@ impl GlyphTable {
                 return Item { text: String::new(), note: legend.text, ..legend };
             };
             let note = say::ending(lang, arena, ending);
-            let text = match ending.fate {
-                Fate::Good if usual.as_ref() == Some(&note) => String::new(),
-                Fate::Stuck => STUCK.say(lang).into(),
-                _ => note.clone(),
-            };
+            let is_usual = ending.fate == Fate::Good && usual.as_ref() == Some(&note);
+            let text = if is_usual { String::new() } else { note.clone() };
             let place = Some(Place { run: runs.len() as u32, step: ending.step as u32 });
             runs.push(script(candidate, trial, ending));
             let item = Item { text, note, place, ..legend(lang, Some(ending.fate)) };
@@ -83,16 +85,8 @@ fn legend(lang: Lang, fate: Option<Fate>) -> Item {
 fn script(candidate: &Candidate, trial: &Trial, ending: &Ending) -> String {
     let [(title_en, task_en), (title_zh, task_zh)] = [Lang::En, Lang::Zh].map(|lang| {
         let (protocol, mistakes) = say::candidate(lang, candidate);
-        let task = if mistakes.is_empty() {
-            Text::new("Outcome: {}.", "结果：{}。")
-        } else {
-            Text::new("Outcome: {}. {}.", "结果：{}。{}。")
-        };
-        let outcome = say::ending(lang, candidate.entry.arena, ending);
-        (
-            labelled(lang, &protocol, trial.title.say(lang)),
-            fill(task.say(lang), &[outcome, mistakes]),
-        )
+        let settings = if mistakes.is_empty() { RECOMMENDED.say(lang).into() } else { mistakes };
+        (labelled(lang, &protocol, trial.title.say(lang)), settings)
     });
     format!("title {title_en}\nzh {title_zh}\ntask {task_en}\nzh {task_zh}\n{}", ending.script)
 }
@@ -105,8 +99,11 @@ impl Job for GlyphTable {
     fn sheet(&self, lang: Lang, _: &Working) -> Sheet {
         let (arena, mut footnotes) = (self.0.arena, Footnotes::default());
         let fates = [Some(Fate::Good), Some(Fate::Broken), Some(Fate::Stuck), None];
+        let settings =
+            if arena.trials.hides == Some("fencing") { WITH_FENCING } else { RECOMMENDED };
+        let lead = [settings.say(lang), LEAD.say(lang)].join(Text::new(" ", "").say(lang));
         let mut sheet = Sheet::default()
-            .saying(Tone::Plain, LEAD.say(lang))
+            .saying(Tone::Plain, lead)
             .with(Block::List(fates.map(|fate| legend(lang, fate)).into()));
         let line = |candidate| self.line(lang, &candidate, &mut sheet.runs, &mut footnotes);
         let lines = candidates(arena).into_iter().map(line).collect();
