@@ -8,6 +8,7 @@ use crate::engine::Instruction;
 use crate::kernel::Action;
 use crate::lab::Command;
 use crate::lessons::LESSONS;
+use crate::page::message::Message;
 use crate::page::saved;
 use crate::page::state::{Act, LabAct, OpenRun, PlayAct, Tab};
 use crate::words::Lang;
