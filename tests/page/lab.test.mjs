@@ -67,6 +67,8 @@ test("a slider shows from which pause on Alice pays twice, and the run follows i
   await assertAccessible(page, "the sliders");
   await settings.getByRole("button", { name: "Undo" }).click();
   await expect(length).toHaveValue("40s");
+  await page.keyboard.press("Escape");
+  await settings.waitFor({ state: "detached" });
   await close();
 });
 

@@ -58,7 +58,7 @@ for (const [name, screen] of Object.entries({ "a small laptop": LAPTOP, "a phone
   });
 }
 
-test("on a phone, each icon of the bar has a word, and the Playground’s hint and What if? come into sight", async () => {
+test("on a phone, each icon of the bar has a word, and the Playground’s hint and questions come into sight", async () => {
   const { page, close } = await open(PHONE);
   const tools = page.locator(".tools button");
   const word = (tool) => tool.querySelector(".long")?.innerText ?? JSON.parse(getComputedStyle(tool, "::after").content);

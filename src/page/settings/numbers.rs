@@ -130,7 +130,7 @@ fn slider_with_outcomes(
         let nearest = value.clamp(stretch.from, stretch.to);
         html! {
             <li class={stretch.tone.name()}>
-                <button type="button" aria-current={(current == Some(stretch)).then_some("true")} disabled={is_pending}
+                <button type="button" aria-current={(current == Some(stretch)).then_some("true")}
                     onclick={moves(false).reform(move |_| nearest)}>
                     <b>{ &stretch.range }</b>{ " " }<span>{ &stretch.outcome }</span>
                 </button>

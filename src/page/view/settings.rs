@@ -36,7 +36,8 @@ pub(super) fn settings(props: &BoardProps, sliders: &[NumberSlider]) -> Html {
     });
     html! {
         <div class="settings">
-            <button type="button" class="undo" disabled={!props.run.can_undo()}
+            // A disabled button would drop the focus, and Escape would miss the dialog.
+            <button type="button" class="undo" aria-disabled={(!props.run.can_undo()).to_string()}
                 onclick={on_click(&props.act, Act::Play(PlayAct::Undo))}>{ UNDO.say(props.lang) }</button>
             <label class="field">
                 <span>{ ui.protocol }</span>

@@ -2,7 +2,6 @@
 
 mod compat;
 mod field;
-mod svg;
 
 use yew::prelude::*;
 
@@ -33,11 +32,13 @@ pub(crate) fn SheetBlock(BlockProps { block }: &BlockProps) -> Html {
                 { for items.iter().map(|one| html! { <li class={one.tone.name()}>{ item(one, act) }</li> }) }
             </ol>
         },
-        Block::Rows(..) | Block::Picture(_) if !HAS_RETIRED_SHEETS => Html::default(),
+        Block::Rows(..) | Block::Bars(..) | Block::Picture(_) if !HAS_RETIRED_SHEETS => {
+            Html::default()
+        }
         Block::Rows(names, rows) => compat::side_by_side(names, rows, act),
         Block::Table(heads, lines) => table(heads, lines, act),
         Block::Bars(moments, lanes) => html! {
-            <div class="lab-bars" aria-hidden="true">{ for lanes.iter().map(|one| svg::lane(*moments, one, act)) }</div>
+            <div class="lab-bars" aria-hidden="true">{ for lanes.iter().map(|one| compat::lane(*moments, one, act)) }</div>
         },
         Block::Picture(widths) => widths.iter().map(|one| compat::canvas(one, act)).collect(),
         Block::Field(field) => html! { <SheetField field={field.clone()} /> },

@@ -1,11 +1,10 @@
-//! Draws the blocks of Side by side, which only callers of the library ask for.
+//! Draws the blocks of the sheets that only callers of the library ask for.
 
 use yew::prelude::*;
 
-use super::item;
-use super::svg::group;
+use super::{item, visit};
 use crate::lab::shape::{Canvas, Shape};
-use crate::lab::sheet::Row;
+use crate::lab::sheet::{Bar, Lane, Place, Row};
 use crate::page::state::Act;
 
 pub(super) fn side_by_side(names: &[String], rows: &[Row], act: &Callback<Act>) -> Html {
@@ -52,4 +51,34 @@ fn shape(one: &Shape, act: &Callback<Act>) -> Html {
             group(class.into(), *place, content, act)
         }
     }
+}
+
+pub(super) fn lane(moments: u32, lane: &Lane, act: &Callback<Act>) -> Html {
+    html! {
+        <>
+            <small>{ &lane.name }</small>
+            <svg width="100%" height="24">{ for lane.bars.iter().map(|one| bar(moments, one, act)) }</svg>
+        </>
+    }
+}
+
+fn bar(moments: u32, bar: &Bar, act: &Callback<Act>) -> Html {
+    let percent =
+        |moment: u32| format!("{:.2}%", f64::from(moment) * 100.0 / f64::from(moments.max(1)));
+    let end = bar.to.map_or(moments, |to| to + 1);
+    let (x, width) = (percent(bar.from), percent(end.saturating_sub(bar.from)));
+    let lower = bar.lower / 5;
+    let content = html! {
+        <>
+            <rect x={x.clone()} y={(2 + lower).to_string()} height={(20 - lower).to_string()} {width} rx="3" />
+            <text {x} dx="5" y="16">{ &bar.item.at }</text>
+        </>
+    };
+    let class = classes!(bar.item.tone.name(), bar.to.is_none().then_some("unended"));
+    group(class, bar.item.place, content, act)
+}
+
+fn group(class: Classes, place: Option<Place>, content: Html, act: &Callback<Act>) -> Html {
+    let onclick = place.map(|place| visit(place, act));
+    html! { <g {class} data-place={place.map(|place| place.to_string())} {onclick}>{ content }</g> }
 }
