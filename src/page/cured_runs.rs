@@ -83,7 +83,7 @@ fn CuredRuns(CuredRunsProps { script }: &CuredRunsProps) -> Html {
     let note = |cured: CuredRun| {
         let summary = cured.summary.clone();
         let onclick = act.reform(move |_: MouseEvent| cured.open());
-        html! { <p class="run-note" role="note">{ summary }{ " " }<button type="button" class="link" {onclick}>{ OPEN.say(lang) }</button></p> }
+        html! { <p class="run-note" role="note">{ summary }{ " · " }<button type="button" class="link" {onclick}>{ OPEN.say(lang) }</button></p> }
     };
     CuredRun::all(lang, script).into_iter().map(note).collect()
 }
