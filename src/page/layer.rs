@@ -19,6 +19,8 @@ pub(crate) enum Layer {
     WeakSpots,
     /// The list of Compare with….
     RivalList,
+    /// A fault in the hand.
+    Hand,
     /// The menu of the selected machine, message or step.
     Menu,
     Comparison,
@@ -61,6 +63,7 @@ impl State {
             self.screen.is_home.then_some(Layer::Home),
             self.weak_spots.shown.is_some().then_some(Layer::WeakSpots),
             self.rivals.list.is_some().then_some(Layer::RivalList),
+            self.hand.is_some().then_some(Layer::Hand),
             self.selected.is_some().then_some(Layer::Menu),
             self.comparison.is_some().then_some(Layer::Comparison),
             self.lab.is_open().then_some(Layer::Sheet),
@@ -85,6 +88,7 @@ impl State {
             match layer {
                 Layer::WeakSpots => self.close_weak_spots(),
                 Layer::RivalList => self.update_comparison(CompareMessage::CloseList),
+                Layer::Hand => self.put_fault_back(),
                 Layer::Menu => self.selected = None,
                 Layer::Comparison => self.close_comparison(),
                 Layer::Sheet => self.in_the_lab(LabAct::Leave),

@@ -3,6 +3,7 @@
 use super::code::CodeMessage;
 use super::comparison::CompareMessage;
 use super::flow::Hold;
+use super::hand::HandMessage;
 use super::inspect::InspectTab;
 use super::learn::LearnMessage;
 use super::learn::fix::FixMessage;
@@ -52,6 +53,7 @@ pub(crate) enum Message {
     Table(TableMessage),
     Rush(RushMessage),
     Slider(SliderMove),
+    Hand(HandMessage),
     WeakSpots(SpotsMessage),
     /// Play these faults in the place of the run's own, to their result.
     Replay(Vec<Interference>),
@@ -96,6 +98,7 @@ impl State {
             Message::Table(message) => self.update_table(message),
             Message::Rush(message) => self.in_rush(message),
             Message::Slider(moved) => self.move_slider(moved),
+            Message::Hand(message) => self.in_hand(message),
             Message::WeakSpots(message) => self.in_weak_spots(message),
             Message::Replay(faults) => self.replay_with(&faults),
             Message::Teach(message) => self.in_teach(message),
@@ -150,6 +153,7 @@ impl State {
             self.go_on_to_attack();
         }
         self.renew_weak_spots();
+        self.end_stale_hand();
         // What the worker is to compute for that.
         self.renew_form();
         self.renew_sliders();

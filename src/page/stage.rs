@@ -55,6 +55,21 @@ pub(crate) struct StageViewProps {
     /// The share of the move at which a film holds it, whatever the time.
     #[prop_or_default]
     pub(crate) held_at: Option<f64>,
+    /// While a fault is in the hand: the codes of its possible targets, and whether it is over each. The run then changes
+    /// with each place, and is not surveyed.
+    #[prop_or_default]
+    pub(crate) targets: Option<Vec<(String, bool)>>,
+}
+
+impl StageViewProps {
+    /// Returns the classes that a held fault adds to a machine or an envelope.
+    fn target_classes(&self, target: Target) -> &'static str {
+        match self.targets.iter().flatten().find(|(code, _)| *code == target.code()) {
+            Some((_, true)) => " s-target s-aimed",
+            Some(_) => " s-target",
+            None => "",
+        }
+    }
 }
 
 #[component]
@@ -88,8 +103,10 @@ pub(crate) fn StageView(props: &StageViewProps) -> Html {
     let mut numbers = frame.envelopes.iter().map(|moving| moving.envelope.number);
     *is_known.borrow_mut() |= matches!(touch.open.get(), Some(Target::Message(_)))
         || numbers.any(|number| touch.pulled(number).is_some());
-    let hints =
-        !*is_known.borrow() && !frame.is_moving && matches!(next, None | Some(Target::Message(_)));
+    let hints = !*is_known.borrow()
+        && props.targets.is_none()
+        && !frame.is_moving
+        && matches!(next, None | Some(Target::Message(_)));
     let hint = hints.then(|| hint::at_an_envelope(props.lang, layout, &frame, next)).flatten();
     let cards = CardDrawing::all(survey, layout, moment, frame.passed).into_iter();
     let quiet = irrelevant::machines(&props.run, survey, moment);
@@ -104,6 +121,7 @@ pub(crate) fn StageView(props: &StageViewProps) -> Html {
         if touch.open.get() == Some(target) {
             card.class += " s-chosen";
         }
+        card.class += props.target_classes(target);
         let layers = card.layers.into_iter().map(|(class, shapes)| layer(class, shapes));
         target.button(card.class, card.spoken, layers.collect(), next == Some(target))
     });
@@ -122,7 +140,8 @@ pub(crate) fn StageView(props: &StageViewProps) -> Html {
         );
         Target::Wall(nth).button(String::new(), label, shapes(&wall.shapes()), false)
     });
-    let envelopes = frame.envelopes.iter().map(|moving| envelope(moving, &touch, &motion, next));
+    let envelopes =
+        frame.envelopes.iter().map(|moving| envelope(props, moving, &touch, &motion, next));
     let turns = turns(survey, layout, moment).into_iter().map(|(node, drawn)| {
         let label = fill(words::RUN_NEXT_OF.say(props.lang), &[survey.name(node)]);
         let turn = Target::Turn(node);
@@ -236,7 +255,13 @@ fn thread(MovingEnvelope { envelope, at: (x, y), .. }: &MovingEnvelope) -> Optio
     )
 }
 
-fn envelope(moving: &MovingEnvelope, touch: &Touch, motion: &Motion, next: Option<Target>) -> Html {
+fn envelope(
+    props: &StageViewProps,
+    moving: &MovingEnvelope,
+    touch: &Touch,
+    motion: &Motion,
+    next: Option<Target>,
+) -> Html {
     let (survey, MovingEnvelope { envelope, at, size, is_dot }) = (&motion.survey, moving);
     let Envelope { number, short, wire, .. } = envelope;
     let ((x, y), remark) = match touch.pulled(*number) {
@@ -259,7 +284,12 @@ fn envelope(moving: &MovingEnvelope, touch: &Touch, motion: &Motion, next: Optio
         let said = format!("{short} {} ({wire})", remark.unwrap_or_default());
         let label = labelled(survey.lang, &fill(words::ENVELOPE.say(survey.lang), &names), &said);
         let target = Target::Message(*number);
-        drawn = target.button("s-envelope".into(), label, drawn, next == Some(target));
+        drawn = target.button(
+            format!("s-envelope{}", props.target_classes(target)),
+            label,
+            drawn,
+            next == Some(target),
+        );
     }
     html! { <g key={*number} class={(!can_be_touched).then_some("s-inert")} {transform}>{ drawn }</g> }
 }

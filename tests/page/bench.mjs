@@ -4,6 +4,7 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
+import { heldFault } from "./bench-hand.mjs";
 import { begin, breakTheLock, codeOf, doHomework, setLockExercise } from "./classroom.mjs";
 import { ACTIVITIES, faultline, ignore, root, showPane, start, started } from "./harness.mjs";
 import { audit, machines } from "./lighthouse.mjs";
@@ -428,7 +429,8 @@ async function homework(site) {
   await close();
 }
 
-const PARTS = { visits: firstVisits, lighthouse: speedScores, frames: longRun, cluster: liveCluster, searches, fixes, rush: rushHour, spots: weakSpots, class: handIns, homework };
+const hand = (site) => heldFault(site, { row, at });
+const PARTS = { hand, visits: firstVisits, lighthouse: speedScores, frames: longRun, cluster: liveCluster, searches, fixes, rush: rushHour, spots: weakSpots, class: handIns, homework };
 const chosen = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(PARTS);
 if (!chosen.every((name) => name in PARTS)) throw new Error(`the parts are: ${Object.keys(PARTS).join(", ")}`);
 

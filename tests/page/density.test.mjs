@@ -135,14 +135,14 @@ test("on a small laptop and in Chinese, nothing is sliced or out of sight, and t
   assertStill(withBand(screens));
 });
 
-test("the Playground opens with at most 150 words", async (t) => {
+test("the Playground opens with at most 170 words", async (t) => {
   const { page, close } = await site.open({ first: true, reducedMotion: "reduce", path: "#playground" });
   for (const protocol of ["lock/redis", "commit/two-phase", "agree/raft", "wallet/two-refunds", "checkout/webhooks"]) {
     await page.evaluate((protocol) => (location.hash = `playground/${protocol}`), protocol);
     await page.locator(".playground").waitFor();
     const { words } = await page.evaluate(density);
     t.diagnostic(`${protocol}: ${words} words`);
-    assert(words <= 150, protocol);
+    assert(words <= 170, protocol);
     assert.deepEqual(await page.evaluate(flaws), []);
   }
   await close();

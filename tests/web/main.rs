@@ -10,6 +10,7 @@ mod determinism;
 mod driver;
 mod faults;
 mod finding;
+mod hand;
 mod lessons;
 mod links;
 mod locks;

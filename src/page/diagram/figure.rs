@@ -8,6 +8,7 @@ use super::shapes::{curve, disc, path, plate, rectangle, shift, text, tip, unrea
 use super::target::TimelineTarget;
 use crate::kernel::Fate;
 use crate::key_moments::KeyKind;
+use crate::page::hand::FaultSource;
 use crate::scene::labels::Rect;
 use crate::scene::{
     Arrow, Bar, BarKind, BlockKind, KeyBadge, LaneBlock, Mark, MarkKind, Rank, Scene,
@@ -196,6 +197,9 @@ impl FigureProps {
             // The sentence about a step names what it sends, too.
             self.faded(arrow.step).and(self.faded(arrow.sent))
         );
+        let is_hit = arrow.is_tagged || arrow.fate == Fate::Dropped;
+        let drawn =
+            if is_hit { handle(FaultSource::Arrow(arrow.number as usize), drawn) } else { drawn };
         TimelineTarget::Arrow(arrow.number).area(class, &arrow.name, drawn)
     }
 
@@ -234,6 +238,11 @@ impl FigureProps {
                 }
             </>
         };
+        let drawn = if is_fault && mark.kind != MarkKind::Start {
+            handle(FaultSource::Step(mark.step), drawn)
+        } else {
+            drawn
+        };
         TimelineTarget::Step(mark.step).area(class, &mark.name, drawn)
     }
 
@@ -267,6 +276,11 @@ impl FigureProps {
             each(&scene.marks, |mark| self.mark(mark, mark.is_wrong || mark.kind.is_fault())),
         ]
     }
+}
+
+/// Wraps the drawing of a fault, so that it can be picked up.
+fn handle(source: FaultSource, drawn: Html) -> Html {
+    html! { <g data-fault={source.code()}>{ drawn }</g> }
 }
 
 fn tone(kind: KeyKind) -> &'static str {
@@ -312,7 +326,7 @@ fn of_block(block: &LaneBlock, drawn: Html) -> Html {
         BlockKind::Crash => "diagram-block diagram-down",
         BlockKind::Pause | BlockKind::Link => "diagram-block diagram-fault",
     };
-    html! { <g {class}><title>{ &block.name }</title>{ drawn }</g> }
+    html! { <g {class} data-fault={FaultSource::Step(block.steps.0).code()}><title>{ &block.name }</title>{ drawn }</g> }
 }
 
 fn shaft(arrow: &Arrow) -> Html {

@@ -26,7 +26,7 @@ const OTHERS: [Span; 6] =
 const STEPS: u32 = 80;
 
 /// Picks a usual length that outlasts a timer, so that the fault is noticed.
-pub(super) fn outlasting(timer: Span) -> Span {
+pub(crate) fn outlasting(timer: Span) -> Span {
     let [.., longest] = USUAL;
     USUAL.into_iter().find(|length| *length > timer).unwrap_or(longest)
 }

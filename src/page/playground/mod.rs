@@ -4,7 +4,7 @@ pub(crate) mod acts;
 pub(crate) mod choice;
 pub(crate) mod cluster;
 mod requests;
-mod stories;
+pub(super) mod stories;
 pub(crate) mod summary;
 mod tasks;
 #[cfg(test)]

@@ -14,7 +14,7 @@ pub(super) fn opening(entry: &Entry) -> Option<Script> {
     Script::parse(scripts(entry).next()?).ok()
 }
 
-pub(super) fn suggestions(entry: &Entry) -> impl Iterator<Item = Script> + use<> {
+pub(crate) fn suggestions(entry: &Entry) -> impl Iterator<Item = Script> + use<> {
     scripts(entry).skip(1).filter_map(|text| Script::parse(text).ok())
 }
 

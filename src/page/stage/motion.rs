@@ -150,7 +150,8 @@ impl Motion {
     pub(super) fn follow(&mut self, props: &StageViewProps) -> bool {
         let run = props.run.look();
         let is_same = self.run.is(&props.run) && self.tryout == props.run.tryout_number();
-        if !is_same || self.setup != *run.setup() || self.survey.lang != props.lang {
+        let is_glance = props.targets.is_some();
+        if !is_same && !is_glance || self.setup != *run.setup() || self.survey.lang != props.lang {
             let continues = plan::continues(&self.run, &props.run);
             *self = Motion::after(continues.then_some(self), props);
             self.is_measured = continues;
@@ -163,7 +164,11 @@ impl Motion {
         if is_changed {
             self.is_measured |= is_new;
             self.run = props.run.clone();
-            self.survey.follow(&run);
+            if is_glance {
+                self.survey.glance_at(&run)
+            } else {
+                self.survey.follow(&run)
+            }
             let moment = StageState::of(&run, &mut self.survey);
             if self.planned.0 != self.survey.cast || self.planned.1 != props.size {
                 let before = std::mem::replace(&mut self.is_measured, true).then_some(&*self);

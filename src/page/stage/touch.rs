@@ -39,7 +39,7 @@ pub(super) enum Target {
 }
 
 impl Target {
-    fn code(self) -> String {
+    pub(super) fn code(self) -> String {
         match self {
             Target::Node(node) => format!("n{}", node.0),
             Target::Message(number) => format!("m{number}"),

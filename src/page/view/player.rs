@@ -19,6 +19,8 @@ use crate::engine::script::View;
 use crate::lessons::ReviewTask;
 use crate::page::code::view::listing::program_story;
 use crate::page::diagram::use_size;
+use crate::page::hand::HeldFault;
+use crate::page::hand::view::tray;
 use crate::page::inspect::view::{drawer, use_sight_of_drawer};
 use crate::page::learn::fix::view::run_label;
 use crate::page::learn::view::challenge::challenge;
@@ -75,9 +77,9 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         && !state.is_at_fix()
         && state.comparison.is_none();
     let is_cluster = state.shows_cluster();
-    // These are too slow to follow a dragged playhead.
+    // These are too slow to follow a dragged playhead or fault.
     let mut beside = beside.borrow_mut();
-    if !state.dragged {
+    if !state.dragged && state.hand.is_none() {
         *beside = None;
     }
     let SidePanels { story, caption, drawer } = beside.get_or_insert_with(|| SidePanels {
@@ -127,6 +129,8 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         panes.is_ending.then_some("ending"),
         has_maps.then_some("mapped"),
         run.lecture().and_then(|lecture| lecture.viewpoint()).map(|_| "veiled"),
+        state.has_tray().then_some("has-tray"),
+        state.hand.as_deref().map(HeldFault::classes),
         has_head.then_some("free"),
         is_cluster.then_some("cluster"),
         (run.look().world().machines().len() >= CROWD).then_some("crowded"),
@@ -152,6 +156,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
                     if is_cluster { <ClusterBar run={run.clone()} /> }
                     { stage_place(state, &act, &above, if panes.view == Some(View::Timeline) { (0, 0) } else { stage_size }) }
                     { caption.clone() }
+                    { tray(state) }
                     <Divider />
                     { lanes_place(state, &act, &place, size) }
                 </section>

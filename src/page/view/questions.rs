@@ -8,6 +8,7 @@ use super::laws::ask;
 use super::on_click;
 use crate::lab::Command;
 use crate::page::comparison;
+use crate::page::hand::view::pending_verdict;
 use crate::page::playground::view::faults::UNDO;
 use crate::page::route::Route;
 use crate::page::state::{Act, Dialog, PlayAct, State};
@@ -20,10 +21,17 @@ const ALL_SETTINGS: Text = Text::new("All settings", "全部设置");
 
 /// Draws the row. Where the story is out of sight, it also has the protocol's name and Undo.
 pub(super) fn run_head(state: &State, facts: &BoardProps) -> Html {
+    let verdict = match &state.hand {
+        Some(held) if held.is_pending() => pending_verdict(state.lang),
+        Some(held) if let Some(run) = held.outcome().cloned() => {
+            verdict(&BoardProps { run, lang: state.lang, act: Callback::noop() }, false)
+        }
+        _ => verdict(facts, false),
+    };
     html! {
         <div class={classes!("verdict-row", state.map_behind_undo().map(|_| "from-map"))}>
             <Link to={Route::Home(state.screen.place)}>{ state.title_of_run() }</Link>
-            { verdict(facts, false) }
+            { verdict }
             if state.run().can_undo() {
                 <button type="button" name="undo" onclick={on_click(&facts.act, Act::Play(PlayAct::Undo))}>{ UNDO.say(state.lang) }</button>
             }

@@ -4,14 +4,15 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::geometry::{PIN, SpotGeometry};
 use super::view::CROPPED;
 use crate::engine::weak_spots::{Spot, SpotFault, SpotOutcome, SpotPlan, SpotTarget};
 use crate::kernel::NodeId;
 use crate::lab::weak_spots::{FixGrade, FixVerdict, SpotMap, SpotMark, SpotWindow, words};
-use crate::page::diagram::shapes::{curve, path, plate, px, rectangle, way};
+use crate::page::diagram::shapes::{path, plate, px, rectangle, way};
 use crate::page::diagram::under_and_over;
 use crate::scene::labels::{Face, Label, Rect, width};
-use crate::scene::{Focus, Scene, Sight, Viewport, Zoom};
+use crate::scene::{Scene, Viewport};
 use crate::sorted;
 use crate::words::text::{fill, labelled};
 use crate::words::{Lang, Text};
@@ -23,32 +24,11 @@ const WITHIN_A_STEP: Text = Text::new("within a step", "步骤执行到一半");
 /// The least width of a window that hurts, and of the room in which it can be pressed.
 const LEAST_WIDTH: f64 = 7.0;
 const LEAST_TARGET: f64 = 24.0;
-/// The width of the mark after a run's last step.
-const TAIL: f64 = 28.0;
-/// The distance between the marks of one step's sends.
-const PIN: f64 = 13.0;
 pub(super) const LINE_HEIGHT: f64 = 26.0;
 pub(super) const SWATCH: f64 = 26.0;
 
-/// Lays out the steps of a map, with nothing on the lanes but the run's own faults.
 pub(super) fn scene(plan: &SpotPlan, viewport: Viewport) -> Rc<Scene> {
-    let (run, (first, last)) = (&plan.baseline.run, plan.steps.clone().into_inner());
-    let last_drawn = run.len().min(last + 1);
-    let scene = Scene::in_sight(
-        run,
-        &Sight {
-            focus: Focus { part: None, named: (first..=last_drawn).collect() },
-            zoom: if first > 1 {
-                Zoom::Steps(first as f64, last_drawn as f64)
-            } else {
-                Zoom::Whole
-            },
-            is_bare: true,
-            lanes: plan.baseline.lanes(plan.fault),
-            ..Sight::up_to(last_drawn, viewport)
-        },
-    );
-    Rc::new(scene)
+    SpotGeometry::scene(&plan.baseline, plan.fault, plan.steps.clone(), viewport)
 }
 
 fn look(outcome: SpotOutcome) -> &'static str {
@@ -62,7 +42,7 @@ fn look(outcome: SpotOutcome) -> &'static str {
 }
 
 /// Paints a line. Each outcome has its own thickness and pattern.
-fn stroke(outcome: SpotOutcome, d: &str) -> Html {
+pub(crate) fn stroke(outcome: SpotOutcome, d: &str) -> Html {
     let pattern = (outcome > SpotOutcome::Late).then(|| path("spot-pattern", d.into()));
     html! { <g class={look(outcome)}>{ path("spot-ground", d.into()) }{ pattern }</g> }
 }
@@ -72,7 +52,7 @@ pub(super) fn swatch(outcome: SpotOutcome) -> Html {
 }
 
 /// Draws the mark of a crash within a step.
-fn pin(outcome: SpotOutcome, (x, y): (f64, f64)) -> Html {
+pub(crate) fn pin(outcome: SpotOutcome, (x, y): (f64, f64)) -> Html {
     html! { <g class="spot-thin">{ rectangle("spot-pin", &Rect::around((x, y), 10.0, 11.0), 1.5) }{ stroke(outcome, &way((x - 4.5, y), (x + 4.5, y))) }</g> }
 }
 
@@ -153,9 +133,12 @@ struct LanePainter<'a> {
 }
 
 impl LanePainter<'_> {
+    fn geometry(&self) -> SpotGeometry<'_> {
+        SpotGeometry { scene: self.scene, run: &self.plan.baseline.run }
+    }
+
     fn x(&self, step: usize) -> f64 {
-        let last = self.scene.position;
-        self.scene.x(step.min(last)) + if step > last { TAIL } else { 0.0 }
+        self.geometry().x(step)
     }
 
     /// Returns the position of a time, in microseconds, between step `after` and the next.
@@ -263,40 +246,28 @@ impl LanePainter<'_> {
         match target {
             SpotTarget::Lane => self.stretch(window, y),
             SpotTarget::Sending(sends) => {
-                let points = self.plan.baseline.run.crash_points(after + 1);
-                let nth = points.partition_point(|point| *point < sends);
-                let (step, top) = (self.x(after + 1), y - (self.scene.frame.lane / 2.0).min(22.0));
-                let x = step + PIN * nth as f64;
+                let (x, top) = self.geometry().pin(window.first().spot, sends);
                 html! {
                     <g>
-                        { path("spot-stem", way((step, y), (x, top))) }
+                        { path("spot-stem", way((self.x(after + 1), y), (x, top))) }
                         { pin(outcome, (x, top)) }
                         { rectangle("spot-hit", &Rect::around((x, top), PIN, 20.0), 3.0) }
                     </g>
                 }
             }
             SpotTarget::Message(number) => {
-                let (scene, line) =
-                    (self.scene, self.plan.baseline.run.index().messages()[number as usize]);
-                let arrows =
-                    scene.arrows.iter().map(|arrow| (arrow.number, &arrow.route, &arrow.label));
-                let mut routes = arrows.chain(
-                    scene
-                        .flights
-                        .iter()
-                        .map(|flight| (flight.number, &flight.route, &flight.label)),
-                );
-                let end = (
-                    self.x(line.ended.map_or(usize::MAX, |(step, _)| step as usize)) - scene.shift,
-                    scene.frame.line(line.to),
-                );
-                let drawn = routes.find(|(drawn, ..)| *drawn == number);
-                let label = drawn
-                    .and_then(|(.., label)| label.as_ref())
-                    .map(|label| rectangle("spot-hit", &label.room, 4.0));
-                let curved = drawn.map(|(_, route, _)| curve(route));
-                let d = curved.unwrap_or_else(|| way((self.x(after) - scene.shift, y), end));
-                html! { <g class="spot-thin spot-wire" transform={format!("translate({})", px(scene.shift))}>{ stroke(outcome, &d) }{ path("spot-reach", d) }{ label }</g> }
+                let scene = self.scene;
+                let arrows = scene.arrows.iter().map(|arrow| (arrow.number, &arrow.label));
+                let mut labels =
+                    arrows.chain(scene.flights.iter().map(|flight| (flight.number, &flight.label)));
+                let label = labels
+                    .find(|(drawn, _)| *drawn == number)
+                    .and_then(|(_, label)| label.as_ref());
+                let label = label.map(|Label { room, .. }| {
+                    rectangle("spot-hit", &Rect { x: room.x + scene.shift, ..*room }, 4.0)
+                });
+                let d = SpotGeometry::path(&self.geometry().wire(number));
+                html! { <g class="spot-thin spot-wire">{ stroke(outcome, &d) }{ path("spot-reach", d) }{ label }</g> }
             }
         }
     }

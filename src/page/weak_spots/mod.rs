@@ -2,7 +2,8 @@
 //!
 //! The page plans the map and the worker paints it. Nothing of it is stored: its address asks for it again.
 
-mod drawing;
+pub(super) mod drawing;
+pub(super) mod geometry;
 pub(super) mod in_lesson;
 mod length_field;
 pub(super) mod poster;
@@ -15,7 +16,6 @@ use std::rc::Rc;
 use super::notice::Notice;
 use super::picture_link::played_link;
 use super::playground::Guide;
-use super::playground::acts::seek_result;
 use super::route::{Route, WEAK_SPOTS};
 use super::run::Run;
 use super::saved::SavedTimeline;
@@ -249,25 +249,15 @@ impl State {
     }
 
     /// Plays a run from `step` on. Undo returns to the map.
-    fn watch_from_map(&mut self, shown: &ShownMap, row: usize, mut struck: Timeline, step: usize) {
-        if self.still {
-            seek_result(&mut struck)
-        } else {
-            struck.seek(step)
-        }
+    fn watch_from_map(&mut self, shown: &ShownMap, row: usize, struck: Timeline, step: usize) {
         self.close_weak_spots();
-        self.revise((struck, Vec::new()));
+        self.watch_from(struck, step);
         self.runs[self.at].guide.task = None;
         self.weak_spots.way_back = self.run().earlier.last().map(|entry| WayBack {
             entry: Rc::clone(entry),
             map: shown.clone(),
             row,
         });
-        self.fit = true;
-        self.to_beat = false;
-        self.playback.is_paused = false;
-        self.playback.streams = false;
-        self.playing = !self.still;
     }
 
     fn go_to_fix(&mut self, shown: &ShownMap, nth: usize) {

@@ -1,5 +1,6 @@
 //! Drives the real app as a user does. Each action returns when the page has been drawn.
 
+mod pointer;
 mod tab;
 mod target;
 

@@ -3,12 +3,13 @@
 use serde::{Deserialize, Serialize};
 
 use super::words;
+use crate::engine::Timeline;
 use crate::engine::weak_spots::{Baseline, Spot, SpotFault, SpotOutcome, SpotTarget};
 use crate::kernel::Span;
 use crate::words::Lang;
 
 /// The time between two steps above which a fault is also tried just before the second.
-const LONG_GAP: Span = Span::ms(100);
+pub const LONG_GAP: Span = Span::ms(100);
 /// A window that begins or ends between two steps is measured to one part in this many of their distance.
 const PRECISION: u64 = 200;
 
@@ -76,12 +77,21 @@ impl SpotMark {
     }
 
     fn of(baseline: &Baseline, fault: SpotFault, spot: Spot, lang: Lang) -> SpotMark {
-        let struck = baseline.struck(fault, spot);
-        let (outcome, law) = struck
-            .as_ref()
-            .map_or((SpotOutcome::NotJudged, None), |run| baseline.judge(fault, run));
+        SpotMark::of_run(baseline, fault, spot, baseline.struck(fault, spot).as_ref(), lang)
+    }
+
+    /// Judges the finished run that has `fault` at `spot`. `struck` is `None` if the fault was not possible there.
+    pub fn of_run(
+        baseline: &Baseline,
+        fault: SpotFault,
+        spot: Spot,
+        struck: Option<&Timeline>,
+        lang: Lang,
+    ) -> SpotMark {
+        let (outcome, law) =
+            struck.map_or((SpotOutcome::NotJudged, None), |run| baseline.judge(fault, run));
         let (ending, harm) =
-            words::ending(lang, baseline, struck.as_ref().unwrap_or(&baseline.run), (outcome, law));
+            words::ending(lang, baseline, struck.unwrap_or(&baseline.run), (outcome, law));
         let [now, next] = [spot.after, baseline.run.len().min(spot.after + 1)]
             .map(|step| baseline.run.index().time(step).as_us());
         let time = match spot.target {

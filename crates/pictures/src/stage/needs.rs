@@ -209,11 +209,21 @@ impl StageNeeds {
         self.look_through(&ahead);
     }
 
-    pub(super) fn look_through(&mut self, run: &Timeline) {
-        let branch = run.branch();
-        for message in branch.index().messages() {
+    /// Prepares for a single picture of another run of the same machines, without looking through its steps.
+    pub fn glance_at(&mut self, run: &Timeline) {
+        self.tracker = None;
+        self.connect_wires(run);
+    }
+
+    fn connect_wires(&mut self, run: &Timeline) {
+        for message in run.index().messages() {
             self.cast.connect(message.from, message.to);
         }
+    }
+
+    pub(super) fn look_through(&mut self, run: &Timeline) {
+        let branch = run.branch();
+        self.connect_wires(run);
         self.scales.iter_mut().for_each(|it| it.opening.clear());
         self.measured.fill(Default::default());
         let mut world = branch.world(0);

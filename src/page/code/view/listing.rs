@@ -7,6 +7,7 @@ use crate::judge::cannot_tell;
 use crate::lab::Command;
 use crate::ledger::Law;
 use crate::page::code::own;
+use crate::page::hand::view::tray;
 use crate::page::learn::view::lesson::task;
 use crate::page::listing::CodePanel;
 use crate::page::playground::view::faults::faults;
@@ -51,6 +52,7 @@ pub(crate) fn program_story(state: &State, act: &Callback<Act>) -> Html {
                 <button type="button" onclick={on_click(act, Act::Dialog(Some(Dialog::Program)))}>{ EDIT.say(lang) }</button>
                 { to_settings(lang, act) }
             </div>
+            { tray(state) }
             if let Some(raised) = raised {
                 <p class="trouble" role="status"><b>{ own::in_line(lang, raised.line as usize) }</b>{ " " }{ raised.error }</p>
             }

@@ -12,6 +12,7 @@ use super::switches::switches;
 use super::tasks::Tasks;
 use crate::page::code::view::sql;
 use crate::page::cured_runs::cured_runs;
+use crate::page::hand::view::tray;
 use crate::page::learn::view::lesson::task;
 use crate::page::place::Place;
 use crate::page::playground;
@@ -48,6 +49,7 @@ pub(crate) fn free_play(state: &State, act: &Callback<Act>) -> Html {
                 { watched_fix_note(state) }
                 if is_bare { { switches(state, act) } }
                 { to_settings(lang, act) }
+                { tray(state) }
                 if is_free {
                     // It plays the run again and again, which would hold a live one up.
                     if !(state.playing && state.is_endless()) { <NoHarmNote run={run.clone()} /> }

@@ -16,6 +16,7 @@ use crate::lessons::chapters::CHAPTERS;
 use crate::lessons::exercise::{Exercise, ExerciseKind};
 use crate::lessons::plan::{BUILT_IN, Plan};
 use crate::listings::{LineId, Listings};
+use crate::page::hand::{FaultSource, HandMessage};
 use crate::page::code::{CodeMessage, Opened};
 use crate::page::comparison::CompareMessage;
 use crate::page::flow::Hold;
@@ -47,6 +48,8 @@ pub(super) fn message(rng: &mut Pcg32, page: &State) -> Option<Message> {
         0..=24 if is_player && page.is_at_fix() => Message::Fix(fix(rng)?),
         0..=24 if page.rush_shown().is_some() => Message::Rush(rush(rng)?),
         0..=24 if page.weak_spots.shown.is_some() => Message::WeakSpots(on_map(rng)?),
+        0..=39 if page.hand.is_some() => Message::Hand(in_hand(rng)?),
+        0..=1 if is_free => Message::Hand(HandMessage::Take(FaultSource::Tray(nth), 0)),
         0..=24 if is_review => Message::Review(review(rng, page)?),
         0..=15 if page.shows_slides() => Message::Act(Act::Clicker { onward: nth > 0 }),
         0..=29 => Message::Act(act(rng, page)?),
@@ -266,4 +269,10 @@ fn code(rng: &mut Pcg32, page: &State) -> Option<CodeMessage> {
     }
     let opened = Opened::new(Editor::Script, page.lang, SCRIPT, &[]).ok()?;
     one(rng, &[CodeMessage::Example(Editor::Script, SCRIPT), CodeMessage::Ask(opened)])
+}
+
+fn in_hand(rng: &mut Pcg32) -> Option<HandMessage> {
+    use HandMessage::{Drop, Nudge, Scroll, Work};
+    let later = rng.random_bool(0.7);
+    [Nudge { later }, Nudge { later }, Scroll { later }, Work, Drop].choose(rng).copied()
 }

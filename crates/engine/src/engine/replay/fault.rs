@@ -118,6 +118,11 @@ impl RunFault {
         }
     }
 
+    /// Tells whether an entry of the run's [list](interference::list) makes or ends this fault.
+    pub fn has_entry(&self, entry: usize) -> bool {
+        self.entries.contains(&entry)
+    }
+
     /// Returns the fault's kind and length.
     pub fn kind(&self, run: &Timeline) -> SpotFault {
         let is_cut_off = || {

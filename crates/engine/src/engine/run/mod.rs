@@ -13,6 +13,7 @@ pub mod instruction;
 pub mod news;
 mod outcome;
 pub mod partition;
+pub(super) mod play_out;
 mod repeats;
 pub mod slow;
 pub mod timeline;

@@ -3,7 +3,7 @@
 //! That includes the ledger, `why`, `what_if` and the comparisons, which replay a run with `replay::played_out`.
 //! `tests/app/properties.rs` checks on seeded runs that they agree.
 
-use super::instruction::Until;
+use super::play_out::PlayOut;
 use super::timeline::Timeline;
 use crate::engine::script::judge;
 use crate::kernel::{Action, NodeId};
@@ -12,8 +12,6 @@ use crate::protocols::simulation::Health;
 
 /// The maximum number of steps to play after the last fault has ended. A longer run may be endless.
 const MOST_STEPS: usize = 5_000;
-/// The factor by which the step limit is higher while waiting for faults to end, as heartbeats continue meanwhile.
-const WAITING: usize = 4;
 
 /// The laws whose breach can lead to damage, but does not itself cost a customer anything.
 const PRECURSORS: [Law; 3] =
@@ -100,13 +98,7 @@ impl Timeline {
     /// Plays on like [`Timeline::play_out`], for at most `steps` after the last fault has ended.
     #[doc(hidden)]
     pub fn play_out_within(&mut self, steps: usize) -> Option<Law> {
-        self.seek(self.len());
-        self.limit(self.len() + WAITING * steps);
-        while !self.is_undisturbed_from_here() && self.step().is_ok() {}
-        self.limit(self.len() + steps);
-        // Ignore the error: an endless run is judged at the step limit.
-        let _ = self.play(Until::Quiet);
-        self.limit(usize::MAX);
+        PlayOut::begin(self, steps).go_on(self, usize::MAX);
         self.broken().first().map(|(law, _)| *law)
     }
 

@@ -90,7 +90,9 @@ impl Timeline {
     }
 
     /// Copies the current branch up to a step, as a run of its own.
-    pub(in crate::engine) fn until(&self, step: usize) -> Timeline {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn until(&self, step: usize) -> Timeline {
         let mut trunk = self.branch().fork(self.current, step);
         trunk.parent = None;
         Timeline {

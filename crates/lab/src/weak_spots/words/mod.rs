@@ -70,7 +70,7 @@ pub fn question(lang: Lang, fault: SpotFault) -> String {
 }
 
 /// Says what is done at a spot: `Pause worker-a`.
-pub(super) fn fault_at(lang: Lang, baseline: &Baseline, fault: SpotFault, spot: Spot) -> String {
+pub fn fault_at(lang: Lang, baseline: &Baseline, fault: SpotFault, spot: Spot) -> String {
     let (run, names) = (&baseline.run, baseline.run.world().names());
     let node = &names[usize::from(spot.node)];
     match (fault, spot.target) {
@@ -79,7 +79,7 @@ pub(super) fn fault_at(lang: Lang, baseline: &Baseline, fault: SpotFault, spot: 
             let sent = || {
                 Some(narrate::phrase(
                     lang,
-                    &run.record(spot.after)?.sent.get(usize::from(line.nth_send?))?.short,
+                    &run.record(line.sent as usize)?.sent.get(usize::from(line.nth_send?))?.short,
                 ))
             };
             let text = match fault {

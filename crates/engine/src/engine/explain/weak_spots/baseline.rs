@@ -65,10 +65,15 @@ impl Baseline {
             .filter(is_replaced)
             .unwrap_or_else(|| Baseline::new(whole.clone(), Reduction::Nothing));
         match fault {
-            Some(SpotFault::SecondRequest) => Baseline::without_my_request(&baseline.run)
-                .unwrap_or_else(|| baseline.with_second_request()),
+            Some(SpotFault::SecondRequest) => baseline.for_second_request(),
             _ => baseline,
         }
+    }
+
+    /// Takes the run's second request out, or chooses one if it has none.
+    #[must_use]
+    pub fn for_second_request(self) -> Baseline {
+        Baseline::without_my_request(&self.run).unwrap_or_else(|| self.with_second_request())
     }
 
     /// Chooses the second request: the first one again if the protocol allows that, otherwise the workload's next one.

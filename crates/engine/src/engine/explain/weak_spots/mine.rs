@@ -52,6 +52,17 @@ impl Baseline {
             run = without(&faults[nth..]);
             struck = without(&faults[nth + 1..]);
         }
+        Some(Baseline::lacking(whole, mine, run, struck))
+    }
+
+    /// Takes exactly this fault out of the finished run `whole`.
+    pub fn without(whole: &Timeline, mine: &RunFault) -> Baseline {
+        let rest = RunFault::list_without(whole, slice::from_ref(mine));
+        Baseline::lacking(whole, mine, played(whole, &rest, whole.setup().clone()), whole.clone())
+    }
+
+    /// Makes a baseline of `run`, which is `struck` without the fault `mine` of `whole`.
+    fn lacking(whole: &Timeline, mine: &RunFault, run: Timeline, struck: Timeline) -> Baseline {
         let fault = mine.kind(whole);
         let lane = lane_spot(whole, mine.step, mine.victim.0);
         let spot = match (mine.action, mine.message(whole)) {
@@ -67,7 +78,7 @@ impl Baseline {
         };
         let baseline =
             Baseline { taken_out: Some(mine.whole()), ..Baseline::new(run, Reduction::Faults) };
-        Some(baseline.with_mine(MyFault { fault, spot, run: Rc::new(struck) }))
+        baseline.with_mine(MyFault { fault, spot, run: Rc::new(struck) })
     }
 
     /// Takes one request out of the finished run `whole`: the one that completes its harm, or else the last. Later

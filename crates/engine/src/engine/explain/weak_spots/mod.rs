@@ -20,4 +20,5 @@ pub use open_fault::OpenFault;
 pub use plan::SpotPlan;
 pub use spot::{Spot, SpotTarget};
 
+pub use crate::engine::run::play_out::PlayOut;
 pub use crate::protocols::weakness::SpotFault;

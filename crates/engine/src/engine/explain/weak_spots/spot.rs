@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use serde::{Deserialize, Serialize};
 
-use super::{Baseline, MOST_PLAYED, SpotFault};
+use super::{Baseline, MOST_PLAYED, PlayOut, SpotFault};
 use crate::engine::interference::{self, Interference};
 use crate::engine::partition::Partition;
 use crate::engine::slow::Slow;
@@ -159,9 +159,18 @@ impl Baseline {
 
     /// Injects `fault` at `spot`, and plays the run to its end. Returns `None` if the fault is not possible there.
     pub fn struck(&self, fault: SpotFault, spot: Spot) -> Option<Timeline> {
+        let (mut run, mut rest) = self.strike(fault, spot)?;
+        rest.go_on(&mut run, usize::MAX);
+        Some(run)
+    }
+
+    /// Injects `fault` at `spot`, and leaves the rest of the run to be played.
+    pub fn strike(&self, fault: SpotFault, spot: Spot) -> Option<(Timeline, PlayOut)> {
         // A replay could draw other latencies than the user's run, or run its statements in another order.
         if let Some(mine) = self.my(fault).filter(|mine| mine.spot == spot) {
-            return Some(Timeline::clone(&mine.run));
+            let mut run = Timeline::clone(&mine.run);
+            let rest = PlayOut::begin(&mut run, 0);
+            return Some((run, rest));
         }
         let lasts = match fault {
             SpotFault::Mine => self.taken_out.as_ref()?.lasts,
@@ -180,7 +189,7 @@ impl Baseline {
             return None;
         }
         interference::resume(&self.run, spot.after, &mut run);
-        run.play_out_within(MOST_PLAYED);
-        Some(run)
+        let rest = PlayOut::begin(&mut run, MOST_PLAYED);
+        Some((run, rest))
     }
 }

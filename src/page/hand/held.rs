@@ -1,0 +1,350 @@
+//! A held fault: the run without it, its places there, and the outcomes of those that it has passed.
+
+use std::cell::RefCell;
+use std::ops::RangeInclusive;
+use std::rc::Rc;
+
+use super::places::{self, order};
+use super::tray::{TRAY, with_length};
+use crate::engine::weak_spots::{
+    Baseline, MOST_MAPPED, MOST_PLAYED, PlayOut, Reduction, Spot, SpotFault, SpotTarget,
+};
+use crate::engine::{RunFault, Timeline, interference};
+use crate::lab::weak_spots::SpotMark;
+use crate::page::playground::acts::seek_result;
+use crate::page::playground::last_decisive_step;
+use crate::page::run::Run;
+use crate::page::state::State;
+use crate::words::Lang;
+
+/// The steps that are played at a time. They fit into a frame, and are enough for most runs of a lock or a commit.
+const SLICE: usize = 48;
+/// The fewest steps that the timeline shows, however narrow it is.
+const FEWEST_SHOWN: usize = 16;
+
+/// The place from which a fault is taken.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum FaultSource {
+    /// An index in the tray.
+    Tray(usize),
+    /// An index in the run's list of faults.
+    Entry(usize),
+    /// The step of a fault on the timeline.
+    Step(usize),
+    /// The number of a message that a fault has hit.
+    Arrow(usize),
+}
+
+impl FaultSource {
+    /// Writes the attribute `data-fault`, by which an element can be dragged.
+    pub(crate) fn code(self) -> String {
+        let (letter, number) = match self {
+            Self::Tray(nth) => ('t', nth),
+            Self::Entry(nth) => ('e', nth),
+            Self::Step(step) => ('s', step),
+            Self::Arrow(number) => ('a', number),
+        };
+        format!("{letter}{number}")
+    }
+
+    pub(super) fn parse(code: &str) -> Option<FaultSource> {
+        let number = code.get(1..)?.parse().ok()?;
+        let all = [Self::Tray, Self::Entry, Self::Step, Self::Arrow].map(|source| source(number));
+        all.into_iter().find(|source| source.code() == code)
+    }
+
+    /// Finds the fault, and plays `run` to its end without it.
+    pub(super) fn take_from(self, run: &Timeline) -> Option<(SpotFault, Baseline)> {
+        let mut whole = run.until(run.len());
+        whole.play_out_within(MOST_PLAYED);
+        let is_meant = |fault: &RunFault| match self {
+            Self::Tray(_) => false,
+            Self::Entry(nth) => fault.has_entry(nth),
+            Self::Step(step) => {
+                step == fault.strikes
+                    || (fault.step..fault.step + fault.made.instructions.len()).contains(&step)
+            }
+            Self::Arrow(number) => fault.message(&whole) == Some(number as u32),
+        };
+        if let Some(fault) = RunFault::all(&whole).into_iter().find(is_meant) {
+            return Some((fault.kind(&whole), Baseline::without(&whole, &fault)));
+        }
+        let baseline = Baseline::new(whole, Reduction::Nothing);
+        match self {
+            Self::Tray(nth) => Some(match *TRAY.get(nth)? {
+                SpotFault::SecondRequest => {
+                    (SpotFault::SecondRequest, baseline.for_second_request())
+                }
+                kind => (with_length(kind, run), baseline),
+            }),
+            Self::Entry(nth) => {
+                let request = interference::list(run, run.len()).into_iter().nth(nth)?;
+                let baseline = baseline.for_second_request();
+                (baseline.mine.is_some() && baseline.taken_out == Some(request))
+                    .then_some((SpotFault::SecondRequest, baseline))
+            }
+            Self::Step(_) | Self::Arrow(_) => None,
+        }
+    }
+}
+
+/// The thing that a held fault is over.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum FaultAim {
+    Nothing,
+    Timeline(Spot),
+    /// A machine or an envelope, at the current step.
+    Stage(Spot),
+    /// Anywhere else, for a fault that was in the run: a drop removes it.
+    Out,
+}
+
+impl FaultAim {
+    pub(super) fn spot(self) -> Option<Spot> {
+        match self {
+            FaultAim::Timeline(spot) | FaultAim::Stage(spot) => Some(spot),
+            FaultAim::Nothing | FaultAim::Out => None,
+        }
+    }
+}
+
+/// The run of one place, while it is played to its end. `run` is `None` if the fault is not possible there.
+struct PlaceTrial {
+    spot: Spot,
+    run: Option<(Timeline, PlayOut)>,
+}
+
+#[derive(Clone)]
+pub(crate) struct HeldFault {
+    /// The user's run, which waits.
+    pub(super) run: Run,
+    pub(super) was_playing: bool,
+    pub(super) lang: Lang,
+    pub(super) source: FaultSource,
+    pub(super) fault: SpotFault,
+    pub(super) baseline: Rc<Baseline>,
+    /// The steps in sight, and the places among them.
+    pub(super) steps: RangeInclusive<usize>,
+    pub(super) places: Rc<[Spot]>,
+    /// The places of the machines or envelopes that it can strike at the current step.
+    pub(super) on_stage: Rc<[Spot]>,
+    pub(super) aim: FaultAim,
+    pub(super) marks: Vec<Rc<SpotMark>>,
+    /// The places that were passed before they got their mark.
+    passed: Vec<Spot>,
+    trial: Rc<RefCell<Option<PlaceTrial>>>,
+    /// The last run that was played for an aim, at its result.
+    result: Option<(FaultAim, Run)>,
+}
+
+/// The state holds it in an `Rc`, and each change of a shared one makes a copy.
+impl PartialEq for HeldFault {
+    fn eq(&self, other: &HeldFault) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+impl HeldFault {
+    /// Takes a fault from the shown run or its tray. Returns `None` if the run has no place for it.
+    pub(super) fn take(state: &State, source: FaultSource, room: usize) -> Option<HeldFault> {
+        let (run, room) = (state.run().look(), room.clamp(FEWEST_SHOWN, MOST_MAPPED));
+        let (fault, mut baseline) = source.take_from(&run)?;
+        let mine = baseline.mine.as_ref().map(|mine| mine.spot);
+        let middle = match mine {
+            Some(mine) => mine.after,
+            None if state.is_endless() => run.position(),
+            // Whoever has watched a run to its end looks for a place from its start.
+            None if run.position() >= last_decisive_step(&baseline.run) => 0,
+            None => run.position(),
+        };
+        while state.is_endless()
+            && baseline.run.len() < middle + room / 2
+            && baseline.run.step().is_ok()
+        {}
+        let mut held = HeldFault {
+            run: state.run().clone(),
+            was_playing: state.playing,
+            lang: state.lang,
+            source,
+            fault,
+            steps: 1..=room,
+            places: Rc::default(),
+            on_stage: places_on_stage(&run, &baseline, fault).into(),
+            baseline: Rc::new(baseline),
+            aim: FaultAim::Nothing,
+            marks: Vec::new(),
+            passed: Vec::new(),
+            trial: Rc::default(),
+            result: None,
+        };
+        held.show_around(middle);
+        held.aim_at(held.home());
+        (!held.places.is_empty()).then_some(held)
+    }
+
+    /// Tells whether it was taken out of the run, and not from the tray.
+    pub(super) fn is_from_run(&self) -> bool {
+        !matches!(self.source, FaultSource::Tray(_))
+    }
+
+    /// Returns the aim at which a drop changes nothing.
+    pub(super) fn home(&self) -> FaultAim {
+        match &self.baseline.mine {
+            Some(mine) if self.is_from_run() => FaultAim::Timeline(mine.spot),
+            _ => FaultAim::Nothing,
+        }
+    }
+
+    fn show_around(&mut self, step: usize) {
+        let count = self.steps.clone().count();
+        let last = (step + count / 2).max(count).min(self.baseline.run.len());
+        self.steps = last.saturating_sub(count) + 1..=last;
+        self.places = places::within(&self.baseline, self.fault, self.steps.clone()).into();
+    }
+
+    pub(super) fn can_scroll(&self, later: bool) -> bool {
+        if later { *self.steps.end() < self.baseline.run.len() } else { *self.steps.start() > 1 }
+    }
+
+    pub(super) fn scroll(&mut self, later: bool) {
+        let count = self.steps.clone().count();
+        let middle = self.steps.end() - count / 2;
+        self.show_around(if later { middle + count / 6 } else { middle - count / 6 });
+    }
+
+    pub(super) fn nudge(&mut self, later: bool) {
+        let Some(from) = self.aim.spot() else {
+            let is_idle = |spot: &&Spot| {
+                self.baseline.run.index().node(spot.after).is_none_or(|node| node.0 != spot.node)
+            };
+            let first = self.places.iter().min_by_key(is_idle).copied();
+            return self.aim_at(first.map_or(FaultAim::Nothing, FaultAim::Timeline));
+        };
+        let next = |held: &HeldFault| {
+            let row = places::row(&held.places, from);
+            match later {
+                true => row.filter(|spot| order(spot) > order(&from)).min_by_key(order),
+                false => row.filter(|spot| order(spot) < order(&from)).max_by_key(order),
+            }
+        };
+        if next(self).is_none() || !self.steps.contains(&from.after) {
+            self.show_around(from.after);
+        }
+        if let Some(spot) = next(self) {
+            self.aim_at(FaultAim::Timeline(spot));
+        }
+    }
+
+    pub(super) fn aim_at(&mut self, aim: FaultAim) {
+        // A quick hand skips places, which get their marks all the same.
+        if let (FaultAim::Timeline(from), FaultAim::Timeline(to)) = (self.aim, aim) {
+            self.passed.push(from);
+            if from.node == to.node && !self.fault.hits_messages() {
+                let way = order(&from).min(order(&to))..order(&from).max(order(&to));
+                self.passed.extend(
+                    places::row(&self.places, to).filter(|spot| way.contains(&order(spot))),
+                );
+            }
+        }
+        self.aim = aim;
+        if aim == FaultAim::Out {
+            self.show_result(self.baseline.run.clone());
+        }
+        self.work();
+    }
+
+    /// Returns the place whose run is to be played next: the one under the hand comes first.
+    pub(super) fn untried(&self) -> Option<Spot> {
+        let aimed = if self.is_pending() { self.aim.spot() } else { None };
+        aimed.or_else(|| self.passed.iter().copied().rfind(|spot| self.mark(*spot).is_none()))
+    }
+
+    pub(super) fn work(&mut self) {
+        let Some(spot) = self.untried() else { return self.passed.clear() };
+        let mut trial = match self.trial.take() {
+            Some(trial) if trial.spot == spot => trial,
+            _ => PlaceTrial { spot, run: self.baseline.strike(self.fault, spot) },
+        };
+        if trial.run.as_mut().is_some_and(|(run, rest)| !rest.go_on(run, SLICE)) {
+            self.trial.replace(Some(trial));
+            return;
+        }
+        let struck = trial.run.map(|(run, _)| run);
+        if self.mark(spot).is_none() {
+            self.marks.push(Rc::new(SpotMark::of_run(
+                &self.baseline,
+                self.fault,
+                spot,
+                struck.as_ref(),
+                self.lang,
+            )));
+        }
+        if self.aim.spot() == Some(spot) {
+            self.show_result(struck.unwrap_or_else(|| self.baseline.run.clone()));
+        }
+    }
+
+    fn show_result(&mut self, mut run: Timeline) {
+        seek_result(&mut run);
+        self.result = Some((self.aim, Run::new(run)));
+    }
+
+    pub(super) fn mark(&self, spot: Spot) -> Option<&SpotMark> {
+        self.marks.iter().find(|mark| mark.spot == spot).map(Rc::as_ref)
+    }
+
+    /// Returns the run that a drop would give, at its result, once that is known.
+    pub(crate) fn outcome(&self) -> Option<&Run> {
+        self.result.as_ref().filter(|(aim, _)| *aim == self.aim).map(|(_, run)| run)
+    }
+
+    pub(crate) fn is_pending(&self) -> bool {
+        self.aim != FaultAim::Nothing && self.outcome().is_none()
+    }
+
+    /// Returns the run for the stage. Under the hand, the stage stands still. While an outcome is pending, it is veiled.
+    pub(crate) fn staged(&self) -> &Run {
+        match (self.aim, &self.result) {
+            (FaultAim::Timeline(_) | FaultAim::Out, Some((_, run))) => run,
+            _ => &self.run,
+        }
+    }
+
+    /// Returns the run that a drop gives, and the step from which to watch it.
+    pub(super) fn dropped(&self) -> Option<(Timeline, usize)> {
+        if self.aim == FaultAim::Out {
+            return Some((
+                self.baseline.run.clone(),
+                self.home().spot().map_or(0, |spot| spot.after),
+            ));
+        }
+        let spot = self.aim.spot()?;
+        let shown = self.outcome().map(|run| run.look().clone());
+        Some((shown.or_else(|| self.baseline.struck(self.fault, spot))?, spot.after))
+    }
+}
+
+/// Lists the places on the stage of `run`. There are none if its baseline does not come to the current step.
+fn places_on_stage(run: &Timeline, baseline: &Baseline, fault: SpotFault) -> Vec<Spot> {
+    let here = run.position();
+    if !baseline.run.branch().log().starts_with(&run.branch().log()[..here]) {
+        return Vec::new();
+    }
+    let (world, under_way) = (run.world().world(), run.under_way(here));
+    let mut spots: Vec<Spot> = match fault {
+        _ if fault.hits_messages() => (world.network().flights())
+            .filter_map(|(at, _)| {
+                Some(Spot::new(here, at.from.0, SpotTarget::Message(under_way.number(at)?)))
+            })
+            .collect(),
+        _ => baseline
+            .lanes(fault)
+            .iter()
+            .map(|node| Spot::new(here, node.0, SpotTarget::Lane))
+            .collect(),
+    };
+    spots.retain(|spot| {
+        baseline.actions(fault, *spot).iter().any(|action| world.may(action).is_ok())
+    });
+    spots
+}

@@ -1,0 +1,133 @@
+//! A fault in the user's hand: it is taken from the tray or from the run, moved from place to place, and dropped.
+//!
+//! The user's run does not change until the drop. Meanwhile the page tries each place in a few steps at a time, so that
+//! a long run cannot hold the pointer up.
+
+mod held;
+mod near_miss;
+mod place_name;
+mod places;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+mod tray;
+pub(super) mod view;
+
+use std::rc::Rc;
+
+use super::layer::Layer;
+use super::notice::Notice;
+use super::playground::acts::seek_result;
+use super::state::{DisplayMode, State};
+use crate::engine::{By, Timeline};
+use crate::words::Text;
+pub(crate) use held::{FaultAim, FaultSource, HeldFault};
+
+const NO_PLACE: Text = Text::new(
+    "This run has no place for that. Try another fault, or begin again.",
+    "这次运行里没有能放它的位置。请换一种故障，或重新开始。",
+);
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum HandMessage {
+    /// Pick a fault up, over a timeline that has room for so many steps.
+    Take(FaultSource, usize),
+    Aim(FaultAim),
+    /// Move it to the next place of its lane, or to the one before.
+    Nudge {
+        later: bool,
+    },
+    /// Show later steps, or earlier ones.
+    Scroll {
+        later: bool,
+    },
+    /// Play a few steps of the place that is being tried.
+    Work,
+    Drop,
+    Cancel,
+}
+
+impl State {
+    /// Tells whether the shown run has a tray of faults.
+    pub(crate) fn has_tray(&self) -> bool {
+        self.is_free()
+            && self.guise != DisplayMode::Embedded
+            && self.top_screen() == Layer::Player
+            && self.comparison.is_none()
+            && self.teach.exercises.watched.is_none()
+            && !self.lab.is_open()
+    }
+
+    pub(super) fn in_hand(&mut self, message: HandMessage) {
+        match (message, self.hand.as_mut().map(Rc::make_mut)) {
+            (HandMessage::Take(source, room), _) => self.take_fault(source, room),
+            (HandMessage::Aim(aim), Some(held)) => held.aim_at(aim),
+            (HandMessage::Nudge { later }, Some(held)) => held.nudge(later),
+            (HandMessage::Scroll { later }, Some(held)) => held.scroll(later),
+            (HandMessage::Work, Some(held)) => held.work(),
+            (HandMessage::Drop, _) => self.drop_fault(),
+            (HandMessage::Cancel, _) => self.put_fault_back(),
+            (_, None) => {}
+        }
+    }
+
+    fn take_fault(&mut self, source: FaultSource, room: usize) {
+        self.put_fault_back();
+        if !self.has_tray() {
+            return;
+        }
+        self.hand = HeldFault::take(self, source, room).map(Rc::new);
+        self.notice = self.hand.is_none().then(|| Notice::Link(NO_PLACE.say(self.lang).into()));
+        self.playing &= self.hand.is_none();
+        self.stepped = false;
+        self.selected = None;
+    }
+
+    /// Leaves the run as it was before the fault was taken.
+    pub(super) fn put_fault_back(&mut self) {
+        if let Some(held) = self.hand.take() {
+            self.playing = held.was_playing;
+        }
+    }
+
+    fn drop_fault(&mut self) {
+        let Some((mut run, step)) = self.hand.as_ref().and_then(|held| held.dropped()) else {
+            return self.put_fault_back();
+        };
+        self.hand = None;
+        // A cluster is live again after the last fault, where the next one can follow without a branch.
+        if self.is_endless() && !self.still {
+            let last =
+                run.branch().log().iter().rposition(|entry| matches!(entry.by, By::Hand { .. }));
+            run = run.until(last.map_or(step, |last| step.max(last + 1)));
+        }
+        self.watch_from(run, step);
+    }
+
+    /// Shows another course of the run, and plays it from `step`. Where motion is unwanted, it goes to the result.
+    pub(super) fn watch_from(&mut self, mut run: Timeline, step: usize) {
+        if self.still {
+            seek_result(&mut run);
+        } else {
+            run.seek(step);
+        }
+        self.revise((run, Vec::new()));
+        self.fit = true;
+        self.to_beat = false;
+        self.playback.is_paused = false;
+        self.playback.streams = false;
+        self.playing = !self.still;
+    }
+
+    /// Lets go of a fault whose run has changed or gone out of sight.
+    pub(super) fn end_stale_hand(&mut self) {
+        let Some(held) = &self.hand else { return };
+        if held.run != *self.run()
+            || held.lang != self.lang
+            || self.playing
+            || self.dialog.is_some()
+            || !self.has_tray()
+        {
+            self.hand = None;
+        }
+    }
+}

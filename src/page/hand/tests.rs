@@ -1,0 +1,188 @@
+use faultline_tiers::by_tier;
+use rand::seq::IndexedRandom;
+use rand::{RngExt, SeedableRng};
+use rand_pcg::Pcg32;
+
+use super::near_miss::NearMiss;
+use super::place_name::place_name;
+use super::tray::TRAY;
+use super::*;
+use crate::catalog;
+use crate::engine::weak_spots::{MOST_MAPPED, MOST_PLAYED, Spot, SpotFault, SpotPlan, SpotTarget};
+use crate::engine::{RunFault, Script};
+use crate::kernel::Span;
+use crate::lab::weak_spots::SpotPainter;
+use crate::page::message::Message;
+use crate::page::state::{Act, PlayAct};
+use crate::page::{playground, scripts};
+use crate::protocols::ARENAS;
+use crate::words::Lang;
+
+const PAUSE: FaultSource = FaultSource::Tray(0);
+const CRASH: FaultSource = FaultSource::Tray(1);
+const MY_FAULT: FaultSource = FaultSource::Entry(1);
+
+fn open(protocol: &str, still: bool) -> State {
+    let mut page = State::new(Lang::En, still);
+    page.act(Act::OpenProtocol(protocol.into()));
+    page
+}
+
+fn unfenced_lock() -> State {
+    let mut page = open("lock/redis", true);
+    page.act(Act::Set("fencing", "off".into()));
+    page
+}
+
+fn held(page: &State) -> &HeldFault {
+    page.hand.as_ref().expect("a fault in the hand")
+}
+
+/// Sends a message, and waits for the outcomes.
+fn send(page: &mut State, message: HandMessage) {
+    page.update(Message::Hand(message));
+    while page.hand.as_ref().is_some_and(|held| held.untried().is_some()) {
+        page.update(Message::Hand(HandMessage::Work));
+    }
+}
+
+fn take(page: &mut State, source: FaultSource) {
+    send(page, HandMessage::Take(source, MOST_MAPPED));
+}
+
+fn lane(page: &State, name: &str, after: usize) -> Spot {
+    let node = page.run().look().world().names().iter().position(|known| known == name);
+    Spot::new(after, node.unwrap() as u8, SpotTarget::Lane)
+}
+
+fn aim(page: &mut State, name: &str, after: usize) {
+    send(page, HandMessage::Aim(FaultAim::Timeline(lane(page, name, after))));
+}
+
+fn is_broken(page: &State) -> bool {
+    !page.run().look().broken().is_empty()
+}
+
+#[test]
+fn a_fault_has_the_length_of_the_protocols_suggestion() {
+    for (protocol, nth, fault) in [
+        ("lock/redis", 0, SpotFault::Pause(Span::s(40))),
+        ("lock/redis", 1, SpotFault::CrashForGood),
+        ("commit/three-phase", 2, SpotFault::CutOff(Span::s(20))),
+        ("commit/tcc", 3, SpotFault::DelayedMessage(Span::s(5))),
+    ] {
+        let mut page = open(protocol, true);
+        take(&mut page, FaultSource::Tray(nth));
+        assert_eq!(held(&page).fault, fault);
+    }
+}
+
+#[test]
+fn the_run_waits_until_the_drop_and_a_whole_drag_is_one_undo() {
+    let mut page = unfenced_lock();
+    let before = scripts::whole(&page.run().look());
+    take(&mut page, PAUSE);
+    for (after, breaks) in [(1, false), (5, true)] {
+        aim(&mut page, "worker-a", after);
+        assert_eq!(!held(&page).outcome().unwrap().look().broken().is_empty(), breaks);
+    }
+    assert_eq!(scripts::whole(&page.run().look()), before);
+    send(&mut page, HandMessage::Drop);
+    assert!(is_broken(&page));
+    page.act(Act::Play(PlayAct::Undo));
+    assert_eq!(scripts::whole(&page.run().look()), before);
+}
+
+#[test]
+fn the_places_that_a_quick_hand_has_passed_get_the_marks_of_the_map() {
+    let mut page = unfenced_lock();
+    take(&mut page, PAUSE);
+    aim(&mut page, "worker-a", 1);
+    aim(&mut page, "worker-a", 9);
+    let plan = SpotPlan::of(&page.run().look(), Some(held(&page).fault), None);
+    let map = SpotPainter::new(SpotPlan { fixes: Vec::new(), ..plan }, Lang::En).finish();
+    for spot in (1..=9).map(|after| lane(&page, "worker-a", after)) {
+        let mapped = map.rows[0].marks.iter().find(|mark| mark.spot == spot).unwrap();
+        assert_eq!(held(&page).mark(spot).unwrap().ending, mapped.ending);
+    }
+}
+
+#[test]
+fn a_fault_of_the_run_is_moved_or_dragged_out() {
+    let mut page = unfenced_lock();
+    for (source, after, breaks) in [(PAUSE, 1, false), (MY_FAULT, 5, true)] {
+        take(&mut page, source);
+        aim(&mut page, "worker-a", after);
+        send(&mut page, HandMessage::Drop);
+        assert_eq!((is_broken(&page), RunFault::all(&page.run().look()).len()), (breaks, 1));
+    }
+    take(&mut page, FaultSource::Step(6));
+    send(&mut page, HandMessage::Aim(FaultAim::Out));
+    send(&mut page, HandMessage::Drop);
+    assert_eq!(RunFault::all(&page.run().look()), []);
+}
+
+#[test]
+fn a_crash_of_the_coordinator_is_named_by_the_steps_around_it() {
+    let mut page = open("commit/two-phase", true);
+    take(&mut page, CRASH);
+    aim(&mut page, "transfers", 4);
+    let names = [(); 4].map(|()| {
+        send(&mut page, HandMessage::Nudge { later: true });
+        place_name(Lang::En, &held(&page).baseline.run, held(&page).aim.spot().unwrap())
+    });
+    assert_eq!(
+        names[..3],
+        ["after both votes, before the decision", "after writing, before sending", "after one “COMMIT”"]
+    );
+    send(&mut page, HandMessage::Drop);
+    assert!(!is_broken(&page));
+    let (_, baseline) = MY_FAULT.take_from(&page.run().look()).unwrap();
+    let miss = NearMiss::of(&baseline, Lang::En).unwrap().sentence;
+    assert!(miss.starts_with("One step earlier (after both votes"), "{miss}");
+}
+
+#[test]
+fn a_live_cluster_stands_still_and_never_shows_the_outcome_of_another_place() {
+    let mut page = open("agree/raft", false);
+    assert!(page.playing);
+    take(&mut page, PAUSE);
+    assert!(!page.playing);
+    send(&mut page, HandMessage::Nudge { later: true });
+    assert!(held(&page).outcome().is_some());
+    page.update(Message::Hand(HandMessage::Nudge { later: true }));
+    assert!(held(&page).is_pending() && held(&page).outcome().is_none());
+    page.act(Act::Escape);
+    assert!(page.hand.is_none() && page.playing && !page.run().can_undo());
+}
+
+#[test]
+fn a_run_that_is_dropped_ends_as_it_was_shown() {
+    let (mut rng, mut dropped) = (Pcg32::seed_from_u64(121), 0);
+    let ending = |run: &Timeline| (run.broken(), run.world().books(), run.is_unsettled());
+    while dropped < by_tier(2, 200) {
+        let arena = ARENAS[dropped % ARENAS.len()].id;
+        let entries: Vec<_> = catalog::all().filter(|entry| entry.arena.id == arena).collect();
+        let protocol = playground::id(entries.choose(&mut rng).unwrap());
+        let mut page = open(&protocol, false);
+        // Every third place is in a run that has a fault already.
+        for _ in 0..1 + usize::from(dropped % 3 == 2) {
+            take(&mut page, FaultSource::Tray(rng.random_range(0..TRAY.len())));
+            let Some(&spot) = page.hand.as_ref().and_then(|held| held.places.choose(&mut rng)) else { break };
+            send(&mut page, HandMessage::Aim(FaultAim::Timeline(spot)));
+            let case = format!("{protocol}, {} at {spot:?}", held(&page).fault);
+            let mut shown = held(&page).outcome().unwrap().look().clone();
+            shown.seek(shown.len());
+            assert_eq!(shown.len(), held(&page).baseline.struck(held(&page).fault, spot).expect(&case).len(), "{case}");
+            send(&mut page, HandMessage::Drop);
+            assert_eq!((page.run().look().position(), page.playing), (spot.after, true), "{case}");
+            // Its script shares nothing with the run that was shown.
+            let mut played = Script::parse(&scripts::whole(&page.run().look())).unwrap().play().timeline;
+            if played.len() < shown.len() {
+                played.play_out_within(MOST_PLAYED);
+            }
+            assert_eq!(ending(&played), ending(&shown), "{case}");
+            dropped += 1;
+        }
+    }
+}

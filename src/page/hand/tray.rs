@@ -1,0 +1,63 @@
+//! The faults of the tray, and the lengths that they have in a protocol.
+
+use crate::engine::Timeline;
+use crate::engine::interference;
+use crate::engine::weak_spots::SpotFault;
+use crate::kernel::{Action, Span};
+use crate::page::menu::lengths::{Timers, outlasting};
+use crate::page::playground::stories;
+use crate::words::Text;
+
+/// One fault of each kind. [`with_length`] gives it its length.
+pub(super) const TRAY: [SpotFault; 6] = [
+    SpotFault::PauseForGood,
+    SpotFault::CrashForGood,
+    SpotFault::CutOffForGood,
+    SpotFault::DelayedMessage(Span::ZERO),
+    SpotFault::LostMessage,
+    SpotFault::SecondRequest,
+];
+
+/// Gives a fault the length that its kind has in the protocol's suggestions. Without one, a crash is for good, and
+/// another fault outlasts the time-outs.
+pub(super) fn with_length(kind: SpotFault, run: &Timeline) -> SpotFault {
+    let suggested = stories::suggestions(run.setup().entry)
+        .flat_map(|script| interference::list(&Timeline::new(script.setup, script.rules), 0))
+        .find(|made| made.action().and_then(kind_of) == Some(kind));
+    let length = match suggested.and_then(|made| made.length()) {
+        Some(length) => length,
+        None if kind == SpotFault::CrashForGood => None,
+        None => Some(outlasting(
+            Timers::of(run, &Vec::from_iter(run.world().world().node_ids())).longest(),
+        )),
+    };
+    kind.lasting(length).unwrap_or(kind)
+}
+
+fn kind_of(action: Action) -> Option<SpotFault> {
+    match action {
+        Action::Pause(_) => Some(SpotFault::PauseForGood),
+        Action::Crash { .. } | Action::CrashSending { .. } => Some(SpotFault::CrashForGood),
+        Action::Cut(..) => Some(SpotFault::CutOffForGood),
+        Action::Delay(..) => Some(SpotFault::DelayedMessage(Span::ZERO)),
+        _ => None,
+    }
+}
+
+/// Names a fault in a word or two.
+pub(super) fn name(fault: SpotFault, run: &Timeline) -> Text {
+    match fault {
+        SpotFault::Pause(_) | SpotFault::PauseForGood => Text::new("Pause", "暂停"),
+        SpotFault::Crash(_) | SpotFault::CrashForGood => Text::new("Crash", "崩溃"),
+        SpotFault::CutOff(_) | SpotFault::CutOffForGood => Text::new("Cut off", "断网"),
+        SpotFault::DelayedMessage(_) => Text::new("Delay", "延迟"),
+        SpotFault::LostMessage => Text::new("Lose", "丢消息"),
+        SpotFault::SecondRequest if run.world().interleaves() => {
+            Text::new("2nd payment", "第二笔付款")
+        }
+        SpotFault::SecondRequest => Text::new("2nd request", "第二个请求"),
+        SpotFault::SlowWire(_) => Text::new("Slow", "变慢"),
+        SpotFault::DuplicatedMessage => Text::new("Duplicate", "重复"),
+        SpotFault::Mine => Text::new("My fault", "我的故障"),
+    }
+}

@@ -1,0 +1,267 @@
+//! Mouse, finger and keys on a fault.
+//!
+//! Any element with `data-fault` can be dragged. A click on one of the class `takes` picks its fault up without a drag;
+//! taps and keys then move it. The listeners are on the document, since a drag crosses the whole screen.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
+use gloo::timers::callback::Interval;
+use gloo::utils::{document, document_element};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+use super::ground::GroundLayout;
+use super::stage_code;
+use crate::page::diagram::shapes::px;
+use crate::page::hand::{FaultAim, FaultSource, HandMessage, HeldFault};
+use crate::scene::Point;
+
+/// A pointer that moves fewer pixels has tapped.
+const SLACK: f64 = 8.0;
+/// A fault must be pulled this far to leave the run.
+const OUT: f64 = 70.0;
+/// The pixels above and below the lanes that still count as on them.
+const MARGIN: f64 = 36.0;
+/// The window's pixels for each step that the timeline shows.
+const STEP_WIDTH: i32 = 18;
+const SCROLL_EVERY_MS: u32 = 280;
+
+#[derive(Clone, Copy)]
+struct FaultPress {
+    /// `None` if the fault is in the hand already.
+    source: Option<FaultSource>,
+    from: Point,
+    /// The pointer, once it has moved beyond the slack.
+    to: Option<Point>,
+}
+
+#[derive(Default)]
+pub(super) struct HandGestures {
+    /// The element around the lanes, and their layout.
+    pub(super) room: NodeRef,
+    pub(super) layout: RefCell<Option<Rc<GroundLayout>>>,
+    /// The label that follows the pointer.
+    pub(super) chip: NodeRef,
+    held: RefCell<Option<Rc<HeldFault>>>,
+    press: Cell<Option<FaultPress>>,
+    /// Whether the last press has moved or aimed a fault, so that its click means nothing.
+    is_press_used: Cell<bool>,
+    send: Callback<HandMessage>,
+}
+
+impl PartialEq for HandGestures {
+    fn eq(&self, other: &HandGestures) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+#[hook]
+pub(super) fn use_hand_gestures(
+    send: &Callback<HandMessage>,
+    held: &Option<Rc<HeldFault>>,
+) -> Rc<HandGestures> {
+    let gestures =
+        use_memo((), |()| HandGestures { send: send.clone(), ..HandGestures::default() });
+    gestures.held.replace(held.clone());
+    use_effect_with(Rc::clone(&gestures), |gestures| {
+        let listen = |name: &'static str, handle: fn(&HandGestures, &Event)| {
+            let gestures = Rc::clone(gestures);
+            let options =
+                EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
+            EventListener::new_with_options(&gloo::utils::window(), name, options, move |event| {
+                handle(&gestures, event)
+            })
+        };
+        let listeners = [
+            listen("pointerdown", |own, event| own.press(event.unchecked_ref())),
+            listen("pointermove", |own, event| own.drag(event.unchecked_ref())),
+            listen("pointerup", |own, event| own.release(event.unchecked_ref(), HandMessage::Drop)),
+            listen("pointercancel", |own, event| {
+                own.release(event.unchecked_ref(), HandMessage::Cancel)
+            }),
+            listen("click", |own, event| own.click(event.unchecked_ref())),
+            listen("keydown", |own, event| own.key(event.unchecked_ref())),
+        ];
+        move || drop(listeners)
+    });
+    use_effect_with(held.is_some().then(|| Rc::clone(&gestures)), |gestures| {
+        let timer = gestures.clone().map(|own| Interval::new(SCROLL_EVERY_MS, move || own.rest()));
+        move || drop(timer)
+    });
+    gestures
+}
+
+fn point(event: &MouseEvent) -> Point {
+    (event.client_x().into(), event.client_y().into())
+}
+
+fn distance(one: Point, other: Point) -> f64 {
+    (one.0 - other.0).hypot(one.1 - other.1)
+}
+
+fn closest(event: &Event, selector: &str) -> Option<Element> {
+    event.target_dyn_into::<Element>()?.closest(selector).ok()?
+}
+
+fn source_of(event: &Event, selector: &str) -> Option<FaultSource> {
+    FaultSource::parse(&closest(event, selector)?.get_attribute("data-fault")?)
+}
+
+impl HandGestures {
+    fn held(&self) -> Option<Rc<HeldFault>> {
+        self.held.borrow().clone()
+    }
+
+    /// Tells whether the fault was taken by the press that still lasts.
+    pub(super) fn is_dragging(&self) -> bool {
+        self.press.get().is_some_and(|press| press.source.is_some() && press.to.is_some())
+    }
+
+    fn take(&self, source: FaultSource) {
+        self.layout.take();
+        self.send.emit(HandMessage::Take(
+            source,
+            (document_element().client_width() / STEP_WIDTH) as usize,
+        ));
+    }
+
+    fn press(&self, event: &PointerEvent) {
+        if !event.is_primary() || event.button() != 0 {
+            return;
+        }
+        let aims = self.held().is_some() && closest(event, ".hand-ground, .stage-place").is_some();
+        let source = if aims { None } else { source_of(event, "[data-fault]") };
+        self.is_press_used.set(aims);
+        self.press.set((aims || source.is_some()).then(|| FaultPress {
+            source,
+            from: point(event),
+            to: None,
+        }));
+        if self.press.get().is_some() && closest(event, ".stage").is_some() {
+            // The stage and the timeline have gestures of their own.
+            event.stop_propagation();
+        }
+        if aims {
+            self.aim(point(event));
+        }
+    }
+
+    fn drag(&self, event: &PointerEvent) {
+        let Some(press) = self.press.get() else { return };
+        let to = point(event);
+        if !event.is_primary() || press.to.is_none() && distance(press.from, to) < SLACK {
+            return;
+        }
+        self.press.set(Some(FaultPress { to: Some(to), ..press }));
+        self.is_press_used.set(true);
+        match press.source {
+            Some(source) if press.to.is_none() => self.take(source),
+            _ => self.aim(to),
+        }
+    }
+
+    /// Scrolls under a pointer that rests at an edge, and keeps the fault under it.
+    fn rest(&self) {
+        let Some((press, held)) = self.press.get().zip(self.held()) else { return };
+        let pointer = press.to.unwrap_or(press.from);
+        self.aim(pointer);
+        let edge = self.on_ground(pointer).and_then(|(layout, (x, _))| layout.edge(x));
+        if let Some(later) = edge.filter(|later| held.can_scroll(*later)) {
+            self.send.emit(HandMessage::Scroll { later });
+        }
+    }
+
+    fn release(&self, event: &PointerEvent, message: HandMessage) {
+        if !event.is_primary() {
+            return;
+        }
+        // A flick may end before the lanes were there to aim at.
+        if self.is_dragging() && self.held().is_some_and(|held| held.aim == FaultAim::Nothing) {
+            self.aim(point(event));
+        }
+        if self.press.take().is_some_and(|press| press.to.is_some()) {
+            self.send.emit(message);
+        }
+    }
+
+    fn click(&self, event: &MouseEvent) {
+        // Keys and screen readers click without a press.
+        let is_by_pointer = event.detail() > 0;
+        if self.is_press_used.take() && is_by_pointer {
+            event.stop_propagation();
+        } else if let Some(source) = source_of(event, ".takes") {
+            self.take(source);
+            if !is_by_pointer && matches!(source, FaultSource::Tray(_)) {
+                self.send.emit(HandMessage::Nudge { later: true });
+            }
+        } else if self.held().is_some_and(|held| held.aim.spot().is_some())
+            && closest(event, ".transport .primary").is_some()
+        {
+            event.stop_propagation();
+            self.send.emit(HandMessage::Drop);
+        }
+    }
+
+    fn key(&self, event: &KeyboardEvent) {
+        let Some(held) = self.held() else { return };
+        let beside = |below| {
+            let spot =
+                held.aim.spot().and_then(|from| self.layout.borrow().as_ref()?.beside(from, below));
+            HandMessage::Aim(spot.map_or(held.aim, FaultAim::Timeline))
+        };
+        let message = match event.key().as_str() {
+            _ if event.alt_key() || event.ctrl_key() || event.meta_key() => return,
+            "ArrowLeft" => HandMessage::Nudge { later: false },
+            "ArrowRight" => HandMessage::Nudge { later: true },
+            "ArrowUp" => beside(false),
+            "ArrowDown" => beside(true),
+            "Enter" | " " if closest(event, "button, a, summary").is_none() => HandMessage::Drop,
+            _ => return,
+        };
+        event.prevent_default();
+        event.stop_propagation();
+        self.send.emit(message);
+    }
+
+    /// Converts a pointer that is over the lanes to the units of their layout.
+    fn on_ground(&self, (x, y): Point) -> Option<(Rc<GroundLayout>, Point)> {
+        let (layout, room) = (self.layout.borrow().clone()?, self.room.cast::<Element>()?);
+        let area = room.get_bounding_client_rect();
+        // A presentation is zoomed.
+        let scale = f64::from(room.client_width()) / area.width() / layout.factor;
+        let is_over = (area.left()..area.right() + MARGIN).contains(&x)
+            && (area.top() - MARGIN..area.bottom() + MARGIN).contains(&y);
+        is_over.then(|| (layout, ((x - area.left()) * scale, (y - area.top()) * scale)))
+    }
+
+    fn aim(&self, pointer: Point) {
+        let Some((press, held)) = self.press.get().zip(self.held()) else { return };
+        if let Some(chip) = self.chip.cast::<HtmlElement>() {
+            // The page's policy forbids the attribute `style`.
+            chip.style().set_css_text(&format!(
+                "translate:{}px {}px",
+                px(pointer.0),
+                px(pointer.1)
+            ));
+        }
+        let sliding_from = press.to.and(held.aim.spot());
+        let on_stage = || {
+            let under = document().element_from_point(pointer.0 as f32, pointer.1 as f32)?;
+            let code = under.closest(".s-target").ok()??.get_attribute("data-target")?;
+            held.on_stage.iter().copied().find(|spot| stage_code(spot) == code)
+        };
+        let aim =
+            match self.on_ground(pointer).and_then(|(layout, at)| layout.nearest(at, sliding_from))
+            {
+                Some(spot) => FaultAim::Timeline(spot),
+                None if held.is_from_run() && distance(press.from, pointer) > OUT => FaultAim::Out,
+                None => on_stage().map_or(held.home(), FaultAim::Stage),
+            };
+        if aim != held.aim {
+            self.send.emit(HandMessage::Aim(aim));
+        }
+    }
+}

@@ -1,0 +1,160 @@
+//! The timeline under a held fault: the run without it, the places that it can take, and their marks.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::engine::weak_spots::{Spot, SpotOutcome, SpotTarget};
+use crate::kernel::NodeId;
+use crate::page::diagram::shapes::{path, px, rectangle, shift, way};
+use crate::page::diagram::under_and_over;
+use crate::page::hand::places::end_of_wait;
+use crate::page::hand::{FaultAim, HeldFault};
+use crate::page::weak_spots::drawing::{pin, stroke};
+use crate::page::weak_spots::geometry::SpotGeometry;
+use crate::scene::labels::{Face, Rect, width};
+use crate::scene::{Frame, Point, Scene, Viewport};
+
+/// The axis below the lanes, which is left out.
+const AXIS: f64 = 20.0;
+/// The width of the margins in which a held fault scrolls the run.
+const EDGE: f64 = 22.0;
+/// The distance by which another lane must be nearer before a sliding fault changes to it.
+const STICKY: f64 = 6.0;
+
+pub(super) struct GroundLayout {
+    scene: Rc<Scene>,
+    /// The pixels for a unit of the scene.
+    pub(super) factor: f64,
+    places: Vec<DrawnPlace>,
+}
+
+struct DrawnPlace {
+    spot: Spot,
+    /// A stretch of a lane, the way of a message, or the one point of a crash within a step.
+    line: Vec<Point>,
+    path: AttrValue,
+}
+
+impl DrawnPlace {
+    fn of(held: &HeldFault, scene: &Scene, spot: Spot) -> DrawnPlace {
+        let geometry = SpotGeometry { scene, run: &held.baseline.run };
+        let line = match spot.target {
+            SpotTarget::Sending(sends) => vec![geometry.pin(spot, sends)],
+            SpotTarget::Message(number) => geometry.wire(number),
+            SpotTarget::Lane => {
+                let (from, to) = (geometry.x(spot.after), geometry.x(spot.after + 1));
+                let ends = match end_of_wait(&held.baseline, spot) {
+                    Some(end) if 2 * spot.wait_us > end.wait_us => [from.midpoint(to), to],
+                    Some(_) => [from, from.midpoint(to)],
+                    None => [from, to],
+                };
+                ends.map(|x| (x, scene.frame.line(NodeId(spot.node)))).into()
+            }
+        };
+        DrawnPlace { spot, path: SpotGeometry::path(&line).into(), line }
+    }
+
+    fn middle(&self) -> Point {
+        let (one, other) = (self.line[(self.line.len() - 1) / 2], self.line[self.line.len() / 2]);
+        (one.0.midpoint(other.0), one.1.midpoint(other.1))
+    }
+
+    fn distance(&self, (x, y): Point) -> f64 {
+        let to_segment = |from: Point, to: Point| {
+            let (dx, dy) = (to.0 - from.0, to.1 - from.1);
+            let part = (((x - from.0) * dx + (y - from.1) * dy) / (dx * dx + dy * dy).max(0.01))
+                .clamp(0.0, 1.0);
+            (from.0 + part * dx - x).hypot(from.1 + part * dy - y)
+        };
+        let segments = self.line.windows(2).map(|ends| to_segment(ends[0], ends[1]));
+        // A pin has to be aimed at: a hand that slides along the lane is not to catch on it.
+        segments.fold(2.0 * to_segment(self.line[0], self.line[0]), f64::min)
+    }
+}
+
+impl GroundLayout {
+    pub(super) fn of(held: &HeldFault, (width, height): (i32, i32)) -> GroundLayout {
+        let (viewport, factor) = Viewport::enlarged((width.into(), height.into()), held.lang);
+        let viewport = Viewport { height: (viewport.height + AXIS).max(Frame::STRIP), ..viewport };
+        let scene = SpotGeometry::scene(&held.baseline, held.fault, held.steps.clone(), viewport);
+        let places = held.places.iter().map(|spot| DrawnPlace::of(held, &scene, *spot)).collect();
+        GroundLayout { scene, factor, places }
+    }
+
+    /// Finds the place that is nearest to a point, for a fault that comes `from` another.
+    pub(super) fn nearest(&self, point: Point, from: Option<Spot>) -> Option<Spot> {
+        let lane = from.filter(|from| from.target == SpotTarget::Lane).map(|from| from.node);
+        let distance = |place: &&DrawnPlace| {
+            place.distance(point) - STICKY * f64::from(lane == Some(place.spot.node))
+        };
+        Some(
+            self.places.iter().min_by(|one, other| distance(one).total_cmp(&distance(other)))?.spot,
+        )
+    }
+
+    /// Finds the place at about the same time on the next lane below `from`, or above it.
+    pub(super) fn beside(&self, from: Spot, below: bool) -> Option<Spot> {
+        let y = |spot: &Spot| self.scene.frame.line(NodeId(spot.node)) as i32;
+        let others = self
+            .places
+            .iter()
+            .map(|place| place.spot)
+            .filter(|spot| spot.node != from.node && (y(spot) > y(&from)) == below);
+        others.min_by_key(|spot| (y(spot).abs_diff(y(&from)), spot.after.abs_diff(from.after)))
+    }
+
+    /// Tells whether `x` is at the later edge or at the earlier one. Returns `None` between them.
+    pub(super) fn edge(&self, x: f64) -> Option<bool> {
+        let frame = &self.scene.frame;
+        (!(frame.gutter..frame.width - EDGE).contains(&x)).then_some(x > frame.gutter)
+    }
+
+    pub(super) fn draw(&self, held: &HeldFault) -> Html {
+        let frame = &self.scene.frame;
+        let [lines, texts] = under_and_over(&self.scene, held.lang);
+        let targets: String = self.places.iter().map(|place| &*place.path).collect();
+        let marks = self.places.iter().enumerate().filter_map(|(key, place)| {
+            let drawn = match (held.mark(place.spot).map(|mark| mark.outcome), &place.line[..]) {
+                (Some(outcome), [point]) => pin(outcome, *point),
+                (None, [point]) => {
+                    html! { <g class="untried">{ pin(SpotOutcome::NoHarm, *point) }</g> }
+                }
+                (outcome, _) => stroke(outcome?, &place.path),
+            };
+            Some(html! { <g {key}>{ drawn }</g> })
+        });
+        let more = [
+            (false, frame.gutter + 4.0, "m0-7l-7 7 7 7"),
+            (true, frame.width - 12.0, "m0-7l7 7-7 7"),
+        ];
+        let more = more.into_iter().filter(|(later, ..)| held.can_scroll(*later));
+        let more = more.map(|(_, x, arrow)| format!("M{} 14{arrow}", px(x)));
+        html! {
+            <svg class="diagram-drawing spot-backdrop" width={px(frame.width * self.factor)} height={px(frame.height * self.factor)}
+                viewBox={format!("0 0 {} {}", px(frame.width), px(frame.height))} aria-hidden="true">
+                { path("hand-targets", targets) }
+                <g class="spot-thin">{ for marks }</g>
+                { lines }
+                { texts }
+                { path("hand-more", more.collect()) }
+                if let FaultAim::Timeline(spot) = held.aim { { self.marker(held, spot) } }
+            </svg>
+        }
+    }
+
+    /// Draws the fault above its place.
+    fn marker(&self, held: &HeldFault, spot: Spot) -> Html {
+        let ((x, y), label) = (DrawnPlace::of(held, &self.scene, spot).middle(), held.label());
+        let w = width(&label, Face::Strong) + 18.0;
+        let (aside, up) = ((self.scene.frame.width - x - w / 2.0).min(0.0), (12.0 - y).max(-38.0));
+        html! {
+            <g class="hand-marker" transform={shift(x, y)}>
+                { path("", way((0.0, up), (0.0, 0.0))) }
+                <circle r="4.5" />
+                { rectangle("", &Rect::around((aside, up), w, 22.0), 6.0) }
+                <text x={px(aside)} y={px(up + 4.2)} text-anchor="middle">{ label }</text>
+            </g>
+        }
+    }
+}

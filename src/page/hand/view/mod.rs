@@ -1,0 +1,215 @@
+//! The tray, and what takes the timeline's place while a fault is held.
+
+mod gestures;
+mod ground;
+pub(crate) mod placed;
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::place_name::place_name;
+use super::tray::{self, TRAY};
+use super::{FaultAim, FaultSource, HandMessage, HeldFault};
+use crate::engine::weak_spots::{Spot, SpotTarget};
+use crate::lab::weak_spots::words::fault_at;
+use crate::page::diagram::use_size;
+use crate::page::message::Message;
+use crate::page::state::State;
+use crate::page::view::busy;
+use crate::page::view::context::use_send;
+use crate::page::view::focus::focus_without_scrolling;
+use crate::scene::duration;
+use crate::words::text::{fill, labelled};
+use crate::words::{Lang, Text};
+use gestures::use_hand_gestures;
+use ground::GroundLayout;
+
+const TRAY_TITLE: Text = Text::new("Drag a fault onto the run", "把故障拖到运行上");
+const TAKE: Text = Text::new("Take “{}”", "拿起“{}”");
+const WITHOUT: Text = Text::new("The run without it", "没有它时的运行");
+const ONTO_LANE: Text =
+    Text::new("{}: choose a point on a lane, or a machine", "{}：选泳道上的一点，或一台机器");
+const ONTO_ARROW: Text =
+    Text::new("{}: choose an arrow, or an envelope", "{}：选一个箭头，或一个信封");
+const LET_GO: Text = Text::new("Let go to remove it", "松手即删除");
+const PENDING: Text = Text::new("Playing it out …", "正在推演……");
+const KEYS: Text = Text::new(
+    "Left and right move it, up and down change the lane, Enter drops it, Escape cancels.",
+    "左右键移动，上下键换泳道，回车放下，Esc 取消。",
+);
+const EARLIER: Text = Text::new("Earlier", "提前");
+const LATER: Text = Text::new("Later", "推后");
+const DROP: Text = Text::new("Drop here", "放在这里");
+const CANCEL: Text = Text::new("Cancel", "取消");
+
+/// The milliseconds of work between two chances to draw.
+const WORK_MS: f64 = 8.0;
+
+/// Draws the tray. The story has one for wide screens, and the timeline one for phones.
+pub(crate) fn tray(state: &State) -> Html {
+    if !state.has_tray() {
+        return Html::default();
+    }
+    let (lang, run) = (state.lang, state.run().look());
+    let chips = TRAY.into_iter().enumerate().map(|(nth, fault)| {
+        let name = tray::name(fault, &run).say(lang);
+        html! {
+            <button type="button" class="takes" data-fault={FaultSource::Tray(nth).code()} aria-label={fill(TAKE.say(lang), &[name])}>{ name }</button>
+        }
+    });
+    html! {
+        <div class="tray" role="group" aria-label={TRAY_TITLE.say(lang)}>
+            <b aria-hidden="true">{ TRAY_TITLE.say(lang) }</b>
+            { for chips }
+        </div>
+    }
+}
+
+/// Draws the verdict's place while the outcome is not known.
+pub(crate) fn pending_verdict(lang: Lang) -> Html {
+    html! { <div class="panel board awaited"><p class="headline">{ PENDING.say(lang) }</p></div> }
+}
+
+impl HeldFault {
+    /// Names the fault with its length: `Pause 40 s`.
+    fn label(&self) -> String {
+        let name = tray::name(self.fault, &self.baseline.run).say(self.lang);
+        self.fault.length().map_or(name.into(), |length| format!("{name} {}", duration(length)))
+    }
+
+    /// Names the place under the hand, or says what to do.
+    fn caption(&self) -> String {
+        let (lang, run) = (self.lang, &self.baseline.run);
+        match self.aim.spot() {
+            Some(spot) if self.fault.hits_messages() => {
+                fault_at(lang, &self.baseline, self.fault, spot)
+            }
+            Some(spot) => labelled(
+                lang,
+                &run.world().names()[usize::from(spot.node)],
+                &place_name(lang, run, spot),
+            ),
+            None if self.aim == FaultAim::Out => LET_GO.say(lang).into(),
+            None => fill(
+                if self.fault.hits_messages() { ONTO_ARROW } else { ONTO_LANE }.say(lang),
+                &[self.label()],
+            ),
+        }
+    }
+
+    /// Lists the stage's machines and envelopes that respond, by their codes, and tells which is under the hand.
+    pub(crate) fn stage_targets(&self) -> Vec<(String, bool)> {
+        let spots = if self.staged().is(&self.run) { &self.on_stage[..] } else { &[] };
+        let target = |spot: &_| (stage_code(spot), self.aim == FaultAim::Stage(*spot));
+        spots.iter().map(target).collect()
+    }
+
+    /// Lists the player's classes while the fault is held.
+    pub(crate) fn classes(&self) -> Classes {
+        let is_veiled = self.is_pending() && matches!(self.aim, FaultAim::Timeline(_));
+        classes!("holding", is_veiled.then_some("awaits"))
+    }
+}
+
+/// Writes the `data-target` that a spot's machine or envelope has on the stage.
+fn stage_code(spot: &Spot) -> String {
+    match spot.target {
+        SpotTarget::Message(number) => format!("m{number}"),
+        _ => format!("n{}", spot.node),
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct HandProps {
+    pub(crate) held: Option<Rc<HeldFault>>,
+}
+
+/// Listens for a fault being taken, and draws it over the timeline.
+#[component]
+pub(crate) fn HandView(HandProps { held }: &HandProps) -> Html {
+    let send = use_send().reform(Message::Hand);
+    let gestures = use_hand_gestures(&send, held);
+    match held.clone() {
+        Some(held) => html! { <HeldView {held} {gestures} /> },
+        None => Html::default(),
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct HeldProps {
+    held: Rc<HeldFault>,
+    gestures: Rc<gestures::HandGestures>,
+}
+
+#[component]
+fn HeldView(HeldProps { held, gestures }: &HeldProps) -> Html {
+    let (lang, send) = (held.lang, use_send().reform(Message::Hand));
+    let size = use_size(&gestures.room, (0, 0));
+    let layout = use_memo((held.source, held.steps.clone(), size), |_| {
+        (size.0 > 0).then(|| Rc::new(GroundLayout::of(held, size)))
+    });
+    gestures.layout.replace(Option::clone(&layout));
+    use_work(held, &send);
+    use_focus(&gestures.room, held);
+    let (caption, spot) = (held.caption(), held.aim.spot());
+    let spoken = match spot.map(|spot| held.mark(spot)) {
+        Some(Some(mark)) => labelled(lang, &caption, &mark.ending),
+        Some(None) => labelled(lang, &caption, PENDING.say(lang)),
+        None => caption.clone(),
+    };
+    let sends = |message: HandMessage| send.reform(move |_: MouseEvent| message);
+    html! {
+        <div class={classes!("hand", gestures.is_dragging().then_some("dragging"))}>
+            <div class="hand-bar">
+                <small>{ WITHOUT.say(lang) }</small>
+                <p class={spot.map(|_| "place")}>{ caption }</p>
+                <div>
+                    <button type="button" aria-label={EARLIER.say(lang)} onclick={sends(HandMessage::Nudge { later: false })}>{ "‹" }</button>
+                    <button type="button" aria-label={LATER.say(lang)} onclick={sends(HandMessage::Nudge { later: true })}>{ "›" }</button>
+                    <button type="button" class="primary" disabled={spot.is_none()} onclick={sends(HandMessage::Drop)}>{ DROP.say(lang) }</button>
+                    <button type="button" onclick={sends(HandMessage::Cancel)}>{ CANCEL.say(lang) }</button>
+                </div>
+            </div>
+            <div class="hand-ground" ref={&gestures.room} role="slider" tabindex="0" aria-label={labelled(lang, &held.label(), KEYS.say(lang))}
+                aria-valuemin="0" aria-valuemax={held.baseline.run.len().to_string()}
+                aria-valuenow={spot.map_or(0, |spot| spot.after).to_string()} aria-valuetext={spoken}>
+                { layout.as_deref().map(|layout| layout.draw(held)).unwrap_or_default() }
+            </div>
+            <small class="hand-keys" aria-hidden="true">{ KEYS.say(lang) }</small>
+            <b class={classes!("hand-chip", matches!(held.aim, FaultAim::Timeline(_)).then_some("snapped"))} ref={&gestures.chip} aria-hidden="true">{ held.label() }</b>
+        </div>
+    }
+}
+
+/// Plays the places that wait for their outcome, between two frames.
+#[hook]
+fn use_work(held: &Rc<HeldFault>, send: &Callback<HandMessage>) {
+    const MOST_SLICES: usize = 8;
+    let send = send.clone();
+    use_effect_with(Rc::clone(held), move |held| {
+        let work = move || {
+            let end = js_sys::Date::now() + WORK_MS;
+            for _ in (0..MOST_SLICES).take_while(|slice| *slice == 0 || js_sys::Date::now() < end) {
+                send.emit(HandMessage::Work);
+            }
+        };
+        let timer = held.untried().map(|_| busy::draw_after(0, work));
+        move || drop(timer)
+    });
+}
+
+/// Takes the focus to the held fault, and afterwards to Play. On a phone, it also brings the pictures into sight.
+#[hook]
+fn use_focus(ground: &NodeRef, held: &HeldFault) {
+    use_effect_with((ground.clone(), held.source), |(ground, _)| {
+        gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
+        // An element that has left the page takes no focus, and needs none.
+        let _ = ground.cast().map(|ground| focus_without_scrolling(&ground));
+        || {
+            if let Ok(Some(play)) = gloo::utils::document().query_selector(".transport .primary") {
+                let _ = focus_without_scrolling(&play);
+            }
+        }
+    });
+}

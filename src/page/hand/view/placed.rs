@@ -1,0 +1,77 @@
+//! The place of a fault that is in the run: its name, which picks the fault up, and a window that it has just missed.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::engine::weak_spots::SpotTarget;
+use crate::page::hand::near_miss::NearMiss;
+use crate::page::hand::place_name::place_name;
+use crate::page::hand::{FaultAim, FaultSource, HandMessage};
+use crate::page::message::Message;
+use crate::page::playground;
+use crate::page::run::Run;
+use crate::page::view::busy;
+use crate::page::view::context::{use_lang, use_send};
+use crate::words::Text;
+
+const MOVE: Text = Text::new("Move", "移动");
+const MOVE_THERE: Text = Text::new("Move it there", "移到那里");
+/// A longer run is not played again for a fault's name or its neighbours.
+const MOST_STEPS: usize = 400;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct FaultPlaceProps {
+    pub(crate) run: Run,
+    /// The fault's index in the run's list.
+    pub(crate) entry: usize,
+    /// Whether the run plays. The replays wait until it stands, and so give no result away.
+    pub(crate) is_playing: bool,
+}
+
+#[component]
+pub(crate) fn FaultPlace(
+    &FaultPlaceProps { ref run, entry, is_playing }: &FaultPlaceProps,
+) -> Html {
+    let (lang, send, source) =
+        (use_lang(), use_send().reform(Message::Hand), FaultSource::Entry(entry));
+    let subject = Rc::new((playground::course(&run.look()), entry, lang));
+    let found = use_state(|| None::<(_, Option<String>, Option<NearMiss>)>);
+    let known = found.as_ref().filter(|(about, ..)| *about == subject);
+    let is_due = known.is_none() && !is_playing && run.look().len() <= MOST_STEPS;
+    use_effect_with(is_due.then(|| Rc::clone(&subject)), {
+        let (run, found) = (run.clone(), found.setter());
+        move |subject| {
+            let look = move |subject| {
+                let taken = source.take_from(&run.look());
+                let Some((_, baseline)) = taken else { return };
+                let spot = baseline
+                    .mine
+                    .as_ref()
+                    .map(|mine| mine.spot)
+                    .filter(|spot| !matches!(spot.target, SpotTarget::Message(_)));
+                found.set(Some((
+                    subject,
+                    spot.map(|spot| place_name(lang, &baseline.run, spot)),
+                    NearMiss::of(&baseline, lang),
+                )));
+            };
+            // A slider changes the run many times a second.
+            let timer = subject.clone().map(|subject| busy::draw_after(150, move || look(subject)));
+            move || drop(timer)
+        }
+    });
+    let near_miss = known.and_then(|(.., miss)| miss.as_ref()).map(|NearMiss { spot, sentence }| {
+        let moves = [HandMessage::Take(source, 0), HandMessage::Aim(FaultAim::Timeline(*spot)), HandMessage::Drop];
+        let onclick = move |_| moves.into_iter().for_each(|message| send.emit(message));
+        html! { <>{ sentence }{ " " }<button type="button" class="link" {onclick}>{ MOVE_THERE.say(lang) }</button></> }
+    });
+    html! {
+        <div class="fault-place">
+            <button type="button" class="takes" data-fault={source.code()}>
+                <span>{ known.and_then(|(_, name, _)| name.clone()).unwrap_or_default() }</span>{ " " }<b>{ MOVE.say(lang) }</b>
+            </button>
+            <p role="status">{ near_miss }</p>
+        </div>
+    }
+}
