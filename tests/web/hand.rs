@@ -69,7 +69,9 @@ async fn keys_move_a_fault_and_announce_its_place_and_outcome() {
     page.lacks(part(".hand, .faults"));
     page.press(button("Take “Crash”")).await;
     page.keys(&["ArrowRight"; 3]).await;
-    page.has(part(":focus[aria-valuetext^='transfers: after both votes, before the decision: stuck']"));
+    page.has(part(
+        ":focus[aria-valuetext^='transfers: after both votes, before the decision: stuck']",
+    ));
     page.keys(&["Enter"]).await;
     page.has(part(".board.bad"));
     page.has(part(":focus").named("Play"));

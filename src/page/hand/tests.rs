@@ -133,7 +133,11 @@ fn a_crash_of_the_coordinator_is_named_by_the_steps_around_it() {
     });
     assert_eq!(
         names[..3],
-        ["after both votes, before the decision", "after writing, before sending", "after one “COMMIT”"]
+        [
+            "after both votes, before the decision",
+            "after writing, before sending",
+            "after one “COMMIT”"
+        ]
     );
     send(&mut page, HandMessage::Drop);
     assert!(!is_broken(&page));
@@ -168,16 +172,24 @@ fn a_run_that_is_dropped_ends_as_it_was_shown() {
         // Every third place is in a run that has a fault already.
         for _ in 0..1 + usize::from(dropped % 3 == 2) {
             take(&mut page, FaultSource::Tray(rng.random_range(0..TRAY.len())));
-            let Some(&spot) = page.hand.as_ref().and_then(|held| held.places.choose(&mut rng)) else { break };
+            let Some(&spot) = page.hand.as_ref().and_then(|held| held.places.choose(&mut rng))
+            else {
+                break;
+            };
             send(&mut page, HandMessage::Aim(FaultAim::Timeline(spot)));
             let case = format!("{protocol}, {} at {spot:?}", held(&page).fault);
             let mut shown = held(&page).outcome().unwrap().look().clone();
             shown.seek(shown.len());
-            assert_eq!(shown.len(), held(&page).baseline.struck(held(&page).fault, spot).expect(&case).len(), "{case}");
+            assert_eq!(
+                shown.len(),
+                held(&page).baseline.struck(held(&page).fault, spot).expect(&case).len(),
+                "{case}"
+            );
             send(&mut page, HandMessage::Drop);
             assert_eq!((page.run().look().position(), page.playing), (spot.after, true), "{case}");
             // Its script shares nothing with the run that was shown.
-            let mut played = Script::parse(&scripts::whole(&page.run().look())).unwrap().play().timeline;
+            let mut played =
+                Script::parse(&scripts::whole(&page.run().look())).unwrap().play().timeline;
             if played.len() < shown.len() {
                 played.play_out_within(MOST_PLAYED);
             }

@@ -101,7 +101,7 @@ pub struct List {
 pub fn use_steps(state: &State) -> List {
     let here = (!state.dragged).then(|| state.run().look().position());
     let list = List { element: use_node_ref(), lines: use_mut_ref(Slots::default) };
-    use_effect_with((list.element.clone(), here), |(element, here)| {
+    use_effect_with((list.element.clone(), here, state.inspected()), |(element, here, _)| {
         if let Some(element) = here.and(element.cast::<HtmlElement>()) {
             show_current(&element);
         }

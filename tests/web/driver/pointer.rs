@@ -20,7 +20,8 @@ impl Page {
     /// Slides the held fault along a lane, until its place has this name.
     pub(crate) async fn slide(&self, lane: &str, place: &str) {
         let name = part(".hand .diagram-name").named(lane);
-        let (start, end) = (name.first().get_bounding_client_rect().right() as i32, body().client_width());
+        let (start, end) =
+            (name.first().get_bounding_client_rect().right() as i32, body().client_width());
         let place = part(".hand .place").named(&format!("{lane}: {place}"));
         for x in (start..end).step_by(4).take_while(|_| place.all().is_empty()) {
             point(&body(), "pointermove", (x, middle(&name).1)).await;

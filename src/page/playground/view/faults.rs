@@ -7,6 +7,7 @@ use super::story::{PlayProps, use_in_sight};
 use crate::engine::interference::{self, Interference, Source};
 use crate::engine::{Timeline, Trigger};
 use crate::kernel::{Action, Span};
+use crate::page::hand::view::placed::FaultPlace;
 use crate::page::learn::view::lesson::on_press;
 use crate::page::menu::FaultMenu;
 use crate::page::playground;
@@ -68,6 +69,7 @@ pub(crate) fn faults(state: &State, act: &Callback<Act>) -> Html {
             if own.is_empty() { <p class="gloss">{ Ui::of(lang).opening_more }</p> }
             if unlisted > 0 { <p class="gloss">{ fill(EARLIER.say(lang), &[unlisted.to_string()]) }</p> }
             <ul>{ for listed.iter().map(|(nth, _)| line(lang, &run, &all, *nth, act)) }</ul>
+            if let Some((entry, _)) = listed.last() { <FaultPlace run={state.run().clone()} entry={*entry} is_playing={state.playing} /> }
             { for restarts.into_iter().map(|restart| restart.button("restart", &act.reform(|(restart, _)| restart))) }
             <LeftBehind run={state.run().clone()} />
         </section>

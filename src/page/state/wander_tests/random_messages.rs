@@ -16,10 +16,10 @@ use crate::lessons::chapters::CHAPTERS;
 use crate::lessons::exercise::{Exercise, ExerciseKind};
 use crate::lessons::plan::{BUILT_IN, Plan};
 use crate::listings::{LineId, Listings};
-use crate::page::hand::{FaultSource, HandMessage};
 use crate::page::code::{CodeMessage, Opened};
 use crate::page::comparison::CompareMessage;
 use crate::page::flow::Hold;
+use crate::page::hand::{FaultSource, HandMessage};
 use crate::page::inspect::InspectTab;
 use crate::page::learn::LearnMessage;
 use crate::page::learn::fix::FixMessage;
@@ -274,5 +274,5 @@ fn code(rng: &mut Pcg32, page: &State) -> Option<CodeMessage> {
 fn in_hand(rng: &mut Pcg32) -> Option<HandMessage> {
     use HandMessage::{Drop, Nudge, Scroll, Work};
     let later = rng.random_bool(0.7);
-    [Nudge { later }, Nudge { later }, Scroll { later }, Work, Drop].choose(rng).copied()
+    [Nudge { later }, Nudge { later }, Scroll { later }, Work, Drop].get(rng.random_range(0..5)).copied()
 }
