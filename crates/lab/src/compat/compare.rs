@@ -23,6 +23,7 @@ const MOST_ROWS: usize = 200;
 /// The field that chooses the rival.
 const WITH: &str = "with";
 
+#[deprecated(note = "use `engine::compare`")]
 pub struct Compare {
     asked: Vec<Shown>,
     left: Timeline,

@@ -3,7 +3,6 @@
 
 #![allow(deprecated)]
 
-#[deprecated(note = "use `engine::compare`")]
 pub mod compare;
 #[deprecated(note = "use `scene::Scene`")]
 pub mod picture;
