@@ -24,6 +24,8 @@ const UNPLAYABLE: Text = Text::new("This run could not be replayed", "无法重�
 
 /// A run that needs more steps waits until the shorter ones have their outcomes.
 const SHORT_RUN: usize = 150;
+/// A run that has outlasted the user's by so much only repeats itself, and gets no more steps.
+const OVERTIME: Span = Span::s(300);
 
 /// Lists the protocols that can take the faults of a run under `own`, which is one of them.
 pub fn protocols_beside(own: &'static Entry) -> impl Iterator<Item = &'static Entry> {
@@ -58,7 +60,8 @@ impl RivalScript {
 
     /// Plays the run. `mine` is the user's, at its end.
     pub fn play(&self, mine: &Timeline) -> Option<RivalRun> {
-        self.play_within(mine, MOST_PLAYED)
+        let short = self.play_within(mine, SHORT_RUN)?;
+        if short.needs_more_steps(mine) { self.play_within(mine, MOST_PLAYED) } else { Some(short) }
     }
 
     fn play_within(&self, mine: &Timeline, steps: usize) -> Option<RivalRun> {
@@ -105,6 +108,13 @@ impl RivalRun {
             && RunFault::missing(mine, &run).is_empty();
         RivalRun { run, lacks_a_fault: !is_whole }
     }
+
+    /// Tells whether the limit of a short run has stopped it too early.
+    fn needs_more_steps(&self, mine: &Timeline) -> bool {
+        self.run.len() >= SHORT_RUN
+            && !self.run.is_quiet()
+            && self.run.now().minus(mine.now()) < OVERTIME
+    }
 }
 
 /// The verdict on one run at its current step. It tells nothing of other runs under that setup.
@@ -130,7 +140,7 @@ impl RunOutcome {
         } else if !run.world().cuts().is_empty() {
             Some(STILL_CUT)
         } else {
-            (run.position() >= MOST_PLAYED && !run.is_quiet()).then_some(ENDLESS)
+            (run.position() >= SHORT_RUN && !run.is_quiet()).then_some(ENDLESS)
         };
         let tone = if broken.is_empty() { Tone::Good } else { Tone::Bad };
         RunOutcome { news, caveats: Vec::new(), tone }
@@ -226,7 +236,10 @@ impl RivalQueue {
         let (nth, script, steps) = self.waiting.pop_front()?;
         let lang = self.lang;
         let outcome = match self.mine.as_ref().and_then(|mine| script.play_within(mine, steps)) {
-            Some(rival) if steps == SHORT_RUN && rival.run.len() >= SHORT_RUN => {
+            Some(rival)
+                if steps == SHORT_RUN
+                    && self.mine.as_ref().is_some_and(|mine| rival.needs_more_steps(mine)) =>
+            {
                 self.waiting.push_back((nth, script, MOST_PLAYED));
                 return None;
             }

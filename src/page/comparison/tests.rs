@@ -11,6 +11,12 @@ const BLOCKED: &str =
     "run commit/two-phase\nat 0s submit transfer 7\nwhen bank-south promises crash transfers";
 const UNFENCED: &str = "run lock/redis\nset fencing off\nat 0s submit order 42";
 
+fn cut_off() -> String {
+    let cuts = ["gateway", "transfers", "bank-north", "auditor"]
+        .map(|other| format!("at 11ms cut bank-south <-> {other}\n"));
+    format!("run commit/three-phase\nat 0s submit transfer 7\n{}", cuts.concat())
+}
+
 fn visit(address: &str) -> State {
     let mut page = State::new(Lang::En, true);
     page.act(Act::Follow(address.into()));
@@ -128,12 +134,7 @@ fn the_list_has_no_run_that_was_never_opened() {
 #[test]
 #[ignore = "thorough"]
 fn no_row_is_green_while_a_machine_is_cut_off_or_paused() {
-    let cuts = ["gateway", "transfers", "bank-north", "auditor"]
-        .map(|other| format!("at 11ms cut bank-south <-> {other}\n"));
-    for script in [
-        format!("run commit/three-phase\nat 0s submit transfer 7\n{}", cuts.concat()),
-        format!("{UNFENCED}\nwhen worker-a acquires pause worker-a"),
-    ] {
+    for script in [cut_off(), format!("{UNFENCED}\nwhen worker-a acquires pause worker-a")] {
         let mut page = with_script(&script);
         press(&mut page, CompareMessage::OpenList);
         let request = page.rivals.request.clone().unwrap();
@@ -162,4 +163,13 @@ fn a_released_session_still_compares_with_the_run_before_its_fix() {
     press(&mut page, CompareMessage::WithRunBefore);
     let comparison = page.comparison.unwrap();
     assert_eq!([0, 1].map(|side| comparison.outcome(side, Lang::En).tone), [Tone::Bad, Tone::Good]);
+}
+
+#[test]
+fn a_rival_that_never_ends_is_cut_short() {
+    let mut page = with_script(&cut_off());
+    choose(&mut page, "Paxos Commit");
+    let comparison = page.comparison.unwrap();
+    assert!(comparison.rival.look().len() < 200);
+    assert_eq!(comparison.outcome(0, Lang::En).tone, Tone::Open);
 }

@@ -152,7 +152,12 @@ impl FigureProps {
                     <>
                         { disc("diagram-disc", badge.at, 9.5) }
                         <text class="diagram-number" transform={shift(badge.at.0, badge.at.1 + 4.2)}>{ badge.number }</text>{ " " }
-                        { text("diagram-title", &badge.label) }
+                        // Widths are estimated, so a title before its number is aligned at its end.
+                        if let Some(label) = badge.label.as_ref().filter(|label| label.x < badge.at.0) {
+                            <text class="diagram-title" text-anchor="end" transform={shift(badge.at.0 - 13.0, label.y)}>{ &label.text }</text>
+                        } else {
+                            { text("diagram-title", &badge.label) }
+                        }
                     </>
                 };
                 let wrap = if self.is_own { TimelineTarget::button } else { TimelineTarget::area };

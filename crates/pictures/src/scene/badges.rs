@@ -95,7 +95,7 @@ fn title_rooms(plan: &Plan<'_>, badges: &[KeyBadge]) -> Vec<TitleRoom> {
             }
             places.iter().zip(&homes).map(|(x, home)| (x - home).abs()).fold(REACH, f64::max)
         });
-        let best = usize::from(pushes[1] < pushes[0]);
+        let best = usize::from(pushes[0] > REACH && pushes[1] <= REACH);
         rooms[nth] = sides[best];
         if badges[nth].kind == KeyKind::Damage && pushes[best].is_finite() {
             homes = spread(plan, badges, &rooms);
