@@ -30,10 +30,10 @@ function isInSight(element) {
 
 const MORE = "More to try";
 const DAMAGE = [
-  ["a pause charges twice", "the-lock-that-expired", [/^As in the lesson/, "Now: pause worker-a for 40 s"], /charged twice/],
-  ["a delay charges twice", "the-lock-that-expired", [MORE, /delay one charge/, /^Now: delay/], /charged twice/],
-  ["a crash blocks 2PC", "in-doubt-for-ever", [/^As in the lesson/, "Now: crash transfers"], /blocked: banks in doubt/],
-  ["two payments overdraw a wallet", "double-spend", [/^As in the lesson/, "Watch what happens"], /wallet overdrawn/],
+  ["a pause charges twice", "the-lock-that-expired", [/^As in the lesson/], /charged twice/],
+  ["a delay charges twice", "the-lock-that-expired", [MORE, /delay one charge/], /charged twice/],
+  ["a crash blocks 2PC", "in-doubt-for-ever", [/^As in the lesson/], /blocked: banks in doubt/],
+  ["two payments overdraw a wallet", "double-spend", [/^As in the lesson/], /wallet overdrawn/],
 ];
 
 for (const [device, how] of Object.entries(DEVICES)) {
@@ -64,6 +64,8 @@ test("a wire is slowed on the stage, by a length that names what it outlasts", a
   await button(page, "Break it yourself").click();
   await page.getByText(MORE).click();
   await button(page, /delay one charge/).click();
+  await button(page, /^Remove: delay/).click();
+  await page.locator(".scrubber input").fill("7");
   await onStage(page, /worker-a and bank/).press("Enter");
   const menu = page.locator(".stage-menu");
   await menu.getByText(/^Outlasts the lease \(30 s\).*Does not outlast the .* timer \(bank time-out\)/).waitFor();
@@ -88,7 +90,7 @@ test("a wire is slowed on the stage, by a length that names what it outlasts", a
 test("Enter alone leads from free play's first task to the damage, and to its cure", async () => {
   const { page, close } = await site.open({ reducedMotion: "reduce", first: true });
   await button(page, "Break it yourself").press("Enter");
-  for (const name of [/^As in the lesson/, /^Now: pause/, "Watch what happens", "Skip to the result", "on"]) {
+  for (const name of [/^As in the lesson/, "on"]) {
     await focusIs(button(page, name));
     await page.keyboard.press("Enter");
   }

@@ -307,8 +307,8 @@ test("a lesson ends with before and after, and its challenge ticks itself off in
   await expect(page.locator(".comparison .close-up")).toHaveCount(2);
   await assertAccessible(page, "a lesson’s end");
   await press(/^Challenge: Keep both accounts locked/);
-  for (const name of ["Go to the moment for it", /^Now: /]) await press(name);
-  await page.keyboard.press("End");
+  await expect(page.locator(".faults li")).toHaveCount(0);
+  await press("Show a solution");
   await page.locator(".tries .done", { hasText: "Keep both accounts locked" }).waitFor();
   await close();
 });

@@ -70,9 +70,8 @@ for (const [device, how] of [["a desktop", {}], ["a phone", PHONE]]) {
   });
 
   test(`journey: on ${device}, one balance is spent twice`, async () => {
-    const { page, press, toEnd, close } = await visit(how, /^Deciding on a cached balance/);
+    const { page, press, close } = await visit(how, /^Deciding on a cached balance/);
     await press(button(page, /^Let two payments trust/));
-    await toEnd();
     await onStage(page, /^database.*alice, -60\.00/).waitFor();
     await expect(headline(page)).toHaveText(/account overdrawn/, { useInnerText: true });
     await close();
@@ -113,11 +112,8 @@ test("a message that has arrived is lost after all, on the stage and on the time
 });
 
 test("a fault is changed, removed and brought back, and other protocols are put to it", async () => {
-  const { page, toEnd, close } = await visit();
+  const { page, close } = await visit();
   await button(page, /^As in the lesson/).click();
-  await onStage(page, /^worker-a.*I hold the lock/).click();
-  await inMenu(page, "Pause 40 s").click();
-  await toEnd();
   await headlineIs(page, "Order 42 charged twice");
   await page.getByLabel("How long: pause worker-a").selectOption("5 s");
   await headlineIs(page, "Order 42 charged once");

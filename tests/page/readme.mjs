@@ -25,7 +25,7 @@ async function picture(page, name) {
 /** Pauses the lock's holder, and numbers the parts that docs/page.md explains. */
 async function labelStage(page) {
   await page.locator(".tries .line").first().click();
-  await page.locator(".tries .primary").click();
+  await page.locator(".faults .line").click();
   for (let step = 0; step < 4; step++) await page.keyboard.press("ArrowRight");
   for (const [nth, part] of [".s-card:has-text('gateway')", ".s-envelope", ".headline .icon", ".diagram-head", ".scrubber"].entries()) {
     await page.locator(part).last().evaluate((element, number) => {

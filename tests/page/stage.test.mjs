@@ -157,7 +157,7 @@ test("a phone has the protocol’s name, Undo, the stage and the suggestion in s
   const wanted = [page.getByRole("link", { name: /Two-phase commit/ }), page.getByRole("button", { name: "Undo" }), page.locator(".stage-drawing"), page.locator("section.tries .line")];
   for (const part of wanted) await expect(part).toBeInViewport({ ratio: 0.99 });
   await wanted[3].tap();
-  await page.getByRole("button", { name: /^Now: / }).tap();
+  await page.locator(".tries .done").first().waitFor();
   await expect(wanted[2]).toBeInViewport({ ratio: 0.99 });
   await close();
 });

@@ -12,8 +12,6 @@ after(() => site?.stop());
 async function expired(view, how) {
   const opened = await site.open({ first: true, reducedMotion: "reduce", path: "#playground/lock/redis", ...how });
   await opened.page.locator(".tries .line").first().click();
-  await opened.page.locator(".tries .primary").click();
-  await opened.page.keyboard.press("End");
   await opened.page.locator(`.views [name=${view}]`).click();
   await opened.page.evaluate(() => scrollTo(0, 0));
   return opened;

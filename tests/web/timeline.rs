@@ -11,8 +11,6 @@ async fn charged_twice() -> Page {
     let page = Page::open("#playground/lock/redis").await;
     page.press(button("off").inside(group("Fencing tokens*"))).await;
     page.press(button("Without fencing, pause*")).await;
-    page.press(button("Now: *")).await;
-    page.keys(&["End"]).await;
     page.press(button("Timeline")).await;
     page
 }

@@ -250,7 +250,7 @@ fn a_win_survives_a_reload_and_the_story_does_not_tell_it_again() {
 }
 
 #[test]
-fn every_closing_challenge_goes_to_the_playground_and_its_hints_tick_it_off() {
+fn every_closing_challenge_goes_to_the_playground_and_its_solution_ticks_it_off() {
     let mut unsolved = Vec::new();
     for lesson in sweep(LESSONS.iter().filter(|lesson| lesson.closing().is_some())) {
         let last = lesson.part_name(lesson.script.task.parts.len());
@@ -260,14 +260,7 @@ fn every_closing_challenge_goes_to_the_playground_and_its_hints_tick_it_off() {
         assert_eq!(learner.0.screen.place, Place::Playground);
         let task = learner.0.run().tasks().remove(0);
         assert!(task.id() == "closing" && !task.is_won(&learner.0.run().look()), "{}", lesson.id);
-        for _ in &task.attack().unwrap().faults {
-            learner.acts(Act::Play(PlayAct::Approach(0)));
-            let fault = task.fault(&learner.0.run().look());
-            fault
-                .into_iter()
-                .for_each(|fault| learner.acts(Act::Give(fault.instructions, fault.lasts)));
-        }
-        (0..3).for_each(|_| learner.acts(Act::ToEnd));
+        learner.acts(Act::Play(PlayAct::Approach(0)));
         unsolved.extend((!task.is_won(&learner.0.run().look())).then_some(lesson.id));
     }
     assert_eq!(unsolved, [""; 0]);

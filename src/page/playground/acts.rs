@@ -25,7 +25,7 @@ pub enum PlayAct {
     Request(usize),
     /// Let a node run its next statement.
     Turn(NodeId),
-    /// Choose a task, and go to its next moment.
+    /// Perform a task, and play from just before its first fault.
     Approach(usize),
     RemoveFault(usize),
     /// Let a fault last this long, or for good.
@@ -49,7 +49,7 @@ impl State {
         match act {
             PlayAct::Request(nth) => self.request(nth, None),
             PlayAct::Turn(node) => self.by_hand(|run| turns::take_turn(run, node)),
-            PlayAct::Approach(nth) => self.take_task(nth),
+            PlayAct::Approach(nth) => self.perform_task(nth),
             PlayAct::RemoveFault(nth) => self.edit(nth, |list| drop(list.remove(nth))),
             PlayAct::FaultLasts(nth, length) => self.edit(nth, |list| list[nth].set_length(length)),
             PlayAct::Undo => self.undo(),
@@ -119,35 +119,26 @@ impl State {
         self.runs[self.at].guide = guide;
     }
 
-    fn take_task(&mut self, nth: usize) {
-        let Some(task) = self.run().tasks().into_iter().nth(nth) else {
+    fn perform_task(&mut self, nth: usize) {
+        let task = self.run().tasks().into_iter().nth(nth);
+        let performed = task.as_ref().and_then(|task| task.performed(&self.run().look()));
+        let Some((task, mut run)) = task.zip(performed) else {
             self.notice = Some(Notice::NoChance);
             return;
         };
-        self.playback.is_paused = false;
-        let mut moment = task.moment(&self.run().look());
-        let goes_on = self.run().guide.follows(&task)
-            && moment.is_some()
-            && !task.is_done(&self.run().look());
-        let opening = if goes_on { None } else { task.opening(&self.run().look()) };
-        if let Some(opening) = opening {
-            moment = if task.is_done(&opening) {
-                Some(opening.position())
-            } else {
-                task.moment(&opening)
-            };
-            let run = self.run().look();
-            let is_ready = is_unchanged_since(&run, &opening) && run.len() == opening.len();
-            drop(run);
-            if !is_ready {
-                self.revise((opening, Vec::new()));
-            }
+        let is_complete = task.is_done(&run);
+        if self.still {
+            run.play_out();
+            seek_result(&mut run);
         }
+        self.revise((run, Vec::new()));
         self.runs[self.at].guide.task = Some(task.id());
-        match moment {
-            Some(step) => self.change(|run| run::go_to(run, step)),
-            None => self.notice = Some(Notice::NoChance),
-        }
+        self.notice = (!is_complete).then_some(Notice::NoChance);
+        self.selected = None;
+        self.to_beat = false;
+        self.playback.is_paused = false;
+        self.playback.streams &= task.attack().is_none();
+        self.playing = !self.still;
     }
 
     fn flip(&mut self, settings: &[Setting]) {

@@ -1,12 +1,12 @@
 //! The tasks of free play: a lesson's closing challenge or its faults, the protocol's own failures, and the arena's things to try.
 //!
-//! A task from a script begins as that script without its faults. The script's rules say when the learner can make each
-//! fault by hand.
+//! A task from a script begins as that script without its faults. The script's rules say when each fault is due. It is
+//! then made by hand, so that the learner can move it.
 
 use super::{Guide, stories, tries};
 use crate::engine::interference::{self, Interference, Source};
 use crate::engine::script::Expectation;
-use crate::engine::{By, Instruction, RunFault, Script, Timeline, Trigger};
+use crate::engine::{By, Instruction, Script, Timeline, Trigger};
 use crate::kernel::Span;
 use crate::ledger::{Law, Verdict};
 use crate::lessons::Closing;
@@ -20,7 +20,7 @@ const OFFERED: usize = 3;
 const PATIENCE: usize = 150;
 
 pub(crate) enum Task {
-    /// A closing challenge. Any way to break its law solves it; the attack is there for hints.
+    /// A closing challenge. Any way to break its law solves it; the attack is one solution.
     Closing(Said, Law, Attack),
     /// The faults of the lesson that free play was opened from.
     Lesson(Attack),
@@ -29,7 +29,7 @@ pub(crate) enum Task {
     Try(&'static Try),
 }
 
-/// The faults of a script, which the learner makes by hand.
+/// The faults of a script, which are made by hand.
 pub(crate) struct Attack {
     /// The script's setup and requests, without its faults.
     pub(crate) opening: Timeline,
@@ -98,12 +98,47 @@ impl Task {
         }
     }
 
-    /// Returns the run that it begins with, unless it goes on with this one. After damage, nothing would tell what it adds.
-    pub(crate) fn opening(&self, run: &Timeline) -> Option<Timeline> {
-        match self.attack() {
-            Some(attack) => Some(attack.opening.clone()),
-            None => run.first_damage(run.position()).map(|_| super::begun_again(run)),
+    /// Makes the task's faults and requests: in its own opening, or else in a copy of `run`. The new run ends with the last
+    /// of them, and stands just before the first. Returns `None` if a thing to try has no chance.
+    pub(super) fn performed(&self, run: &Timeline) -> Option<Timeline> {
+        let to_try = match self {
+            Task::Try(to_try) => to_try,
+            _ => return self.attack().map(|attack| self.attacked(attack)),
+        };
+        let tried = |mut run: Timeline| {
+            let moment = self.moment(&run)?;
+            go_to(&mut run, moment);
+            tries::perform(&mut run, to_try)?;
+            run.seek(moment);
+            Some(run)
+        };
+        let continued = if self.continues(run) { tried(run.clone()) } else { None };
+        continued.or_else(|| tried(super::begun_again(run)))
+    }
+
+    /// Tells whether a thing to try adds to `run`. After damage, nothing would tell what it adds. The past of an untouched
+    /// run is not worth a branch.
+    fn continues(&self, run: &Timeline) -> bool {
+        let is_touched = !interference::list(run, run.len()).iter().all(Interference::is_routine);
+        run.first_damage(run.position()).is_none()
+            && !self.is_done(run)
+            && (is_touched || self.moment(run) >= Some(run.len()))
+    }
+
+    /// Makes as many faults of the task's attack as have a moment: a flipped switch may prevent some.
+    fn attacked(&self, attack: &Attack) -> Timeline {
+        let mut run = attack.opening.clone();
+        let mut start = None;
+        for _ in &attack.faults {
+            let Some(moment) = self.moment(&run) else { break };
+            go_to(&mut run, moment);
+            start.get_or_insert(moment);
+            if attack.due_fault(&run).and_then(|fault| give(&mut run, &fault)).is_none() {
+                break;
+            }
         }
+        run.seek(start.unwrap_or(run.position()));
+        run
     }
 
     /// Tells whether it is a closing challenge whose law the run has broken.
@@ -122,50 +157,10 @@ impl Task {
         }
     }
 
-    /// Returns the fault to make at the run's current step, if this is its moment. A request has its own button.
-    pub(crate) fn fault(&self, run: &Timeline) -> Option<Interference> {
-        match self {
-            Task::Closing(.., attack) | Task::Lesson(attack) | Task::Story(.., attack) => {
-                let is_next = |fault: &Interference| attack.fits(run) && is_due(run, fault);
-                let mut fault = attack.left(run).into_iter().find(is_next)?;
-                // By hand it begins with a step, a little early. It must end when the script's does.
-                if let Source::Rule(Trigger::At(time), _) = fault.source {
-                    let early = Span::ms(time.minus(run.now()).as_ms());
-                    fault.lasts = fault.lasts.map(|lasts| lasts + early);
-                }
-                Some(fault)
-            }
-            Task::Try(to_try) => tries::fault(run, to_try),
-        }
-    }
-
-    /// Copies `run`, and makes the task's remaining faults in the copy. Returns `None` if there are none, if the user
-    /// has made other faults, or if that would give away a challenge.
-    pub(crate) fn completed(&self, run: &Timeline) -> Option<Timeline> {
-        let (all, left) =
-            self.attack().map_or((1, 1), |attack| (attack.faults.len(), attack.left(run).len()));
-        if matches!(self, Task::Closing(..))
-            || self.is_done(run)
-            || RunFault::all(run).len() > all - left
-        {
-            return None;
-        }
-        let mut copy = run.clone();
-        for _ in 0..left {
-            let moment = self.moment(&copy)?;
-            go_to(&mut copy, moment);
-            let fault = self.fault(&copy)?;
-            for instruction in &fault.instructions {
-                copy.give(Span::ZERO, instruction, fault.lasts).ok()?;
-            }
-        }
-        Some(copy)
-    }
-
-    pub(crate) fn is_due(&self, run: &Timeline) -> bool {
+    fn is_due(&self, run: &Timeline) -> bool {
         match self {
             Task::Try(to_try) => !tries::chances(run.world(), to_try).is_empty(),
-            _ => self.fault(run).is_some(),
+            _ => self.attack().is_some_and(|attack| attack.due_fault(run).is_some()),
         }
     }
 
@@ -209,7 +204,7 @@ impl Attack {
     }
 
     /// Tells whether a run has the machines that the faults are meant for.
-    pub(crate) fn fits(&self, run: &Timeline) -> bool {
+    fn fits(&self, run: &Timeline) -> bool {
         run.world().names() == self.opening.world().names()
     }
 
@@ -222,6 +217,17 @@ impl Attack {
     fn deed(&self) -> Option<Deed> {
         let [fault] = &self.faults[..] else { return None };
         Some(tries::deed(fault.action()?)?.0)
+    }
+
+    /// Returns the fault to make at the run's current step, if this is its moment.
+    fn due_fault(&self, run: &Timeline) -> Option<Interference> {
+        let mut fault = self.left(run).into_iter().find(|fault| is_due(run, fault))?;
+        // By hand it begins with a step, a little early. It must end when the script's does.
+        if let Source::Rule(Trigger::At(time), _) = fault.source {
+            let early = Span::ms(time.minus(run.now()).as_ms());
+            fault.lasts = fault.lasts.map(|lasts| lasts + early);
+        }
+        Some(fault)
     }
 
     /// Lists the faults that are still to be made.
@@ -242,6 +248,12 @@ impl Attack {
         left.retain(|fault| !fault.instructions.is_empty());
         left
     }
+}
+
+/// Makes a fault by hand at the run's current step. Returns `None` if it is refused.
+pub(super) fn give(run: &mut Timeline, fault: &Interference) -> Option<()> {
+    let mut instructions = fault.instructions.iter();
+    instructions.try_for_each(|instruction| run.give(Span::ZERO, instruction, fault.lasts)).ok()
 }
 
 /// Tells whether a script would make its fault next.

@@ -4,6 +4,7 @@ mod breaking;
 mod cluster;
 mod cured;
 mod customers;
+mod suggestions;
 mod verdicts;
 
 use faultline_tiers::sweep;
@@ -79,28 +80,31 @@ impl Page {
         said
     }
 
-    /// Does what the page suggests for a task, until that is ticked off.
+    /// Performs a task, and stops right after its last fault.
     fn do_task(&mut self, nth: usize) {
         let task = self.0.run().tasks().remove(nth);
-        for _ in 0..10 {
-            self.play(PlayAct::Approach(nth));
-            let fault = task.fault(&self.run());
-            match fault {
-                Some(fault) => self.0.act(Act::Give(fault.instructions, fault.lasts)),
-                None if task.attack().is_none() => self.play(PlayAct::Request(0)),
-                None => {}
-            }
-            if task.is_done(&self.run()) {
-                return;
-            }
+        let still = std::mem::take(&mut self.0.still);
+        self.play(PlayAct::Approach(nth));
+        self.0.still = still;
+        let last = self.run().len();
+        self.0.act(Act::Seek(last));
+        assert!(task.is_done(&self.run()), "{}: {}", self.run().setup().entry.id, task.id());
+    }
+
+    /// Goes to the step at which a task's first fault is due, without making it.
+    fn go_to_moment(&mut self, nth: usize) {
+        let task = self.0.run().tasks().remove(nth);
+        if let Some(attack) = task.attack() {
+            self.0.begin_with(attack.opening.clone(), Guide::default());
         }
-        panic!("{}: {}, {:?}", self.run().setup().entry.id, task.id(), self.0.notice);
+        let moment = task.moment(&self.run()).unwrap();
+        self.0.update(crate::page::message::Message::GoToStep(moment));
     }
 
     /// The Redis lock, with its holder paused for 40 s.
     fn paused() -> Page {
         let mut page = Page::of("lock/redis");
-        page.play(PlayAct::Approach(2));
+        page.go_to_moment(2);
         page.give(Action::Pause(page.node("worker-a")), Some(Span::s(40)));
         page.0.act(Act::ToEnd);
         page
@@ -237,7 +241,7 @@ fn a_lost_message_stays_the_same_one_when_an_earlier_fault_goes() {
     let mut page = Page::of("commit/two-phase");
     let request = page.run().world().flights()[0].at;
     page.give(Action::Delay(request, Span::s(1)), None);
-    page.play(PlayAct::Approach(1));
+    page.go_to_moment(1);
     let vote =
         page.run().world().flights().into_iter().find(|it| it.text.starts_with("YES")).unwrap().at;
     page.give(Action::Drop(vote), None);
@@ -259,7 +263,7 @@ fn one_balance_is_spent_twice() {
 #[test]
 fn only_the_majority_takes_a_deposit() {
     let mut page = Page::of("agree/raft");
-    page.play(PlayAct::Approach(0));
+    page.go_to_moment(0);
     page.cut_off(page.node("replica-a"));
     let walled = page.run().position();
     page.0.act(Act::Back);

@@ -1,6 +1,7 @@
 //! An arena's things to try. They tick themselves off from what was done to the run.
 
-use crate::engine::interference::{Interference, Source};
+use super::{RequestAction, RequestButton, tasks};
+use crate::engine::interference::{self, Interference, Source};
 use crate::engine::partition::Partition;
 use crate::engine::{By, Instruction, Timeline, Trigger};
 use crate::kernel::{Action, InFlight, NodeId, Span};
@@ -28,8 +29,26 @@ fn last_from(world: &Simulation, node: NodeId) -> Option<InFlight> {
     world.world().network().flights().map(|(at, _)| at).filter(|at| at.from == node).last()
 }
 
+/// Makes the fault and the request of a thing to try at the run's current step. Returns `None` if one is refused.
+pub(super) fn perform(run: &mut Timeline, to_try: &Try) -> Option<()> {
+    if let Some(fault) = fault(run, to_try) {
+        tasks::give(run, &fault)?;
+    }
+    if !matches!(to_try.deed, Deed::Ask | Deed::AskDivided) {
+        return Some(());
+    }
+    let request = match RequestButton::all(run.setup()).first()?.press(run).ok()? {
+        RequestAction::Give(request) => request,
+        RequestAction::Grow(setup, request) => {
+            *run = interference::retrace(run, setup).0;
+            request
+        }
+    };
+    run.give(Span::ZERO, &request, None).ok()
+}
+
 /// Returns the fault that it asks for at the run's current step.
-pub(super) fn fault(run: &Timeline, to_try: &Try) -> Option<Interference> {
+fn fault(run: &Timeline, to_try: &Try) -> Option<Interference> {
     let world = run.world();
     let node = *chances(world, to_try).first()?;
     let actions = match to_try.deed {

@@ -215,6 +215,10 @@ impl State {
 
     pub(super) fn go_to_end(&mut self) {
         self.playing = false;
+        // A suggestion is recorded only up to its last fault, which is not its end.
+        if self.run().guide.task.is_some() && self.run().look().index().breaks().is_empty() {
+            self.change(|run| run.seek(run.len()));
+        }
         let mut has_arrived = self.change(run::to_break_or_end);
         // Another law may break on the way to a review's goal.
         if has_arrived && self.run().review_task().is_some() && !self.run().breaks_review() {

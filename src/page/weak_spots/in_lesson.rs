@@ -29,14 +29,7 @@ pub(crate) fn LessonMaps(PlayProps { run }: &PlayProps) -> Html {
             if let Some(goal) = run.lecture().as_ref().and_then(|lecture| lecture.goal()) {
                 map.rows[0].marks.retain(|mark| !mark.outcome.hurts() || goal.is_won_at(mark.spot));
             }
-            ShownMap {
-                suggested: None,
-                link: None,
-                run: run.clone(),
-                lang,
-                map: Rc::new(map),
-                plan: Rc::new(plan),
-            }
+            ShownMap { link: None, run: run.clone(), lang, map: Rc::new(map), plan: Rc::new(plan) }
         });
         painted.collect::<Vec<_>>()
     });

@@ -62,8 +62,6 @@ struct WayBack {
 pub(crate) struct ShownMap {
     /// The run as it was when the map was planned.
     run: Run,
-    /// That run with the faults of its chosen suggestion, if they are still to be made. It is mapped instead.
-    suggested: Option<Run>,
     lang: Lang,
     plan: Rc<SpotPlan>,
     map: Rc<SpotMap>,
@@ -78,10 +76,6 @@ impl PartialEq for ShownMap {
 }
 
 impl ShownMap {
-    fn mapped(&self) -> &Run {
-        self.suggested.as_ref().unwrap_or(&self.run)
-    }
-
     fn middle(&self) -> usize {
         self.plan.steps.start().midpoint(*self.plan.steps.end())
     }
@@ -92,13 +86,6 @@ impl ShownMap {
             self.run.guide.lesson().map(|lesson| format!("/{}", lesson.id)).unwrap_or_default();
         format!("/{WEAK_SPOTS}/{}/{}{lesson}", self.plan.fault, self.middle())
     }
-}
-
-/// Copies a run, and makes the remaining faults of the suggestion that the user has chosen.
-pub(super) fn with_suggested_faults(run: &Run) -> Option<Run> {
-    run.guide.task.as_ref()?;
-    let task = run.tasks().into_iter().find(|task| run.guide.follows(task))?;
-    task.completed(&run.look()).map(Run::new)
 }
 
 impl State {
@@ -132,20 +119,16 @@ impl State {
         let (run, lang) = (self.run().clone(), self.lang);
         let script = run.script();
         let lesson = run.guide.lesson().or(script.as_deref()).map_or("", |lesson| &lesson.source);
-        let suggested = with_suggested_faults(&run);
-        let mapped = suggested.as_ref().unwrap_or(&run);
-        let mut plan =
-            SpotPlan::of(&mapped.look(), fault, FixableScript::parse(lesson).ok().as_ref());
+        let mut plan = SpotPlan::of(&run.look(), fault, FixableScript::parse(lesson).ok().as_ref());
         if let Some(step) = around {
             plan.steps = plan.baseline.steps_around(step);
         }
         let spots = &mut self.weak_spots;
         spots.number += 1;
         spots.request =
-            Some(SpotsAsk::map(spots.number, lang, (&mapped.look(), lesson), &plan).into());
-        let mut shown =
-            ShownMap { run, suggested, lang, plan: Rc::new(plan), map: Rc::default(), link: None };
-        shown.link = played_link(shown.mapped()).map(|link| (link + &shown.link_tail()).into());
+            Some(SpotsAsk::map(spots.number, lang, (&run.look(), lesson), &plan).into());
+        let mut shown = ShownMap { run, lang, plan: Rc::new(plan), map: Rc::default(), link: None };
+        shown.link = played_link(shown.run).map(|link| (link + &shown.link_tail()).into());
         spots.shown = Some(shown);
     }
 

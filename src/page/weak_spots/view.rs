@@ -32,10 +32,6 @@ use crate::words::{Lang, Text, Ui};
 const BACK: Text = Text::new("Back to the run", "回到运行");
 const WATCH: Text = Text::new("Press to watch it", "点击观看");
 const PRESS: Text = Text::new("Press any mark to watch its run.", "点击任意标记，观看那次运行。");
-const SUGGESTED: Text = Text::new(
-    "The suggestion that you chose counts as your fault.",
-    "你选中的建议在这里算作你的故障。",
-);
 const FURTHER_HARM: Text =
     Text::new("Where would a fault do further harm?", "故障还会在哪里造成更多损害？");
 const WITH_FIX: Text = Text::new("This run has the fix “{}”.", "这次运行已采用修复方案“{}”。");
@@ -105,7 +101,6 @@ pub(crate) fn WeakSpotsScreen(MapProps { shown, guise }: &MapProps) -> Html {
     });
     let premise = html! {
         <small>
-            if shown.suggested.is_some() { { SUGGESTED.say(lang) }{ " " } }
             { words::premise(lang, plan) }{ for pages }{ " " }{ PRESS.say(lang) }
         </small>
     };
@@ -342,7 +337,7 @@ fn FixRows(MapProps { shown: ShownMap { plan, map, lang, .. }, .. }: &MapProps) 
 pub(crate) fn ShareMap(MapProps { shown, .. }: &MapProps) -> Html {
     let lang = shown.lang;
     // A link ends at the playhead, and faults may lie beyond it.
-    let whole = use_memo(shown.mapped().clone(), Run::copy_at_last_step);
+    let whole = use_memo(shown.run.clone(), Run::copy_at_last_step);
     let mut link = use_link(&whole);
     if let ShareLink::Made(link) = &mut link {
         link.push_str(&shown.link_tail());

@@ -63,7 +63,7 @@ pub(crate) fn program_story(state: &State, act: &Callback<Act>) -> Html {
                 <p class="gloss">{ fill(RECORDED.say(lang), &[versions]) }</p>
             }
             if state.is_free() && setup.settings.program().is_none() && state.run().script().is_none() {
-                <Tasks run={state.run().clone()} is_playing={state.playing}>{ faults(state, act) }</Tasks>
+                <Tasks run={state.run().clone()}>{ faults(state, act) }</Tasks>
             } else if state.is_free() {
                 { faults(state, act) }
             }

@@ -129,7 +129,7 @@ fn a_task_that_begins_again_can_be_undone() {
     let mut page = Page::from_cover("the-lock-that-expired");
     page.do_task(0);
     page.play(PlayAct::Approach(1));
-    assert_eq!(page.faults(), [""; 0]);
+    assert_eq!(page.faults(), ["delay “charge” worker-a → bank"]);
     page.play(PlayAct::Undo);
     assert_eq!(page.faults(), ["pause worker-a"]);
 }

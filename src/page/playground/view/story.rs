@@ -54,7 +54,7 @@ pub(crate) fn free_play(state: &State, act: &Callback<Act>) -> Html {
                     // It plays the run again and again, which would hold a live one up.
                     if !(state.playing && state.is_endless()) { <NoHarmNote run={run.clone()} /> }
                     if is_bare {
-                        <Tasks run={run.clone()} is_playing={state.playing}>{ made() }</Tasks>
+                        <Tasks run={run.clone()}>{ made() }</Tasks>
                     } else {
                         { made() }
                     }

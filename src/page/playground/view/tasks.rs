@@ -1,4 +1,4 @@
-//! The tasks of free play. The chosen one has a button for the next thing to do.
+//! The tasks of free play. One press performs a suggestion; a closing challenge waits for the learner.
 
 use yew::prelude::*;
 
@@ -6,13 +6,12 @@ use super::story::use_in_sight;
 use crate::catalog::Setup;
 use crate::engine::Timeline;
 use crate::page::learn::view::lesson::on_press;
-use crate::page::playground::{self, Attack, RequestButton, Task};
+use crate::page::playground::{self, Attack, Task};
 use crate::page::run::Run;
 use crate::page::state::{Act, PlayAct};
 use crate::page::view::context::{use_act, use_lang};
 use crate::page::view::icons::{Icon, icon};
 use crate::page::view::named::coloured;
-use crate::page::view::on_click;
 use crate::words::text::fill;
 use crate::words::{Lang, Text, Ui, narrate};
 
@@ -24,20 +23,12 @@ const NO_FAULT: Text =
 const OWN_SETUP: Text = Text::new("This task changes settings ({}).", "此任务会修改设置（{}）。");
 const AFRESH: Text = Text::new("This restarts the run.", "会从头开始运行。");
 const MORE: Text = Text::new("More to try", "再试试");
-const GO_THERE: Text = Text::new("Go to the moment for it", "跳到合适的时机");
-const NOW: Text = Text::new("Now: {}", "就是现在：{}");
-const ASK: Text = Text::new("Now: press “{}” below.", "就是现在：点下方的“{}”。");
-const USED_UP: Text =
-    Text::new("No further request is possible: begin again", "无法再发请求：重新开始");
-const WATCH_ON: Text = Text::new("Watch what that leads to", "看看后果");
-const WATCH: Text = Text::new("Watch what happens", "看看会发生什么");
 const SOLVED: Text = Text::new("Challenge solved.", "挑战成功。");
-const SKIP: Text = Text::new("Skip to the result", "直接看结果");
+const SOLUTION: Text = Text::new("Show a solution", "演示一种解法");
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct TasksProps {
     pub(crate) run: Run,
-    pub(crate) is_playing: bool,
     /// The faults that were made. They stand right below the chosen task.
     pub(crate) children: Html,
 }
@@ -54,13 +45,11 @@ pub(crate) fn Tasks(props: &TasksProps) -> Html {
         tasks.iter().map(|task| task.is_done(&now)).collect::<Vec<_>>()
     });
     let chosen = tasks.iter().position(|task| run.guide.follows(task));
-    let next = chosen.and_then(|nth| next(props, lang, act, nth, &tasks[nth], done[nth]));
     let is_damaged = now.first_damage(now.position()).is_some();
     let is_fresh = chosen.is_none() && !is_touched && !is_damaged;
-    let in_sight = use_in_sight(Some((chosen, next.is_some(), now.setup().entry.id)));
+    let in_sight = use_in_sight(Some((chosen, now.setup().entry.id)));
     let line = |nth: usize| {
         let (task, is_chosen, is_first) = (&tasks[nth], chosen == Some(nth), is_fresh && nth == 0);
-        let next = if is_chosen { next.clone() } else { None };
         // The same fault at another moment may do nothing, so only its damage ticks an attack off.
         let is_ticked = match task {
             Task::Closing(..) => task.is_won(&now),
@@ -72,20 +61,35 @@ pub(crate) fn Tasks(props: &TasksProps) -> Html {
         let begins = !is_chosen && (is_damaged || is_touched && task.attack().is_some());
         let notes = begins.then(|| AFRESH.say(lang).to_owned()).into_iter();
         let notes: Vec<_> = notes.chain(setup_note(lang, run, task)).collect();
-        html! {
-            <li key={task.id()} class={classes!(is_ticked.then_some("done"), (is_first || next.is_some()).then_some("chosen"))}
-                ref={if is_chosen || is_first { in_sight.clone() } else { NodeRef::default() }}>
-                <button type="button" class="line" data-next={(is_first || is_chosen && next.is_none()).then_some("")}
-                    onclick={on_click(act, Act::Play(PlayAct::Approach(nth)))}>
+        let is_next = is_first || is_chosen;
+        let perform = Act::Play(PlayAct::Approach(nth));
+        let is_challenge = matches!(task, Task::Closing(..));
+        let said = html! {
+            <>
+                if is_ticked || !is_challenge {
                     <span class="sign" role={is_ticked.then_some("img")} aria-label={is_ticked.then_some(Ui::of(lang).done)}>
                         { icon(if is_ticked { Icon::Good } else { Icon::Step }) }
                     </span>
-                    <span class="what">
-                        { coloured(now.world(), &text(lang, task)) }
-                        if !notes.is_empty() { <small>{ " " }{ notes.join(" ") }</small> }
-                    </span>
-                </button>
-                { next.unwrap_or_default() }
+                }
+                <span class="what">
+                    { coloured(now.world(), &text(lang, task)) }
+                    if !notes.is_empty() { <small>{ " " }{ notes.join(" ") }</small> }
+                </span>
+            </>
+        };
+        html! {
+            <li key={task.id()} class={classes!(is_ticked.then_some("done"), (is_next && !is_ticked).then_some("chosen"))}
+                ref={if is_next { in_sight.clone() } else { NodeRef::default() }}>
+                if is_challenge {
+                    <p class="line" tabindex="-1" data-next={is_next.then_some("")}>{ said }</p>
+                    if is_ticked {
+                        <p class="gloss" role="status">{ SOLVED.say(lang) }</p>
+                    } else {
+                        <button type="button" class="link" onclick={on_press(act, perform)}>{ SOLUTION.say(lang) }</button>
+                    }
+                } else {
+                    <button type="button" class="line" data-next={is_next.then_some("")} onclick={on_press(act, perform)}>{ said }</button>
+                }
             </li>
         }
     };
@@ -148,46 +152,6 @@ fn setup_note(lang: Lang, run: &Run, task: &Task) -> Option<String> {
     let changed = changed.filter(|set| run.guide.flipped.iter().all(|(name, _)| name != set.name));
     changes.extend(changed.map(|setting| narrate::setting(lang, &setting)));
     (!changes.is_empty()).then(|| fill(OWN_SETUP.say(lang), &[changes.join(" · ")]))
-}
-
-/// Draws the next thing to do for a task, until its result is there.
-fn next(
-    props: &TasksProps,
-    lang: Lang,
-    act: &Callback<Act>,
-    nth: usize,
-    task: &Task,
-    is_done: bool,
-) -> Option<Html> {
-    let run = props.run.look();
-    let say = |text: Text| text.say(lang).to_owned();
-    let (label, does) = if task.attack().is_some_and(|attack| !attack.fits(&run)) {
-        return None;
-    } else if task.is_won(&run) {
-        return Some(html! { <p class="gloss" role="status">{ SOLVED.say(lang) }</p> });
-    } else if is_done && props.is_playing {
-        (say(SKIP), Act::ToEnd)
-    } else if is_done {
-        let label = if run.broken().is_empty() { WATCH } else { WATCH_ON };
-        (!shows_result(&run)).then(|| (say(label), Act::TogglePlay))?
-    } else if let Some(fault) = task.fault(&run) {
-        let label = fill(NOW.say(lang), &[narrate::suggestion(lang, &run, &fault)]);
-        (label, Act::Give(fault.instructions, fault.lasts))
-    } else if task.is_due(&run) {
-        let buttons = RequestButton::all(run.setup());
-        if let Some(button) = buttons.first().filter(|button| button.press(&run).is_ok()) {
-            let asked = fill(ASK.say(lang), &[narrate::phrase(lang, &button.label)]);
-            return Some(html! { <p class="gloss">{ asked }</p> });
-        }
-        (say(USED_UP), Act::Play(PlayAct::BeginAgain))
-    } else {
-        (say(GO_THERE), Act::Play(PlayAct::Approach(nth)))
-    };
-    // A double click on "Watch" must not skip.
-    let onclick = if props.is_playing { on_press } else { on_click }(act, does);
-    Some(html! {
-        <button type="button" class="primary" data-next="" {onclick}>{ label }</button>
-    })
 }
 
 /// Tells whether the damage is done, or nothing decisive is left to watch.

@@ -16,22 +16,6 @@ impl Visitor {
     fn my_outcome(&self) -> SpotOutcome {
         self.shown().map.my_mark(&self.shown().plan).expect("my mark").outcome
     }
-
-    /// Makes the faults of the protocol's first suggestion by hand.
-    fn follow_suggestion(&mut self) {
-        let task = self.0.run().tasks().remove(0);
-        for _ in 0..10 {
-            self.act(Act::Play(PlayAct::Approach(0)));
-            let fault = task.fault(&self.0.run().look());
-            if let Some(fault) = fault {
-                self.act(Act::Give(fault.instructions, fault.lasts));
-            }
-            if task.is_done(&self.0.run().look()) {
-                return;
-            }
-        }
-        panic!("the suggestion cannot be followed");
-    }
 }
 
 #[test]
@@ -101,7 +85,7 @@ fn the_map_opens_on_the_harm_of_every_first_suggestion() {
     let mut harmful = 0;
     for entry in catalog::all() {
         let mut visitor = Visitor::at(&format!("playground/{}", playground::id(entry)));
-        visitor.follow_suggestion();
+        visitor.act(Act::Play(PlayAct::Approach(0)));
         let run = visitor.ending();
         let Some((outcome, law)) = SpotOutcome::harm_of(&run) else { continue };
         visitor.press(SpotsMessage::Open);
@@ -177,23 +161,6 @@ fn no_refuted_fix_of_a_lesson_is_green_and_its_cure_is_green_or_names_what_remai
         }
     }
     assert!(wrong.is_empty() && refuted >= 61, "{wrong:#?}, {refuted} refuted");
-}
-
-#[test]
-fn a_suggestion_that_is_only_chosen_has_the_map_of_one_that_is_made() {
-    for entry in sweep(catalog::all()).chain(catalog::find("commit", "tcc")) {
-        let mut visitor = Visitor::at(&format!("playground/{}", playground::id(entry)));
-        let mapped = |state: &mut State| {
-            state.in_weak_spots(SpotsMessage::Open);
-            let plan = state.weak_spots.shown.take().unwrap().plan;
-            (plan.fault, plan.my_spot())
-        };
-        visitor.act(Act::Play(PlayAct::Approach(0)));
-        let chosen = mapped(&mut visitor.0);
-        assert_eq!(RunFault::all(&visitor.0.run().look()), []);
-        visitor.follow_suggestion();
-        assert_eq!(chosen, mapped(&mut visitor.0), "{}", entry.id);
-    }
 }
 
 #[test]
