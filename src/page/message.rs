@@ -9,6 +9,7 @@ use super::learn::LearnMessage;
 use super::learn::fix::FixMessage;
 use super::learn::review::ReviewMessage;
 use super::playground::choice::Choice;
+use super::playground::length::LengthMessage;
 use super::route::Route;
 use super::rush::RushMessage;
 use super::settings::SliderMove;
@@ -54,6 +55,7 @@ pub(crate) enum Message {
     Rush(RushMessage),
     Slider(SliderMove),
     Hand(HandMessage),
+    Length(LengthMessage),
     WeakSpots(SpotsMessage),
     /// Play these faults in the place of the run's own, to their result.
     Replay(Vec<Interference>),
@@ -99,6 +101,7 @@ impl State {
             Message::Rush(message) => self.in_rush(message),
             Message::Slider(moved) => self.move_slider(moved),
             Message::Hand(message) => self.in_hand(message),
+            Message::Length(message) => self.update_length(message),
             Message::WeakSpots(message) => self.in_weak_spots(message),
             Message::Replay(faults) => self.replay_with(&faults),
             Message::Teach(message) => self.in_teach(message),
@@ -157,6 +160,7 @@ impl State {
         // What the worker is to compute for that.
         self.renew_form();
         self.renew_sliders();
+        self.renew_length_slider();
         self.judge_next();
         self.ask_for_table();
         self.ask_for_dots();

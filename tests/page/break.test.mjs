@@ -77,7 +77,7 @@ test("a wire is slowed on the stage, by a length that names what it outlasts", a
   await button(page, "To the end").click();
   await headlineIs(page, "Order 42 charged once");
   await expect(page.locator(".tries .done"), "no tick without damage").toHaveCount(0);
-  await page.getByLabel("How long: slow worker-a ↔ bank").selectOption("40 s");
+  await page.getByLabel("How long: slow worker-a ↔ bank").fill("40000000");
   await headlineIs(page, "Order 42 charged twice");
   await page.reload();
   await headlineIs(page, "Order 42 charged twice");

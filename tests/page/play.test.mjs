@@ -115,14 +115,14 @@ test("a fault is changed, removed and brought back, and other protocols are put 
   const { page, close } = await visit();
   await button(page, /^As in the lesson/).click();
   await headlineIs(page, "Order 42 charged twice");
-  await page.getByLabel("How long: pause worker-a").selectOption("5 s");
+  await page.getByLabel("How long: pause worker-a").fill("5000000");
   await headlineIs(page, "Order 42 charged once");
   await button(page, "Remove: pause worker-a").click();
   await faults(page).waitFor({ state: "detached" });
   await button(page, "Undo").click();
   await button(page, "Undo").click();
   await headlineIs(page, "Order 42 charged twice");
-  await expect(page.getByLabel("How long: pause worker-a")).toHaveValue("40s");
+  await expect(page.getByLabel("How long: pause worker-a")).toHaveValue("40000000");
   await tool(page, "Compare with…");
   const row = (name) => page.locator(".rivals ul").last().getByRole("button", { name });
   await row(/^etcd lease Order 42 charged twice/).waitFor();

@@ -22,6 +22,9 @@ export async function followTutorial(site, picture = async () => {}) {
   await page.locator(".stage-menu").getByRole("button", { name: /^Pause.*40 s/ }).click();
   await press("To the end");
   await headlineIs(page, "Order 42 charged twice");
+  await page.getByRole("slider", { name: "How long: pause worker-a" }).fill("10000000");
+  await headlineIs(page, "Order 42 charged once");
+  await press("Undo");
 
   await press("Timeline");
   await picture(page, "timeline");

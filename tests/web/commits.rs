@@ -38,8 +38,7 @@ async fn nothing_is_red_or_for_good_once_the_bank_is_back() {
     page.has(verdict("Transfer 7 done"));
     page.lacks(part(".board.bad"));
     assert!(!page.text().contains("never settled"));
-    let length = field("How long*").first().query_selector("option:checked").unwrap().unwrap();
-    assert_eq!(length.text_content().unwrap(), "until back");
+    page.has(button("until back"));
 }
 
 #[wasm_bindgen_test]

@@ -15,6 +15,22 @@ async fn a_pause_outlasts_the_lease_and_charges_twice_unless_fencing_is_on() {
 }
 
 #[wasm_bindgen_test]
+async fn a_suggested_pause_is_pulled_below_the_lease_and_past_it() {
+    let page = Page::open("#playground/lock/redis").await;
+    page.press(button("Without fencing, pause*")).await;
+    page.has(verdict("Order 42 charged twice"));
+    let slider = || field("How long: pause worker-a");
+    for (seconds, outcome) in [(5, "*once"), (60, "*twice"), (10, "*once")] {
+        page.fill(slider(), &format!("{seconds}000000")).await;
+        page.has(verdict(outcome));
+    }
+    page.press(button("Undo")).await;
+    assert_eq!(page.value(slider()), "40000000");
+    page.press(field("for good")).await;
+    page.has(on_stage("worker-a*paused*"));
+}
+
+#[wasm_bindgen_test]
 async fn stepping_past_the_expiry_shows_two_holders_and_then_two_charges() {
     let page = Page::open("#learn/the-lock-that-expired/expiry").await;
     page.step_until(on_stage("worker-b*I hold the lock*")).await;

@@ -1,4 +1,4 @@
-//! The coloured tracks of the sliders in Settings: how a run ends with each value of each of its numbers.
+//! The coloured tracks of the sliders: how a run ends with each value of each of its numbers.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,8 +7,12 @@ use crate::engine::what_if::{Stretch, Sweep};
 use crate::message::Topic;
 use crate::protocols::program::Language;
 use crate::sheet::Tone;
-use crate::words::{Lang, what_if as say};
+use crate::words::{Lang, Text, what_if as say};
 use crate::{json, runner};
+
+const NO_HARM: Text = Text::new("no harm", "没有损失");
+const STALE: Text = Text::new("stale until expiry", "过期前是旧值");
+const UNDECIDED: Text = Text::new("undecided", "尚无定论");
 
 /// A run that is played to its end, and a sweep for each of its numbers. The page and the worker make it from the same
 /// script, so that they count the sweeps alike.
@@ -47,6 +51,8 @@ pub struct TrackStretch {
     /// The values in words, such as `up to 29.9 s`.
     pub range: String,
     pub outcome: String,
+    /// The outcome in a few words.
+    pub label: String,
 }
 
 impl Track {
@@ -55,6 +61,7 @@ impl Track {
             from: stretch.from,
             to: stretch.to,
             tone: tone(sweep, stretch),
+            label: label(sweep, stretch).say(lang).into(),
             range: say::range(lang, sweep, stretch),
             outcome: say::ending_among(lang, sweep, stretch),
         };
@@ -76,6 +83,24 @@ pub(crate) fn tone(sweep: &Sweep, &Stretch { from, ending, .. }: &Stretch) -> To
     }
 }
 
+fn label(sweep: &Sweep, &Stretch { from, ending, .. }: &Stretch) -> Text {
+    match ending.broken.iter().min_by_key(|law| law.costs_only_time()) {
+        Some(law) => law.breach,
+        None if ending.expired_late => STALE,
+        None if sweep.is_inconclusive(from) => UNDECIDED,
+        None => NO_HARM,
+    }
+}
+
+/// The lengths to try for one fault, in microseconds.
+#[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
+pub struct LengthRange {
+    /// The fault's index in the run's list of interferences.
+    pub entry: usize,
+    pub least: u64,
+    pub most: u64,
+}
+
 /// A request for a run's tracks, which replaces any before it.
 #[derive(Default, Serialize, Deserialize)]
 pub struct TracksAsk {
@@ -88,6 +113,8 @@ pub struct TracksAsk {
     script: String,
     /// The indices of the wanted sweeps, the most urgent first.
     sweeps: Vec<usize>,
+    /// The one sweep that replaces those of the run.
+    length: Option<LengthRange>,
 }
 
 impl TracksAsk {
@@ -99,10 +126,26 @@ impl TracksAsk {
         language: Option<Language>,
         sweeps: Vec<usize>,
     ) -> String {
+        json::write(&TracksAsk { sweeps, ..TracksAsk::about(number, lang, script, language) })
+    }
+
+    /// Writes the request for the track of one fault's length.
+    pub fn length(
+        number: u32,
+        lang: Lang,
+        script: String,
+        language: Option<Language>,
+        range: LengthRange,
+    ) -> String {
+        let about = TracksAsk::about(number, lang, script, language);
+        json::write(&TracksAsk { sweeps: vec![0], length: Some(range), ..about })
+    }
+
+    fn about(number: u32, lang: Lang, script: String, language: Option<Language>) -> TracksAsk {
         let needs_python = language == Some(Language::Python);
         let needs_sql = language == Some(Language::Sql);
         let topic = Topic::Tracks;
-        json::write(&TracksAsk { topic, number, needs_python, needs_sql, lang, script, sweeps })
+        TracksAsk { topic, number, needs_python, needs_sql, lang, script, ..TracksAsk::default() }
     }
 
     /// Writes the request to stop.
@@ -111,7 +154,10 @@ impl TracksAsk {
     }
 
     pub(crate) fn painter(&self) -> Option<TrackPainter> {
-        let swept = SweptRun::of(&self.script)?;
+        let mut swept = SweptRun::of(&self.script)?;
+        if let Some(LengthRange { entry, least, most }) = self.length {
+            swept.sweeps = vec![Sweep::of_length(&swept.run, entry, least, most)?];
+        }
         let known = self.sweeps.iter().copied().filter(|index| *index < swept.sweeps.len());
         let waiting = known.rev().collect();
         Some(TrackPainter { number: self.number, lang: self.lang, swept, waiting })

@@ -97,6 +97,15 @@ impl Timers {
         }
     }
 
+    /// Lists each timer's length and name, the most important first.
+    pub(crate) fn ticks(&self, lang: Lang) -> Vec<(Span, String)> {
+        let name = |timer: &Timer| match &timer.title {
+            Some(title) => narrate::phrase(lang, title),
+            None => Text::new("lease", "租约").say(lang).into(),
+        };
+        self.0.iter().map(|timer| (timer.length, name(timer))).collect()
+    }
+
     /// Lists the lengths to choose from, the shortest first.
     pub(crate) fn lengths(&self) -> Vec<Span> {
         let beyond = |timer: &Timer| {

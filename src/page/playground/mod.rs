@@ -3,6 +3,7 @@
 pub(crate) mod acts;
 pub(crate) mod choice;
 pub(crate) mod cluster;
+pub(crate) mod length;
 mod requests;
 pub(super) mod stories;
 pub(crate) mod summary;

@@ -4,6 +4,8 @@ mod breaking;
 mod cluster;
 mod cured;
 mod customers;
+#[cfg(not(target_arch = "wasm32"))]
+mod lengths;
 mod suggestions;
 mod verdicts;
 

@@ -86,6 +86,20 @@ impl Sliders {
         }
     }
 
+    /// Sends the request of a slider outside Settings, and returns its number.
+    pub(super) fn ask(&mut self, write: impl FnOnce(u32) -> String) -> u32 {
+        self.number += 1;
+        self.request = Some(write(self.number).into());
+        self.number
+    }
+
+    /// Stops the work on a request, unless another has replaced it.
+    pub(super) fn cancel(&mut self, number: u32) {
+        if number == self.number {
+            self.ask(|_| TracksAsk::nothing());
+        }
+    }
+
     fn stop_worker(&mut self) {
         if self.asked_for.take().is_some() {
             self.number += 1;
@@ -199,7 +213,7 @@ impl State {
     }
 
     /// Shows a slider's run. If a slide `goes_on`, that run replaces the last one and adds nothing to undo.
-    fn show_turned(&mut self, turned: Timeline, goes_on: bool) {
+    pub(super) fn show_turned(&mut self, turned: Timeline, goes_on: bool) {
         let before = self.run().clone();
         let guide = self.guide();
         if goes_on {

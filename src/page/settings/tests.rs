@@ -80,7 +80,7 @@ fn a_crash_for_good_keeps_its_one_slider_when_it_gets_a_length() {
 
 #[test]
 fn closing_the_settings_stops_the_worker() {
-    let mut page = settings_of(PAUSED);
+    let mut page = settings_of("run lock/redis\nat 0s submit order 42\n");
     let mut runner = Runner::for_page();
     for is_busy in [true, false] {
         runner.ask(page.sliders.request.as_ref().unwrap());

@@ -1,12 +1,12 @@
 //! The list of a run's faults: each can be changed or removed.
 
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
+use super::length::FaultLength;
 use super::story::{PlayProps, use_in_sight};
+use crate::engine::Trigger;
 use crate::engine::interference::{self, Interference, Source};
-use crate::engine::{Timeline, Trigger};
-use crate::kernel::{Action, Span};
+use crate::kernel::Action;
 use crate::page::hand::view::placed::FaultPlace;
 use crate::page::learn::view::lesson::on_press;
 use crate::page::menu::FaultMenu;
@@ -16,9 +16,9 @@ use crate::page::view::context::{use_act, use_lang};
 use crate::page::view::icons::{Icon, icon};
 use crate::page::view::named::coloured;
 use crate::page::view::on_click;
-use crate::words::stage::{HINT, HOW_LONG};
+use crate::words::stage::HINT;
 use crate::words::text::{fill, labelled};
-use crate::words::{Lang, Text, Ui, narrate};
+use crate::words::{Text, Ui, narrate};
 
 const TITLE: Text = Text::new("My faults", "我制造的故障");
 const MOVES: Text = Text::new("My moves", "我的操作");
@@ -29,11 +29,7 @@ const LEFT_BEHIND: Text = Text::new(
     "你回到了之前的步骤，所以这是一条新分支，不含后来的操作：{}。",
 );
 const OLD_BRANCH: Text = Text::new("Back to the old branch", "回到原来的分支");
-const FOR_GOOD: Text = Text::new("for good", "永久");
-const UNTIL_UNDONE: Text = Text::new("until back", "直到恢复");
 const EARLIER: Text = Text::new("{} more in the script.", "另有 {} 项，见脚本。");
-const LENGTHS: [Span; 6] =
-    [Span::ms(100), Span::s(1), Span::s(5), Span::s(15), Span::s(40), Span::s(120)];
 const MOST_LISTED: usize = 20;
 const MOST_NAMED: usize = 3;
 const MOST_DEPOSITS: usize = 3;
@@ -68,7 +64,7 @@ pub(crate) fn faults(state: &State, act: &Callback<Act>) -> Html {
             </div>
             if own.is_empty() { <p class="gloss">{ Ui::of(lang).opening_more }</p> }
             if unlisted > 0 { <p class="gloss">{ fill(EARLIER.say(lang), &[unlisted.to_string()]) }</p> }
-            <ul>{ for listed.iter().map(|(nth, _)| line(lang, &run, &all, *nth, act)) }</ul>
+            <ul>{ for listed.iter().map(|(nth, _)| card(state, &all, *nth, act)) }</ul>
             if let Some((entry, _)) = listed.last() { <FaultPlace run={state.run().clone()} entry={*entry} is_playing={state.playing} /> }
             { for restarts.into_iter().map(|restart| restart.button("restart", &act.reform(|(restart, _)| restart))) }
             <LeftBehind run={state.run().clone()} />
@@ -107,10 +103,11 @@ fn LeftBehind(PlayProps { run }: &PlayProps) -> Html {
     }
 }
 
-fn line(lang: Lang, run: &Timeline, all: &[Interference], nth: usize, act: &Callback<Act>) -> Html {
-    let it = &all[nth];
-    let unending = if it.is_repaired_by(&all[nth + 1..]) { UNTIL_UNDONE } else { FOR_GOOD };
-    let (when, step) = match &it.source {
+/// Draws an entry of the run's list. `data-fault` lets a drag pick it up.
+fn card(state: &State, all: &[Interference], nth: usize, act: &Callback<Act>) -> Html {
+    let (lang, run) = (state.lang, &*state.run().look());
+    let made = &all[nth];
+    let (when, step) = match &made.source {
         Source::Hand(steps, _) => {
             let step = run.strikes_at(steps.start).unwrap_or(steps.end - 1);
             (narrate::span(lang, run.index().time(step)), Some(step))
@@ -118,50 +115,26 @@ fn line(lang: Lang, run: &Timeline, all: &[Interference], nth: usize, act: &Call
         Source::Rule(Trigger::At(time), _) => (narrate::span(lang, *time), None),
         Source::Rule(Trigger::When(_), _) => (Ui::of(lang).by_script.to_owned(), None),
     };
-    let what = narrate::interference(lang, run, it);
+    let what = narrate::interference(lang, run, made);
     let said = html! { <><span class="what">{ coloured(run.world(), &what) }</span><span class="when">{ when }</span></> };
-    html! {
-        <li>
-            if let Some(step) = step {
-                <button type="button" class="line" onclick={on_click(act, Act::Seek(step))}>{ said }</button>
-            } else {
-                <span class="line">{ said }</span>
-            }
-            if let Some(length) = it.length() {
-                { lengths(lang, &what, length, (!matches!(it.action(), Some(Action::Delay(..)))).then_some(unending), &act.reform(move |it| Act::Play(PlayAct::FaultLasts(nth, it)))) }
-            }
-            <button type="button" class="quiet small" aria-label={labelled(lang, REMOVE.say(lang), &what)} title={REMOVE.say(lang)}
-                onclick={on_press(act, Act::Play(PlayAct::RemoveFault(nth)))}>{ icon(Icon::Close) }</button>
-        </li>
-    }
-}
-
-fn lengths(
-    lang: Lang,
-    what: &str,
-    now: Option<Span>,
-    unending: Option<Text>,
-    chosen: &Callback<Option<Span>>,
-) -> Html {
-    let mut all = LENGTHS.to_vec();
-    if let Some((now, at)) = now.and_then(|now| Some((now, all.binary_search(&now).err()?))) {
-        all.insert(at, now);
-    }
-    let option = |length: Option<Span>| {
-        let text = length.map_or(unending.unwrap_or(FOR_GOOD).say(lang).to_owned(), |it| {
-            narrate::span(lang, it)
-        });
-        html! { <option value={length.map(|it| it.to_string()).unwrap_or_default()} selected={length == now}>{ text }</option> }
+    let remove = html! {
+        <button type="button" class="quiet small" aria-label={labelled(lang, REMOVE.say(lang), &what)} title={REMOVE.say(lang)}
+            onclick={on_press(act, Act::Play(PlayAct::RemoveFault(nth)))}>{ icon(Icon::Close) }</button>
     };
-    let onchange = chosen.reform(|event: Event| {
-        event.target_unchecked_into::<HtmlSelectElement>().value().parse().ok()
-    });
-    // A choice by hand outlives the `selected` attribute, so another length is another element.
+    let slider = state.length_slider.as_ref().filter(|slider| slider.range.entry == nth).cloned();
     html! {
-        for key in [format!("{now:?}")] {
-            <select {key} aria-label={labelled(lang, HOW_LONG.say(lang), what)} onchange={&onchange}>
-                { for all.iter().copied().map(Some).chain(unending.map(|_| None)).map(option) }
-            </select>
-        }
+        <li key={nth}>
+            if let Some(step) = step {
+                <button type="button" class="line" data-fault={format!("e{nth}")} onclick={on_click(act, Act::Seek(step))}>{ said }</button>
+            } else {
+                <span class="line" data-fault={format!("e{nth}")}>{ said }</span>
+            }
+            if let Some(length) = made.length() {
+                <FaultLength entry={nth} name={what} {length} {slider} is_repaired={made.is_repaired_by(&all[nth + 1..])}
+                    may_last_for_good={!matches!(made.action(), Some(Action::Delay(..)))}>{ remove }</FaultLength>
+            } else {
+                { remove }
+            }
+        </li>
     }
 }

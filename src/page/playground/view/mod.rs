@@ -4,6 +4,7 @@ mod choice;
 pub(crate) mod cluster;
 pub(crate) mod faults;
 mod featured;
+mod length;
 pub(crate) mod no_harm;
 pub(crate) mod story;
 mod switches;

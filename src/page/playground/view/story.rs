@@ -51,13 +51,13 @@ pub(crate) fn free_play(state: &State, act: &Callback<Act>) -> Html {
                 { to_settings(lang, act) }
                 { tray(state) }
                 if is_free {
-                    // It plays the run again and again, which would hold a live one up.
-                    if !(state.playing && state.is_endless()) { <NoHarmNote run={run.clone()} /> }
                     if is_bare {
                         <Tasks run={run.clone()}>{ made() }</Tasks>
                     } else {
                         { made() }
                     }
+                    // It plays the run again and again, which would hold up a live one, or a slide.
+                    if !(state.playing && state.is_endless() || state.holds_length_slider()) { <NoHarmNote run={run.clone()} /> }
                 }
                 // Whoever is to cure it begins with the settings.
                 if run.script_to_cure().is_none() {

@@ -33,7 +33,7 @@ pub(crate) const FOR_GOOD: u64 = u64::MAX;
 pub enum Dial {
     Setting(&'static Quantity),
     /// The duration of a fault, identified by its index in [`faults`]. Higher indices stand for whole partitions, and
-    /// for crashes and pauses without a duration; their instruction is the repair.
+    /// for crashes and pauses without a duration; their instruction is the repair. After those comes each fault as a whole.
     Fault(usize, Instruction),
 }
 
@@ -144,7 +144,9 @@ impl Dial {
             Dial::Fault(place, _) => {
                 let mut list = instructions(run);
                 let beyond = place.checked_sub(lengths(&list).count());
-                if let Some(outage) = beyond.and_then(|nth| outages(run).nth(nth)) {
+                if let Some(outage) =
+                    beyond.and_then(|nth| outages(run).chain(RunFault::all(run)).nth(nth))
+                {
                     return outage.lasting(run, (value != FOR_GOOD).then(|| Span::us(value)));
                 }
                 let turned = lengths(&list).nth(*place);
@@ -208,6 +210,19 @@ impl Sweep {
         let settings = all.split_off(timed);
         all.retain(|sweep| !matches!(sweep.dial, Dial::Fault(_, Instruction::Do(Action::Cut(..)))));
         all.into_iter().chain(returns).chain(settings).collect()
+    }
+
+    /// Creates a sweep from `least` to `most` for the length of one entry in the run's list of interferences. Returns
+    /// `None` if that fault has not happened.
+    #[doc(hidden)]
+    pub fn of_length(run: &Timeline, entry: usize, least: u64, most: u64) -> Option<Sweep> {
+        let made = interference::list(run, run.len()).into_iter().nth(entry)?;
+        let first = faults(run).len() + outages(run).count();
+        let (place, fault) =
+            (first..).zip(RunFault::all(run)).find(|(_, fault)| fault.made == made)?;
+        let dial = Dial::Fault(place, Instruction::Do(fault.action));
+        let now = fault.lasts.map_or(FOR_GOOD, Span::as_us);
+        Some(Sweep { now, ..Sweep::of(run, dial, most, (least, most)) })
     }
 
     /// Creates a sweep from `least` to `most`. A duration goes only up to twice `now`, its value in the run.

@@ -1,0 +1,237 @@
+//! The slider for the length of one fault in the list. The page replays the run as it moves, and the worker colours it.
+
+use std::rc::Rc;
+
+use super::acts::seek_result;
+use crate::catalog::Setup;
+use crate::engine::interference::{self, Interference};
+use crate::engine::{RunFault, Timeline, replay};
+use crate::kernel::Span;
+use crate::lab::tracks::{LengthRange, Track, TrackReport, TracksAsk};
+use crate::page::layer::Layer;
+use crate::page::menu::lengths::Timers;
+use crate::page::place::Place;
+use crate::page::run::Run;
+use crate::page::scripts;
+use crate::page::state::{Dialog, State};
+use crate::words::Lang;
+
+/// The shortest length. A wire that is slowed by nothing would be a repair.
+const SHORTEST: Span = Span::ms(1);
+/// A longer run is not replayed dozens of times for a track.
+const MOST_STEPS: usize = 5_000;
+
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum LengthMessage {
+    /// Open the card of the fault with this index in the run's list.
+    Open(usize),
+    /// Let the open fault last this long, or for good.
+    Set { length: Option<Span>, is_held: bool },
+}
+
+/// The slider of the one fault whose card is open.
+#[derive(Clone, PartialEq)]
+pub(crate) struct LengthSlider {
+    pub(super) range: LengthRange,
+    /// `None` for a fault that never ends.
+    pub(super) length: Option<Span>,
+    /// The lengths and names of the protocol's time-outs.
+    pub(super) ticks: Rc<[(Span, String)]>,
+    pub(super) track: TrackState,
+    lang: Lang,
+    /// The setup and faults of the run that it belongs to.
+    course: Rc<(Setup, Vec<Interference>)>,
+    slide: Option<LengthSlide>,
+}
+
+#[derive(Clone, PartialEq)]
+pub(super) enum TrackState {
+    Unasked,
+    /// The worker has the request with this number.
+    Awaited(u32),
+    Painted(Rc<Track>),
+    Failed,
+}
+
+/// Consecutive moves of the thumb, which one Undo takes back.
+#[derive(Clone, PartialEq)]
+struct LengthSlide {
+    /// The run that each move replays. A later fault that one length leaves out thus returns with the next.
+    base: Run,
+    /// The run of the last move.
+    shown: Run,
+    is_held: bool,
+}
+
+impl LengthSlider {
+    /// Makes the slider of an entry in the run's list, if that has a length. It takes over the ticks of an `old` one.
+    fn of(run: &Timeline, entry: usize, lang: Lang, old: Option<&LengthSlider>) -> Option<Self> {
+        let course = super::course(run);
+        let made = course.1.get(entry)?;
+        let length = made.length()?.or_else(|| happened(run, made)?.lasts);
+        let ticks = match old {
+            Some(old) if old.lang == lang && old.course.0 == course.0 => Rc::clone(&old.ticks),
+            _ => {
+                let nodes: Vec<_> = run.world().world().node_ids().collect();
+                Timers::of(run, &nodes).ticks(lang).into()
+            }
+        };
+        let middle = length.max(ticks.first().map(|(timer, _)| *timer)).unwrap_or_default();
+        let most = Span::s(2 * middle.as_ms().div_ceil(1_000).max(1)).min(Span::LONGEST);
+        Some(LengthSlider {
+            range: LengthRange { entry, least: SHORTEST.as_us(), most: most.as_us() },
+            length,
+            ticks,
+            track: TrackState::Unasked,
+            lang,
+            course: Rc::new(course),
+            slide: None,
+        })
+    }
+}
+
+fn happened(run: &Timeline, made: &Interference) -> Option<RunFault> {
+    RunFault::all(run).into_iter().find(|fault| fault.made == *made)
+}
+
+/// Replays a run to its result, with another length for an entry of its list. That replaces a repair by hand.
+fn with_length(run: &Timeline, entry: usize, length: Option<Span>) -> Option<Timeline> {
+    let mut list = interference::list(run, run.len());
+    let mut new = if let Some(fault) = happened(run, list.get(entry)?) {
+        fault.lasting(run, length)
+    } else {
+        list[entry].set_length(length);
+        replay::played_out(run, &list, run.setup().clone()).0
+    };
+    seek_result(&mut new);
+    Some(new)
+}
+
+fn entries_with_length(list: &[Interference]) -> Vec<usize> {
+    (0..list.len()).filter(|entry| list[*entry].length().is_some()).collect()
+}
+
+impl State {
+    pub(crate) fn update_length(&mut self, message: LengthMessage) {
+        match message {
+            LengthMessage::Open(entry) => self.open_length_slider(Some(entry)),
+            LengthMessage::Set { length, is_held } => self.set_length(length, is_held),
+        }
+    }
+
+    pub(crate) fn holds_length_slider(&self) -> bool {
+        let slide = self.length_slider.as_ref().and_then(|slider| slider.slide.as_ref());
+        slide.is_some_and(|slide| slide.is_held)
+    }
+
+    fn open_length_slider(&mut self, entry: Option<usize>) {
+        self.stop_length_track();
+        let old = self.length_slider.take();
+        self.length_slider = entry
+            .and_then(|entry| LengthSlider::of(&self.run().look(), entry, self.lang, old.as_ref()));
+    }
+
+    fn set_length(&mut self, length: Option<Span>, is_held: bool) {
+        let Some(mut slider) = self.length_slider.take() else { return };
+        let before = self.run().clone();
+        // The choice of "for good" is a change of its own.
+        slider.slide.take_if(|slide| !slide.shown.is(&before) || length.is_none());
+        let base = slider.slide.as_ref().map_or(&before, |slide| &slide.base).clone();
+        if slider.length != length
+            && let Some(new) = with_length(&base.look(), slider.range.entry, length)
+        {
+            let lacks_a_fault = !RunFault::missing(&base.look(), &new).is_empty();
+            slider.length = length;
+            slider.course = Rc::new(super::course(&new));
+            self.show_turned(new, slider.slide.is_some());
+            let run = &mut self.runs[self.at];
+            run.lacks_a_fault = lacks_a_fault;
+            // Without its script, the run would get another column, and the hand would lose the thumb.
+            run.origin = before.origin;
+            slider.slide =
+                length.and(Some(LengthSlide { base: base.clone(), shown: run.clone(), is_held }));
+        } else if let Some(slide) = &mut slider.slide {
+            slide.is_held = is_held;
+        }
+        self.length_slider = Some(slider);
+    }
+
+    /// Keeps the slider in step with the run. When a fault comes or goes, the last one's card opens.
+    pub(crate) fn renew_length_slider(&mut self) {
+        if !self.is_free() {
+            return self.open_length_slider(None);
+        }
+        let course = super::course(&self.run().look());
+        let entries = entries_with_length(&course.1);
+        match &self.length_slider {
+            Some(old) if *old.course == course && old.lang == self.lang => {}
+            Some(old) if entries_with_length(&old.course.1) == entries => {
+                self.open_length_slider(Some(old.range.entry));
+            }
+            _ => self.open_length_slider(entries.last().copied()),
+        }
+        if self.length_slider.is_some() && self.wants_length_track() {
+            self.ask_for_length_track();
+        } else {
+            self.stop_length_track();
+        }
+    }
+
+    /// Tells whether the slider is in sight, and its replays would hold up neither a live cluster nor another answer.
+    fn wants_length_track(&self) -> bool {
+        let is_in_sight = match self.top_screen() {
+            Layer::Home => matches!(self.screen.place, Place::Code(_)) && self.shows_own_run(),
+            screen => screen == Layer::Player,
+        };
+        let is_live = self.playing && self.is_endless();
+        is_in_sight
+            && !is_live
+            && !self.lab.is_open()
+            && self.dialog != Some(Dialog::Settings)
+            && self.run().look().len() <= MOST_STEPS
+    }
+
+    fn ask_for_length_track(&mut self) {
+        let shown = self.run().clone();
+        if let Some(slider) = &mut self.length_slider
+            && slider.track == TrackState::Unasked
+        {
+            let run = slider.slide.as_ref().map_or(&shown, |slide| &slide.base).look();
+            let script = scripts::whole(&run);
+            let language = run.setup().entry.knobs.language();
+            let write =
+                |number| TracksAsk::length(number, self.lang, script, language, slider.range);
+            slider.track = TrackState::Awaited(self.sliders.ask(write));
+        }
+    }
+
+    fn stop_length_track(&mut self) {
+        if let Some(slider) = &mut self.length_slider
+            && let TrackState::Awaited(number) = slider.track
+        {
+            self.sliders.cancel(number);
+            slider.track = TrackState::Unasked;
+        }
+    }
+
+    /// Leaves the slider uncoloured because the worker has failed. Returns whether its track was awaited.
+    pub(crate) fn give_up_length_track(&mut self) -> bool {
+        let Some(LengthSlider { track: track @ TrackState::Awaited(_), .. }) =
+            &mut self.length_slider
+        else {
+            return false;
+        };
+        *track = TrackState::Failed;
+        true
+    }
+
+    /// Hands a track to the slider that awaits it: the open fault's, or one in Settings.
+    pub(crate) fn receive_track(&mut self, report: TrackReport) {
+        match &mut self.length_slider {
+            Some(slider) if slider.track == TrackState::Awaited(report.number) => {
+                slider.track = TrackState::Painted(Rc::new(report.track));
+            }
+            _ => self.sliders.receive(report),
+        }
+    }
+}
