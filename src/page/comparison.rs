@@ -19,7 +19,6 @@ use super::playground::acts::seek_result;
 use super::route::Route;
 use super::run::Run;
 use super::state::State;
-use super::weak_spots::with_suggested_faults;
 use crate::engine::weak_spots::MOST_PLAYED;
 use crate::engine::{BranchId, Timeline, interference};
 use crate::lab::rivals::{DOES_NOT_FIT, RivalScript, RunOutcome};
@@ -191,8 +190,6 @@ impl State {
         let Some(rival) = script.play(&mine) else { return };
         if self.follows_lesson() {
             self.come_back();
-        } else if with_suggested_faults(self.run()).is_some() {
-            self.revise((mine, Vec::new()));
         } else {
             self.change(|run| *run = mine);
         }
@@ -200,11 +197,11 @@ impl State {
         self.show_comparison(Run::new(rival.run), kind);
     }
 
-    /// Copies the shown run, and plays it to its end with its suggestion's faults. A lesson's ends where the lesson does.
+    /// Copies the shown run, and plays it to its end. A lesson's ends where the lesson does.
     fn finished_copy(&self) -> Timeline {
         let mut copy = match self.run().lecture() {
             Some(lecture) if lecture.is_on_its_way() => lecture.scripted_run().clone(),
-            _ => with_suggested_faults(self.run()).as_ref().unwrap_or(self.run()).look().clone(),
+            _ => self.run().look().clone(),
         };
         copy.seek(copy.len());
         // An endless run would grow with each rival.

@@ -14,7 +14,6 @@ use super::route::{Route, WEAK_SPOTS};
 use super::run::Run;
 use super::scripts::{self, Linked};
 use super::state::State;
-use super::weak_spots::with_suggested_faults;
 use crate::engine::link::{self, LinkError, PREFIX};
 use crate::protocols::program;
 
@@ -74,11 +73,7 @@ impl State {
             self.follow(&route.to_string());
             return !self.screen.is_home && has_script(self.run());
         }
-        let is_wanted = |run: &Run| {
-            Route::of_run(run.place, run) == *route
-                && (has_script(run)
-                    || with_suggested_faults(run).is_some_and(|run| has_script(&run)))
-        };
+        let is_wanted = |run: &Run| Route::of_run(run.place, run) == *route && has_script(run);
         let mut shown_first = [self.at].into_iter().chain(0..self.runs.len());
         let Some(at) = shown_first.find(|at| is_wanted(&self.runs[*at])) else { return false };
         self.show_run(at);

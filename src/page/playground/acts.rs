@@ -126,19 +126,15 @@ impl State {
             self.notice = Some(Notice::NoChance);
             return;
         };
+        let start = run.position();
         let is_complete = task.is_done(&run);
         if self.still {
             run.play_out();
-            seek_result(&mut run);
         }
-        self.revise((run, Vec::new()));
+        self.watch_from(run, start);
         self.runs[self.at].guide.task = Some(task.id());
         self.notice = (!is_complete).then_some(Notice::NoChance);
         self.selected = None;
-        self.to_beat = false;
-        self.playback.is_paused = false;
-        self.playback.streams &= task.attack().is_none();
-        self.playing = !self.still;
     }
 
     fn flip(&mut self, settings: &[Setting]) {

@@ -128,7 +128,7 @@ impl State {
         spots.request =
             Some(SpotsAsk::map(spots.number, lang, (&run.look(), lesson), &plan).into());
         let mut shown = ShownMap { run, lang, plan: Rc::new(plan), map: Rc::default(), link: None };
-        shown.link = played_link(shown.run).map(|link| (link + &shown.link_tail()).into());
+        shown.link = played_link(&shown.run).map(|link| (link + &shown.link_tail()).into());
         spots.shown = Some(shown);
     }
 
@@ -259,7 +259,7 @@ impl State {
         {
             return self.watch_spot(shown, nth + 1, exposure.worst.spot);
         }
-        let old = shown.mapped().look();
+        let old = shown.run.look();
         if fix.setup != *old.setup() {
             let list = interference::list(&old, old.len());
             let revised = replay::revised(&old, &list, fix.setup.clone());
