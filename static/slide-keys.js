@@ -11,7 +11,7 @@ addEventListener("pointerdown", () => (usesTab = false), true);
 export function isTaken({ key, target, ctrlKey, altKey, metaKey, shiftKey, isComposing }) {
   const isIn = (selector) => target.closest?.(selector);
   if (ctrlKey || altKey || metaKey || shiftKey || isComposing) return true;
-  if (isIn("textarea, select, [type=text], .stage-menu, dialog[open]:not(:has(.invitation))")) return true;
+  if (isIn("textarea, select, [type=text], .fault-menu, dialog[open]:not(:has(.invitation))")) return true;
   if (isIn("[type=number]")) return !["ArrowRight", "ArrowLeft"].includes(key);
   return usesTab && Boolean(isIn([" ", "Enter"].includes(key) ? "button, a, summary, input, [role=button]" : "[type=range]"));
 }

@@ -3,7 +3,7 @@ import { clickerKey, isTaken } from "./slide-keys.js";
 
 /** A pointer that moves less has clicked, and a finger that moves further has swiped. In pixels. */
 const [SLACK, SWIPE] = [8, 60];
-const CONTROLS = "button, a, input, select, label, summary, [role=button], .controls, .remote, .diagram-place, .diagram-dock, .divider, .stage-menu, .lab";
+const CONTROLS = "button, a, input, select, label, summary, [role=button], .controls, .remote, .diagram-place, .divider, .fault-menu, .lab";
 /** A click that just misses a choice must not give the answer away. */
 const CHOICES = ".question, .fix";
 
@@ -27,7 +27,7 @@ listen("keydown", (event) => {
 let down; // the press on a free part of the slide
 listen("pointerdown", (event) => {
   // A press beside an open menu only closes it.
-  down = event.isPrimary && isOnSlide(event.target) && !document.querySelector(".stage-menu") ? event : undefined;
+  down = event.isPrimary && isOnSlide(event.target) && !document.querySelector(".fault-menu") ? event : undefined;
   // The stage would take a swipe for a stroke that cuts wires.
   if (down?.pointerType === "touch") event.stopPropagation();
 });

@@ -3,8 +3,8 @@
 //! `layout` keeps the scene while only the playhead moves, and `figure` is drawn again only for a new scene. `playhead`
 //! draws the few things that follow each step.
 
+mod aim;
 mod buttons;
-mod dock;
 mod figure;
 mod gestures;
 mod layout;
@@ -21,14 +21,17 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::comparison::RunComparison;
+use super::menu::content::MenuSubject;
+use super::menu::goal::GoalTarget;
+use super::menu::view::MenuView;
 use super::run::Run;
 use super::selection::Selection;
 use super::state::Act;
+use super::view::focus;
 use crate::scene::Scene;
 use crate::words::Lang;
 use crate::words::diagram::diagram;
 use buttons::TimelineButtons;
-pub(crate) use dock::Dock;
 use figure::{Figure, Layer};
 use gestures::{Gestures, use_gestures};
 pub(crate) use playhead::heading;
@@ -50,16 +53,13 @@ pub struct DiagramProps {
     pub act: Callback<Act>,
 }
 
-/// The timeline outside the player: it ends at the playhead, and has the menu of what is selected below it.
+/// The timeline outside the player: it ends at the playhead, and has the menu of what is selected.
 #[component]
 pub fn Diagram(props: &DiagramProps) -> Html {
     let DiagramProps { timeline, lang, size, fit, selected, causes, act } = props;
     html! {
-        <>
-            <TimelineView run={timeline.clone()} lang={*lang} size={*size} fit={*fit} selected={selected.clone()}
-                causes={causes.clone()} act={act.clone()} />
-            if let Some(selected) = selected.clone() { <Dock run={timeline.clone()} lang={*lang} {selected} act={act.clone()} /> }
-        </>
+        <TimelineView run={timeline.clone()} lang={*lang} size={*size} fit={*fit} selected={selected.clone()}
+            causes={causes.clone()} act={act.clone()} />
     }
 }
 
@@ -106,6 +106,8 @@ pub(crate) fn TimelineView(props: &TimelineProps) -> Html {
     let id = use_memo((), |()| format!("timeline{}", TIMELINES.replace(TIMELINES.get() + 1)));
     let laid = gestures.layout.borrow_mut().follow(props, size);
     let (scene, run) = (&laid.scene, props.run.look());
+    // At a goal the playhead takes the focus, once it is drawn.
+    use_effect_with((GoalTarget::of(&props.run), scene.frame.is_strip), |_| focus::follow());
     let x = scene.x(run.position().min(scene.position));
     let is_past = run.position() < scene.position;
     let drawing = |scene: &Rc<Scene>, side: usize, over: Html| {
@@ -130,6 +132,7 @@ pub(crate) fn TimelineView(props: &TimelineProps) -> Html {
                     { layer(Layer::Texts) }
                     { veil("diagram-veil diagram-thin") }
                     { layer(Layer::Margins) }
+                    if is_own { { aim::marker(scene, props, gestures.aim.get()) } }
                     { over }
                 </svg>
             </>
@@ -142,14 +145,25 @@ pub(crate) fn TimelineView(props: &TimelineProps) -> Html {
     let (clicked, typed) = (Rc::clone(&gestures), Rc::clone(&gestures));
     html! {
         <>
-            <div class="diagram" ref={&gestures.room} onpointerdown={on(Gestures::press)} onpointermove={on(Gestures::drag)}
+            <div class="diagram" ref={&gestures.room} tabindex={props.is_live.then_some("-1")}
+                onpointerdown={on(Gestures::press)} onpointermove={on(Gestures::drag)}
                 onpointerup={on(Gestures::release)} onpointercancel={on(Gestures::cancel)}
                 onclick={move |event: MouseEvent| clicked.click(&event)} onkeydown={move |event: KeyboardEvent| typed.key(&event)}>
                 <div>{ laid.earlier.as_ref().map(|earlier| drawing(earlier, 0, playhead::names(earlier))) }</div>
                 { drawing(scene, 1, playhead::controls(scene, props, gestures.pulled())) }
             </div>
+            { menu(props, &gestures) }
             <TimelineButtons gestures={Rc::clone(&gestures)} is_whole={laid.is_whole}
                 is_narrow={(props.is_live && !scene.frame.is_strip).then(|| scene.frame.is_narrow())} />
         </>
+    }
+}
+
+fn menu(props: &TimelineProps, gestures: &Gestures) -> Html {
+    let Some(selected) = props.selected.clone() else { return Html::default() };
+    let anchor = gestures.anchor.borrow().clone();
+    html! {
+        <MenuView run={props.run.clone()} lang={props.lang} subject={MenuSubject::Selected(selected)} {anchor}
+            act={&props.act} close={props.act.reform(|()| Act::Select(None))} />
     }
 }

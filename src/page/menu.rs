@@ -1,9 +1,12 @@
 //! The menu of faults, which the stage and the timeline share.
 
+pub(super) mod content;
 pub(super) mod goal;
 pub(super) mod lengths;
-
-use yew::prelude::*;
+pub(super) mod popover;
+#[cfg(test)]
+mod tests;
+pub(super) mod view;
 
 use super::playground::cluster;
 use super::run::Run;
@@ -25,25 +28,36 @@ const RESTART: Text = Text::new("Restart {}", "重启 {}");
 const FORESEEN: usize = 40;
 const JUMP: Span = Span::s(10);
 
+#[derive(Clone, PartialEq)]
 pub(super) struct MenuChoice {
     pub(super) icon: Icon,
     pub(super) text: String,
     pub(super) act: Act,
+    /// The step after which it is made, if not at the playhead.
+    step: Option<usize>,
+    /// Whether it takes the length that is chosen in the menu.
+    is_timed: bool,
 }
 
 impl MenuChoice {
     pub(super) fn new(icon: Icon, text: impl Into<String>, actions: &[Action]) -> MenuChoice {
         let act = Act::Give(actions.iter().copied().map(Instruction::Do).collect(), None);
-        MenuChoice { icon, text: text.into(), act }
+        MenuChoice::of_act(icon, text.into(), act)
     }
 
-    /// Draws its button. `choose` gets its act, and whether a key has pressed it.
-    pub(super) fn button(self, class: &'static str, choose: &Callback<(Act, bool)>) -> Html {
-        let MenuChoice { icon, text, act } = self;
-        html! {
-            <button type="button" {class} onclick={choose.reform(move |event: MouseEvent| (act.clone(), event.detail() == 0))}>
-                <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d={icon.0} /></svg>{ text }
-            </button>
+    pub(super) fn of_act(icon: Icon, text: String, act: Act) -> MenuChoice {
+        MenuChoice { icon, text, act, step: None, is_timed: false }
+    }
+
+    fn after(self, step: usize) -> MenuChoice {
+        MenuChoice { step: Some(step), ..self }
+    }
+
+    /// Lists the acts that make this choice while the playhead is at `here`.
+    fn acts(&self, here: usize) -> Vec<Act> {
+        match self.step {
+            Some(step) if step != here => vec![Act::Seek(step), self.act.clone()],
+            _ => vec![self.act.clone()],
         }
     }
 }
@@ -61,13 +75,7 @@ pub(super) struct FaultMenu<'a> {
 }
 
 impl FaultMenu<'_> {
-    pub(super) fn choice(
-        &self,
-        icon: Icon,
-        text: Text,
-        value: &str,
-        actions: &[Action],
-    ) -> MenuChoice {
+    fn choice(&self, icon: Icon, text: Text, value: &str, actions: &[Action]) -> MenuChoice {
         MenuChoice::new(icon, fill(text.say(self.lang), &[value]), actions)
     }
 
@@ -96,7 +104,7 @@ impl FaultMenu<'_> {
         (!cuts.is_empty()).then_some(Act::Give(cuts, None))
     }
 
-    pub(super) fn reconnect(&self, partition: &Partition) -> MenuChoice {
+    fn reconnect(&self, partition: &Partition) -> MenuChoice {
         let heals: Vec<_> = partition.cuts().map(|(from, to)| Action::Heal(from, to)).collect();
         self.choice(Icon::TICK, words::RECONNECT, "", &heals)
     }
@@ -111,6 +119,7 @@ impl FaultMenu<'_> {
                 let act = Act::Give(vec![Instruction::Do(Action::Pause(node))], Some(lasts));
                 let timed = MenuChoice {
                     act,
+                    is_timed: true,
                     ..self.choice(Icon::CLOCK, words::PAUSE_FOR, &duration(lasts), &[])
                 };
                 vec![crash, one(Icon::PAUSE, words::PAUSE_FOR_GOOD, Action::Pause(node)), timed]
@@ -155,7 +164,7 @@ impl FaultMenu<'_> {
     }
 
     /// Lists the rarer faults of a node: its timers and clock, and single links.
-    pub(super) fn more_for_node(&self, node: NodeId) -> Vec<MenuChoice> {
+    fn more_for_node(&self, node: NodeId) -> Vec<MenuChoice> {
         let (run, said) = (self.run.look(), diagram(self.lang));
         let mut choices = self.for_timers(node, None);
         for (sign, jump) in [('+', Jump::Forward(JUMP)), ('−', Jump::Back(JUMP))] {
@@ -180,7 +189,7 @@ impl FaultMenu<'_> {
     }
 
     /// Offers the crashes in the middle of a step by name. They are armed before it.
-    pub(super) fn within_step(&self, run: &Timeline, step: usize) -> Vec<MenuChoice> {
+    fn within_step(&self, run: &Timeline, step: usize) -> Vec<MenuChoice> {
         let choice = |sends| {
             let crash = Action::CrashSending { node: run.index().node(step)?, sends };
             Some(MenuChoice::new(
@@ -193,7 +202,7 @@ impl FaultMenu<'_> {
     }
 
     /// Offers the crashes within the next step in which a node sends, or else one after its next message.
-    pub(super) fn within_next_step(&self, node: NodeId) -> Vec<MenuChoice> {
+    fn within_next_step(&self, node: NodeId) -> Vec<MenuChoice> {
         let mut ahead = self.run.look().clone();
         if ahead.world().health(node) != Some(Health::Up) {
             return Vec::new();
@@ -233,24 +242,27 @@ impl FaultMenu<'_> {
     }
 
     /// Offers to fire the timers of a node that runs, or only the one of this name.
-    pub(super) fn for_timers(&self, node: NodeId, only: Option<&str>) -> Vec<MenuChoice> {
+    fn for_timers(&self, node: NodeId, only: Option<&str>) -> Vec<MenuChoice> {
         let (run, said) = (self.run.look(), diagram(self.lang));
         let mut timers = run.world().timers(node);
         timers.retain(|timer| {
             run.world().world().may(&timer.fire).is_ok()
                 && only.is_none_or(|name| name == timer.name)
         });
-        let choices = timers.into_iter().map(|timer| MenuChoice {
-            icon: Icon::CLOCK,
-            text: labelled(self.lang, said.fire_now, &said.phrase(&timer.title)),
-            act: Act::Give(vec![Instruction::Fire { node, timer: timer.name }], None),
+        let choices = timers.into_iter().map(|timer| {
+            let text = labelled(self.lang, said.fire_now, &said.phrase(&timer.title));
+            let fire = Instruction::Fire { node, timer: timer.name };
+            MenuChoice::of_act(Icon::CLOCK, text, Act::Give(vec![fire], None))
         });
         choices.collect()
     }
 
     pub(super) fn for_message(&self, at: InFlight, by: Span) -> [MenuChoice; 3] {
         [
-            self.choice(Icon::CLOCK, words::DELAY, &duration(by), &[Action::Delay(at, by)]),
+            MenuChoice {
+                is_timed: true,
+                ..self.choice(Icon::CLOCK, words::DELAY, &duration(by), &[Action::Delay(at, by)])
+            },
             self.choice(Icon::CROSS, words::LOSE, "", &[Action::Drop(at)]),
             self.choice(Icon::COPY, words::DUPLICATE, "", &[Action::Duplicate(at)]),
         ]
@@ -272,14 +284,17 @@ impl FaultMenu<'_> {
                 false => (Icon::CLOCK, [words::SLOW, words::SLOW_TO], action(by)),
             }
         };
+        let choice = |icon, text, to: &str, actions: &[Action]| MenuChoice {
+            is_timed: [words::SLOW, words::SLOW_TO].contains(&text),
+            ..self.choice(icon, text, to, actions)
+        };
         let mut choices = Vec::new();
         for ways @ [(icon, texts, there), (_, others, back)] in
             [directions.map(|link| self.cut_or_mend(link)), directions.map(slow)]
         {
-            choices
-                .extend((texts == others).then(|| self.choice(icon, texts[0], "", &[there, back])));
+            choices.extend((texts == others).then(|| choice(icon, texts[0], "", &[there, back])));
             for ((icon, [_, one_way], action), (_, to)) in ways.into_iter().zip(directions) {
-                choices.push(self.choice(icon, one_way, &self.name(to), &[action]));
+                choices.push(choice(icon, one_way, &self.name(to), &[action]));
             }
         }
         choices

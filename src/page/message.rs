@@ -42,6 +42,8 @@ pub(crate) enum Message {
     Compare(CompareMessage),
     /// Open Inspect at a tab, or close it.
     Inspect(Option<InspectTab>),
+    /// Choose the machine that the Node tab shows.
+    InspectNode(NodeId),
     /// Show or hide the whole code.
     ToggleCode,
     /// Leave it to the lesson again which code is shown.
@@ -81,7 +83,12 @@ impl State {
     /// Takes a message. Every change of the state comes this way.
     pub(crate) fn update(&mut self, message: Message) {
         let before = (self.route(), self.slide_position);
+        let (step, was_playing) = (self.run().look().position(), self.playing);
         self.take(message);
+        // A menu is about one moment of the run.
+        if step != self.run().look().position() || self.playing && !was_playing {
+            self.selected = None;
+        }
         if before != (self.route(), self.slide_position) {
             self.leave_exercise();
             self.drop_stale_countdown();
@@ -131,6 +138,7 @@ impl State {
             Message::KeyMoment { onward } => self.go_to_key_moment(onward),
             Message::Compare(message) => self.update_comparison(message),
             Message::Inspect(tab) => self.inspect(tab),
+            Message::InspectNode(node) => self.node = Some(node),
             Message::ToggleCode => self.shows_code = Some(!self.shows_whole_code()),
             Message::ResetCode => self.shows_code = None,
             Message::ToggleMore => self.wants_more = !self.wants_more,

@@ -93,6 +93,11 @@ pub(crate) fn StageView(props: &StageViewProps) -> Html {
         held.iter().for_each(|send| send.emit(Message::Hold(*hold)));
         move || held.into_iter().for_each(|send| send.emit(Message::Hold(None)))
     });
+    use_effect_with((touch.open.get(), send.clone()), |(open, send)| {
+        if let Some(Target::Node(node)) = open {
+            send.emit(Message::InspectNode(*node));
+        }
+    });
     let motion = motion.borrow();
     let (survey, layout, moment) = (&motion.survey, &motion.layout, &frame.picture.moment);
     let next =

@@ -36,7 +36,7 @@ test("the first screen plays its story, rests on the damage, plays it again, and
   await page.locator(".stage-clock").getByText("7× faster").waitFor();
 
   await machine(page, "worker-a").click();
-  await page.locator(".stage-menu").waitFor();
+  await page.locator(".fault-menu").waitFor();
   await pass(page, 3000);
   assert.equal(await left(), seconds[2], "a touch takes over");
   await page.keyboard.press("Escape");
@@ -60,7 +60,7 @@ for (const [device, how] of [["a laptop", {}], ["a phone", { width: 390, height:
     const [caption, majority] = [page.locator(".caption"), page.locator(".majority")];
     const choose = async (name, choice) => {
       await machine(page, name).click();
-      await button(page.locator(".stage-menu"), choice).click();
+      await button(page.locator(".fault-menu"), choice).click();
     };
     for (let more = 0; more < 2; more++) await button(page, "Begin again with one more").click();
     await page.locator(".transport select").selectOption("4×", { force: true });

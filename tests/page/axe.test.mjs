@@ -72,20 +72,20 @@ const views = {
     await steps(page, 3);
     await showLanes(page);
     await page.locator(".diagram-flight [role=button]").first().press("Enter");
-    await page.locator(".diagram-dock").waitFor();
+    await page.locator(".fault-menu").waitFor();
   },
   "the faults of a lane": async (page) => {
     await steps(page, 3);
     await showLanes(page);
     await page.locator(".diagram-head").nth(1).press("Enter");
-    await page.locator(".diagram-dock").waitFor();
+    await page.locator(".fault-menu").waitFor();
   },
   "a crashed node and a branch": async (page) => {
     await steps(page, 6);
     await press(page, "ArrowLeft", 2);
     await showLanes(page);
     await page.locator(".diagram-head").nth(1).click();
-    await page.locator(".diagram-dock button").first().click();
+    await page.locator(".fault-menu button").first().click();
     await page.locator("[name=compare]").click();
     await page.locator(".branch-list > li:nth-child(2)").waitFor({ state: "attached" });
   },

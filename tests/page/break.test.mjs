@@ -67,7 +67,7 @@ test("a wire is slowed on the stage, by a length that names what it outlasts", a
   await button(page, /^Remove: delay/).click();
   await page.locator(".scrubber input").fill("7");
   await onStage(page, /worker-a and bank/).press("Enter");
-  const menu = page.locator(".stage-menu");
+  const menu = page.locator(".fault-menu");
   await menu.getByText(/^Outlasts the lease \(30 s\).*Does not outlast the .* timer \(bank time-out\)/).waitFor();
   await button(menu, "5 s").click();
   await menu.getByText(/Does not outlast the lease \(30 s\)/).waitFor();

@@ -120,7 +120,7 @@ test("the usual keys, a click and a swipe turn the slides, while machines stay c
   }
   await key("Space")();
   await page.locator(".s-card").first().click();
-  await page.locator(".stage-menu").waitFor();
+  await page.locator(".fault-menu").waitFor();
   await key("Escape")();
   await page.locator(".present .lesson-try").waitFor();
 

@@ -26,7 +26,7 @@ for (const engine of ["Firefox", "WebKit"]) {
     }
 
     await browser.click(".stage-drawing [role=button]", "worker-b,");
-    await browser.click(".stage-menu button", "Crash");
+    await browser.click(".fault-menu button", "Crash");
     await browser.sees(".stage-drawing [role=button]", "crashed");
 
     await browser.open(site.url);

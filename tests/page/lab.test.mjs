@@ -322,7 +322,7 @@ test("the challenge is won by keyboard, with as few faults as can be", async () 
     await page.keyboard.press("ArrowRight");
     await stepIs(page, step);
   }
-  const tools = page.getByRole("group", { name: "What you can do" });
+  const tools = page.locator(".fault-menu");
   await showLanes(page);
   await press(page.locator(".diagram-head", { hasText: "worker-a" }));
   await press(tools.getByRole("button", { name: "Pause for good", exact: true }));

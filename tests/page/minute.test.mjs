@@ -189,27 +189,28 @@ test("Esc closes what is open, in the order in which it lies there", async () =>
   await page.locator(".board").getByRole("button", { name: "Why?" }).click();
   await page.locator(".lab .lab-list li").first().waitFor();
   await page.locator(".diagram-head").first().click();
-  await page.locator(".diagram-dock").waitFor();
+  await page.locator(".fault-menu").waitFor();
   await page.keyboard.press("Escape");
-  await page.locator(".diagram-dock").waitFor({ state: "detached" });
+  await page.locator(".fault-menu").waitFor({ state: "detached" });
   await page.locator(".lab").waitFor();
   await page.keyboard.press("Escape");
   await page.locator(".lab").waitFor({ state: "detached" });
   await close();
 });
 
-test("on a phone the lanes fit beside the story, and a lane’s menu comes from below", async () => {
+test("on a phone the lanes fit beside the story, and a lane’s menu in the window", async () => {
   const { page, close } = await site.open({ ...still, width: 390, height: 844, touch: true, first: true });
   await showLanes(page);
   const lanes = page.locator(".diagram-head");
   await expect(lanes).toHaveCount(5);
   for (const lane of await lanes.all()) assert((await seen(lane)).inside, await lane.textContent());
   await lanes.nth(1).tap();
-  const menu = page.locator(".diagram-dock");
+  const menu = page.locator(".fault-menu");
   await menu.waitFor();
-  const { bottom, top } = await menu.evaluate((it) => it.getBoundingClientRect().toJSON());
-  assert(bottom === 844 && top > 300, `from ${top} to ${bottom}`);
-  await menu.getByRole("button", { name: "Close" }).tap();
+  await menu.getByRole("button", { name: "More" }).tap();
+  const { x, y, width, height } = await menu.boundingBox();
+  assert(x >= 0 && y >= 0 && x + width <= 390 && y + height <= 844);
+  await page.touchscreen.tap(1, 1);
   await menu.waitFor({ state: "detached" });
   await close();
 });

@@ -10,7 +10,7 @@ after(() => site?.stop());
 
 const still = { reducedMotion: "reduce" };
 const drawing = (page) => page.getByRole("group", { name: "Space-time diagram of the run" });
-const dock = (page) => page.getByRole("group", { name: "What you can do" });
+const menu = (page) => page.locator(".fault-menu");
 const branches = (page) => page.locator(".branch-list > li");
 /** The one message under way after this many steps of the first lesson's run. */
 const message = (page) => drawing(page).getByRole("button", { name: /^Message .*(arrives in|waits)/ });
@@ -125,30 +125,32 @@ test("a sheet gives the focus back to what opened it", async () => {
   await close();
 });
 
-test("a lane's own menu: its faults are done, its dock closes, the focus comes back", async () => {
+test("a lane's own menu: its faults are done, it closes, the focus comes back", async () => {
   const { page, close } = await site.open(still);
   await walk(page, 4);
   const lane = drawing(page).getByRole("button", { name: /^gateway.*: faults and clock$/ });
   await tabTo(page, lane);
   await page.keyboard.press("Enter");
-  await dock(page).waitFor();
-  await focusIs(dock(page).getByRole("button", { name: "Crash", exact: true }));
-  await dock(page).getByRole("button", { name: "Crash", exact: true }).press("Enter");
+  await menu(page).waitFor();
+  await focusIs(menu(page).getByRole("button", { name: "Crash", exact: true }));
+  await menu(page).getByRole("button", { name: "Crash", exact: true }).press("Enter");
   await stepIs(page, 5);
   await page.locator(".caption").getByText("gateway crashes").waitFor();
   await focusIs(lane);
   await page.keyboard.press("Enter");
-  await dock(page).getByRole("button", { name: "Restart", exact: true }).click();
+  await menu(page).getByRole("button", { name: "Restart", exact: true }).click();
   await stepIs(page, 6);
   await lane.click();
-  await dock(page).getByRole("button", { name: "Cut → worker-b" }).click();
+  await menu(page).getByRole("button", { name: "More" }).click();
+  await menu(page).getByRole("button", { name: "Cut → worker-b" }).click();
   await stepIs(page, 7);
   await tabTo(page, lane);
   await page.keyboard.press("Enter");
-  await dock(page).getByRole("button", { name: "Mend → worker-b" }).waitFor();
-  await dock(page).getByRole("button", { name: "Pause for good", exact: true }).focus();
+  await menu(page).getByRole("button", { name: "More" }).press("Enter");
+  await menu(page).getByRole("button", { name: "Mend → worker-b" }).waitFor();
+  await menu(page).getByRole("button", { name: "Pause for good", exact: true }).focus();
   await page.keyboard.press("Escape");
-  await dock(page).waitFor({ state: "detached" });
+  await menu(page).waitFor({ state: "detached" });
   await focusIs(lane);
   await close();
 });
@@ -167,8 +169,8 @@ for (const [by, open] of [
     const { page, close } = await site.open(still);
     await walk(page, 1);
     const use = async (tool) => {
-      if (!(await dock(page).isVisible())) await open(page, message(page).first());
-      const button = dock(page).getByRole("button", { name: tool, exact: true });
+      if (!(await menu(page).isVisible())) await open(page, message(page).first());
+      const button = menu(page).getByRole("button", { name: tool, exact: true });
       await (by === "mouse" ? button.click() : button.press("Enter"));
     };
     await message(page).waitFor(); // just one

@@ -11,7 +11,7 @@ after(() => site?.stop());
 const PHONE = { width: 390, height: 844, touch: true };
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const onStage = (page, name) => page.locator(".stage-drawing").getByRole("button", { name });
-const inMenu = (page, name) => page.locator(".stage-menu").getByRole("button", { name, exact: true });
+const inMenu = (page, name) => page.locator(".fault-menu").getByRole("button", { name, exact: true });
 const faults = (page) => page.locator(".faults li .what");
 
 /** A first visit, to a `system` of the Playground or the first lesson's. `press` counts, and fails at the seventh; stepping is free. */
@@ -102,7 +102,7 @@ test("a message that has arrived is lost after all, on the stage and on the time
   await inMenu(page, "Lose").click();
   await faults(page).getByText("lose “OK”").waitFor();
   await page.locator(".diagram-drawing").getByText("lock?", { exact: true }).click({ force: true });
-  await page.getByRole("group", { name: "What you can do" }).getByRole("button", { name: "Delay 40 s" }).click();
+  await page.locator(".fault-menu").getByRole("button", { name: "Delay 40 s" }).click();
   await stepIs(page, 3, 3);
   await expect(faults(page)).toHaveText(["delay “lock?” worker-a → redis"], { useInnerText: true });
   await page.getByText("It lacks what came later: lose “OK” redis → worker-a.").waitFor();

@@ -87,6 +87,7 @@ async function tryEverything() {
     for (let control; (control = untried()); await drawn()) {
       tried.add(kindOf(control));
       await handle(control);
+      document.querySelector(".fault-menu [aria-expanded=false]")?.click(); // the next press closes the menu
       await globalThis.lastLoad;
       await press(document.body, "t"); // draws again what the control has opened
     }

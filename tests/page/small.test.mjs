@@ -135,7 +135,7 @@ for (const [lesson, partBefore, target, tool, reducedMotion = "reduce"] of [
     await page.locator(".lesson-nav .primary").press("Enter");
     await focusIs(onStage(page, target));
     await page.keyboard.press("Enter");
-    if (tool) await page.locator(".stage-menu").getByRole("button", { name: tool }).first().press("Enter");
+    if (tool) await page.locator(".fault-menu").getByRole("button", { name: tool }).first().press("Enter");
     await page.locator(".lesson [data-next]:focus").waitFor();
     await close();
   });
@@ -143,7 +143,7 @@ for (const [lesson, partBefore, target, tool, reducedMotion = "reduce"] of [
 
 test("on a phone, a wrong try is explained and can be made again, also by keyboard", async () => {
   const { page, close } = await open({ ...PHONE, path: "#learn/the-lock-that-expired/lease" });
-  const tool = (name) => page.locator(".stage-menu").getByRole("button", { name, exact: true });
+  const tool = (name) => page.locator(".fault-menu").getByRole("button", { name, exact: true });
   await onStage(page, /^worker-a/).tap();
   await tool("Crash").tap();
   await page.locator(".tried", { hasText: /does not cause this lesson’s problem.*deletes the lock.*charged once/ }).waitFor();
@@ -171,7 +171,7 @@ test("an envelope says that it can be tapped or dragged, until one was", async (
   const hint = page.locator(".stage-drawing").getByText("tap or drag");
   await hint.waitFor();
   await onStage(page, /^Envelope/).tap();
-  await page.locator(".stage-menu").waitFor();
+  await page.locator(".fault-menu").waitFor();
   await page.keyboard.press("Escape");
   await hint.waitFor({ state: "detached" });
   await close();

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { assertAccessible, expect, start } from "./harness.mjs";
-import { headlineIs } from "./visitor.mjs";
+import { focusIs, headlineIs } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -35,6 +35,18 @@ for (const [device, size] of [
     await close();
   });
 }
+
+test("Tab comes to the worst mark, the arrows to the others, and then Play has the focus", async () => {
+  const { page, close } = await open("#playground/lock/redis/weak-spots");
+  await page.getByText("Without its fix").click();
+  await expect(page.locator(".spot[tabindex='0']")).toHaveAccessibleName(new RegExp(WINDOW));
+  await button(page, WINDOW).press("ArrowRight");
+  await expect(page.locator(".spot[tabindex='-1']:focus")).toHaveCount(1);
+  for (const key of ["ArrowLeft", "Enter"]) await page.keyboard.press(key);
+  await headlineIs(page, "Order 42 charged twice");
+  await focusIs(page.locator(".transport .primary"));
+  await close();
+});
 
 test("a crash after the decision is on disk blocks the banks until the restart", async () => {
   const { page, close } = await open("#playground/commit/two-phase/weak-spots", { theme: "dark" });

@@ -13,7 +13,7 @@ const PHONE = { width: 390, height: 844, touch: true };
 const PREPARING = "run commit/two-phase\nat 0s submit transfer 7\nplay 2 steps\n";
 
 const onStage = (page, name) => page.locator(".stage-drawing").getByRole("button", { name });
-const inMenu = (page, name) => page.locator(".stage-menu").getByRole("button", { name, exact: true });
+const inMenu = (page, name) => page.locator(".fault-menu").getByRole("button", { name, exact: true });
 
 async function open(how, script = PREPARING) {
   const opened = await site.open({ reducedMotion: "reduce", first: true, ...how });

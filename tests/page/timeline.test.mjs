@@ -68,7 +68,7 @@ test("a phone gives it the screen, and two fingers zoom", async () => {
   await close();
 });
 
-test("a point of a lane takes the playhead there, and neither its menu nor a notice covers a picture", async () => {
+test("a point of a lane takes the playhead there, and no notice covers a picture", async () => {
   const { page, close } = await expired("both");
   await page.keyboard.press("End"); // on from the damage
   const [pictures, block] = [await page.locator(".stage").boundingBox(), await pause(page)];
@@ -76,8 +76,8 @@ test("a point of a lane takes the playhead there, and neither its menu nor a not
   const notice = await page.locator(".toast").boundingBox();
   await page.mouse.click(block.x + 4, block.y + 3);
   await stepIs(page, 5);
-  await page.locator(".diagram-dock").getByRole("button", { name: "Resume" }).waitFor();
-  for (const { x, width } of [notice, await page.locator(".diagram-dock").boundingBox()]) assert(x + width <= pictures.x);
+  await page.locator(".fault-menu").getByRole("button", { name: "Resume" }).waitFor();
+  assert(notice.x + notice.width <= pictures.x);
   assert.deepEqual(await pause(page), block);
   await close();
 });

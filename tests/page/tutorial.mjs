@@ -19,7 +19,7 @@ export async function followTutorial(site, picture = async () => {}) {
   await page.locator(".scrubber input").fill("6");
   await page.locator(".stage-place").getByRole("button", { name: /^worker-a[:,]/ }).first().click();
   await picture(page, "break");
-  await page.locator(".stage-menu").getByRole("button", { name: /^Pause.*40 s/ }).click();
+  await page.locator(".fault-menu").getByRole("button", { name: /^Pause.*40 s/ }).click();
   await press("To the end");
   await headlineIs(page, "Order 42 charged twice");
   await page.getByRole("slider", { name: "How long: pause worker-a" }).fill("10000000");

@@ -57,11 +57,12 @@ export async function showLanes(page) {
 
 /** Opens the menu of a node's lane, and uses a tool in it. */
 export async function cause(page, node, tool) {
-  const dock = page.getByRole("group", { name: "What you can do" });
+  const menu = page.locator(".fault-menu");
   await showLanes(page);
   await page.locator(".diagram-head", { hasText: node }).click();
-  await dock.getByRole("button", { name: tool, exact: true }).click();
-  await dock.waitFor({ state: "detached" });
+  await menu.getByRole("button", { name: "More", exact: true }).click();
+  await menu.getByRole("button", { name: tool, exact: true }).click();
+  await menu.waitFor({ state: "detached" });
 }
 
 /** The page still does what it is for: it steps. */

@@ -10,28 +10,22 @@ after(() => site?.stop());
 
 const still = { reducedMotion: "reduce" };
 const phone = { ...still, width: 390, height: 844, touch: true };
-const dock = (page) => page.getByRole("group", { name: "What you can do" });
+const menu = (page) => page.locator(".fault-menu");
 const lane = (page, name) => page.locator(".diagram-head", { hasText: name });
 
-/** The lanes that can be seen and pressed at their middle. */
-const lanesInSight = (page) =>
-  page.locator(".diagram-head").evaluateAll((lanes) =>
-    lanes.filter((lane) => {
-      const { x, y, width, height } = lane.getBoundingClientRect();
-      return lane.contains(document.elementFromPoint(x + width / 2, y + height / 2));
-    }).length,
-  );
-
 for (const screen of [still, phone]) {
-  test(`the menu of a lane covers none, at ${screen.width ?? 1440} pixels`, async () => {
+  test(`the menu of a lane opens beside it, and closes when the run moves, at ${screen.width ?? 1440} pixels`, async () => {
     const { page, close } = await site.open({ ...screen, first: true });
     await headlineIs(page, "Order 42 charged twice");
     await showLanes(page);
     for (const name of ["gateway", "bank"]) {
       await lane(page, name).click();
-      await dock(page).waitFor();
-      await page.waitForFunction(() => document.querySelector(".diagram").scrollHeight <= document.querySelector(".diagram").clientHeight + 1);
-      await expect.poll(() => lanesInSight(page), name).toBe(5);
+      await menu(page).waitFor();
+      const [pressed, { y, height }] = [await lane(page, name).boundingBox(), await menu(page).boundingBox()];
+      const gap = Math.abs(pressed.y + pressed.height / 2 - y - height / 2) - height / 2;
+      assert(gap > 0 && gap < 30, `${gap} pixels from ${name}`);
+      await page.keyboard.press("ArrowLeft");
+      await menu(page).waitFor({ state: "detached" });
     }
     await close();
   });
@@ -47,12 +41,12 @@ test("after a fault, or any press of the mouse, Space plays", async () => {
     await page.getByRole("button", { name: "Play", exact: true }).waitFor();
   };
   await lane(page, "worker-a").click();
-  await dock(page).getByRole("button", { name: "Crash", exact: true }).click();
+  await menu(page).getByRole("button", { name: "Crash", exact: true }).click();
   await stepIs(page, 5);
   await plays();
   await lane(page, "worker-a").getByText("crashed", { exact: true }).waitFor();
   await lane(page, "worker-a").click();
-  await dock(page).getByRole("button", { name: "Restart", exact: true }).press("Enter");
+  await menu(page).getByRole("button", { name: "Restart", exact: true }).press("Enter");
   await lane(page, "worker-a").getByText("crashed", { exact: true }).waitFor({ state: "detached" });
   await plays();
   await page.getByRole("button", { name: "One step back" }).click();

@@ -42,8 +42,9 @@ async fn an_arrow_says_what_it_changed_and_can_be_lost_after_all() {
     let page = charged_twice().await;
     page.keys(&["Home"]).await;
     page.press(label("charge")).await;
-    page.says("account of alice: 500.00 → 400.00");
     page.keys(&["Escape"]).await;
+    page.use_tool("Node").await;
+    page.has(part(".node .changed").named("account of alice*500.00*→*400.00*"));
     page.select(on_timeline("Step 30, *")).await;
     page.press(in_menu("Lose")).await;
     page.has(label("“charge” lost"));

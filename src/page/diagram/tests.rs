@@ -59,7 +59,7 @@ fn the_messages_that_a_text_names_are_labelled_under_the_stage() {
 }
 
 #[test]
-fn a_strip_takes_no_focus_but_opens_the_dock() {
+fn a_strip_takes_no_focus_but_opens_the_menu() {
     for size in [(390, 52), (960, 70), (1440, 90)] {
         let html = written::<Diagram>(DiagramProps {
             timeline: part("the-lock-that-expired", 0),
@@ -70,12 +70,12 @@ fn a_strip_takes_no_focus_but_opens_the_dock() {
             causes: None,
             act: Callback::noop(),
         });
-        let (strip, dock) = html.split_once("</svg>").unwrap();
+        let (strip, menu) = html.split_once("</svg>").unwrap();
         for class in ["rail", "fault", "wrong", "thumb", "slider"] {
             assert!(strip.contains(&format!("diagram-{class}")), "{class}");
         }
         assert!(!strip.contains("tabindex") && !strip.contains("diagram-arrow"));
         assert!(strip.contains(">worker-a: pause<") && !strip.contains("diagram-lane"));
-        assert!(dock.contains("Cut → worker-b"));
+        assert!(menu.contains("Cut off"));
     }
 }

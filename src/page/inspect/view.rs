@@ -5,6 +5,7 @@ use yew::prelude::*;
 use super::history::HistoryTab;
 use super::{INSPECT, InspectTab};
 use crate::engine::Script;
+use crate::kernel::NodeId;
 use crate::page::message::Message;
 use crate::page::scripts;
 use crate::page::state::{Act, Dialog, State};
@@ -34,10 +35,10 @@ pub(crate) fn drawer(state: &State, facts: &BoardProps, list: &List, shelf: &She
         InspectTab::Laws => laws(facts),
         InspectTab::Node => inspector(&InspectorProps {
             run,
-            selected: state.node,
+            selected: state.node.or_else(|| acting_node(facts)),
             shelf: shelf.clone(),
             lang,
-            act,
+            act: without_menu(act),
         }),
         InspectTab::History => html! { <HistoryTab {run} is_playing={state.playing} /> },
         InspectTab::Script => script(facts),
@@ -55,6 +56,19 @@ pub(crate) fn drawer(state: &State, facts: &BoardProps, list: &List, shelf: &She
             <div id="inspected" role="tabpanel" tabindex="0" aria-label={tab.title(lang)}>{ content }</div>
         </section>
     }
+}
+
+fn acting_node(facts: &BoardProps) -> Option<NodeId> {
+    let run = facts.run.look();
+    run.index().node(run.position())
+}
+
+/// Lets the Node tab select a machine without opening its menu.
+fn without_menu(act: Callback<Act>) -> Callback<Act> {
+    Callback::from(move |chosen| {
+        act.emit(chosen);
+        act.emit(Act::Select(None));
+    })
 }
 
 fn script(BoardProps { run, lang, act }: &BoardProps) -> Html {

@@ -8,7 +8,6 @@ use crate::protocols::settings::Value;
 use crate::protocols::wording::Phrase;
 use crate::scene::duration;
 use crate::sorted;
-use crate::stage::Icon;
 use crate::words::text::fill;
 use crate::words::{Lang, Text, narrate, stage};
 
@@ -86,7 +85,6 @@ impl Timers {
         html! {
             <>
                 <span class="lengths" role="group" aria-label={stage::HOW_LONG.say(lang)}>
-                    <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d={Icon::CLOCK.0} /></svg>
                     for length in self.lengths() {
                         <button type="button" aria-pressed={(length == chosen).to_string()}
                             onclick={choose.reform(move |_| length)}>{ duration(length) }</button>

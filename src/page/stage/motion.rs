@@ -190,11 +190,6 @@ impl Motion {
         is_changed
     }
 
-    /// Returns the share of its wire at which an envelope is in sight.
-    pub(super) fn share_of(&self, envelope: &Envelope) -> f64 {
-        share_in(&self.shares, envelope).unwrap_or(envelope.share)
-    }
-
     /// Works out what to draw now, and asks for the next frame while there is more to come.
     pub(super) fn frame(&mut self, held_at: Option<f64>, redraw: UseForceUpdateHandle) -> Frame {
         // Without a browser, nothing moves and there is no clock.

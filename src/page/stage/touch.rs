@@ -6,15 +6,15 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use wasm_bindgen::JsCast;
-use web_sys::{Element, SvgElement};
+use web_sys::Element;
 use yew::prelude::*;
 
 use super::menu;
 use super::motion::{Frame, Motion};
 use crate::engine::partition::Partition;
-use crate::kernel::{NodeId, Span};
+use crate::kernel::NodeId;
 use crate::page::flow::Hold;
+use crate::page::menu::popover::MenuAnchor;
 use crate::page::state::{Act, PlayAct};
 use crate::stage::Point;
 
@@ -88,8 +88,7 @@ pub(super) struct Touch {
     pub(super) drawing: NodeRef,
     /// The target whose menu is open.
     pub(super) open: Cell<Option<Target>>,
-    /// The length that was chosen in that menu.
-    pub(super) length: Cell<Option<Span>>,
+    pub(super) anchor: RefCell<Option<MenuAnchor>>,
     press: Cell<Option<PointerPress>>,
     /// The last press, for the click that follows it.
     released: Cell<Option<PointerPress>>,
@@ -98,7 +97,7 @@ pub(super) struct Touch {
     /// The step at which time was stopped.
     step: Cell<usize>,
     motion: Rc<RefCell<Motion>>,
-    act: Callback<Act>,
+    pub(super) act: Callback<Act>,
     redraw: UseForceUpdateHandle,
 }
 
@@ -108,8 +107,8 @@ impl Touch {
         act: Callback<Act>,
         redraw: UseForceUpdateHandle,
     ) -> Touch {
-        let (drawing, open, length, press, released, mouse, step) = Default::default();
-        Touch { drawing, open, length, press, released, mouse, step, motion, act, redraw }
+        let (drawing, open, anchor, press, released, mouse, step) = Default::default();
+        Touch { drawing, open, anchor, press, released, mouse, step, motion, act, redraw }
     }
 
     /// Closes the menu when the run has gone on. Only one that plays slowly goes on behind it.
@@ -243,6 +242,7 @@ impl Touch {
     }
 
     pub(super) fn click(&self, event: &MouseEvent) {
+        self.anchor.replace(MenuAnchor::of_click(event));
         // A screen reader clicks without a press.
         let is_by_pointer = event.detail() > 0;
         match self.released.take() {
@@ -259,6 +259,7 @@ impl Touch {
             && matches!(event.key().as_str(), "Enter" | " ")
         {
             event.prevent_default();
+            self.anchor.replace(MenuAnchor::of_key(event));
             self.choose(Some(target));
         }
     }
@@ -270,35 +271,18 @@ impl Touch {
         self.show(target);
     }
 
-    pub(super) fn show(&self, menu: Option<Target>) {
+    fn show(&self, menu: Option<Target>) {
         // A statement has one thing to do, and so needs no menu.
         if let Some(Target::Turn(node)) = menu {
             self.open.set(None);
             return self.act.emit(Act::Play(PlayAct::Turn(node)));
         }
         self.open.set(menu);
-        self.choose_length(None);
-    }
-
-    pub(super) fn choose_length(&self, length: Option<Span>) {
-        self.length.set(length);
         self.redraw.force_update();
     }
 
-    /// Closes the menu, and does what was chosen. After a key, the focus goes back to the machine or the wire.
-    pub(super) fn close(&self, act: Option<Act>, by_key: bool) {
+    pub(super) fn close(&self) {
         self.mouse.set(None);
-        let Some(target) = self.open.take() else { return };
-        let drawing = self.drawing.cast::<Element>();
-        let returns = by_key && (act.is_none() || !matches!(target, Target::Message(_)));
-        let selector = format!("[data-target={}]", target.code());
-        let own = match &drawing {
-            Some(drawing) if returns => drawing.query_selector(&selector).ok().flatten(),
-            _ => None,
-        };
-        // It fails only if the stage has left the page.
-        let _ = own.or(drawing).map(|it| it.unchecked_into::<SvgElement>().focus());
-        act.into_iter().for_each(|act| self.act.emit(act));
-        self.redraw.force_update();
+        self.show(None);
     }
 }

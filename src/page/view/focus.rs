@@ -62,11 +62,16 @@ pub(crate) fn follow() {
     }
 }
 
-/// Finds the next thing to do. A move’s button or slider comes first, and then the stage, unless a sheet hides the lesson.
+/// Finds the next thing to do. A move’s button, its slider or Play comes first, and then the stage, unless
+/// a sheet hides the lesson.
 fn next() -> Option<Element> {
-    [".move, .slider input", ".page:not(.asks) .stage [data-next]", "[data-next]:not(g, :disabled)"]
-        .into_iter()
-        .find_map(|selector| document().query_selector(selector).ok()?)
+    [
+        ".move, .slider input, .page:not(.asks) .transport [data-next]",
+        ".page:not(.asks) .stage [data-next]",
+        "[data-next]:not(g, :disabled)",
+    ]
+    .into_iter()
+    .find_map(|selector| document().query_selector(selector).ok()?)
 }
 
 fn focus_next() {

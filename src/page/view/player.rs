@@ -12,7 +12,7 @@ use super::named::point_out;
 use super::panes::{CodeExtent, use_panes};
 use super::questions::run_head;
 use super::rule::use_sources;
-use super::stage::{dock, lanes_place, stage_place, use_sight_of_lane};
+use super::stage::{stage_place, timeline_place, use_sight_of_lane};
 use super::steps::{under_stage, use_steps};
 use super::transport::transport;
 use crate::engine::script::View;
@@ -114,7 +114,6 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         (run.lecture().is_some() && !state.lab.is_open()).then_some("told"),
         state.comparison.is_some().then_some("comparing"),
         has_lanes.then_some("has-lanes"),
-        state.selected.is_some().then_some("docked"),
         (state.leg().is_some() && !state.still).then_some("flowing"),
         panes.is_called.then_some("called"),
         (state.shows_code == Some(true)).then_some("wants-code"),
@@ -158,9 +157,8 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
                     { caption.clone() }
                     { tray(state) }
                     <Divider />
-                    { lanes_place(state, &act, &place, size) }
+                    { timeline_place(state, &act, &place, size) }
                 </section>
-                { dock(state, &act) }
                 if has_head { { run_head(state, &facts) } } else { { board(&facts) } }
             </div>
             { drawer.clone() }

@@ -27,9 +27,10 @@ pub fn transport(state: &State, act: &Callback<Act>) -> Html {
     let (here, last) = (run.position(), run.len());
     let ended = !state.playing && state.has_ended();
     let button = |label: &'static str, drawing: Html, class: &'static str, off: bool, does: Act| {
+        let is_next = matches!(does, Act::TogglePlay) && state.map_behind_undo().is_some();
         let send = on_click(act, does);
         html! {
-            <button type="button" {class} aria-label={label} title={label} disabled={off} onclick={send}>
+            <button type="button" {class} aria-label={label} title={label} disabled={off} data-next={is_next.then_some("")} onclick={send}>
                 { drawing }
             </button>
         }

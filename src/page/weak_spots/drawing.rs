@@ -101,11 +101,16 @@ pub(super) fn mark_of<'m>(
 /// Draws the run with its marks.
 pub(super) fn lanes(scene: &Rc<Scene>, plan: &SpotPlan, map: &SpotMap, lang: Lang) -> Html {
     let painter = LanePainter { scene, plan, map, lang };
+    // The worst mark is drawn last, to lie on top. So Tab stops only there, and the arrow keys lead to the others.
+    let worst =
+        map.worst_window(plan).or_else(|| layers(map, 0).pop()).map(|window| window.first().spot);
     let mark = |window: SpotWindow| {
+        let tabindex = if Some(window.first().spot) == worst { "0" } else { "-1" };
         let (outcome, drawn) = (window.first().outcome, painter.window(&window));
         html! {
             <g key={code(map, 0, window.first())}>
-                <g class="spot" data-spot={code(map, 0, window.likeliest())} role="button" tabindex="0" aria-label={words::window(lang, &window)}>{ drawn }</g>
+                <g class="spot" data-spot={code(map, 0, window.likeliest())} role="button" {tabindex}
+                    aria-keyshortcuts="ArrowLeft ArrowRight" aria-label={words::window(lang, &window)}>{ drawn }</g>
                 <g class={classes!("spot-backdrop", "spot-label", look(outcome))}>{ plate("spot-text", &painter.label(&window)) }</g>
             </g>
         }

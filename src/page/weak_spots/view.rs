@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -30,6 +31,7 @@ use crate::words::text::{fill, labelled};
 use crate::words::{Lang, Text, Ui};
 
 const BACK: Text = Text::new("Back to the run", "回到运行");
+const OTHER_MARKS: Text = Text::new("← → other marks", "← → 切换标记");
 const WATCH: Text = Text::new("Press to watch it", "点击观看");
 const PRESS: Text = Text::new("Press any mark to watch its run.", "点击任意标记，观看那次运行。");
 const FURTHER_HARM: Text =
@@ -234,6 +236,7 @@ pub(super) fn Marks(MarksProps { shown, watch, children }: &MarksProps) -> Html 
         }
     });
     let onkeydown = press.filter_reform(|event: KeyboardEvent| {
+        focus_neighbour(&event);
         matches!(&*event.key(), "Enter" | " ").then(|| event.into())
     });
     let onpointerover = point.filter_reform(|event: PointerEvent| {
@@ -250,9 +253,24 @@ pub(super) fn Marks(MarksProps { shown, watch, children }: &MarksProps) -> Html 
     }
 }
 
+/// Lets the arrow keys go round a map's marks. Right leads to those that lie below, and do less harm.
+fn focus_neighbour(event: &KeyboardEvent) -> Option<()> {
+    let focused = event.target_dyn_into::<Element>()?;
+    let marks = focused.closest("svg").ok()??.query_selector_all(".spot").ok()?;
+    let count = marks.length();
+    let here = (0..count).find(|nth| focused.is_same_node(marks.get(*nth).as_ref()))?;
+    let next = match &*event.key() {
+        "ArrowRight" | "ArrowDown" => here + count - 1,
+        "ArrowLeft" | "ArrowUp" => here + 1,
+        _ => return None,
+    };
+    event.prevent_default();
+    marks.get(next % count)?.unchecked_into::<web_sys::SvgElement>().focus().ok()
+}
+
 fn tip(lang: Lang, sentence: String, mark: &Element) -> Html {
     let place = mark.get_bounding_client_rect();
-    html! { <Tip at={(place.x() + place.width() / 2.0, place.y())}><b>{ sentence }</b>{ WATCH.say(lang) }</Tip> }
+    html! { <Tip at={(place.x() + place.width() / 2.0, place.y())}><b>{ sentence }</b>{ WATCH.say(lang) }<small>{ OTHER_MARKS.say(lang) }</small></Tip> }
 }
 
 #[derive(Properties, PartialEq)]

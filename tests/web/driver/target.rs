@@ -49,7 +49,7 @@ pub(crate) fn on_timeline(name: &str) -> Target {
 
 /// Describes a button of the menu that the stage or the timeline has opened.
 pub(crate) fn in_menu(name: &str) -> Target {
-    button(name).inside(part(".stage-menu, .diagram-dock"))
+    button(name).inside(part(".fault-menu"))
 }
 
 /// Describes what the ledger says of the money.

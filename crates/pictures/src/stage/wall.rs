@@ -45,11 +45,6 @@ impl Wall {
         is_walled.then(|| shares.reduce(f64::min).unwrap_or(0.5))
     }
 
-    pub fn middle(&self) -> Point {
-        let [from, to] = self.lines.first().copied().unwrap_or_default();
-        ((from.0 + to.0) / 2.0, (from.1 + to.1) / 2.0)
-    }
-
     pub(super) fn figure(&self) -> Figure {
         Figure::Path(self.lines.iter().map(|line| format!("M{}", coordinates(line))).collect())
     }

@@ -25,6 +25,10 @@ const ON_MAP: Text =
     Text::new("Thick marks reach the goal. Tap one.", "粗标记处能达成目标，点一个试试。");
 const IN_TURNS: Text =
     Text::new("Press “Run” on the server that goes next.", "想让哪台服务器先走，就点它的“执行”。");
+const KEYS: Text = Text::new(
+    "← and → choose the step. Enter opens its menu.",
+    "用 ← 和 → 选择步骤，按 Enter 打开菜单。",
+);
 /// The band has room for so many key moments. The timeline names the others.
 const MOST_MOMENTS: usize = 4;
 
@@ -68,7 +72,9 @@ pub(super) fn goal(
                 <div class="goal">
                     <p>{ narrated(lecture, lang, premise) }</p>
                     <p class="lesson-key"><b>{ icon(Icon::Bolt) }{ narrated(lecture, lang, lecture.key(lang, false)) }</b></p>
-                    <p class="goal-tools"><span class="gloss">{ how.say(lang) }</span>{ hint }</p>
+                    <p class="goal-tools">
+                        <span class="gloss">{ how.say(lang) }</span><span id="goal-keys" class="gloss">{ KEYS.say(lang) }</span>{ hint }
+                    </p>
                     if !goal.has_map() {
                         <details key={lecture.lesson().id} class="goal-hint"><summary>{ IN_WORDS.say(lang) }</summary>{ narrated(lecture, lang, reason) }</details>
                     }

@@ -67,8 +67,15 @@ pub(super) fn open_task<'l>(state: &State, lecture: &'l LessonState) -> Option<&
 
 pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
     let lang = state.lang;
+    let facts = BoardProps { run: state.run().clone(), lang, act: act.clone() };
     if let Some(open) = lecture.goal() {
-        return html! { <div class="words"><div aria-live="polite">{ goal(state, lecture, open, act) }</div>{ class_here(state, act) }</div> };
+        return html! {
+            <div class="words">
+                if !state.playing { { step_caption(&facts, false) } }
+                <div aria-live="polite">{ goal(state, lecture, open, act) }</div>
+                { class_here(state, act) }
+            </div>
+        };
     }
     let (is_cover, is_trying) = (lecture.number() == 0, try_replaces_text(lecture));
     let presents = state.guise == DisplayMode::Presented;
@@ -94,7 +101,6 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
     let is_homework =
         state.back_to_homework().is_some() && lecture.review_task() == Some(ReviewTask::Break);
     let premise = if is_homework { lecture.lesson().script.task.parts.first() } else { None };
-    let facts = BoardProps { run: state.run().clone(), lang, act: act.clone() };
     html! {
         <div class={classes!("words", beat.map(|_| "filmed"), (has_left && state.playing || earlier.is_some()).then_some("outdated"))}>
             if is_cover { <h2 id="lesson-title" class="lesson-title">{ title(lang, lecture.lesson()) }</h2> }

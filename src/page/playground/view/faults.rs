@@ -66,7 +66,7 @@ pub(crate) fn faults(state: &State, act: &Callback<Act>) -> Html {
             if unlisted > 0 { <p class="gloss">{ fill(EARLIER.say(lang), &[unlisted.to_string()]) }</p> }
             <ul>{ for listed.iter().map(|(nth, _)| card(state, &all, *nth, act)) }</ul>
             if let Some((entry, _)) = listed.last() { <FaultPlace run={state.run().clone()} entry={*entry} is_playing={state.playing} /> }
-            { for restarts.into_iter().map(|restart| restart.button("restart", &act.reform(|(restart, _)| restart))) }
+            { for restarts.into_iter().map(|restart| restart.button("restart", on_click(act, restart.act.clone()))) }
             <LeftBehind run={state.run().clone()} />
         </section>
     }

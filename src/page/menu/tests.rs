@@ -1,0 +1,61 @@
+//! The menu's choices, made as a press on them would.
+
+use super::content::MenuSubject;
+use super::*;
+use crate::page::selection::Selection;
+use crate::page::state::State;
+
+const BLOCKED: &str = "learn/in-doubt-for-ever/votes/goal";
+/// The step in which the coordinator of that goal decides.
+const DECISION: usize = 6;
+
+fn open(route: &str) -> State {
+    let mut page = State::new(Lang::En, true);
+    page.act(Act::Follow(route.into()));
+    page
+}
+
+fn usual(page: &State, selection: Selection) -> Vec<MenuChoice> {
+    let menu = FaultMenu { run: page.run(), lang: Lang::En };
+    menu.content(&MenuSubject::Selected(selection), Span::s(15)).unwrap().usual
+}
+
+#[test]
+fn a_crash_before_or_within_the_decision_wins_from_the_lane_and_from_the_playhead() {
+    let mut page = open(BLOCKED);
+    let coordinator = page.run().look().index().node(DECISION).unwrap();
+    for (step, text, wins) in [
+        (DECISION - 1, "Crash transfers here", true),
+        (DECISION - 1, "Crash transfers after writing, before sending", true),
+        (DECISION, "Crash transfers after writing, before sending", true),
+        (DECISION, "Crash transfers here", false),
+    ] {
+        for selection in [Selection::Node(coordinator), Selection::Step(step)] {
+            page.act(Act::LessonHere);
+            page.act(Act::Seek(step));
+            let choice = usual(&page, selection).into_iter().find(|choice| choice.text == text);
+            choice.expect(text).acts(step).into_iter().for_each(|act| page.act(act));
+            assert_eq!(page.run().lecture().unwrap().has_won(), wins, "{text}, step {step}");
+        }
+    }
+}
+
+#[test]
+fn only_a_delay_of_an_arrow_has_a_length() {
+    let mut page = open("playground/commit/two-phase");
+    page.act(Act::ToEnd);
+    let mut choices = usual(&page, Selection::Step(DECISION));
+    choices.retain(|choice| choice.is_timed);
+    assert_eq!(Vec::from_iter(choices.iter().map(|choice| &choice.text)), ["Delay 15 s"]);
+}
+
+#[test]
+fn the_menu_closes_when_the_run_moves_on_and_its_node_stays_inspected() {
+    let mut page = open("playground/commit/two-phase");
+    for act in [Act::Step, Act::ToEnd, Act::Back, Act::Seek(2), Act::TogglePlay] {
+        page.act(Act::Select(Some(Selection::Node(NodeId(1)))));
+        assert!(page.selected.is_some());
+        page.act(act);
+        assert_eq!((&page.selected, page.node), (&None, Some(NodeId(1))));
+    }
+}

@@ -1,0 +1,125 @@
+//! Draws the menu of faults, for the stage and the timeline.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::content::{MenuContent, MenuSubject};
+use super::lengths::Timers;
+use super::popover::{MenuAnchor, Popover};
+use super::{FaultMenu, MenuChoice};
+use crate::kernel::Span;
+use crate::page::run::Run;
+use crate::page::state::Act;
+use crate::words::{Lang, stage as words};
+
+#[derive(Properties, PartialEq)]
+pub(in crate::page) struct MenuViewProps {
+    pub(in crate::page) run: Run,
+    pub(in crate::page) lang: Lang,
+    pub(in crate::page) subject: MenuSubject,
+    pub(in crate::page) anchor: Option<MenuAnchor>,
+    pub(in crate::page) act: Callback<Act>,
+    /// Closes the menu, before a choice is carried out or without one.
+    pub(in crate::page) close: Callback<()>,
+    /// The run's longest timer, if the picture knows it already.
+    #[prop_or_default]
+    pub(in crate::page) longest_timer: Option<Span>,
+    /// The move that a lesson waits for. It comes first.
+    #[prop_or_default]
+    pub(in crate::page) lesson_move: Option<MenuChoice>,
+    /// The buttons that are no faults.
+    #[prop_or_default]
+    pub(in crate::page) children: Html,
+}
+
+#[component]
+pub(in crate::page) fn MenuView(props: &MenuViewProps) -> Html {
+    let (run, lang) = (props.run.look(), props.lang);
+    let menu = FaultMenu { run: &props.run, lang };
+    let length = use_state(|| {
+        let nodes: Vec<_> = run.world().world().node_ids().collect();
+        menu.a_while(props.longest_timer.unwrap_or_else(|| Timers::of(&run, &nodes).longest()))
+    });
+    let shows_rare = use_state(|| false);
+    // The stage draws many frames for each step.
+    let inputs = (props.run.clone(), lang, props.subject.clone(), *length, *shows_rare);
+    let known = use_memo(inputs, |_| {
+        let mut content = menu.content(&props.subject, *length)?;
+        if *shows_rare && let Some(node) = content.node {
+            content.rare = menu.rare_for_node(node);
+        }
+        let is_timed = content.usual.iter().any(|choice| choice.is_timed);
+        Some((is_timed.then(|| Timers::of(&run, &content.waiting)), content))
+    });
+    let Some((timers, MenuContent { title, usual, rare, node, remarks, .. })) = &*known else {
+        return Html::default();
+    };
+    let is_spent = Rc::default();
+    let usual: Vec<_> = props.lesson_move.iter().chain(usual).collect();
+    let buttons = |is_timed: bool| {
+        let choices = usual.iter().filter(|choice| choice.is_timed == is_timed);
+        choices.map(|choice| button(props, choice, &is_spent)).collect::<Html>()
+    };
+    let choose_length = length.setter();
+    let mut rows = [
+        html! { <div>{ buttons(false) }{ props.children.clone() }</div> },
+        html! {
+            if let Some(timers) = timers {
+                <div class="timed">
+                    { buttons(true) }
+                    { timers.choice(lang, *length, &Callback::from(move |length| choose_length.set(length))) }
+                </div>
+            }
+        },
+    ];
+    if usual.first().is_some_and(|choice| choice.is_timed) {
+        rows.reverse();
+    }
+    let is_expanded = *shows_rare;
+    let choices = usual.len() + if is_expanded { rare.len() } else { 0 };
+    html! {
+        <Popover title={title.clone()} anchor={props.anchor.clone()} {choices} dismiss={&props.close}>
+            { Html::from_iter(rows) }
+            for remark in remarks { <small>{ remark }</small> }
+            if node.is_some() || !rare.is_empty() {
+                <button type="button" class="link" aria-expanded={is_expanded.to_string()}
+                    onclick={move |_| shows_rare.set(!is_expanded)}>{ words::MORE.say(lang) }</button>
+            }
+            <div class="rare">if is_expanded { for choice in rare { { button(props, choice, &is_spent) } } }</div>
+        </Popover>
+    }
+}
+
+/// Draws a choice. Only one of those that share `is_spent` can be made: a message is known by its place in a queue,
+/// which another may have after a click.
+fn button(props: &MenuViewProps, choice: &MenuChoice, is_spent: &Rc<Cell<bool>>) -> Html {
+    let acts = choice.acts(props.run.look().position());
+    let is_asked = match (&acts[..], props.run.lecture()) {
+        ([Act::Give(gesture, lasts)], Some(lecture)) => lecture.is_solved_by(gesture, *lasts),
+        _ => false,
+    };
+    let (act, close, is_spent) = (props.act.clone(), props.close.clone(), Rc::clone(is_spent));
+    let onclick = move |_| {
+        if !is_spent.replace(true) {
+            close.emit(());
+            acts.iter().for_each(|next| act.emit(next.clone()));
+        }
+    };
+    choice.button(if is_asked { "asked" } else { "" }, onclick.into())
+}
+
+impl MenuChoice {
+    pub(in crate::page) fn button(
+        &self,
+        class: &'static str,
+        onclick: Callback<MouseEvent>,
+    ) -> Html {
+        html! {
+            <button type="button" {class} {onclick}>
+                <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d={self.icon.0} /></svg>{ &self.text }
+            </button>
+        }
+    }
+}
