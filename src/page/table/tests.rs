@@ -87,7 +87,7 @@ fn every_arena_has_a_table_at_its_address_and_a_chapter_to_link_to() {
 fn the_users_run_comes_back_after_a_cell_of_the_same_protocol() {
     let mut state = State::new(Lang::En, true);
     let [to_run, to_table] =
-        ["cache-aside", "table"].map(|name| Act::Follow(format!("playground/cache/{name}")));
+        ["cached-decision", "table"].map(|name| Act::Follow(format!("playground/cache/{name}")));
     act(&mut state, to_run.clone());
     let own = state.run().clone();
     act(&mut state, to_table.clone());
@@ -96,7 +96,7 @@ fn the_users_run_comes_back_after_a_cell_of_the_same_protocol() {
     for back in [Message::Table(TableMessage::BackToRun), Message::Act(to_run)] {
         act(&mut state, to_table.clone());
         act(&mut state, Act::Lab(LabAct::Visit(sheet::Place { run: 1, step: 9 })));
-        assert_eq!(state.route().to_string(), "playground/cache/cache-aside");
+        assert_eq!(state.route().to_string(), "playground/cache/cached-decision");
         assert!(state.table_of_run().is_some() && state.run().look().position() == 9);
         act(&mut state, to_table.clone());
         state.update(back);

@@ -51,7 +51,9 @@ impl GlyphTable {
         let Some(row) = rows.iter().find(|row| is_same(&row.candidate)) else {
             return Line { head, cells: vec![Item::default(); arena.trials.all.len()] };
         };
-        let first_good = row.endings.iter().flatten().find(|ending| ending.fate == Fate::Good);
+        // The first trial has no fault.
+        let mut undisturbed = rows.iter().filter_map(|row| row.endings.first()?.as_ref());
+        let first_good = undisturbed.find(|ending| ending.fate == Fate::Good);
         let usual = first_good.map(|ending| say::ending(lang, arena, ending));
         let cell = |(trial, ending): (&Trial, &Option<Ending>)| {
             let Some(ending) = ending else {
@@ -60,7 +62,9 @@ impl GlyphTable {
             };
             let note = say::ending(lang, arena, ending);
             let is_usual = ending.fate == Fate::Good && usual.as_ref() == Some(&note);
-            let text = if is_usual { String::new() } else { note.clone() };
+            // The glyph already says that a run is stuck.
+            let words = note.trim_start_matches(labelled(lang, STUCK.say(lang), "").as_str());
+            let text = if is_usual { String::new() } else { words.to_owned() };
             let place = Some(Place { run: runs.len() as u32, step: ending.step as u32 });
             runs.push(script(candidate, trial, ending));
             let item = Item { text, note, place, ..legend(lang, Some(ending.fate)) };
