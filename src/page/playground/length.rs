@@ -95,7 +95,8 @@ fn happened(run: &Timeline, made: &Interference) -> Option<RunFault> {
 }
 
 /// Replays a run to its result, with another length for an entry of its list. That replaces a repair by hand.
-fn with_length(run: &Timeline, entry: usize, length: Option<Span>) -> Option<Timeline> {
+fn with_length(run: &Run, entry: usize, length: Option<Span>) -> Option<Timeline> {
+    let run = &*run.look();
     let mut list = interference::list(run, run.len());
     let mut new = if let Some(fault) = happened(run, list.get(entry)?) {
         fault.lasting(run, length)
@@ -138,7 +139,7 @@ impl State {
         slider.slide.take_if(|slide| !slide.shown.is(&before) || length.is_none());
         let base = slider.slide.as_ref().map_or(&before, |slide| &slide.base).clone();
         if slider.length != length
-            && let Some(new) = with_length(&base.look(), slider.range.entry, length)
+            && let Some(new) = with_length(&base, slider.range.entry, length)
         {
             let lacks_a_fault = !RunFault::missing(&base.look(), &new).is_empty();
             slider.length = length;

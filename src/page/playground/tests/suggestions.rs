@@ -28,11 +28,11 @@ fn each_task_is_one_undo_and_a_second_press_adds_no_fault() {
     for protocol in ["lock/redis", "wallet/read-check-write", "agree/raft"] {
         for nth in 0..Page::of(protocol).0.run().tasks().len() {
             let mut page = Page::of(protocol);
-            let before = course(&page.run());
+            let before = crate::page::scripts::whole(&page.run());
             page.do_task(nth);
             let faults = page.faults();
             page.play(PlayAct::Undo);
-            assert_eq!(course(&page.run()), before, "{protocol}, {nth}");
+            assert_eq!(crate::page::scripts::whole(&page.run()), before, "{protocol}, {nth}");
             page.do_task(nth);
             page.do_task(nth);
             assert_eq!(page.faults(), faults, "{protocol}, {nth}");
