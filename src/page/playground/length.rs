@@ -18,6 +18,8 @@ use crate::words::Lang;
 
 /// The shortest length. A wire that is slowed by nothing would be a repair.
 const SHORTEST: Span = Span::ms(1);
+/// The least length in the middle of a slider, except in a cluster: its elections take less than a second.
+const LEAST_MIDDLE: Span = Span::s(30);
 /// A longer run is not replayed dozens of times for a track.
 const MOST_STEPS: usize = 5_000;
 
@@ -73,10 +75,14 @@ impl LengthSlider {
             Some(old) if old.lang == lang && old.course.0 == course.0 => Rc::clone(&old.ticks),
             _ => {
                 let nodes: Vec<_> = run.world().world().node_ids().collect();
-                Timers::of(run, &nodes).ticks(lang).into()
+                // After the fault, retries back off to lengths that are no time-out of the protocol.
+                let before = happened(run, made).map_or(0, |fault| fault.step - 1);
+                Timers::of(&run.until(before), &nodes).ticks(lang).into()
             }
         };
         let middle = length.max(ticks.first().map(|(timer, _)| *timer)).unwrap_or_default();
+        let middle =
+            if super::cluster::has_leaders(run) { middle } else { middle.max(LEAST_MIDDLE) };
         let most = Span::s(2 * middle.as_ms().div_ceil(1_000).max(1)).min(Span::LONGEST);
         Some(LengthSlider {
             range: LengthRange { entry, least: SHORTEST.as_us(), most: most.as_us() },

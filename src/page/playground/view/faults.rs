@@ -29,6 +29,7 @@ const LEFT_BEHIND: Text = Text::new(
     "你回到了之前的步骤，所以这是一条新分支，不含后来的操作：{}。",
 );
 const OLD_BRANCH: Text = Text::new("Back to the old branch", "回到原来的分支");
+const AT: Text = Text::new("at {}", "第 {}");
 const EARLIER: Text = Text::new("{} more in the script.", "另有 {} 项，见脚本。");
 const MOST_LISTED: usize = 20;
 const MOST_NAMED: usize = 3;
@@ -107,12 +108,13 @@ fn LeftBehind(PlayProps { run }: &PlayProps) -> Html {
 fn card(state: &State, all: &[Interference], nth: usize, act: &Callback<Act>) -> Html {
     let (lang, run) = (state.lang, &*state.run().look());
     let made = &all[nth];
+    let at = |time| fill(AT.say(lang), &[narrate::span(lang, time)]);
     let (when, step) = match &made.source {
         Source::Hand(steps, _) => {
             let step = run.strikes_at(steps.start).unwrap_or(steps.end - 1);
-            (narrate::span(lang, run.index().time(step)), Some(step))
+            (at(run.index().time(step)), Some(step))
         }
-        Source::Rule(Trigger::At(time), _) => (narrate::span(lang, *time), None),
+        Source::Rule(Trigger::At(time), _) => (at(*time), None),
         Source::Rule(Trigger::When(_), _) => (Ui::of(lang).by_script.to_owned(), None),
     };
     let what = narrate::interference(lang, run, made);

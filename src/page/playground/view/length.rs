@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use super::story::use_in_sight;
 use crate::kernel::Span;
 use crate::lab::tracks::{LengthRange, TrackStretch};
 use crate::page::message::Message;
@@ -43,6 +44,7 @@ pub(super) fn FaultLength(props: &FaultLengthProps) -> Html {
     };
     let open = LengthMessage::Open(props.entry);
     let is_open = props.slider.is_some();
+    let in_sight = use_in_sight(is_open.then_some(()));
     let controls = props.slider.as_ref().map(|slider| {
         let LengthRange { least, most, .. } = slider.range;
         let value = slider.length.map_or(ENDLESS, Span::as_us);
@@ -58,7 +60,7 @@ pub(super) fn FaultLength(props: &FaultLengthProps) -> Html {
             _ => &[],
         };
         html! {
-            <div class="fault-length">
+            <div class="fault-length" ref={in_sight}>
                 { ticks(lang, slider, value) }
                 <TrackSlider label={label.clone()} {value} value_text={text.clone()} {least} {most} stretches={stretches.to_vec()}
                     is_pending={false} on_move={moves(true)} on_release={moves(false)} />
