@@ -97,3 +97,13 @@ async fn two_presses_show_3pc_under_the_same_crash_and_so_does_the_link_in_anoth
         assert_eq!(picture(), seen);
     }
 }
+
+#[wasm_bindgen_test]
+async fn a_crash_for_good_gets_a_length_from_a_slider_that_stays_in_the_hand() {
+    let page = Page::open("#playground/commit/two-phase").await;
+    page.press(button("Crash the coordinator after*")).await;
+    let slider = field("How long*").first();
+    page.fill(field("How long*"), "30000000").await;
+    page.has(verdict("Transfer 7 aborted*"));
+    assert!(slider.is_connected());
+}

@@ -67,7 +67,8 @@ pub(crate) fn faults(state: &State, act: &Callback<Act>) -> Html {
             if unlisted > 0 { <p class="gloss">{ fill(EARLIER.say(lang), &[unlisted.to_string()]) }</p> }
             <ul>{ for listed.iter().map(|(nth, _)| card(state, &all, *nth, act)) }</ul>
             if let Some((entry, _)) = listed.last() { <FaultPlace run={state.run().clone()} entry={*entry} is_playing={state.playing} /> }
-            { for restarts.into_iter().map(|restart| restart.button("restart", on_click(act, restart.act.clone()))) }
+            // Without its own element, a button that goes would make Yew rebuild the list, and drop a held slider.
+            <div>{ for restarts.into_iter().map(|restart| restart.button("restart", on_click(act, restart.act.clone()))) }</div>
             <LeftBehind run={state.run().clone()} />
         </section>
     }
