@@ -27,7 +27,7 @@ async fn a_pause_slides_into_the_window_in_which_the_lock_expires() {
 async fn a_second_payment_before_the_first_debit_spends_twice() {
     let page = Page::open("#playground/wallet/check-then-debit").await;
     page.pick_up(button("Take “2nd payment”")).await;
-    page.slide("phone", "after *").await;
+    page.slide("app-b", "after *").await;
     drop_with(&page, "*overdrawn*").await;
 }
 
@@ -50,15 +50,15 @@ async fn a_try_that_is_delayed_beyond_its_cancel_freezes_the_money() {
     page.press(button("ignored").inside(group("Empty rollback"))).await;
     page.pick_up(button("Take “Delay”")).await;
     page.move_onto(part(".hand .diagram-wire").named("Try*")).await;
-    drop_with(&page, "*frozen*").await;
+    drop_with(&page, "*a bank still waits*").await;
 }
 
 #[wasm_bindgen_test]
 async fn a_bank_that_is_cut_off_before_precommit_splits_three_phase_commit() {
     let page = Page::open("#playground/commit/three-phase").await;
     page.pick_up(button("Take “Cut off”")).await;
-    page.slide("bank-south", "after transfers sends “PRECOMMIT”*").await;
-    drop_with(&page, "*100.00*").await;
+    page.slide("bank-south", "after transfers sends “PRE-COMMIT”*").await;
+    drop_with(&page, "*half done; 100.00 vanished").await;
 }
 
 #[wasm_bindgen_test]

@@ -10,8 +10,8 @@ use crate::engine::weak_spots::{
     Baseline, MOST_MAPPED, MOST_PLAYED, PlayOut, Reduction, Spot, SpotFault, SpotTarget,
 };
 use crate::engine::{RunFault, Timeline, interference};
+use crate::kernel::NodeId;
 use crate::lab::weak_spots::SpotMark;
-use crate::page::playground::acts::seek_result;
 use crate::page::playground::last_decisive_step;
 use crate::page::run::Run;
 use crate::page::state::State;
@@ -133,7 +133,7 @@ pub(crate) struct HeldFault {
     /// The places that were passed before they got their mark.
     passed: Vec<Spot>,
     trial: Rc<RefCell<Option<PlaceTrial>>>,
-    /// The last run that was played for an aim, at its result.
+    /// The last run that was played for an aim, at its damage or its end.
     result: Option<(FaultAim, Run)>,
 }
 
@@ -285,7 +285,7 @@ impl HeldFault {
     }
 
     fn show_result(&mut self, mut run: Timeline) {
-        seek_result(&mut run);
+        run.seek(run.telling_step());
         self.result = Some((self.aim, Run::new(run)));
     }
 
@@ -293,7 +293,7 @@ impl HeldFault {
         self.marks.iter().find(|mark| mark.spot == spot).map(Rc::as_ref)
     }
 
-    /// Returns the run that a drop would give, at its result, once that is known.
+    /// Returns the run that a drop would give, once that is known.
     pub(crate) fn outcome(&self) -> Option<&Run> {
         self.result.as_ref().filter(|(aim, _)| *aim == self.aim).map(|(_, run)| run)
     }
@@ -331,17 +331,17 @@ fn places_on_stage(run: &Timeline, baseline: &Baseline, fault: SpotFault) -> Vec
         return Vec::new();
     }
     let (world, under_way) = (run.world().world(), run.under_way(here));
+    let on_node = |node: NodeId| Spot::new(here, node.0, SpotTarget::Lane);
     let mut spots: Vec<Spot> = match fault {
         _ if fault.hits_messages() => (world.network().flights())
             .filter_map(|(at, _)| {
                 Some(Spot::new(here, at.from.0, SpotTarget::Message(under_way.number(at)?)))
             })
             .collect(),
-        _ => baseline
-            .lanes(fault)
-            .iter()
-            .map(|node| Spot::new(here, node.0, SpotTarget::Lane))
-            .collect(),
+        SpotFault::SecondRequest | SpotFault::Mine => {
+            baseline.lanes(fault).into_iter().map(on_node).collect()
+        }
+        _ => world.node_ids().map(on_node).collect(),
     };
     spots.retain(|spot| {
         baseline.actions(fault, *spot).iter().any(|action| world.may(action).is_ok())

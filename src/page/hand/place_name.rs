@@ -58,6 +58,9 @@ fn between_steps(lang: Lang, run: &Timeline, spot: Spot) -> Option<String> {
         (Some(last), _) if !wait.is_zero() => {
             say(lang, "{1} after {0}", "{}之后 {}", &[&last, &span(lang, wait)])
         }
+        (Some(last), Some(next)) if last == next => {
+            say(lang, "after {}, before the next one", "{}之后，下一条之前", &[&last])
+        }
         (Some(last), Some(next)) => {
             say(lang, "after {}, before {}", "{}之后，{}之前", &[&last, &next])
         }

@@ -127,15 +127,16 @@ fn a_crash_of_the_coordinator_is_named_by_the_steps_around_it() {
     let mut page = open("commit/two-phase", true);
     take(&mut page, CRASH);
     aim(&mut page, "transfers", 4);
-    let names = [(); 4].map(|()| {
+    let names = [(); 5].map(|()| {
         send(&mut page, HandMessage::Nudge { later: true });
         place_name(Lang::En, &held(&page).baseline.run, held(&page).aim.spot().unwrap())
     });
     assert_eq!(
-        names[..3],
+        names[..4],
         [
             "after both votes, before the decision",
             "after writing, before sending",
+            "after sending “done”, before “COMMIT”",
             "after one “COMMIT”"
         ]
     );

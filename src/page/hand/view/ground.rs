@@ -114,16 +114,21 @@ impl GroundLayout {
         let frame = &self.scene.frame;
         let [lines, texts] = under_and_over(&self.scene, held.lang);
         let targets: String = self.places.iter().map(|place| &*place.path).collect();
-        let marks = self.places.iter().enumerate().filter_map(|(key, place)| {
-            let drawn = match (held.mark(place.spot).map(|mark| mark.outcome), &place.line[..]) {
-                (Some(outcome), [point]) => pin(outcome, *point),
-                (None, [point]) => {
-                    html! { <g class="untried">{ pin(SpotOutcome::NoHarm, *point) }</g> }
-                }
-                (outcome, _) => stroke(outcome?, &place.path),
-            };
-            Some(html! { <g {key}>{ drawn }</g> })
-        });
+        let geometry = SpotGeometry { scene: &self.scene, run: &held.baseline.run };
+        let (mut marks, mut pins) = (Vec::new(), Vec::new());
+        for (key, DrawnPlace { spot, line, path: d }) in self.places.iter().enumerate() {
+            let outcome = held.mark(*spot).map(|mark| mark.outcome);
+            if let [point] = line[..] {
+                let stem = way((geometry.x(spot.after + 1), frame.line(NodeId(spot.node))), point);
+                pins.push(html! {
+                    <g {key} class={outcome.is_none().then_some("untried")}>
+                        { path("spot-stem", stem) }{ pin(outcome.unwrap_or(SpotOutcome::NoHarm), point) }
+                    </g>
+                });
+            } else if let Some(outcome) = outcome {
+                marks.push(html! { <g {key}>{ stroke(outcome, d) }</g> });
+            }
+        }
         let more = [
             (false, frame.gutter + 4.0, "m0-7l-7 7 7 7"),
             (true, frame.width - 12.0, "m0-7l7 7-7 7"),
@@ -137,6 +142,7 @@ impl GroundLayout {
                 <g class="spot-thin">{ for marks }</g>
                 { lines }
                 { texts }
+                <g>{ for pins }</g>
                 { path("hand-more", more.collect()) }
                 if let FaultAim::Timeline(spot) = held.aim { { self.marker(held, spot) } }
             </svg>

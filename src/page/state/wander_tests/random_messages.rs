@@ -274,7 +274,5 @@ fn code(rng: &mut Pcg32, page: &State) -> Option<CodeMessage> {
 fn in_hand(rng: &mut Pcg32) -> Option<HandMessage> {
     use HandMessage::{Drop, Nudge, Scroll, Work};
     let later = rng.random_bool(0.7);
-    [Nudge { later }, Nudge { later }, Scroll { later }, Work, Drop]
-        .get(rng.random_range(0..5))
-        .copied()
+    one(rng, &[Nudge { later }, Nudge { later }, Scroll { later }, Work, Drop])
 }
