@@ -148,7 +148,7 @@ test("typed Python survives a reload, and a second tab deletes nothing of the fi
 
   const third = await tab();
   await tool(third, "Compare with…");
-  await third.getByRole("button", { name: /^Show.*No lock/ }).click();
+  await third.getByRole("button", { name: "Show: Mine" }).click();
   await third.getByRole("heading", { name: "Mine" }).waitFor();
   assert.equal(await (await editor(third)).text(), "def pay(order): pass");
   await close();

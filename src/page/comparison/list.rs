@@ -168,19 +168,20 @@ impl State {
     fn rows_of_runs(&self) -> Vec<RivalRow> {
         let mut rows = Vec::new();
         for (at, run) in self.runs.iter().enumerate() {
-            let (title, script) = match run.lecture() {
+            let mut title = say::run_title(self.lang, rows.len(), &run.look());
+            let mut script = RivalScript::Begun(scripts::whole(&run.look()));
+            if let Some(lecture) = run.lecture() {
+                let lesson = lecture.lesson();
                 // Every visit begins with a lesson at its cover, which the user may never have seen.
-                Some(lecture) if lecture.number() == 0 && at != self.at => continue,
+                if lecture.number() == 0 && !lesson.is_own() && at != self.at {
+                    continue;
+                }
+                if !lesson.title(self.lang).is_empty() {
+                    title = lesson.title(self.lang).into();
+                }
                 // Its later steps may answer the lesson's question.
-                Some(lecture) => (
-                    lecture.lesson().title(self.lang).into(),
-                    RivalScript::Finished(scripts::text(&run.look())),
-                ),
-                None => (
-                    say::run_title(self.lang, rows.len(), &run.look()),
-                    RivalScript::Begun(scripts::whole(&run.look())),
-                ),
-            };
+                script = RivalScript::Finished(scripts::text(&run.look()));
+            }
             rows.push(RivalRow::new(RivalGroup::Run(at), title, script));
         }
         rows
