@@ -26,7 +26,6 @@ const ONE_RUN: Text = Text::new(
 const PENDING: Text = Text::new("Running…", "运行中……");
 const SHOW: Text = Text::new("Show", "切换");
 const SHOWN: Text = Text::new("shown", "当前");
-const TABLE: Text = Text::new("Table of all protocols", "全部协议对比表");
 
 /// Draws the list, if it is open.
 pub(crate) fn rival_list(state: &State, send: &Callback<Message>) -> Html {
@@ -62,7 +61,7 @@ impl RivalListView<'_> {
                     }
                     { section(Some(FIXES.say(lang)), self.rows(|group| group == RivalGroup::Fix)) }
                     { section(Some(PROTOCOLS.say(lang)), self.rows(|group| group == RivalGroup::Protocol)) }
-                    <Link to={Route::Protocols(run.setup().entry.arena)}>{ TABLE.say(lang) }</Link>
+                    <Link to={Route::Protocols(run.setup().entry.arena)}>{ ui.every_protocol }</Link>
                 </div>
             </Modal>
         }

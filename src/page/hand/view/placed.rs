@@ -25,20 +25,20 @@ pub(crate) struct FaultPlaceProps {
     pub(crate) run: Run,
     /// The fault's index in the run's list.
     pub(crate) entry: usize,
-    /// Whether the run plays. The replays wait until it stands, and so give no result away.
-    pub(crate) is_playing: bool,
+    /// Whether there is time for the replays that find its name and its neighbours.
+    pub(crate) may_replay: bool,
 }
 
 #[component]
 pub(crate) fn FaultPlace(
-    &FaultPlaceProps { ref run, entry, is_playing }: &FaultPlaceProps,
+    &FaultPlaceProps { ref run, entry, may_replay }: &FaultPlaceProps,
 ) -> Html {
     let (lang, send, source) =
         (use_lang(), use_send().reform(Message::Hand), FaultSource::Entry(entry));
     let subject = Rc::new((playground::course(&run.look()), entry, lang));
     let found = use_state(|| None::<(_, Option<String>, Option<NearMiss>)>);
     let known = found.as_ref().filter(|(about, ..)| *about == subject);
-    let is_due = known.is_none() && !is_playing && run.look().len() <= MOST_STEPS;
+    let is_due = known.is_none() && may_replay && run.look().len() <= MOST_STEPS;
     use_effect_with(is_due.then(|| Rc::clone(&subject)), {
         let (run, found) = (run.clone(), found.setter());
         move |subject| {

@@ -7,6 +7,7 @@ use super::story::{PlayProps, use_in_sight};
 use crate::engine::Trigger;
 use crate::engine::interference::{self, Interference, Source};
 use crate::kernel::Action;
+use crate::page::hand::FaultSource;
 use crate::page::hand::view::placed::FaultPlace;
 use crate::page::learn::view::lesson::on_press;
 use crate::page::menu::FaultMenu;
@@ -66,7 +67,6 @@ pub(crate) fn faults(state: &State, act: &Callback<Act>) -> Html {
             if own.is_empty() { <p class="gloss">{ Ui::of(lang).opening_more }</p> }
             if unlisted > 0 { <p class="gloss">{ fill(EARLIER.say(lang), &[unlisted.to_string()]) }</p> }
             <ul>{ for listed.iter().map(|(nth, _)| card(state, &all, *nth, act)) }</ul>
-            if let Some((entry, _)) = listed.last() { <FaultPlace run={state.run().clone()} entry={*entry} is_playing={state.playing} /> }
             // Without its own element, a button that goes would make Yew rebuild the list, and drop a held slider.
             <div>{ for restarts.into_iter().map(|restart| restart.button("restart", on_click(act, restart.act.clone()))) }</div>
             <LeftBehind run={state.run().clone()} />
@@ -128,15 +128,18 @@ fn card(state: &State, all: &[Interference], nth: usize, act: &Callback<Act>) ->
     html! {
         <li key={nth}>
             if let Some(step) = step {
-                <button type="button" class="line" data-fault={format!("e{nth}")} onclick={on_click(act, Act::Seek(step))}>{ said }</button>
+                <button type="button" class="line" data-fault={FaultSource::Entry(nth).code()} onclick={on_click(act, Act::Seek(step))}>{ said }</button>
             } else {
-                <span class="line" data-fault={format!("e{nth}")}>{ said }</span>
+                <span class="line" data-fault={FaultSource::Entry(nth).code()}>{ said }</span>
             }
             if let Some(length) = made.length() {
                 <FaultLength entry={nth} name={what} {length} {slider} is_repaired={made.is_repaired_by(&all[nth + 1..])}
                     may_last_for_good={!matches!(made.action(), Some(Action::Delay(..)))}>{ remove }</FaultLength>
             } else {
                 { remove }
+            }
+            if made.is_fault() || made.is_request() && nth + 1 == all.len() && !state.is_endless() {
+                <FaultPlace run={state.run().clone()} entry={nth} may_replay={!state.playing && nth + MOST_NAMED >= all.len()} />
             }
         </li>
     }

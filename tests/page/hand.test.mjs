@@ -1,0 +1,79 @@
+// A fault in the hand, with a real mouse and real touches. tests/web/hand.rs has the classic failures.
+import { after, before, test } from "node:test";
+import { assertAccessible, expect, start } from "./harness.mjs";
+import { headline, headlineIs, walk } from "./visitor.mjs";
+
+let site;
+before(async () => (site = await start()));
+after(() => site.stop());
+
+const PHONE = { width: 390, height: 664, touch: true };
+const open = (protocol, how) => site.open({ first: true, reducedMotion: "reduce", path: `#playground/${protocol}`, ...how });
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+
+async function middle(target) {
+  const { x, y, width, height } = await target.first().boundingBox();
+  return [x + width / 2, y + height / 2];
+}
+
+/** Finds the point of a lane that is below or above a message's label. */
+async function place(page, lane, message) {
+  const [x] = await middle(page.locator(".hand .diagram-wire", { hasText: message }));
+  const [, y] = await middle(page.locator(".hand .diagram-name", { hasText: lane }));
+  return [x, y];
+}
+
+async function pickUp(page, fault) {
+  const [x, y] = await middle(fault);
+  await page.mouse.move(x, y);
+  await page.mouse.down();
+  await page.mouse.move(x + 20, y);
+  await page.locator(".hand svg").waitFor();
+}
+
+test("journey: a pause is dropped on the lock's holder, picked up from the timeline, and put back by Escape", async () => {
+  const { page, close } = await open("lock/redis");
+  await button(page, "off").click();
+  await walk(page, 4);
+  await pickUp(page, button(page, "Take “Pause”"));
+  await page.mouse.move(...(await middle(page.locator(".s-target", { hasText: /^worker-a/ }))));
+  await headlineIs(page, "Order 42 charged twice");
+  await page.mouse.up();
+  await pickUp(page, page.locator(".diagram-block[data-fault]"));
+  await page.mouse.move(...(await place(page, "worker-a", "pay 42")));
+  await headlineIs(page, "Order 42 charged once");
+  await page.keyboard.press("Escape");
+  await page.mouse.up();
+  await headlineIs(page, "Order 42 charged twice");
+  await close();
+});
+
+test("a finger drags the second payment into the first", async () => {
+  const { page, context, close } = await open("wallet/check-then-debit", PHONE);
+  const session = await context.newCDPSession(page);
+  const touch = (type, ...points) => session.send("Input.dispatchTouchEvent", { type, touchPoints: points.map(([x, y]) => ({ x, y })) });
+  const [x, y] = await middle(button(page, "Take “2nd payment”"));
+  await touch("touchStart", [x, y]);
+  await touch("touchMove", [x - 30, y]);
+  await touch("touchMove", await place(page, "app-b", "SELECT"));
+  await expect(headline(page)).toContainText("overdrawn");
+  await touch("touchEnd");
+  await expect(page.locator(".hand")).toHaveCount(0);
+  await expect(headline(page)).toContainText("overdrawn");
+  await close();
+});
+
+test("taps place a pause just too late, and its card leads into the window", async () => {
+  const { page, close } = await open("lock/redis", PHONE);
+  await button(page, "off").tap();
+  await button(page, "Take “Pause”").tap();
+  await page.touchscreen.tap(...(await place(page, "worker-a", "unpaid")));
+  await headlineIs(page, "Order 42 charged twice");
+  await assertAccessible(page, "a held fault");
+  for (let nudges = 0; nudges < 5 && (await page.locator(".board.bad").count()); nudges++) await button(page, "Later").tap();
+  await button(page, "Drop here").tap();
+  await expect(page.locator(".fault-place")).toContainText("One step earlier");
+  await button(page, "Move it there").tap();
+  await headlineIs(page, "Order 42 charged twice");
+  await close();
+});
