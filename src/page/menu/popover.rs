@@ -52,7 +52,7 @@ impl MenuAnchor {
 fn place(menu: &HtmlElement, (x, y): (f64, f64)) {
     // The Content-Security-Policy forbids a `style` attribute.
     let move_to = |left, top| {
-        let style = format!("position:fixed;left:{}px;top:{}px", tenths(left), tenths(top));
+        let style = format!("left:{}px;top:{}px", tenths(left), tenths(top));
         menu.style().set_css_text(&style);
     };
     move_to(0.0, 0.0);
@@ -118,7 +118,8 @@ pub(super) fn Popover(props: &PopoverProps) -> Html {
         }
     };
     html! {
-        <div class="fault-menu" ref={menu} role="group" tabindex="-1" aria-label={props.title.clone()} {onkeydown}>
+        <div class={classes!("fault-menu", props.anchor.is_none().then_some("unanchored"))} ref={menu}
+            role="group" tabindex="-1" aria-label={props.title.clone()} {onkeydown}>
             <code>{ &props.title }</code>
             { props.children.clone() }
         </div>

@@ -101,8 +101,9 @@ fn button(props: &MenuViewProps, choice: &MenuChoice, is_spent: &Rc<Cell<bool>>)
         _ => false,
     };
     let (act, close, is_spent) = (props.act.clone(), props.close.clone(), Rc::clone(is_spent));
-    let onclick = move |_| {
-        if !is_spent.replace(true) {
+    let onclick = move |event: MouseEvent| {
+        // A double click on More may end on a choice, as the menu grows.
+        if event.detail() != 2 && !is_spent.replace(true) {
             close.emit(());
             acts.iter().for_each(|next| act.emit(next.clone()));
         }
