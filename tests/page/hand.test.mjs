@@ -67,10 +67,11 @@ test("taps place a pause just too late, and its card leads into the window", asy
   const { page, close } = await open("lock/redis", PHONE);
   await button(page, "off").tap();
   await button(page, "Take “Pause”").tap();
-  await page.touchscreen.tap(...(await place(page, "worker-a", "unpaid")));
+  await page.touchscreen.tap(...(await place(page, "worker-a", "paid?")));
+  await button(page, "Later").tap();
   await headlineIs(page, "Order 42 charged twice");
   await assertAccessible(page, "a held fault");
-  for (let nudges = 0; nudges < 5 && (await page.locator(".board.bad").count()); nudges++) await button(page, "Later").tap();
+  for (let nudges = 0; nudges < 6 && (await page.locator(".board.bad").count()); nudges++) await button(page, "Later").tap();
   await button(page, "Drop here").tap();
   await expect(page.locator(".fault-place")).toContainText("One step earlier");
   await button(page, "Move it there").tap();
