@@ -56,8 +56,7 @@ pub(crate) fn FaultPlace(
                     NearMiss::of(&baseline, lang),
                 )));
             };
-            // A slider changes the run many times a second.
-            let timer = subject.clone().map(|subject| busy::draw_after(150, move || look(subject)));
+            let timer = subject.clone().map(|subject| busy::draw_after(0, move || look(subject)));
             move || drop(timer)
         }
     });

@@ -124,6 +124,8 @@ fn card(state: &State, all: &[Interference], nth: usize, act: &Callback<Act>) ->
         <button type="button" class="quiet small" aria-label={labelled(lang, REMOVE.say(lang), &what)} title={REMOVE.say(lang)}
             onclick={on_press(act, Act::Play(PlayAct::RemoveFault(nth)))}>{ icon(Icon::Close) }</button>
     };
+    // A slider, here or in Settings, changes the run many times a second.
+    let is_at_rest = !state.playing && !state.holds_length_slider() && state.dialog.is_none();
     let slider = state.length_slider.as_ref().filter(|slider| slider.range.entry == nth).cloned();
     html! {
         <li key={nth}>
@@ -139,7 +141,7 @@ fn card(state: &State, all: &[Interference], nth: usize, act: &Callback<Act>) ->
                 { remove }
             }
             if made.is_fault() || made.is_request() && nth + 1 == all.len() && !state.is_endless() {
-                <FaultPlace run={state.run().clone()} entry={nth} may_replay={!state.playing && nth + MOST_NAMED >= all.len()} />
+                <FaultPlace run={state.run().clone()} entry={nth} may_replay={is_at_rest && nth + MOST_NAMED >= all.len()} />
             }
         </li>
     }
