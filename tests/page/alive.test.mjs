@@ -86,8 +86,7 @@ for (const [device, how] of [["a laptop", {}], ["a phone", { width: 390, height:
 }
 
 test("a cluster slows behind a menu, stops in a hidden tab, and outlives a reload", async () => {
-  const { page, close } = await site.open({ first: true, path: "#playground", prepare: installClock });
-  await page.getByRole("link", { name: "Raft", exact: true }).click();
+  const { page, close } = await site.open({ first: true, path: "#playground/agree/raft", prepare: installClock });
   await button(page, "Stop playing").waitFor();
   const stepsIn = async (seconds) => {
     const { step } = await place(page);

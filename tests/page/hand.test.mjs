@@ -39,12 +39,16 @@ test("journey: a pause is dropped on the lock's holder, picked up from the timel
   await page.mouse.move(...(await middle(page.locator(".s-target", { hasText: /^worker-a/ }))));
   await headlineIs(page, "Order 42 charged twice");
   await page.mouse.up();
-  await pickUp(page, page.locator(".diagram-block[data-fault]"));
-  await page.mouse.move(...(await place(page, "worker-a", "pay 42")));
+  const block = page.locator(".diagram-block[data-fault]");
+  const [, height] = await middle(block);
+  await pickUp(page, block);
+  await page.mouse.move((await place(page, "worker-a", "pay 42"))[0], height);
   await headlineIs(page, "Order 42 charged once");
   await page.keyboard.press("Escape");
   await page.mouse.up();
   await headlineIs(page, "Order 42 charged twice");
+  await page.keyboard.press("Control+z");
+  await expect(page.locator(".faults li")).toHaveCount(0);
   await close();
 });
 

@@ -12,6 +12,11 @@ use crate::ledger::Cents;
 use crate::protocols::call::Like;
 use crate::words::{Lang, Text};
 
+const LOCAL: Text = Text::new(
+    "No other machine is asked here: each grants these calls to itself.",
+    "这里没有询问任何其他机器：这些调用都是各自直接放行的。",
+);
+
 pub struct History {
     names: Vec<String>,
     operations: Vec<Operation>,
@@ -43,9 +48,12 @@ impl History {
         });
         let items: Vec<Item> = items.collect();
         let sheet = sheet.with(Block::Heading(part[0].call.on.title.say(lang).into()));
+        let is_local = part.iter().all(|one| one.returned == Some(one.invoked));
+        let sheet = if is_local { sheet.saying(Tone::Plain, LOCAL.say(lang)) } else { sheet };
+        let holds_as_lease = judged.contains(&(Like::Lease, None));
         let sheet = judged.into_iter().fold(sheet, |sheet, (like, misplaced)| {
             let tone = if misplaced.is_none() { Tone::Good } else { Tone::Bad };
-            sheet.saying(tone, verdict(lang, like, misplaced))
+            sheet.saying(tone, verdict(lang, like, misplaced, holds_as_lease))
         });
         sheet.with(self.bars(part, &items)).with(Block::List(items))
     }
@@ -114,7 +122,7 @@ impl History {
     }
 }
 
-fn verdict(lang: Lang, like: Like, misplaced: Option<usize>) -> String {
+fn verdict(lang: Lang, like: Like, misplaced: Option<usize>, holds_as_lease: bool) -> String {
     let what = match like {
         Like::Mutex => Text::new(
             "As a mutex, held until its holder releases it",
@@ -139,7 +147,7 @@ fn verdict(lang: Lang, like: Like, misplaced: Option<usize>) -> String {
         Like::Account => Text::new("As one account", "按单个账户来判断"),
     };
     let note = match (like, misplaced) {
-        (Like::Mutex, Some(_)) => Text::new(
+        (Like::Mutex, Some(_)) if holds_as_lease => Text::new(
             " A lock with a lease is not a mutex: when the lease expires, the server takes it back, and the holder may not know.",
             "带租约的锁不是互斥锁：租约到期后服务器会收回锁，而持有者未必知道。",
         ),
@@ -156,7 +164,7 @@ fn verdict(lang: Lang, like: Like, misplaced: Option<usize>) -> String {
     let verdict = match misplaced {
         None => Text::new("{what}: linearizable.", "{what}：可线性化。"),
         Some(_) => Text::new(
-            "{what}: not linearizable. Operation {nth} has no place.",
+            "{what}: not linearizable. Operation {nth} has no place in any valid order.",
             "{what}：不可线性化。操作 {nth} 排不进任何合法顺序。",
         ),
     };
@@ -189,5 +197,21 @@ impl Job for History {
         sheet
             .with(Block::Heading(occupancy::TITLE.say(lang).into()))
             .with(Block::Figure(occupancy::draw(lang, self.end, &self.waves)))
+    }
+}
+
+#[test]
+fn only_a_lock_with_a_lease_has_its_failure_blamed_on_the_lease() {
+    for (script, has_lease) in [("the-lock-that-expired", true), ("how-a-redis-lock-works", false)]
+    {
+        let script = crate::engine::Script::parse(crate::scripts::find(script).unwrap().text);
+        let sheet =
+            History::of(&script.unwrap().play().timeline).sheet(Lang::En, &Working::default());
+        let text = format!("{sheet:?}");
+        assert_eq!(
+            [text.contains("is not a mutex"), text.contains(LOCAL.en)],
+            [has_lease, !has_lease],
+            "{text}"
+        );
     }
 }

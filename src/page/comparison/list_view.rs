@@ -52,6 +52,7 @@ impl RivalListView<'_> {
             <Modal title={COMPARE_WITH.say(lang)} {lang} {on_close}>
                 <div class="rivals" aria-busy={self.list.is_pending().to_string()}>
                     <p class="gloss">{ ONE_RUN.say(lang) }</p>
+                    <Link to={Route::Protocols(run.setup().entry.arena)}>{ ui.every_protocol }</Link>
                     { section(None, self.rows(|group| group == RivalGroup::Before)) }
                     if runs.len() > 1 || branches.len() > 1 { <h3>{ ui.runs }</h3> }
                     if runs.len() > 1 { <ul class="run-list">{ runs }</ul> }
@@ -61,7 +62,6 @@ impl RivalListView<'_> {
                     }
                     { section(Some(FIXES.say(lang)), self.rows(|group| group == RivalGroup::Fix)) }
                     { section(Some(PROTOCOLS.say(lang)), self.rows(|group| group == RivalGroup::Protocol)) }
-                    <Link to={Route::Protocols(run.setup().entry.arena)}>{ ui.every_protocol }</Link>
                 </div>
             </Modal>
         }

@@ -13,6 +13,7 @@ use crate::page::view::export::{Export, Format, use_exports};
 use crate::page::view::icons::{Icon, icon};
 use crate::page::view::share::{ShareLink, TIMELINE, picture_sharing, use_link};
 use crate::words::Text;
+use crate::words::narrate::protocol_title;
 
 pub(super) const COMPARE_WITH: Text = Text::new("Compare with…", "对比…");
 const ADOPT: Text = Text::new("Go on with the upper run", "改用上方的运行");
@@ -75,6 +76,14 @@ pub(crate) fn ShareComparison(
             ShareLink::Made(joined_link(&mine, comparison.kind, fragment))
         }
         (ShareLink::Made(_), missing) | (missing, _) => missing,
+    };
+    let [upper, lower] =
+        [&comparison.rival, &comparison.result].map(|run| run.look().setup().entry);
+    let title = &match std::ptr::eq(upper, lower) {
+        true => title.clone(),
+        false => {
+            [upper, lower].map(|entry| protocol_title(lang, entry.arena, entry.id)).join(" vs. ")
+        }
     };
     let picture = |format| {
         Export::Picture(

@@ -5,12 +5,23 @@ use crate::engine::weak_spots::{Spot, SpotTarget};
 use crate::kernel::{Action, Fate, NodeId, Span};
 use crate::key_moments::{KeyKind, KeyMoment};
 use crate::ledger::Claimed;
+use crate::page::playground::cluster;
 use crate::words::narrate::{phrase, span};
 use crate::words::{Lang, say};
 
 /// Names a spot of `run`, which lacks the fault. “It” is the fault's victim.
 pub(super) fn place_name(lang: Lang, run: &Timeline, spot: Spot) -> String {
     let name = match spot.target {
+        SpotTarget::Lane
+            if spot.after >= run.len() && run.is_quiet() && !cluster::has_leaders(run) =>
+        {
+            Some(say(
+                lang,
+                "when the run is over; try an earlier point of its lane",
+                "运行已结束，试试泳道上更早的位置",
+                &[],
+            ))
+        }
         SpotTarget::Lane => {
             after_votes(lang, run, spot.after).or_else(|| between_steps(lang, run, spot))
         }

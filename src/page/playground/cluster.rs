@@ -93,7 +93,7 @@ fn leaders(run: &Timeline) -> Vec<NodeId> {
 }
 
 /// Tells whether the protocol has leaders: the others have no timer that runs from the start.
-pub(super) fn has_leaders(run: &Timeline) -> bool {
+pub(crate) fn has_leaders(run: &Timeline) -> bool {
     run.branch().world(0).horizon().is_some()
 }
 

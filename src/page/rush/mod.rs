@@ -201,8 +201,7 @@ impl State {
     /// Returns the way back from the measured curves, unless one of their runs was opened.
     pub(crate) fn rush_behind_curves(&self) -> Option<Route> {
         let rush = self.rush.as_ref()?;
-        (self.lab.has_curves() && rush.run.as_ref()?.is(self.run()))
-            .then(|| Route::rush(&rush.plan))
+        (self.lab.has_curves() && self.lab.is_about(self.run())).then(|| Route::rush(&rush.plan))
     }
 
     /// Returns the route to the rush hour of a setup: the last one, or a new one.
@@ -319,7 +318,7 @@ impl State {
                 watched = rush.next(now, |_, kind| kind.is_harm());
             }
             RushMessage::Search(row) => self.ask_about_row(row, Command::BreakAny),
-            RushMessage::Curves => self.ask_about_row(0, Command::Experiments),
+            RushMessage::Curves => self.open_curves(),
             RushMessage::OneOrder => {
                 let setup = rush.plan.setup().clone();
                 self.show_one_order(setup);
@@ -335,6 +334,19 @@ impl State {
         }
         if let Some(dot) = watched {
             self.watch_customer(dot);
+        }
+    }
+
+    /// Opens the measured curves beside the user's run, if that is of the rush hour's protocol.
+    fn open_curves(&mut self) {
+        let entry = self.run().look().setup().entry;
+        if self.shows_own_run()
+            && self.rush.as_ref().is_some_and(|rush| std::ptr::eq(rush.plan.setup().entry, entry))
+        {
+            self.screen.is_home = false;
+            self.ask(Command::Experiments, None);
+        } else {
+            self.ask_about_row(0, Command::Experiments);
         }
     }
 

@@ -28,6 +28,10 @@ pub(crate) fn use_shortcuts(act: &Callback<Act>, unshifted: Option<fn(Act) -> Ac
         let listener =
             EventListener::new_with_options(&document, "keydown", options, move |event| {
                 let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
+                if let Some(undo) = undo_button(event) {
+                    event.prevent_default();
+                    return undo.click();
+                }
                 let modified = event.ctrl_key() || event.alt_key() || event.meta_key();
                 if modified || event.default_prevented() || event.is_composing() {
                     return;
@@ -75,6 +79,16 @@ fn applies(act: &Act) -> bool {
         _ => "main.home, main.weak-spots",
     };
     !matches!(gloo::utils::document().query_selector(screens), Ok(Some(_)))
+}
+
+/// Finds the Undo that Ctrl+Z presses. A text field and a dialog keep the key.
+fn undo_button(event: &KeyboardEvent) -> Option<HtmlElement> {
+    let is_undo =
+        (event.ctrl_key() || event.meta_key()) && !event.shift_key() && event.key() == "z";
+    if !is_undo || focus_in(&event.target_dyn_into()?)?.writing {
+        return None;
+    }
+    gloo::utils::document().query_selector(".verdict-row [name=undo]").ok()??.dyn_into().ok()
 }
 
 /// Finds the answer on the screen that a digit chooses.

@@ -59,7 +59,7 @@ fn swatch(sign: Html) -> Html {
     html! { <svg class="spots-swatch" viewBox={format!("0 0 {} 16", px(SWATCH))} aria-hidden="true">{ sign }</svg> }
 }
 
-pub(super) fn legend(lang: Lang, fault: SpotFault) -> Html {
+pub(crate) fn legend(lang: Lang, fault: SpotFault) -> Html {
     html! { <ul class="spots-legend">for (sign, name) in drawing::legend(fault) { <li>{ swatch(sign) }{ name.say(lang) }</li> }</ul> }
 }
 

@@ -23,6 +23,8 @@ use crate::scene::Point;
 const SLACK: f64 = 8.0;
 /// A fault must be pulled this far to leave the run.
 const OUT: f64 = 70.0;
+/// A pull that stays within so many pixels of its height goes along the lane.
+const SIDEWAYS: f64 = 22.0;
 /// The pixels above and below the lanes that still count as on them.
 const MARGIN: f64 = 36.0;
 /// The window's pixels for each step that the timeline shows.
@@ -253,13 +255,21 @@ impl HandGestures {
             let code = under.closest(".s-target").ok()??.get_attribute("data-target")?;
             held.on_stage.iter().copied().find(|spot| stage_code(spot) == code)
         };
-        let aim =
-            match self.on_ground(pointer).and_then(|(layout, at)| layout.nearest(at, sliding_from))
-            {
-                Some(spot) => FaultAim::Timeline(spot),
-                None if held.is_from_run() && distance(press.from, pointer) > OUT => FaultAim::Out,
-                None => on_stage().map_or(held.home(), FaultAim::Stage),
-            };
+        // Without the fault, the run may have other lanes. A fault that is pulled sideways keeps its own.
+        let is_sideways = matches!(press.source, Some(FaultSource::Step(_)))
+            && (pointer.1 - press.from.1).abs() < SIDEWAYS;
+        let on_timeline =
+            self.on_ground(pointer).and_then(|(layout, (x, y))| match held.home().spot() {
+                Some(home) if is_sideways && !held.fault.hits_messages() => {
+                    layout.nearest((x, layout.lane_of(home)), None)
+                }
+                _ => layout.nearest((x, y), sliding_from),
+            });
+        let aim = match on_timeline {
+            Some(spot) => FaultAim::Timeline(spot),
+            None if held.is_from_run() && distance(press.from, pointer) > OUT => FaultAim::Out,
+            None => on_stage().map_or(held.home(), FaultAim::Stage),
+        };
         if aim != held.aim {
             self.send.emit(HandMessage::Aim(aim));
         }

@@ -95,13 +95,17 @@ impl GroundLayout {
 
     /// Finds the place at about the same time on the next lane below `from`, or above it.
     pub(super) fn beside(&self, from: Spot, below: bool) -> Option<Spot> {
-        let y = |spot: &Spot| self.scene.frame.line(NodeId(spot.node)) as i32;
+        let y = |spot: &Spot| self.lane_of(*spot) as i32;
         let others = self
             .places
             .iter()
             .map(|place| place.spot)
             .filter(|spot| spot.node != from.node && (y(spot) > y(&from)) == below);
         others.min_by_key(|spot| (y(spot).abs_diff(y(&from)), spot.after.abs_diff(from.after)))
+    }
+
+    pub(super) fn lane_of(&self, spot: Spot) -> f64 {
+        self.scene.frame.line(NodeId(spot.node))
     }
 
     /// Tells whether `x` is at the later edge or at the earlier one. Returns `None` between them.

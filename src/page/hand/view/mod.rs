@@ -19,6 +19,7 @@ use crate::page::state::State;
 use crate::page::view::busy;
 use crate::page::view::context::use_send;
 use crate::page::view::focus::focus_without_scrolling;
+use crate::page::weak_spots::view::legend;
 use crate::scene::duration;
 use crate::words::text::{fill, labelled};
 use crate::words::{Lang, Text};
@@ -177,6 +178,7 @@ fn HeldView(HeldProps { held, gestures }: &HeldProps) -> Html {
                 { layout.as_deref().map(|layout| layout.draw(held)).unwrap_or_default() }
             </div>
             <small class="hand-keys" aria-hidden="true">{ KEYS.say(lang) }</small>
+            { legend(lang, held.fault) }
             <b class={classes!("hand-chip", matches!(held.aim, FaultAim::Timeline(_)).then_some("snapped"))} ref={&gestures.chip} aria-hidden="true">{ held.label() }</b>
         </div>
     }

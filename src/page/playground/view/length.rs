@@ -15,6 +15,7 @@ use crate::words::{Lang, Text, narrate};
 
 const FOR_GOOD: Text = Text::new("for good", "永久");
 const UNTIL_BACK: Text = Text::new("until back", "直到恢复");
+const IF_IT_ENDS: Text = Text::new("if it ended", "假如能恢复");
 const TIME_OUTS: Text = Text::new("Time-outs", "超时");
 /// The slider's value for a fault that never ends.
 const ENDLESS: u64 = u64::MAX;
@@ -70,7 +71,7 @@ pub(super) fn FaultLength(props: &FaultLengthProps) -> Html {
                         { FOR_GOOD.say(lang) }
                     </label>
                 }
-                <p>{ outcomes(stretches, value) }</p>
+                <p>{ outcomes(lang, stretches, value) }</p>
             </div>
         }
     });
@@ -106,14 +107,20 @@ fn ticks(lang: Lang, slider: &LengthSlider, value: u64) -> Html {
 }
 
 /// Names the outcome of the shortest length, and one other: the thumb's, or else the last.
-fn outcomes(stretches: &[TrackStretch], value: u64) -> Html {
+fn outcomes(lang: Lang, stretches: &[TrackStretch], value: u64) -> Html {
     let Some(first) = stretches.first() else { return Html::default() };
     let current = stretches.iter().find(|stretch| value <= stretch.to);
     let other =
         current.into_iter().chain(stretches.iter().rev()).find(|other| other.label != first.label);
     let name = |stretch: &TrackStretch| {
         let is_current = current.is_some_and(|current| current.label == stretch.label);
-        html! { <span class={stretch.tone.name()} aria-current={is_current.then_some("true")}>{ &stretch.label }</span> }
+        // The track has no colour for a fault that never ends.
+        let label = if value == ENDLESS && stretch == first {
+            labelled(lang, IF_IT_ENDS.say(lang), &stretch.label)
+        } else {
+            stretch.label.clone()
+        };
+        html! { <span class={stretch.tone.name()} aria-current={is_current.then_some("true")}>{ label }</span> }
     };
     [first].into_iter().chain(other).map(name).collect()
 }
