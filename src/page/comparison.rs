@@ -157,6 +157,7 @@ impl State {
         self.run().can_undo() || self.is_at_fix() && self.run().tryout_number().is_some()
     }
 
+    #[inline(never)]
     pub(super) fn update_comparison(&mut self, message: CompareMessage) {
         let list = self.close_rival_list();
         match message {

@@ -94,6 +94,7 @@ impl Editor {
 }
 
 impl State {
+    #[inline(never)]
     pub(crate) fn in_code(&mut self, message: CodeMessage) {
         match message {
             CodeMessage::Example(editor, text) => {

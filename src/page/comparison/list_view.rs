@@ -42,6 +42,7 @@ struct RivalListView<'a> {
 }
 
 impl RivalListView<'_> {
+    #[inline(never)]
     fn dialog(&self) -> Html {
         let (lang, run) = (self.state.lang, self.state.run().look());
         let ui = Ui::of(lang);

@@ -57,6 +57,7 @@ impl State {
             && !self.lab.is_open()
     }
 
+    #[inline(never)]
     pub(super) fn in_hand(&mut self, message: HandMessage) {
         match (message, self.hand.as_mut().map(Rc::make_mut)) {
             (HandMessage::Take(source, room), _) => self.take_fault(source, room),

@@ -26,9 +26,14 @@ const COPY: Text = Text::new("Copy the script", "复制脚本");
 const CLOSE: Text = Text::new("Close Inspect", "关闭详情");
 const EDIT: Text = Text::new("Edit in Your code", "在“你的代码”中编辑");
 
-/// Draws the drawer, if it is open.
-pub(crate) fn drawer(state: &State, facts: &BoardProps, list: &List, shelf: &Shelf) -> Html {
-    let Some(tab) = state.inspected() else { return Html::default() };
+#[inline(never)]
+pub(crate) fn drawer(
+    state: &State,
+    tab: InspectTab,
+    facts: &BoardProps,
+    list: &List,
+    shelf: &Shelf,
+) -> Html {
     let (run, lang, act) = (facts.run.clone(), facts.lang, facts.act.clone());
     let content = match tab {
         InspectTab::Steps => steps(facts, list),

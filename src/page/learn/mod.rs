@@ -70,6 +70,7 @@ pub(crate) enum LearnMessage {
 }
 
 impl State {
+    #[inline(never)]
     pub(super) fn update_learn(&mut self, message: LearnMessage) {
         let map = &mut self.learn.map;
         match message {

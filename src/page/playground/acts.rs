@@ -39,6 +39,7 @@ pub enum PlayAct {
 }
 
 impl State {
+    #[inline(never)]
     pub(crate) fn play(&mut self, act: PlayAct) {
         let was_playing = std::mem::take(&mut self.playing);
         let goes_on = match act {

@@ -119,6 +119,7 @@ fn entries_with_length(list: &[Interference]) -> Vec<usize> {
 }
 
 impl State {
+    #[inline(never)]
     pub(crate) fn update_length(&mut self, message: LengthMessage) {
         match message {
             LengthMessage::Open(entry) => self.open_length_slider(Some(entry)),
@@ -198,6 +199,7 @@ impl State {
             && self.run().look().len() <= MOST_STEPS
     }
 
+    #[inline(never)]
     fn ask_for_length_track(&mut self) {
         let shown = self.run().clone();
         if let Some(slider) = &mut self.length_slider

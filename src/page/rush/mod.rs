@@ -267,6 +267,7 @@ impl State {
         }
     }
 
+    #[inline(never)]
     pub(crate) fn in_rush(&mut self, message: RushMessage) {
         let Some(rush) = &mut self.rush else { return };
         let now = rush.now(self.playback.now_ms);

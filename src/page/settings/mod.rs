@@ -170,6 +170,7 @@ impl State {
         self.sliders.all.clear();
     }
 
+    #[inline(never)]
     fn ask_for_tracks(&mut self) {
         let run = self.run().clone();
         let sliders = &mut self.sliders;
@@ -193,6 +194,7 @@ impl State {
     }
 
     /// Shows the end of the run with a slider's new value.
+    #[inline(never)]
     pub(crate) fn move_slider(&mut self, SliderMove { slider: id, value, is_held }: SliderMove) {
         let Some(slider) = self.sliders.all.iter_mut().find(|slider| slider.id == id) else {
             return;

@@ -160,6 +160,7 @@ impl State {
         self.ask_for_table();
     }
 
+    #[inline(never)]
     pub(crate) fn update_table(&mut self, message: TableMessage) {
         match message {
             TableMessage::ToggleVariants(key) => {

@@ -105,6 +105,7 @@ pub(crate) fn course_link(
 }
 
 impl State {
+    #[inline(never)]
     pub(crate) fn in_course(&mut self, act: CourseAct) {
         match act {
             CourseAct::Keep(text) if is_progress(&text) => self.open_progress(Some(text.into())),

@@ -111,6 +111,7 @@ pub(crate) enum TeachMessage {
 }
 
 impl State {
+    #[inline(never)]
     pub(crate) fn in_teach(&mut self, message: TeachMessage) {
         match message {
             TeachMessage::Plan(plan) => self.teach.planned = plan,

@@ -56,6 +56,7 @@ pub(super) fn use_home(state: &State, act: &Callback<Act>) -> Html {
     }
 }
 
+#[inline(never)]
 pub(crate) fn content(state: &State, act: &Callback<Act>) -> Html {
     match (state.top_screen(), state.screen.place) {
         (Layer::Table(_), _) if let Some(shown) = state.table() => {

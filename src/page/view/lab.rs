@@ -24,6 +24,7 @@ pub fn lab_panel(state: &State, act: &Callback<Act>) -> Html {
     Shell::of_acts(state.lang, act).around(lab_sheet(state, act))
 }
 
+#[inline(never)]
 pub(super) fn lab_sheet(state: &State, act: &Callback<Act>) -> Html {
     let ui = Ui::of(state.lang);
     let sheet = state.lab.sheet();

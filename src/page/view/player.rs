@@ -90,7 +90,12 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         }),
         // A lesson's story has it, in the place of its sentence.
         caption: if has_sentence { Html::default() } else { under_stage(state, &facts) },
-        drawer: frozen(drawer(state, &facts, &list, &shelf)),
+        drawer: frozen(
+            state
+                .inspected()
+                .map(|tab| drawer(state, tab, &facts, &list, &shelf))
+                .unwrap_or_default(),
+        ),
     });
     let causes = state.lab.causes(&run).unwrap_or_default();
     let code = match &panes.code {

@@ -20,6 +20,7 @@ const NOTHING_BROKE: Text = Text::new("Nothing has broken so far.", "目前还�
 const ALL_SETTINGS: Text = Text::new("All settings", "全部设置");
 
 /// Draws the row. Where the story is out of sight, it also has the protocol's name and Undo.
+#[inline(never)]
 pub(super) fn run_head(state: &State, facts: &BoardProps) -> Html {
     let verdict = match &state.hand {
         Some(held) if held.is_pending() => pending_verdict(state.lang),

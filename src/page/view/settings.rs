@@ -21,6 +21,7 @@ const HOW: Text = Text::new(
 const UNDO: Text = Text::new("Undo", "撤销");
 
 /// Draws the settings outside [`App`](super::app::App), without sliders.
+#[inline(never)]
 pub fn settings_panel(props: &BoardProps) -> Html {
     Shell::of_acts(props.lang, &props.act).around(settings(props, &[]))
 }

@@ -89,6 +89,7 @@ impl ShownMap {
 }
 
 impl State {
+    #[inline(never)]
     pub(super) fn in_weak_spots(&mut self, message: SpotsMessage) {
         match (message, self.weak_spots.shown.clone()) {
             (SpotsMessage::Open, _) if !self.screen.is_home => self.open_weak_spots(None, None),

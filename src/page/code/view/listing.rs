@@ -33,6 +33,7 @@ pub fn listing(state: &State, act: &Callback<Act>) -> Html {
     Shell::of_acts(state.lang, act).around(both)
 }
 
+#[inline(never)]
 pub(crate) fn program_story(state: &State, act: &Callback<Act>) -> Html {
     let (lang, run) = (state.lang, state.run().look());
     let setup = run.setup();

@@ -31,6 +31,7 @@ impl Run {
 }
 
 impl State {
+    #[inline(never)]
     pub(crate) fn update_review(&mut self, message: ReviewMessage) {
         self.runs[self.at].teach(|lecture| {
             let review = lecture.review_task().and(lecture.review.as_mut())?;

@@ -31,6 +31,7 @@ const DEFAULTS: Text = Text::new("Use the defaults", "改用默认设置");
 const CUSTOMERS: Text = Text::new("Customers", "用户");
 
 /// Draws the story outside the lessons.
+#[inline(never)]
 pub(crate) fn free_play(state: &State, act: &Callback<Act>) -> Html {
     let (lang, ui, run) = (state.lang, Ui::of(state.lang), state.run());
     let is_free = state.is_free();

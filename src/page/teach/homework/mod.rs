@@ -153,6 +153,7 @@ impl State {
         homework.note(work);
     }
 
+    #[inline(never)]
     pub(crate) fn in_homework(&mut self, message: HomeworkMessage) {
         let marking = &mut self.teach.marking;
         match message {
