@@ -90,7 +90,10 @@ const views = {
     await page.locator(".branch-list > li:nth-child(2)").waitFor({ state: "attached" });
   },
   "why a law broke": asked(".laws .why", (page) => page.locator(".lab-list li").first().waitFor()),
-  "the bounds of a search": asked(".tabs button:text-matches('prove|证明')", (page) => page.locator(".lab .check").first().waitFor()),
+  "the bounds of a search": asked("[name=search]", async (page) => {
+    await page.locator(".lab").getByRole("button", { name: /a proof|证明/ }).click();
+    await page.locator(".lab .check").first().waitFor();
+  }),
   "what a search found": asked("[name=search]", async (page) => {
     await page.locator(".lab p.bad").waitFor();
   }),

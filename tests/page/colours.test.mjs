@@ -36,7 +36,7 @@ const looks = (page, css, properties) =>
 async function looksOfFile(svg, css = "") {
   const page = await site.browser.newPage();
   await page.setContent(`<style>${css}</style>${svg}`);
-  const found = await looks(page, "svg [class]:not(g)", PAINTS);
+  const found = await looks(page, "svg [class]:not(g, svg)", PAINTS);
   await page.close();
   assert(found.length > 50);
   return found;

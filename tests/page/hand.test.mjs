@@ -28,7 +28,7 @@ async function pickUp(page, fault) {
   await page.mouse.move(x, y);
   await page.mouse.down();
   await page.mouse.move(x + 20, y);
-  await page.locator(".hand svg").waitFor();
+  await page.locator(".hand-ground svg").waitFor();
 }
 
 test("journey: a pause is dropped on the lock's holder, picked up from the timeline, and put back by Escape", async () => {

@@ -4,8 +4,8 @@ import { execFileSync } from "node:child_process";
 import { appendFileSync, copyFileSync, readFileSync, readdirSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, beforeEach, afterEach, test } from "node:test";
-import { expect, installClock, launch, showLaws, root, serve } from "./harness.mjs";
-import { assertSteps } from "./visitor.mjs";
+import { expect, installClock, launch, root, serve } from "./harness.mjs";
+import { assertSteps, tool } from "./visitor.mjs";
 
 const STILL = { reducedMotion: "reduce" }; // the first screen rests on its damage
 const LESSON = "#learn/double-spend";
@@ -128,7 +128,7 @@ test("after the first load the page works without a network, rules' sources and 
   await context.setOffline(true);
   await page.reload();
   await expect(page.getByRole("button", { name: "Stop playing" })).toHaveCount(0);
-  await showLaws(page);
+  await tool(page, "Node");
   const show = page.getByRole("button", { name: /Show it in the protocol/ });
   await assertSteps(page);
   while (!(await show.isVisible())) await assertSteps(page); // not every step is one of a rule
@@ -157,7 +157,7 @@ test("on the first visit, too, the rules' sources are there once the page is kep
   const page = await visit(context);
   server.stop();
   await context.setOffline(true);
-  await showLaws(page);
+  await tool(page, "Node");
   await page.getByRole("button", { name: /Show it in the protocol/ }).click();
   await page.locator(".rule pre").waitFor();
   await context.close();

@@ -194,8 +194,9 @@ impl State {
     /// Returns the way back from a run that the rush hour has opened, or that its search has found.
     pub(crate) fn back_to_rush(&self) -> Option<Route> {
         let rush = self.rush.as_ref()?;
-        let is_found = self.lab.is_about(rush.run.as_ref()?);
-        (is_found || rush.run.as_ref()?.is(self.run())).then(|| Route::rush(&rush.plan))
+        let is_its_own =
+            rush.run.as_ref().is_some_and(|run| self.lab.is_about(run) || run.is(self.run()));
+        (is_its_own || self.lab.has_curves()).then(|| Route::rush(&rush.plan))
     }
 
     /// Returns the way back from the measured curves, unless one of their runs was opened.
