@@ -23,7 +23,7 @@ test("on a phone, a review is won after a wrong line and all hints, and leads to
   await says("Yes, that line");
   await tap("Next");
 
-  for (const hint of ["a lost message", "Watch what worker-a sends to bank", "The moment is", "There, do this: drop"]) {
+  for (const hint of ["a lost message", "Watch what worker-a sends to bank", "The moment is", "There, do this: lose"]) {
     await tap("Give me a hint");
     await says(hint);
   }

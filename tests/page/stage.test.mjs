@@ -154,11 +154,11 @@ test("a touch on an envelope stops time until its fault is chosen", async () => 
 
 test("a phone has the protocol’s name, Undo, the stage and the suggestion in sight", async () => {
   const { page, close } = await site.open({ ...PHONE, height: 664, path: "#playground/commit/two-phase", first: true, reducedMotion: "reduce" });
-  const wanted = [page.getByRole("link", { name: /Two-phase commit/ }), page.getByRole("button", { name: "Undo" }), page.locator(".stage-drawing"), page.locator("section.tries .line")];
+  const wanted = [page.getByRole("link", { name: /Two-phase commit/ }), page.getByRole("button", { name: "Take “Crash”" }), page.locator(".stage-drawing"), page.locator("section.tries .line")];
   for (const part of wanted) await expect(part).toBeInViewport({ ratio: 0.99 });
   await wanted[3].tap();
   await page.locator(".tries .done").first().waitFor();
-  await expect(wanted[2]).toBeInViewport({ ratio: 0.99 });
+  for (const part of [wanted[2], page.getByRole("button", { name: "Undo" })]) await expect(part).toBeInViewport({ ratio: 0.99 });
   await close();
 });
 

@@ -58,7 +58,7 @@ test("the wheel zooms at the pointer, and a drag pans without moving the playhea
 
 test("a phone gives it the screen, and two fingers zoom", async () => {
   const { page, context, close } = await expired("timeline", { width: 390, height: 664, touch: true });
-  assert((await page.locator(".diagram-place").boundingBox()).height > 520);
+  assert((await page.locator(".diagram-place").boundingBox()).height > 470); // the tray has a row above it
   const [whole, fingers] = [await pause(page), await context.newCDPSession(page)];
   const touch = (type, apart) => fingers.send("Input.dispatchTouchEvent", { type, touchPoints: apart ? [-1, 1].map((side) => ({ x: 200 + side * apart, y: 300 })) : [] });
   await touch("touchStart", 40);

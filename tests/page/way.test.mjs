@@ -13,6 +13,15 @@ const phone = { ...still, width: 390, height: 844, touch: true };
 const menu = (page) => page.locator(".fault-menu");
 const lane = (page, name) => page.locator(".diagram-head", { hasText: name });
 
+/** The lanes that can be seen and pressed at their middle. */
+const lanesInSight = (page) =>
+  page.locator(".diagram-head").evaluateAll((lanes) =>
+    lanes.filter((lane) => {
+      const { x, y, width, height } = lane.getBoundingClientRect();
+      return lane.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+    }).length,
+  );
+
 for (const screen of [still, phone]) {
   test(`the menu of a lane opens beside it, and closes when the run moves, at ${screen.width ?? 1440} pixels`, async () => {
     const { page, close } = await site.open({ ...screen, first: true });

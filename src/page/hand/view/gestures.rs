@@ -132,6 +132,8 @@ impl HandGestures {
 
     fn press(&self, event: &PointerEvent) {
         if !event.is_primary() || event.button() != 0 {
+            // Two fingers zoom the timeline, even if the first is on a fault.
+            self.press.set(self.press.get().filter(|press| press.to.is_some()));
             return;
         }
         let aims = self.held().is_some() && closest(event, ".hand-ground, .stage-place").is_some();
@@ -142,17 +144,17 @@ impl HandGestures {
             from: point(event),
             to: None,
         }));
-        if self.press.get().is_some() && closest(event, ".stage").is_some() {
-            // The stage and the timeline have gestures of their own.
-            event.stop_propagation();
-        }
         if aims {
+            // The stage has gestures of its own.
+            event.stop_propagation();
             self.aim(point(event));
         }
     }
 
     fn drag(&self, event: &PointerEvent) {
         let Some(press) = self.press.get() else { return };
+        // The timeline would pan.
+        event.stop_propagation();
         let to = point(event);
         if !event.is_primary() || press.to.is_none() && distance(press.from, to) < SLACK {
             return;
