@@ -174,6 +174,7 @@ impl State {
         self.judge_next();
         self.ask_for_table();
         self.ask_for_dots();
+        self.ask_for_interpreter();
         // What is remembered of it. A review that is won counts as done at its stop.
         self.keep_sheet();
         self.note_presented();

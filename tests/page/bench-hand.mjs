@@ -46,8 +46,6 @@ export async function heldFault(site, { row, at }) {
   console.log("a fault in the hand:");
   for (const protocol of new Set([...Object.keys(NAMED), ...all.filter((id) => /^\w+\/(?!table$)[\w-]+$/.test(id))])) {
     await page.evaluate((protocol) => new Promise((onhashchange) => Object.assign(window, { onhashchange, location: `#playground/${protocol}` })), protocol);
-    // An interpreter that arrives plays the run again, which would take the fault out of the hand.
-    await page.waitForTimeout(100);
     await expect(page.locator("html")).not.toHaveAttribute("data-busy", /loading|drawing/);
     await page.getByRole("button", { name: `Take “${NAMED[protocol] ?? "Pause"}”` }).press("Enter");
     await page.locator(".hand-marker").waitFor();

@@ -82,3 +82,11 @@ test("taps place a pause just too late, and its card leads into the window", asy
   await headlineIs(page, "Order 42 charged twice");
   await close();
 });
+
+test("a worker in Python has its interpreter before a fault can be taken", async () => {
+  const { page, close } = await open("lock/python");
+  await pickUp(page, button(page, "Take “Crash”"));
+  await expect(page.locator(".hand .diagram-name", { hasText: "bank" })).toBeVisible();
+  await expect(page.locator(".hand .diagram-wire", { hasText: "charge" })).not.toHaveCount(0);
+  await close();
+});

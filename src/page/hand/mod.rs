@@ -19,6 +19,7 @@ use super::notice::Notice;
 use super::playground::acts::seek_result;
 use super::state::{DisplayMode, State};
 use crate::engine::{By, Timeline};
+use crate::protocols::program::{self, Language};
 use crate::words::Text;
 pub(crate) use held::{FaultAim, FaultSource, HeldFault};
 
@@ -55,6 +56,21 @@ impl State {
             && self.comparison.is_none()
             && self.teach.exercises.watched.is_none()
             && !self.lab.is_open()
+            && !self.lacks_interpreter()
+            // A recording has only the faults that were made with it.
+            && self.run().look().setup().settings.program().and_then(|program| program.versions()).is_none()
+    }
+
+    fn lacks_interpreter(&self) -> bool {
+        self.run().look().setup().entry.knobs.language() == Some(Language::Python)
+            && !Language::Python.is_loaded()
+    }
+
+    /// Has the interpreter load before the program's first line is due, since the tray plays the run ahead.
+    pub(super) fn ask_for_interpreter(&self) {
+        if self.lacks_interpreter() && self.top_screen() == Layer::Player && self.is_free() {
+            program::note_awaited(Language::Python, true);
+        }
     }
 
     #[inline(never)]
