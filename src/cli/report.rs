@@ -28,7 +28,7 @@ pub(super) struct RunReport<'r> {
     /// Nodes ask again and again from here on, and nothing changes.
     pub(super) goes_round: bool,
     pub(super) laws: Vec<LawLine>,
-    /// What the result leaves open: a machine that is still paused.
+    /// The reasons why the result may still change, such as a machine that is still paused.
     pub(super) caveats: Vec<String>,
     /// The step that meets code which is not simulated. Later steps say nothing about the real program.
     #[serde(skip)]

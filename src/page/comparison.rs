@@ -51,9 +51,9 @@ pub(crate) enum CompareMessage {
 pub(crate) enum RivalKind {
     Before,
     Unrelated,
-    /// It has the user's faults under another setup.
+    /// A run with the user's faults under another setup.
     Variant,
-    /// The same, but one of them has no counterpart.
+    /// A variant in which one of those faults has no counterpart.
     PartialVariant,
 }
 

@@ -1,6 +1,6 @@
 //! The page's messages, and the reducer that takes them. It has no side effects: `view::store` performs those.
 //!
-//! The handlers of other screens than the first are `#[inline(never)]`, which keeps them out of the first download.
+//! The handlers that the first screen does not need are `#[inline(never)]`, which keeps them out of the first download.
 
 use super::code::CodeMessage;
 use super::comparison::CompareMessage;

@@ -8,12 +8,14 @@ const FRAMES = 90;
 /** Runs in the page. Nudges the held fault, and returns the milliseconds until each outcome has been painted. */
 async function nudge(places) {
   const painted = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+  const place = () => document.querySelector(".hand-marker").getAttribute("transform");
   const times = [];
   while (times.length < places) {
-    const began = performance.now();
+    const [began, from] = [performance.now(), place()];
     document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key: "ArrowRight", bubbles: true }));
     do await painted();
     while (document.querySelector(".board.awaited"));
+    if (place() === from) break; // at the end of its lane, nothing is played
     times.push(performance.now() - began);
   }
   return times;
@@ -50,6 +52,7 @@ export async function heldFault(site, { row, at }) {
     await page.getByRole("button", { name: `Take “${NAMED[protocol] ?? "Pause"}”` }).press("Enter");
     await page.locator(".hand-marker").waitFor();
     const times = await page.evaluate(nudge, PLACES);
+    expect(times.length, protocol).toBeGreaterThan(0);
     const own = await page.evaluate(slide, FRAMES);
     medians.push(at(0.5, times));
     frames.push(...own);

@@ -101,10 +101,12 @@ for (const [arena, [proved, law]] of Object.entries(PROVED)) {
       await t.test(id, async () => {
         await afresh();
         await choose(page, id, [...set, ...(mistake ? [mistake] : [])]);
+        const clock = await page.locator(".clock").textContent();
         const found = await search(page, "Find a way to break it", "Start the search", bounds, "It breaks");
         assert.match(found, /breaks with (no fault|\d)/);
-        await page.getByRole("button", { name: "Undo" }).waitFor();
         await page.locator(".laws li.broken").first().waitFor();
+        await page.getByRole("button", { name: "Undo" }).click();
+        await expect(page.locator(".clock")).toHaveText(clock);
       });
     }
     await t.test(`${proved} is proved`, async () => {

@@ -66,7 +66,7 @@ impl State {
             && !Language::Python.is_loaded()
     }
 
-    /// Has the interpreter load before the program's first line is due, since the tray plays the run ahead.
+    /// Requests the Python interpreter as soon as a run opens, because the tray plays that run ahead.
     pub(super) fn ask_for_interpreter(&self) {
         if self.lacks_interpreter() && self.top_screen() == Layer::Player && self.is_free() {
             program::note_awaited(Language::Python, true);

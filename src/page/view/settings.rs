@@ -7,6 +7,7 @@ use super::board::BoardProps;
 use super::context::{Shell, use_act, use_lang};
 use super::on_click;
 use crate::kernel;
+use crate::page::playground::view::faults::UNDO;
 use crate::page::settings::NumberSlider;
 use crate::page::settings::numbers::numbers;
 use crate::page::state::{Act, Dialog, PlayAct};
@@ -18,10 +19,8 @@ const HOW: Text = Text::new(
     "Drag a slider, and the run follows. Its colours show how each value ends under the same faults.",
     "拖动滑块，运行随之改变。颜色表示同样的故障下，各个取值会得到什么结果。",
 );
-const UNDO: Text = Text::new("Undo", "撤销");
 
 /// Draws the settings outside [`App`](super::app::App), without sliders.
-#[inline(never)]
 pub fn settings_panel(props: &BoardProps) -> Html {
     Shell::of_acts(props.lang, &props.act).around(settings(props, &[]))
 }

@@ -123,7 +123,7 @@ impl GroundLayout {
         for (key, DrawnPlace { spot, line, path: d }) in self.places.iter().enumerate() {
             let outcome = held.mark(*spot).map(|mark| mark.outcome);
             if let [point] = line[..] {
-                let stem = way((geometry.x(spot.after + 1), frame.line(NodeId(spot.node))), point);
+                let stem = way((geometry.x(spot.after + 1), self.lane_of(*spot)), point);
                 pins.push(html! {
                     <g {key} class={outcome.is_none().then_some("untried")}>
                         { path("spot-stem", stem) }{ pin(outcome.unwrap_or(SpotOutcome::NoHarm), point) }
