@@ -43,7 +43,8 @@ const LAYERS: &[(&str, &[Layer])] = &[
         &[
             ("faults", &[]),
             ("key_moments", &["faults"]),
-            ("scene", &["faults", "key_moments"]),
+            ("explanation", &["faults", "key_moments"]),
+            ("scene", &["explanation", "faults", "key_moments"]),
             ("stage", &["scene"]),
         ],
     ),

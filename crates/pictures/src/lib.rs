@@ -12,6 +12,8 @@ use faultline_lessons::listings;
 use faultline_lessons::{lessons, scripts};
 use faultline_protocols::{ledger, protocols};
 
+#[doc(hidden)]
+pub mod explanation;
 mod faults;
 #[doc(hidden)]
 pub mod key_moments;

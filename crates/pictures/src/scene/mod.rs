@@ -59,6 +59,7 @@ pub use track::{Ahead, Track, duration, moment};
 pub use track::{Zoom, clock};
 
 use crate::engine::Timeline;
+use crate::explanation::Explanation;
 use crate::kernel::NodeId;
 use crate::protocols::simulation::Simulation;
 use crate::words::diagram::fill;
@@ -132,6 +133,8 @@ pub struct Sight {
     pub lanes: Vec<NodeId>,
     /// Whether it has only messages and faults, and leaves the lanes free to be painted. It then has all of `lanes`.
     pub is_bare: bool,
+    /// The explanation whose causes alone are drawn.
+    pub causes: Option<Rc<Explanation>>,
 }
 
 impl Sight {
@@ -146,6 +149,7 @@ impl Sight {
             folded: Vec::new(),
             lanes: Vec::new(),
             is_bare: false,
+            causes: None,
         }
     }
 }
