@@ -1,6 +1,7 @@
 //! The answer to Why?: a headline, a few numbered sentences, and the steps and messages that its figure draws.
 
 mod damage;
+mod harmless;
 
 use crate::engine::Timeline;
 use crate::engine::why::why;
