@@ -315,7 +315,7 @@ fn every_lane(timeline: &Timeline, viewport: &Viewport) -> Frame {
 fn items(plan: &mut Plan<'_>) -> Items {
     let (has_lanes, states, mut bars) = (!plan.frame.is_strip, LaneStates::of(plan), Vec::new());
     if has_lanes && !plan.is_bare {
-        bars = [postings::postings(plan), bars::bars(plan), states.bars].concat();
+        bars = states.among(plan, postings::postings(plan), bars::bars(plan));
         bars.retain(|bar| plan.frame.has(bar.lane) && plan.is_in_sight(&bar.area()));
     }
     plan.covered =

@@ -1,11 +1,12 @@
 //! Reads what the index lacks from the worlds of the drawn steps: row locks and who waits for them, the phases of a
-//! bank in doubt, and changes of balances.
+//! bank in doubt, the bars that cards declare, and changes of balances.
 
 use super::Plan;
 use super::bars::{Bar, BarKind};
+use super::repeats::LONG_RUN;
 use crate::kernel::NodeId;
 use crate::ledger::{Account, Cents, Claimed};
-use crate::protocols::card::{Item, LockState, Machine};
+use crate::protocols::card::{Card, Item, LockState, Machine, Stamp, StateBar};
 use crate::protocols::simulation::Simulation;
 use crate::protocols::wording::Phrase;
 use crate::words::text::fill;
@@ -21,12 +22,17 @@ const WAITS: [Text; 2] = [Text::new("waits for {}", "等待 {}"), Text::new("wai
 /// Across a longer fold, a kept world is nearer than a replay.
 const LONGEST_REPLAY: usize = 32;
 
+/// The holder of a declared bar, which keeps its number apart from that of a claim.
+const NOBODY: NodeId = NodeId(u8::MAX);
+
 /// The look and the texts of a lane's bar.
 type LaneState = Option<(BarKind, Vec<String>)>;
 
 #[derive(Default)]
 pub(super) struct LaneStates {
-    pub(super) bars: Vec<Bar>,
+    bars: Vec<Bar>,
+    /// The bars that cards declare.
+    declared: Vec<Bar>,
     /// The steps that change a balance, each with its texts: `alice −100.00`.
     pub(super) money: Vec<(usize, Vec<String>)>,
 }
@@ -34,21 +40,23 @@ pub(super) struct LaneStates {
 impl LaneStates {
     pub(super) fn of(plan: &Plan<'_>) -> LaneStates {
         let (branch, mut states) = (plan.timeline.branch(), LaneStates::default());
-        // Replicas have their logs, which the postings show.
-        if plan.frame.is_strip || plan.machines.contains(&Machine::Replica) {
+        // Replicas have their logs, which the postings show, and which make their cards slow in a long run.
+        let has_logs = plan.machines.contains(&Machine::Replica);
+        if plan.frame.is_strip || has_logs && plan.position > LONG_RUN {
             return states;
         }
         let mut world = branch.world(plan.track.base());
         let mut locks = vec![Vec::new(); plan.names.len()];
         let mut first_phases = vec![None; plan.names.len()];
         let mut open: Vec<(usize, LaneState)> = vec![(0, None); plan.names.len()];
+        let (mut declared, mut open_declared) = (vec![Vec::new(); open.len()], open.clone());
         for (before, step) in plan.track.steps() {
             if step > before {
                 match step - before {
                     ..=LONGEST_REPLAY => branch.replay(&mut world, before, step - 1),
                     _ => world = branch.world(step - 1),
                 }
-                let old = plan.index.is_news(step).then(|| world.books().accounts);
+                let old = (!has_logs && plan.index.is_news(step)).then(|| world.books().accounts);
                 branch.replay(&mut world, step - 1, step);
                 states.money.extend(old.and_then(|old| Some((step, money(plan, &old, &world)?))));
             }
@@ -56,7 +64,13 @@ impl LaneStates {
                 .nodes()
                 .filter(|node| step != before + 1 || plan.index.node(step) == Some(*node))
             {
-                locks[node.index()] = locks_on_card(&world, node);
+                let mut card = world.card(node).unwrap_or_default();
+                declared[node.index()] = std::mem::take(&mut card.bars);
+                locks[node.index()] = locks_on_card(card);
+            }
+            for (node, open) in plan.nodes().zip(&mut open_declared) {
+                let state = declared_state(plan, node, &declared);
+                states.declared.extend(change(plan, node, open, (step, state)));
             }
             for ((node, open), first) in plan.nodes().zip(&mut open).zip(&mut first_phases) {
                 let claim = plan.index.claims(step).iter().find(|claim| claim.lane == node);
@@ -67,27 +81,70 @@ impl LaneStates {
                     None if claim.is_some() => None,
                     None => locking(plan, node, &locks),
                 };
-                if state != open.1 {
-                    states.close(plan, node, std::mem::replace(open, (step, state)), step);
-                }
+                states.bars.extend(change(plan, node, open, (step, state)));
             }
         }
-        for (node, open) in plan.nodes().zip(open) {
-            states.close(plan, node, open, plan.position);
+        for node in plan.nodes() {
+            let close = |open: &mut [(usize, LaneState)]| {
+                change(plan, node, &mut open[node.index()], (plan.position, None))
+            };
+            states.bars.extend(close(&mut open));
+            states.declared.extend(close(&mut open_declared));
         }
         states
     }
 
-    fn close(
-        &mut self,
+    /// Lists all bars of a drawing. A lane's declared bars move aside together if one of them meets a claim or a lock.
+    pub(super) fn among(
+        &self,
         plan: &Plan<'_>,
-        node: NodeId,
-        (since, state): (usize, LaneState),
-        last: usize,
-    ) {
-        self.bars
-            .extend(state.map(|(kind, texts)| Bar::new(plan, kind, node, (since, last), texts)));
+        mut postings: Vec<Bar>,
+        mut claims: Vec<Bar>,
+    ) -> Vec<Bar> {
+        claims.extend_from_slice(&self.bars);
+        let meets = |bar: &Bar, others: &[Bar]| {
+            let area = bar.area().grown(-0.5);
+            others.iter().any(|other| other.h >= bar.h && other.area().overlaps(&area))
+        };
+        let mut declared = self.declared.clone();
+        for bar in &mut declared {
+            bar.holder = NOBODY;
+            if self.declared.iter().any(|own| own.lane == bar.lane && meets(own, &claims)) {
+                bar.y += plan.frame.rows_of_lane().last().unwrap_or(0.0);
+            }
+        }
+        postings.retain(|posting| !meets(posting, &declared));
+        [postings, claims, declared].concat()
     }
+}
+
+/// Puts a lane into a state from a step on. Returns the bar of the state that ends there.
+fn change(
+    plan: &Plan<'_>,
+    node: NodeId,
+    open: &mut (usize, LaneState),
+    (step, state): (usize, LaneState),
+) -> Option<Bar> {
+    if state == open.1 {
+        return None;
+    }
+    let (since, ended) = std::mem::replace(open, (step, state));
+    ended.map(|(kind, texts)| Bar::new(plan, kind, node, (since, step), texts))
+}
+
+/// Finds a lane's bar among those that each node has `declared`.
+fn declared_state(plan: &Plan<'_>, lane: NodeId, declared: &[Vec<StateBar>]) -> LaneState {
+    let bar = plan
+        .nodes()
+        .zip(declared)
+        .find_map(|(node, bars)| bars.iter().find(|bar| bar.lane.unwrap_or(node) == lane))?;
+    let kind = match bar.stamp {
+        Stamp::Open | Stamp::Refused => BarKind::Record,
+        Stamp::Tentative => BarKind::Promised,
+        Stamp::Done => BarKind::Booked,
+        Stamp::Wrong => BarKind::Doubt,
+    };
+    Some((kind, bar.texts.iter().map(|text| plan.words.phrase(text)).collect()))
 }
 
 /// Shows a phase of doubt, unless it is the `first`, which the claim's own bar names.
@@ -96,9 +153,8 @@ fn later_phase(plan: &Plan<'_>, phase: Phrase, first: &mut Option<Phrase>) -> La
         .then(|| (BarKind::Record, vec![plan.words.phrase(&phase)]))
 }
 
-fn locks_on_card(world: &Simulation, node: NodeId) -> Vec<LockState> {
-    let items =
-        world.card(node).into_iter().flat_map(|card| card.memory.into_iter().chain(card.disk));
+fn locks_on_card(card: Card) -> Vec<LockState> {
+    let items = card.memory.into_iter().chain(card.disk);
     items.filter_map(|item| if let Item::Lock(lock) = item { Some(lock) } else { None }).collect()
 }
 

@@ -78,6 +78,21 @@ pub struct Card {
     pub memory: Vec<Item>,
     #[doc(hidden)]
     pub disk: Vec<Item>,
+    /// The states that the timeline draws, at most one for each lane.
+    #[doc(hidden)]
+    pub bars: Vec<StateBar>,
+}
+
+/// A state that decides a run and is no claim, such as a version or a snapshot. The timeline draws it as one bar for as
+/// long as it stays the same: beside the lane's claims, and in place of its bookings.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[doc(hidden)]
+pub struct StateBar {
+    /// The node that it is about, if that is not the card's own.
+    pub lane: Option<NodeId>,
+    pub stamp: Stamp,
+    /// The full text, and one for a narrow bar.
+    pub texts: [Phrase; 2],
 }
 
 impl Card {
@@ -101,6 +116,15 @@ impl Card {
     #[must_use]
     pub fn status(self, status: impl Into<Phrase>) -> Card {
         Card { status: Some(status.into()), ..self }
+    }
+
+    /// Adds a [`StateBar`] on the node's own lane.
+    #[must_use]
+    #[doc(hidden)]
+    #[inline(never)]
+    pub fn bar(mut self, stamp: Stamp, full: Phrase, short: Phrase) -> Card {
+        self.bars.push(StateBar { lane: None, stamp, texts: [full, short] });
+        self
     }
 
     /// Tells the stage that the items show the node's claims already.
