@@ -119,12 +119,29 @@ pub fn fill(sentence: &str, values: &[impl AsRef<str>]) -> String {
     while let Some((before, after)) = rest.split_once('{') {
         let (place, after) = after.split_once('}').unwrap_or((after, ""));
         let nth = place.parse().unwrap_or(next);
-        filled.push_str(before);
-        filled.push_str(values.get(nth).map_or("", AsRef::as_ref));
-        rest = after;
+        rest = push_value(&mut filled, before, values.get(nth).map_or("", AsRef::as_ref), after);
         next = nth + 1;
     }
     filled + rest
+}
+
+/// Appends the text `before` a placeholder and its `value`, and returns what remains of the text `after` it.
+///
+/// A Chinese template has spaces around a placeholder for a Latin name. They are dropped if the value is Chinese too.
+#[doc(hidden)]
+#[inline(never)]
+pub fn push_value<'t>(filled: &mut String, before: &str, value: &str, after: &'t str) -> &'t str {
+    let joins =
+        |left: &str, right: &str| left.ends_with(is_chinese) && right.starts_with(is_chinese);
+    filled.push_str(before.strip_suffix(' ').filter(|text| joins(text, value)).unwrap_or(before));
+    filled.push_str(value);
+    after.strip_prefix(' ').filter(|text| joins(value, text)).unwrap_or(after)
+}
+
+/// Tells whether `letter` is a Chinese character. Punctuation is not.
+#[doc(hidden)]
+pub fn is_chinese(letter: char) -> bool {
+    ('\u{4e00}'..='\u{9fff}').contains(&letter)
 }
 
 /// Joins `label` and `value` with the language's colon, as in `law: holds`.
@@ -170,5 +187,12 @@ mod tests {
         assert_eq!(fill("{}{}", &["a"]), "a");
         assert_eq!(fill("{1} ← {0}", &["a", "b"]), "b ← a");
         assert_eq!(fill("none", &["a"]), "none");
+    }
+
+    #[test]
+    fn only_a_latin_value_stands_between_spaces_in_chinese() {
+        assert_eq!(fill("让 {} 崩溃", &["bank"]), "让 bank 崩溃");
+        assert_eq!(fill("让 {} 崩溃", &["协调者"]), "让协调者崩溃");
+        assert_eq!(fill("{} {}", &["状态", "未决"]), "状态 未决");
     }
 }

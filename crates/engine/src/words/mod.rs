@@ -31,6 +31,7 @@ pub mod what_if;
 pub mod why;
 
 pub use faultline_kernel::text::{self, Lang, Text};
+use text::is_chinese;
 pub use ui::Ui;
 
 /// Puts values into a sentence that is given in both languages.
@@ -43,7 +44,6 @@ pub fn say(lang: Lang, en: &'static str, zh: &'static str, values: &[&str]) -> S
 /// requires a space between them.
 #[doc(hidden)]
 pub fn unspaced(text: &str) -> Option<String> {
-    let is_chinese = |one: char| ('\u{4e00}'..='\u{9fff}').contains(&one);
     let is_latin = |one: char| one.is_ascii_alphanumeric();
     let pairs = text.chars().zip(text.chars().skip(1));
     let mut glued = pairs.filter(|(one, next)| {

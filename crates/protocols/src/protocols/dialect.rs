@@ -1,7 +1,9 @@
 //! A protocol's own terms, for cases where its arena's terms would be wrong. Scripts keep the arena's names.
 
-use super::actor::World;
+use super::actor::{System, World};
 use super::event::Verb;
+use super::simulation::{Event, Simulation};
+use crate::kernel::NodeId;
 use crate::ledger::{Law, PaymentId};
 use crate::text::Text;
 
@@ -10,6 +12,10 @@ use crate::text::Text;
 pub struct Dialect {
     /// The verbs that replace the arena's verbs of the same name.
     pub(crate) verbs: &'static [&'static Verb],
+    /// Returns a verb of the same name that says more about this event, such as "debits Alice".
+    pub(crate) exact_verb: fn(&System, &Event) -> Option<&'static Verb>,
+    /// Returns what sentences call a node, if that is not its name in scripts.
+    pub spoken_name: fn(&Simulation, NodeId) -> Option<Text>,
     /// The noun for a customer's request: `refund`.
     pub(crate) request: Option<Text>,
     /// The noun for a leader's term: `view`.
@@ -25,6 +31,8 @@ pub struct Dialect {
 impl Dialect {
     pub const PLAIN: Dialect = Dialect {
         verbs: &[],
+        exact_verb: |_, _| None,
+        spoken_name: |_, _| None,
         request: None,
         term: Text::new("term", "任期"),
         unguarded: None,
@@ -32,7 +40,10 @@ impl Dialect {
         as_broken: |law, _| law,
     };
 
-    pub(super) fn verb(&self, plain: &'static Verb) -> &'static Verb {
-        self.verbs.iter().copied().find(|own| *own == plain).unwrap_or(plain)
+    /// Replaces the event's verb with the dialect's, if there is one.
+    pub(super) fn reword(&self, system: &System, event: Event) -> Event {
+        let own = self.verbs.iter().copied().find(|own| *own == event.verb);
+        let verb = (self.exact_verb)(system, &event).or(own).unwrap_or(event.verb);
+        Event { verb, ..event }
     }
 }

@@ -476,7 +476,8 @@ fn record(world: &World, step: &Step, outcome: Outcome<System>) -> StepRecord {
     for happening in outcome.events {
         match happening {
             Happening::Event(super::event::Event { verb, numbers }) => {
-                events.extend(node.map(|node| Event { node, verb: dialect.verb(verb), numbers }));
+                let event = node.map(|node| Event { node, verb, numbers });
+                events.extend(event.map(|event| dialect.reword(world.protocol(), event)));
             }
             Happening::Call(passing) => calls.push(passing),
         }

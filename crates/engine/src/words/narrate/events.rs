@@ -4,6 +4,7 @@ use super::fragments::{name, sentence, subject};
 use crate::kernel::NodeId;
 use crate::protocols::simulation::Event;
 use crate::words::Lang;
+use crate::words::text::push_value;
 
 pub fn event_sentence(lang: Lang, names: &[String], event: &Event) -> String {
     let who = subject(lang, &name(names, event.node));
@@ -18,7 +19,12 @@ pub(super) fn event_clause(lang: Lang, names: &[String], event: &Event, who: &st
             "node" => node_name(names, *number),
             _ => number.to_string(),
         };
-        clause = clause.replace(&format!("{{{name}}}"), &said);
+        let place = format!("{{{name}}}");
+        while let Some((before, after)) = clause.split_once(&place) {
+            let mut filled = String::new();
+            let after = push_value(&mut filled, before, &said, after);
+            clause = filled + after;
+        }
     }
     clause
 }

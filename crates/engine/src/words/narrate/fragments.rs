@@ -1,6 +1,8 @@
 //! The small parts of sentences: names, spans of time, lists, quotations.
 
 use crate::kernel::{NodeId, Rate, Span};
+use crate::protocols::simulation::Simulation;
+use crate::words::text::is_chinese;
 use crate::words::{Lang, Text, say};
 
 /// Formats a duration, such as `40 s`, `1.5 s` or `5 ms`. The value is rounded: 7.313 ms becomes `7.3 ms`.
@@ -48,6 +50,25 @@ pub(super) fn factor(rate: Rate) -> String {
     decimal(permille, 1, 3)
 }
 
+/// Lists what sentences and buttons call the nodes: their names in scripts, or a role such as `the coordinator`.
+pub fn spoken_names(lang: Lang, world: &Simulation) -> Vec<String> {
+    let mut names = world.names();
+    for (node, name) in world.world().node_ids().zip(&mut names) {
+        if let Some(spoken) = (world.dialect().spoken_name)(world, node) {
+            *name = spoken.say(lang).into();
+        }
+    }
+    names
+}
+
+/// Capitalises the article of a [spoken name](spoken_names) that begins `text`. Names from scripts stay in lower case.
+pub fn capitalised(mut text: String) -> String {
+    if text.starts_with("the ") {
+        text[..1].make_ascii_uppercase();
+    }
+    text
+}
+
 pub(super) fn name(names: &[String], id: NodeId) -> String {
     names.get(id.index()).cloned().unwrap_or_else(|| id.to_string())
 }
@@ -63,22 +84,21 @@ pub(super) fn quoted(text: &str) -> String {
 
 /// Joins items into a list, such as `a, b and c`.
 pub fn list(lang: Lang, things: &[String]) -> String {
-    let [comma, and] =
-        [Text::new(", ", "、"), Text::new(" and ", " 和 ")].map(|sign| sign.say(lang));
+    let comma = Text::new(", ", "、").say(lang);
     match things {
         [] => String::new(),
         [only] => only.clone(),
-        [first @ .., last] => format!("{}{and}{last}", first.join(comma)),
+        [first @ .., last] => say(lang, "{} and {}", "{} 和 {}", &[&first.join(comma), last]),
     }
 }
 
 pub(super) fn sentence(lang: Lang, clause: &str) -> String {
-    say(lang, "{}.", "{}。", &[clause])
+    capitalised(say(lang, "{}.", "{}。", &[clause]))
 }
 
 /// Formats a name as the subject of a clause. In Chinese, a space separates a Latin name from what follows.
 pub(super) fn subject(lang: Lang, name: &str) -> String {
-    say(lang, "{}", "{} ", &[name])
+    if name.ends_with(is_chinese) { name.into() } else { say(lang, "{}", "{} ", &[name]) }
 }
 
 pub(super) fn it(lang: Lang) -> &'static str {

@@ -29,6 +29,8 @@ pub use caption::{caption, damage::blockers};
 #[doc(hidden)]
 pub use caveats::{missing_faults, still_paused};
 pub use events::event_sentence;
+#[doc(hidden)]
+pub use fragments::{capitalised, spoken_names};
 pub use fragments::{list, span};
 pub use instructions::instruction_phrase;
 pub(crate) use instructions::message_phrase;

@@ -37,7 +37,7 @@ const MOST_REPEATS: usize = 3;
 #[derive(Clone)]
 pub struct System {
     /// The settings from which the system was built.
-    settings: Settings,
+    pub(crate) settings: Settings,
     pub members: Vec<Member>,
     /// The link for each pair of nodes, ordered by sender and then by receiver.
     pub links: Vec<Link>,

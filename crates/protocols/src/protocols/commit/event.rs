@@ -1,4 +1,4 @@
-//! The events that the nodes of the Commit arena emit.
+//! The events that the nodes of the Commit arena emit. In a run, `dialect.rs` says whom a bank debits or credits.
 
 use crate::protocols::event::Verb;
 use crate::text::Text;
@@ -113,7 +113,7 @@ pub static PROMISES: Verb = Verb {
     numbers: &["transfer"],
     says: |_| {
         Text::new(
-            "{who} locks the account and promises its part of transfer {transfer}",
+            "{who} locks the account and promises to commit transfer {transfer}",
             "{who}锁定账户，承诺执行转账 #{transfer}",
         )
     },
@@ -125,7 +125,7 @@ pub static RESERVES: Verb = Verb {
     numbers: &["transfer"],
     says: |_| {
         Text::new(
-            "{who} reserves its part of transfer {transfer}",
+            "{who} reserves the amount of transfer {transfer}",
             "{who}为转账 #{transfer} 冻结金额",
         )
     },
@@ -135,12 +135,7 @@ pub static REFUSES: Verb = Verb {
     name: "refuses",
     label: Text::new("refuses", "拒绝"),
     numbers: &["transfer"],
-    says: |_| {
-        Text::new(
-            "{who} refuses its part of transfer {transfer}",
-            "{who}拒绝执行转账 #{transfer} 中自己的部分",
-        )
-    },
+    says: |_| Text::new("{who} refuses transfer {transfer}", "{who}拒绝转账 #{transfer}"),
 };
 
 pub static INSERTS: Verb = Verb {
@@ -173,8 +168,8 @@ pub static PRE_COMMITS: Verb = Verb {
     numbers: &["transfer"],
     says: |_| {
         Text::new(
-            "{who} learns that all banks have promised their part of transfer {transfer}",
-            "{who}得知所有银行都已承诺执行转账 #{transfer}",
+            "{who} learns that all banks have voted yes on transfer {transfer}",
+            "{who}得知所有银行都对转账 #{transfer} 投了赞成票",
         )
     },
 };
@@ -211,24 +206,19 @@ pub static ABORTS: Verb = Verb {
 
 pub static APPLIES: Verb = Verb {
     name: "applies",
-    label: Text::new("applies", "提交"),
+    label: Text::new("books", "记账"),
     numbers: &["transfer"],
-    says: |_| {
-        Text::new(
-            "{who} does its part of transfer {transfer}",
-            "{who}执行了转账 #{transfer} 中自己的部分",
-        )
-    },
+    says: |_| Text::new("{who} books transfer {transfer}", "{who}为转账 #{transfer} 记账"),
 };
 
 pub static DROPS: Verb = Verb {
     name: "drops",
-    label: Text::new("drops", "放弃"),
+    label: Text::new("rolls back", "回滚"),
     numbers: &["transfer"],
     says: |_| {
         Text::new(
-            "{who} drops its part of transfer {transfer}, and unlocks the account",
-            "{who}放弃转账 #{transfer} 中自己的部分，并解锁账户",
+            "{who} rolls back transfer {transfer}, and unlocks the account",
+            "{who}回滚转账 #{transfer}，并解锁账户",
         )
     },
 };
@@ -259,7 +249,7 @@ pub static FENCES: Verb = Verb {
 
 pub static UNDOES: Verb = Verb {
     name: "undoes",
-    label: Text::new("undoes", "补偿"),
+    label: Text::new("compensates", "补偿"),
     numbers: &["transfer", "taken"],
     says: |number| match number("taken") {
         Some(0) => Text::new(
@@ -267,8 +257,8 @@ pub static UNDOES: Verb = Verb {
             "{who}退回了转账 #{transfer} 从未扣过的钱",
         ),
         _ => Text::new(
-            "{who} undoes its part of transfer {transfer}",
-            "{who}冲正转账 #{transfer} 中自己的部分",
+            "{who} reverses its booking of transfer {transfer}",
+            "{who}冲正转账 #{transfer}",
         ),
     },
 };

@@ -8,6 +8,7 @@ use crate::protocols::wording::{Phrase, phrase};
 use crate::text::Text;
 
 pub(super) const COORDINATOR: Text = Text::new("coordinator", "协调者");
+pub(super) const ORCHESTRATOR: Text = Text::new("orchestrator", "编排者");
 pub(super) const VOTES: Text = Text::new("votes", "投票");
 pub(super) const ACKS: Text = Text::new("acks", "响应");
 pub(super) const SPENT: Text = Text::new("spent", "已花掉");

@@ -19,6 +19,7 @@ pub mod card;
 pub(super) mod card_tests;
 pub mod database;
 pub mod debit_credit;
+mod dialect;
 pub mod event;
 mod items;
 mod laws;
@@ -305,7 +306,7 @@ impl Nodes {
         commands.insert(1, (auditor, Message::new(audit::Begin)));
         let near = (Span::ms(1), Span::ms(4));
         let delivery = self.delivery;
-        let system =
+        let mut system =
             System::new(settings, laws, members, commands, |from, to| match (from.role, to.role) {
                 (Role::Gateway, Role::Server | Role::Acceptor)
                 | (Role::Server | Role::Acceptor, Role::Gateway) => {
@@ -316,6 +317,7 @@ impl Nodes {
                 }
                 _ => Link { delivery, latency: near },
             });
+        system.dialect = &dialect::DIALECT;
         Simulation::new(system.repeating())
     }
 }

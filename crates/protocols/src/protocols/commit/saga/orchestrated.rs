@@ -197,7 +197,7 @@ impl Actor for Saga {
             true => Card::of([], [self.plan(node.disk.saga)]),
             false => Card::of(node.memory.map(|service| self.plan(service.saga)), []),
         };
-        card.role(phrase!("orchestrator", "编排者"))
+        card.role(items::ORCHESTRATOR)
     }
 
     fn machine(&self) -> Option<Machine> {

@@ -1,0 +1,96 @@
+//! The words that depend on the node: whom a bank debits or credits, and what sentences call the node `transfers`.
+
+use super::{FIRST_BANK, SERVICE, Workload, items};
+use crate::kernel::NodeId;
+use crate::ledger::PaymentId;
+use crate::protocols::actor::System;
+use crate::protocols::dialect::Dialect;
+use crate::protocols::event::Verb;
+use crate::protocols::simulation::{Event, Simulation};
+use crate::text::Text;
+
+pub(super) static DIALECT: Dialect = Dialect { exact_verb, spoken_name, ..Dialect::PLAIN };
+
+/// Declares a verb about a transfer. The clauses are given in pieces, and without their subject.
+macro_rules! verb {
+    ($name:literal, $($label:literal)+, $($zh_label:literal)+, $($en:literal)+, $($zh:literal)+) => {
+        Verb {
+            name: $name,
+            label: Text::new(concat!($($label),+), concat!($($zh_label),+)),
+            numbers: &["transfer"],
+            says: |_| Text::new(concat!("{who} ", $($en),+), concat!("{who}", $($zh),+)),
+        }
+    };
+}
+
+/// Declares the verbs that lead up to a booking, which is a debit or a credit.
+macro_rules! preparing {
+    ($booking:literal $zh:literal) => {[
+        verb!("promises", "promises", "承诺",
+            "locks the account and promises the " $booking " for transfer {transfer}",
+            "锁定账户，承诺为转账 #{transfer} " $zh),
+        verb!("refuses", "refuses", "拒绝",
+            "refuses the " $booking " for transfer {transfer}", "拒绝为转账 #{transfer} " $zh),
+        verb!("drops", "rolls back", "回滚",
+            "rolls back the " $booking " for transfer {transfer}, and unlocks the account",
+            "回滚转账 #{transfer} 的" $zh "，并解锁账户"),
+    ]};
+}
+
+macro_rules! debiting {
+    ($($payer:literal)+) => {[$([
+        verb!("applies", "debits " $payer, $payer " 扣款",
+            "debits " $payer " for transfer {transfer}", "从 " $payer " 账户扣款（转账 #{transfer}）"),
+        verb!("undoes", "refunds " $payer, "退款给 " $payer,
+            "refunds " $payer " for transfer {transfer}", "给 " $payer " 退款（转账 #{transfer}）"),
+    ]),+]};
+}
+
+macro_rules! crediting {
+    ($($payee:literal)+) => {[$([
+        verb!("applies", "credits " $payee, $payee " 入账",
+            "credits " $payee " for transfer {transfer}", "给 " $payee " 入账（转账 #{transfer}）"),
+        verb!("undoes", "reverses credit", "冲正入账",
+            "reverses " $payee "’s credit for transfer {transfer}", "冲正 " $payee " 的入账（转账 #{transfer}）"),
+    ]),+]};
+}
+
+static BEFORE_DEBIT: [Verb; 3] = preparing!("debit" "扣款");
+static BEFORE_CREDIT: [Verb; 3] = preparing!("credit" "入账");
+/// The verbs of a booking and its reversal, for each bank in order. Only the first two banks have a payer.
+static DEBITS: [[Verb; 2]; 2] = debiting!("Alice" "Bob");
+static CREDITS: [[Verb; 2]; super::CUSTOMERS.len()] =
+    crediting!("Alice" "Bob" "Carol" "Dave" "Erin" "Frank" "Grace");
+
+fn exact_verb(system: &System, event: &Event) -> Option<&'static Verb> {
+    // An event with further numbers has a sentence that depends on them.
+    let [("transfer", transfer)] = event.numbers[..] else { return None };
+    let workload = Workload::of(&system.settings);
+    let bank = usize::from(workload.banks().find(|bank| *bank == event.node)?.0 - FIRST_BANK);
+    let (before, booking) = match workload.part(PaymentId(transfer.try_into().ok()?), event.node).0
+    {
+        ..0 => (&BEFORE_DEBIT, DEBITS.get(bank)?),
+        0 => return None,
+        1.. => (&BEFORE_CREDIT, CREDITS.get(bank)?),
+    };
+    before.iter().chain(booking).find(|verb| *verb == event.verb)
+}
+
+/// Calls `transfers` by the role on its card, because its name reads as a verb. `transfers-b` keeps its name.
+fn spoken_name(world: &Simulation, node: NodeId) -> Option<Text> {
+    if node != SERVICE {
+        return None;
+    }
+    let role = world.card(node)?.role;
+    let [only, first] = if role == Some(items::COORDINATOR.into()) {
+        [("the coordinator", "协调者"), ("the first coordinator", "第一个协调者")]
+    } else if role == Some(items::ORCHESTRATOR.into()) {
+        [("the orchestrator", "编排者"), ("the first orchestrator", "第一个编排者")]
+    } else {
+        [("the transfer service", "转账服务"), ("the first transfer service", "第一个转账服务")]
+    };
+    let members = &world.world().protocol().members;
+    let has_peer = members.iter().any(|member| member.name == "transfers-b");
+    let (en, zh) = if has_peer { first } else { only };
+    Some(Text::new(en, zh))
+}
