@@ -80,7 +80,7 @@ impl FaultMenu<'_> {
     }
 
     fn name(&self, node: NodeId) -> String {
-        self.run.look().world().names().swap_remove(node.index())
+        narrate::spoken_names(self.lang, self.run.look().world()).swap_remove(node.index())
     }
 
     /// Returns the action that a lesson waits for.

@@ -1,5 +1,8 @@
 //! Finds the names of nodes in a text.
 
+use crate::protocols::simulation::Simulation;
+use crate::words::{Lang, narrate};
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part<'t> {
     Text(&'t str),
@@ -10,6 +13,15 @@ pub enum Part<'t> {
 /// What nodes are called in Chinese.
 const CHINESE: [(&str, &str); 3] =
     [("银行", "bank"), ("网关", "gateway"), ("支付平台", "provider")];
+
+/// Lists the nodes' names in scripts, and then their spoken names in each language. Every round has all nodes in order.
+pub(crate) fn with_spoken(world: &Simulation) -> Vec<String> {
+    let mut names = world.names();
+    for lang in Lang::ALL {
+        names.append(&mut narrate::spoken_names(lang, world));
+    }
+    names
+}
 
 pub fn parts<'t>(names: &[String], text: &'t str) -> Vec<Part<'t>> {
     let mut parts = Vec::new();

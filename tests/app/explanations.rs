@@ -248,7 +248,7 @@ fn a_transfer_that_is_aborted_after_its_customer_gave_up_lacks_only_the_answer()
     assert!(!session.text().contains("never settled"), "{}", session.text());
     session.act(Act::Seek(60));
     assert_eq!(headline(Lang::En, &session), "Transfer 7 blocked: banks in doubt");
-    assert!(told(&session).contains("are in doubt, and transfers is down"));
+    assert!(told(&session).contains("are in doubt, and the coordinator is down"));
 }
 
 #[test]

@@ -165,7 +165,7 @@ fn a_crash_for_good_counts_only_when_it_is_asked_for() {
 fn a_run_without_an_end_is_not_judged() {
     let output = run(&arguments("agree/zab --set synchronise=off --fault lost-message"));
     assert_eq!(output.status.code(), Some(3));
-    assert!(stdout(&output).contains("not judged, as it still runs"));
+    assert!(stdout(&output).contains("outcome unknown, as it still runs"));
 }
 
 #[test]
@@ -195,7 +195,7 @@ fn a_fix_is_tried_on_a_payment_that_goes_through() {
     let rows = fixes("commit/saga --set saga-log=in-memory --fault crash");
     assert!(
         rows[0].contains("take from alice")
-            && rows[0].contains("a crash of transfers (Alice’s balance"),
+            && rows[0].contains("a crash of the orchestrator (Alice’s balance"),
         "{rows:?}"
     );
 }

@@ -18,7 +18,7 @@ const middle = (target) => target.evaluate((element) => {
 for (const screen of [{ width: 1440, height: 900 }, { width: 390, height: 664, touch: true }]) {
   test(`at ${screen.width} px, a tap just before COMMIT wins, and one on it can`, async () => {
     const { page, close } = await open(BLOCKED, screen);
-    for (const [aside, step, choice] of [[-3, 5, "Crash transfers here"], [3, 6, "after writing, before sending"]]) {
+    for (const [aside, step, choice] of [[-3, 5, "Crash the coordinator here"], [3, 6, "after writing, before sending"]]) {
       await page.locator(".scrubber input").fill("6");
       const { x } = await middle(page.locator(".diagram-playhead"));
       const { y } = await middle(page.locator(".diagram-head", { hasText: "transfers" }).locator("rect"));
@@ -36,7 +36,7 @@ for (const screen of [{ width: 1440, height: 900 }, { width: 390, height: 664, t
 }
 
 for (const [path, step, choice] of [
-  [BLOCKED, 5, "Crash transfers here"],
+  [BLOCKED, 5, "Crash the coordinator here"],
   ["#learn/the-lock-that-expired/damage/goal", 8, "Delay “charge”"],
 ]) {
   test(`by keyboard, the playhead has the focus and leads to ${choice}`, async () => {

@@ -147,7 +147,7 @@ test("a lane's own menu: its faults are done, it closes, the focus comes back", 
   await tabTo(page, lane);
   await page.keyboard.press("Enter");
   await menu(page).getByRole("button", { name: "More" }).press("Enter");
-  await menu(page).getByRole("button", { name: "Mend → worker-b" }).waitFor();
+  await menu(page).getByRole("button", { name: "Reconnect → worker-b" }).waitFor();
   await menu(page).getByRole("button", { name: "Pause for good", exact: true }).focus();
   await page.keyboard.press("Escape");
   await menu(page).waitFor({ state: "detached" });

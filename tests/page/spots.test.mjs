@@ -50,12 +50,12 @@ test("Tab comes to the worst mark, the arrows to the others, and then Play has t
 
 test("a crash after the decision is on disk blocks the banks until the restart", async () => {
   const { page, close } = await open("#playground/commit/two-phase/weak-spots", { theme: "dark" });
-  const mark = button(page, "Crash transfers after writing, before sending");
+  const mark = button(page, "Crash the coordinator after writing, before sending");
   await mark.focus();
   await expect(page.locator(".spots-tip")).toContainText("bank-north and bank-south are in doubt");
   await assertAccessible(page);
   await page.keyboard.press("Enter");
-  await button(page, "Restart transfers").click();
+  await button(page, "Restart the coordinator").click();
   await page.keyboard.press("End");
   await expect(page.locator(".headline")).toContainText("done");
   await close();

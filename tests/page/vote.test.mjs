@@ -193,7 +193,7 @@ test("hands and phones vote on the fixes, the search attacks the winner, and the
     await trainer.evaluate(() => (location.hash = "teach/the-lock-that-expired/fix"));
     const press = (key) => trainer.keyboard.press(key);
     const [notes] = await Promise.all([trainer.context().waitForEvent("page"), press("v")]);
-    await notes.getByText(/^The search breaks it\./).first().waitFor();
+    await notes.getByText(/^Breaks on another run\./).first().waitFor();
 
     const [wrong, right] = [await open(served.students, phone), await open(served.students, { ...phone, locale: "zh-CN" })];
     await wrong.getByRole("button", { name: /lease longer.*ex=60/ }).click();
@@ -207,7 +207,7 @@ test("hands and phones vote on the fixes, the search attacks the winner, and the
     await trainer.locator(".fix-votes b", { hasText: "3" }).waitFor();
 
     await press("PageDown");
-    await trainer.locator(".fix.chosen", { hasText: "lease longer" }).getByText("The search breaks it").waitFor();
+    await trainer.locator(".fix.chosen", { hasText: "lease longer" }).getByText("Breaks on another run").waitFor();
     await trainer.locator(".headline", { hasText: "charged twice" }).waitFor();
     await catchUp(wrong, trainer);
     await expect(wrong.locator(".right"), "the other fixes are still to come").toHaveCount(0);

@@ -53,12 +53,12 @@ async fn a_crash_after_the_decision_is_on_disk_commits_at_the_restart() {
     let page = Page::open("#playground/commit/two-phase").await;
     page.step_until(on_stage("Envelope from bank-south to transfers*")).await;
     page.cause("transfers, coordinator*", "More*").await;
-    page.has(button("Crash transfers after sending “COMMIT” to bank-north"));
-    page.press(button("Crash transfers after writing, before sending")).await;
-    page.lacks(button("Restart transfers"));
+    page.has(button("Crash the coordinator after sending “COMMIT” to bank-north"));
+    page.press(button("Crash the coordinator after writing, before sending")).await;
+    page.lacks(button("Restart the coordinator"));
     page.press(button("To the end")).await;
     page.has(verdict("Transfer 7 blocked: banks in doubt"));
-    page.press(button("Restart transfers")).await;
+    page.press(button("Restart the coordinator")).await;
     page.press(button("To the end")).await;
     page.has(verdict("Transfer 7 blocked for *, then done*"));
 }
@@ -69,9 +69,9 @@ async fn a_shop_that_publishes_first_can_crash_before_it_saves() {
     let page = Page::with_script(script).await;
     page.step_until(on_stage("Envelope from bank-north to transfers*")).await;
     page.cause("transfers,*", "More*").await;
-    page.press(button("Crash transfers after sending, before saving")).await;
+    page.press(button("Crash the transfer service after sending, before saving")).await;
     page.press(button("To the end")).await;
-    page.has(button("Restart transfers"));
+    page.has(button("Restart the transfer service"));
 }
 
 #[wasm_bindgen_test]

@@ -57,7 +57,7 @@ async fn a_try_that_is_delayed_beyond_its_cancel_freezes_the_money() {
 async fn a_bank_that_is_cut_off_before_precommit_splits_three_phase_commit() {
     let page = Page::open("#playground/commit/three-phase").await;
     page.pick_up(button("Take “Cut off”")).await;
-    page.slide("bank-south", "after transfers sends “PRE-COMMIT”*").await;
+    page.slide("bank-south", "after the coordinator sends “PRE-COMMIT”*").await;
     drop_with(&page, "*half done; 100.00 vanished").await;
 }
 

@@ -26,9 +26,9 @@ async fn a_goal_is_missed_and_then_won_by_any_thick_mark_of_its_hint() {
     page.cause("transfers*", "Crash*").await;
     page.says("Too late.");
     page.press(button("Hint: weak spots")).await;
-    page.press(part(".spot").named("*transfers*bank-south*")).await;
+    page.press(part(".spot").named("*the coordinator*bank-south*")).await;
     page.says("You did it.");
-    page.has(part(".goal-moments").named("*transfers crashes*"));
+    page.has(part(".goal-moments").named("*The coordinator crashes*"));
 }
 
 #[wasm_bindgen_test]

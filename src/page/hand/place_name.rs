@@ -6,7 +6,7 @@ use crate::kernel::{Action, Fate, NodeId, Span};
 use crate::key_moments::{KeyKind, KeyMoment};
 use crate::ledger::Claimed;
 use crate::page::playground::cluster;
-use crate::words::narrate::{phrase, span};
+use crate::words::narrate::{phrase, span, spoken_names, subject};
 use crate::words::{Lang, say};
 
 /// Names a spot of `run`, which lacks the fault. “It” is the fault's victim.
@@ -91,7 +91,7 @@ fn step_clause(
     let record = run.record(step)?;
     let who = match record.node? {
         node if node == victim => say(lang, "it", "它", &[]),
-        node => say(lang, "{}", "{} ", &[&run.world().names()[node.index()]]),
+        node => subject(lang, &spoken_names(lang, run.world())[node.index()]),
     };
     let sends = record
         .sent

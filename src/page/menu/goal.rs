@@ -41,15 +41,17 @@ impl GoalTarget {
 /// Says how a goal's fault is placed.
 pub(in crate::page) fn how_to_place(fault: &OpenFault) -> Text {
     match fault.action {
-        _ if fault.hits_messages() => {
-            Text::new("Tap the message that you choose.", "点你选中的那条消息。")
+        Action::Drop(_) => Text::new("Tap the message to lose.", "点击要丢弃的消息。"),
+        Action::Duplicate(_) => {
+            Text::new("Tap the message to duplicate.", "点击要重复投递的消息。")
         }
+        _ if fault.hits_messages() => Text::new("Tap the message to delay.", "点击要延迟的消息。"),
         Action::Command(_) => {
-            Text::new("Tap a lane at the moment that you choose.", "在泳道上点你选中的时刻。")
+            Text::new("Tap a lane at the moment that you choose.", "在泳道上选一个时刻点击。")
         }
         _ => Text::new(
             "Tap a server’s lane at the moment that you choose.",
-            "在某台服务器的泳道上，点你选中的时刻。",
+            "在某台服务器的泳道上，选一个时刻点击。",
         ),
     }
 }

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::engine::{Timeline, Until};
 use crate::kernel::{NodeId, Span, TimerChange};
+use crate::protocols::Role;
 use crate::protocols::settings::Value;
 use crate::protocols::wording::Phrase;
 use crate::scene::duration;
@@ -30,6 +31,11 @@ pub(crate) fn outlasting(timer: Span) -> Span {
     USUAL.into_iter().find(|length| *length > timer).unwrap_or(longest)
 }
 
+/// Tells whether two timers count the same time. A holder's lease is shorter than the server's by a round trip.
+fn are_alike(one: Span, other: Span) -> bool {
+    one.as_us().abs_diff(other.as_us()) <= one.as_us() / 100
+}
+
 struct Timer {
     /// `None` for the lease of the settings.
     title: Option<Phrase>,
@@ -43,16 +49,27 @@ impl Timers {
     /// Finds all leases of a run, and the other timers of the nodes that wait.
     pub(crate) fn of(run: &Timeline, waiting: &[NodeId]) -> Timers {
         let (lease, mut found) = (run.setup().settings.get("lease"), Vec::new());
+        let mut of_servers = Vec::new();
         for start in [0, run.position()] {
             let mut usual = run.undisturbed(start, run.setup().seed);
             // It may end sooner.
             let _ = usual.play(Until::Steps(STEPS));
             for record in (1..=usual.len()).filter_map(|step| usual.record(step)) {
                 let waits = record.node.is_some_and(|node| waiting.contains(&node));
+                let role = record.node.and_then(|node| usual.world().role(node));
                 for (words, change) in &record.timers {
+                    if let (TimerChange::Set(length), Some(Role::Server)) = (*change, role) {
+                        of_servers.push((length, words.clone()));
+                    }
                     if let (TimerChange::Set(length), true) = (*change, waits || words.ends_lease) {
                         let is_lease = words.ends_lease && lease == Some(Value::Time(length));
                         let rank = (!words.ends_lease, Span::LONGEST.minus(length), !waits);
+                        // A worker's lease mirrors a time-out of its server, whose name says what really happens.
+                        let is_mirror = words.ends_lease && role == Some(Role::Worker);
+                        let original = of_servers
+                            .iter()
+                            .rfind(|(own, _)| is_mirror && are_alike(*own, length));
+                        let words = original.map_or(words, |(_, words)| words);
                         found.push((
                             rank,
                             words.title,
@@ -67,7 +84,8 @@ impl Timers {
         for ((is_other, ..), title, timer) in found {
             // A holder and its server count the same lease.
             let kind = is_other.then_some(title);
-            let is_counted = timers.iter().any(|known: &Timer| known.length == timer.length);
+            let is_counted =
+                timers.iter().any(|known: &Timer| are_alike(known.length, timer.length));
             if !kinds.contains(&kind) && !is_counted {
                 kinds.push(kind);
                 timers.push(timer);
@@ -133,5 +151,19 @@ impl Timers {
         let sentences = outlasts.into_iter().chain(next.map(|timer| (SHORTER, named(timer))));
         let sentences = sentences.map(|(text, timers)| fill(text.say(lang), &[timers]));
         sentences.collect::<Vec<_>>().join(Text::new(" ", "").say(lang))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_row_locks_lease_is_named_once_and_as_the_databases_time_out() {
+        let mut run = crate::lessons::find("review-locks").unwrap().script.play().timeline;
+        run.seek(2);
+        let workers = run.world().nodes_as(Role::Worker);
+        let said = Timers::of(&run, &workers).compared(Lang::Zh, Span::s(40));
+        assert!(said.starts_with("会触发事务空闲超时") && !said.contains("租约"), "{said}");
     }
 }

@@ -25,10 +25,10 @@ fn a_crash_before_or_within_the_decision_wins_from_the_lane_and_from_the_playhea
     let mut page = open(BLOCKED);
     let coordinator = page.run().look().index().node(DECISION).unwrap();
     for (step, text, wins) in [
-        (DECISION - 1, "Crash transfers here", true),
-        (DECISION - 1, "Crash transfers after writing, before sending", true),
-        (DECISION, "Crash transfers after writing, before sending", true),
-        (DECISION, "Crash transfers here", false),
+        (DECISION - 1, "Crash the coordinator here", true),
+        (DECISION - 1, "Crash the coordinator after writing, before sending", true),
+        (DECISION, "Crash the coordinator after writing, before sending", true),
+        (DECISION, "Crash the coordinator here", false),
     ] {
         for selection in [Selection::Node(coordinator), Selection::Step(step)] {
             page.act(Act::LessonHere);

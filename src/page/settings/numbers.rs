@@ -24,7 +24,8 @@ const NO_LENGTH: Text =
 /// Draws the lengths of the faults, and the protocol's times and counts.
 pub(crate) fn numbers(lang: Lang, settings: &Settings, sliders: &[NumberSlider]) -> Html {
     let fault = |slider: &NumberSlider| {
-        let title = what_if::dial(lang, &slider.base.look().world().names(), &slider.dial);
+        let names = narrate::spoken_names(lang, slider.base.look().world());
+        let title = what_if::dial(lang, &names, &slider.dial);
         let text = if slider.value > Span::LONGEST.as_us() {
             what_if::value(lang, &slider.dial, slider.value)
         } else {

@@ -1,7 +1,7 @@
 //! The machines that do not matter to a lesson's part.
 
 use crate::kernel::NodeId;
-use crate::page::names::{Part, parts};
+use crate::page::names::{Part, parts, with_spoken};
 use crate::page::run::Run;
 use crate::stage::{StageNeeds, StageState};
 
@@ -20,10 +20,11 @@ pub(super) fn machines(run: &Run, needs: &StageNeeds, moment: &StageState) -> Ve
         lecture.your_turn(lang).unwrap_or_default(),
     ];
     let said = said.join(" ") + " " + &question.unwrap_or_default();
-    let named = parts(&needs.names, &said);
+    let named = parts(&with_spoken(run.look().world()), &said);
     let matters = |node: NodeId| {
-        named.iter().any(|part| matches!(part, Part::Name(nth, _) if *nth == node.index()))
-            || steps.clone().any(|step| lecture.timeline().index().node(step) == Some(node))
+        named.iter().any(
+            |part| matches!(part, Part::Name(nth, _) if nth % needs.names.len() == node.index()),
+        ) || steps.clone().any(|step| lecture.timeline().index().node(step) == Some(node))
             || !moment.is_uneventful(node)
             || lecture.solution().is_some() && lecture.wanted_node() == Some(node)
     };

@@ -4,9 +4,10 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::prose::with_code;
-use crate::page::names::{Part, parts};
+use crate::page::names::{Part, parts, with_spoken};
 use crate::protocols::simulation::Simulation;
 use crate::scene::{GREY, palette};
+use crate::words::Lang;
 
 /// Marks the names in a text, without colours.
 pub fn named(names: &[String], text: &str) -> Html {
@@ -14,7 +15,7 @@ pub fn named(names: &[String], text: &str) -> Html {
 }
 
 pub(crate) fn coloured(world: &Simulation, text: &str) -> Html {
-    marked(&world.names(), &palette(world), text)
+    marked(&with_spoken(world), &palette(world).repeat(1 + Lang::ALL.len()), text)
 }
 
 /// Tells the style sheet which name the pointer is on. With `:has(:hover)`, the browser would search the whole page

@@ -115,7 +115,7 @@ pub fn steps(props: &BoardProps, list: &List) -> Html {
     let here = run.position();
     // What is still to come may be the answer to a question.
     let first = here.saturating_sub(LISTED).max(1);
-    let names = run.world().names();
+    let names = narrate::spoken_names(props.lang, run.world());
     let slots = list.lines.borrow_mut().assign((first..=here).map(|step| step as u64).collect());
     let line = |(step, slot): (usize, usize)| {
         let record = run.record(step);

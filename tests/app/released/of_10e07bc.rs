@@ -70,7 +70,7 @@ fn each_of_four_places_is_as_it_was_left() {
 #[test]
 fn two_picked_fixes_keep_their_answers_and_the_last_is_shown() {
     let page = judged(opened("fix-it-two-picks"));
-    assert_shows(&page, &["Make the lease longer", "first pick", "The search breaks it"]);
+    assert_shows(&page, &["Make the lease longer", "first pick", "Breaks on another run"]);
     assert_shows(&page, &["One idempotency key per order", "Goal met."]);
     assert_shows(&page, &["step 31 of 31", "Order 42 charged once"]);
 }

@@ -1,6 +1,6 @@
 //! The differences between two runs, in sentences.
 
-use super::narrate::{headline_of_calls, step_sentence, without_requests};
+use super::narrate::{headline_of_calls, spoken_names, step_sentence, without_requests};
 use super::report::stamp;
 use super::{Lang, Text, say};
 use crate::engine::compare::{Comparison, Side};
@@ -22,7 +22,7 @@ pub fn first_difference(
 }
 
 fn describe_step(lang: Lang, which: Text, side: Side<'_>, step: Option<u32>) -> String {
-    let names = side.timeline.world().names();
+    let names = spoken_names(lang, side.timeline.world());
     let record = step.and_then(|step| Some((step, side.run().record(step as usize)?)));
     let which = which.say(lang);
     let Some((step, record)) = record else {

@@ -186,7 +186,7 @@ const fn words(lang: Lang) -> DiagramWords {
         on_record: Text::new("holder: {}", "登记的持有者：{}").say(lang),
         believes: Text::new("believes it holds the lock", "自认为持有锁").say(lang),
         believes_short: Text::new("believes", "自认为持有").say(lang),
-        believes_but: Text::new("believes, wrongly", "误以为独占锁").say(lang),
+        believes_but: Text::new("believes, wrongly", "误以为仍持锁").say(lang),
         but_on_record: Text::new("believes, but {} has the lock", "自认为持有，但登记的是 {}")
             .say(lang),
         in_doubt: Text::new("in doubt", "未决").say(lang),
@@ -249,7 +249,7 @@ const fn words(lang: Lang) -> DiagramWords {
         tools: Text::new("What you can do", "可用操作").say(lang),
         deliver_now: Text::new("Deliver now", "立即送达").say(lang),
         delay_by: Text::new("{} later", "延迟 {}").say(lang),
-        drop: Text::new("Drop", "丢弃").say(lang),
+        drop: Text::new("Lose", "丢弃").say(lang),
         double: Text::new("Duplicate", "重复一次").say(lang),
         fire_now: Text::new("Fire now", "立即触发").say(lang),
         pause_for: Text::new("Pause {}", "暂停 {}").say(lang),

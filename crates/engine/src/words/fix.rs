@@ -1,7 +1,7 @@
 //! Words for Fix it: the goal, the attack, and the answer about a fix.
 
 use super::explore::{faults, quoted, reason, sep, with_commas};
-use super::narrate::{list, setting, span, suggestion};
+use super::narrate::{list, setting, span, spoken_names, suggestion};
 use super::survey::counted_runs;
 use super::text::fill;
 use super::{Lang, Text, grid, say};
@@ -39,7 +39,7 @@ pub fn foretold(lang: Lang, fix_it: &FixIt, fix: &Fix) -> String {
     let answer = match fix.expected {
         None => Text::new("", ""),
         Some(Expected::Fails) => Text::new("Fails on the same run. ", "重放本课仍然出错。"),
-        Some(Expected::Broken) => Text::new("The search breaks it. ", "注入故障后会出错。"),
+        Some(Expected::Broken) => Text::new("Breaks on another run. ", "注入故障后会出错。"),
         Some(Expected::Remains) if fix_it.goal.law.costs_only_time() => Text::new(
             "Goal met, though some faults may still mean waiting. Another problem remains. ",
             "目标达成，但有些故障下仍可能要等待，而且还有隐患。",
@@ -169,7 +169,7 @@ pub fn progress(lang: Lang, states: u64) -> String {
     )
 }
 
-/// Gives the answer in one sentence: `The search breaks it: order charged twice.`
+/// Gives the answer in one sentence: `Breaks on another run: order charged twice.`
 pub fn headline(lang: Lang, ruling: &Ruling) -> String {
     let words = match ruling.conclusion {
         Conclusion::Fails(_) => Text::new("Fails on the same run: {}.", "重放本课仍然出错：{}。"),
@@ -177,7 +177,7 @@ pub fn headline(lang: Lang, ruling: &Ruling) -> String {
             Text::new("Fails: the same run never ends.", "同样的运行停不下来。")
         }
         Conclusion::PaysNobody => Text::new("Fails: nobody is paid.", "一笔付款都没有成功。"),
-        Conclusion::Broken(_) => Text::new("The search breaks it: {}.", "搜索找到反例：{}。"),
+        Conclusion::Broken(_) => Text::new("Breaks on another run: {}.", "搜索找到反例：{}。"),
         Conclusion::Remains { .. } | Conclusion::Holds => Text::new("Goal met.", "目标达成。"),
         Conclusion::Undecided(_) => UNDECIDED,
     };
@@ -278,7 +278,7 @@ fn cause(lang: Lang, breach: &Breach) -> String {
     match made.len() {
         _ if breach.faults == Faults::NONE => say(lang, "without any fault", "不需要任何故障", &[]),
         1..=2 => {
-            let names = run.world().names();
+            let names = spoken_names(lang, run.world());
             let each = made.iter().map(|fault| match fault.action() {
                 Some(Action::Delay(at, _)) if is_hurried => {
                     let ends = [at.from, at.to].map(|node| names[node.index()].as_str());

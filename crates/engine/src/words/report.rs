@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use super::narrate::{
     misfire_sentence, news_of_run, payment_outcome, protocol_title, request_name, setting,
-    settlement_word, step_sentence, verdict_word,
+    settlement_word, spoken_names, step_sentence, verdict_word,
 };
 use super::text::{self, fill};
 use super::{Lang, Text, say};
@@ -46,7 +46,7 @@ pub fn transcript(
     timeline: &Timeline,
     range: RangeInclusive<usize>,
 ) -> Vec<(usize, String)> {
-    let names = timeline.world().names();
+    let names = spoken_names(lang, timeline.world());
     let last = (*range.end()).min(timeline.len());
     let line = |step| {
         let record = timeline.record(step)?;

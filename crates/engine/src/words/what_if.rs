@@ -1,6 +1,6 @@
 //! Describes how a run ends with other values of a setting or of a fault's duration.
 
-use super::narrate::{instruction_phrase, message_phrase, news, span};
+use super::narrate::{capitalised, instruction_phrase, message_phrase, news, span};
 use super::text::{fill, labelled};
 use super::{Lang, Text};
 use crate::catalog::Arena;
@@ -57,11 +57,11 @@ pub fn dial(lang: Lang, names: &[String], dial: &Dial) -> String {
         }
         Dial::Fault(_, Instruction::Do(Action::Restart(node) | Action::Resume(node))) => {
             let back = Text::new("{} comes back after", "{} 多久后恢复").say(lang);
-            fill(back, &[&names[node.index()]])
+            capitalised(fill(back, &[&names[node.index()]]))
         }
         Dial::Fault(_, Instruction::Do(Action::Heal(node, _))) => {
             let back = Text::new("{} is reconnected after", "{} 多久后重新连通").say(lang);
-            fill(back, &[&names[node.index()]])
+            capitalised(fill(back, &[&names[node.index()]]))
         }
         Dial::Fault(_, fault) => {
             let how_long = Text::new("How long to {}", "{}：持续多久").say(lang);

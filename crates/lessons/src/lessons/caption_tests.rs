@@ -47,7 +47,7 @@ fn committed_almost_rests_on_the_wrong_commit() {
 
 #[test]
 fn a_blocked_run_says_what_is_the_matter() {
-    let matter = "bank-north and bank-south are in doubt, and transfers is down, so gateway gives up on transfer 7.";
+    let matter = "bank-north and bank-south are in doubt, and the coordinator is down, so gateway gives up on transfer 7.";
     begins(&at("in-doubt-for-ever", 60), matter);
 }
 
@@ -113,4 +113,25 @@ fn alice_sees_no_balance_until_her_phone_has_one() {
 fn the_witness_is_named_when_it_leaves_a_replica_out() {
     let caption = at("answered-before-it-was-copied", 20);
     assert!(caption.contains("takes replica-a for dead"), "{caption}");
+}
+
+#[test]
+fn the_coordinator_is_called_by_its_role() {
+    let mut run = find("in-doubt-for-ever").unwrap().script.play().timeline;
+    run.seek(5);
+    begins(&caption(Lang::En, &run).unwrap(), "The coordinator crashes");
+    begins(&caption(Lang::Zh, &run).unwrap(), "协调者崩溃了");
+}
+
+#[test]
+fn a_booking_names_its_customer_and_its_direction() {
+    for (id, expected) in [
+        ("bob-has-spent-it", &["credits Bob", "reverses credit"][..]),
+        ("did-the-charge-go-through", &["debits Alice", "debits Alice", "credits Bob"]),
+    ] {
+        let run = find(id).unwrap().script.play().timeline;
+        let events = run.index().events().iter().map(|(_, event)| event);
+        let bookings = events.filter(|event| ["applies", "undoes"].contains(&event.verb.name));
+        assert_eq!(bookings.map(|event| event.label().en).collect::<Vec<_>>(), expected);
+    }
 }

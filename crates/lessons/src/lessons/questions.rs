@@ -8,7 +8,7 @@ use crate::kernel::NodeId;
 use crate::ledger::Booked;
 use crate::ledger::{Account, Books, Cents, Claim, Claimed, Payment, PaymentId};
 use crate::protocols::Role;
-use crate::words::narrate::{span, step_sentence};
+use crate::words::narrate::{span, spoken_names, step_sentence};
 use crate::words::{Lang, Text, say};
 
 const MOST_REASONS: usize = 3;
@@ -126,11 +126,9 @@ impl Answer {
                 ask("who will have set money aside?", "哪些银行冻结着钱？", "")
             }
             About::Waits(_) => ask("who will be in doubt?", "哪些银行仍未决？", ""),
-            About::Done => ask(
-                "who will have done their part of transfer {}?",
-                "哪家银行会提交转账 #{}？",
-                &order,
-            ),
+            About::Done => {
+                ask("which banks will have booked transfer {}?", "哪家银行会提交转账 #{}？", &order)
+            }
             About::Leaders => {
                 ask("who will take itself for the leader?", "谁会认为自己是领导者？", "")
             }
@@ -152,7 +150,7 @@ impl Answer {
 
     pub(super) fn why(&self, lang: Lang, rehearsal: &Rehearsal) -> String {
         let timeline = rehearsal.timeline();
-        let names = timeline.world().names();
+        let names = spoken_names(lang, timeline.world());
         let sentences = self.reasons.iter().filter_map(|step| {
             let sentence = step_sentence(lang, &names, &*timeline.record(*step)?);
             let time = span(lang, timeline.index().time(*step));

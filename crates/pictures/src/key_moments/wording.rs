@@ -31,7 +31,7 @@ impl KeyMoment {
 
     /// Tells it briefly enough to be read while the run plays.
     pub fn sentence(&self, run: &Timeline, lang: Lang) -> String {
-        let names = run.world().names();
+        let names = narrate::spoken_names(lang, run.world());
         let event = self.event.as_ref().map(|event| narrate::event_sentence(lang, &names, event));
         let deed = self.fault(run, lang).map(|(_, sentence)| sentence).or(event);
         let sequel = match self.kind {
@@ -46,7 +46,8 @@ impl KeyMoment {
             KeyKind::Leader if self.has_rival(run) => Some(TWO_LEAD.say(lang).to_owned()),
             _ => None,
         };
-        deed.into_iter().chain(sequel).collect::<Vec<_>>().join(Text::new(" ", "").say(lang))
+        let sentences = deed.into_iter().chain(sequel).map(narrate::capitalised);
+        sentences.collect::<Vec<_>>().join(Text::new(" ", "").say(lang))
     }
 
     fn breach(&self, run: &Timeline) -> Option<Text> {
@@ -61,7 +62,8 @@ impl KeyMoment {
 
     /// Words the fault or the repair of its step.
     fn fault(&self, run: &Timeline, lang: Lang) -> Option<(Text, String)> {
-        let (fault, names) = (RunFault::at(run, self.step)?, run.world().names());
+        let (fault, names) =
+            (RunFault::at(run, self.step)?, narrate::spoken_names(lang, run.world()));
         if !fault.is_repair()
             && let Some(partition) = fault.partition(run)
         {
@@ -99,7 +101,7 @@ impl KeyMoment {
                 describe(["cut", "断开", "{} cannot reach {}.", "{} 连不上 {}。"], &[from, to])
             }
             Action::Heal(..) => {
-                describe(["mended", "接通", "The cut is mended.", "链路恢复了。"], &[])
+                describe(["reconnected", "接通", "The link is back up.", "链路恢复了。"], &[])
             }
             Action::Delay(..) if fault.is_repair() => {
                 describe(["fast", "恢复速度", "The wire is fast again.", "链路恢复了速度。"], &[])

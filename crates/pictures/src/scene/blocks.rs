@@ -16,7 +16,7 @@ const CRASHED: Text = Text::new("crashed", "宕机");
 const PAUSED: Text = Text::new("paused", "暂停");
 const CUT: Text = Text::new("cut", "断开");
 const CUT_OFF: Text = Text::new("cut off", "被隔离");
-const SLOW: Text = Text::new("{} slower", "变慢 {}");
+const SLOW: Text = Text::new("slow link (+{})", "链路变慢（+{}）");
 const NO_ANSWER: Text = Text::new("no answer", "无回音");
 
 /// The most faults that get a block although their steps are folded.

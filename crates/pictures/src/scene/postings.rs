@@ -83,9 +83,9 @@ fn short(posting: &Posting) -> String {
 
 const COMMITTED: Text = Text::new("{}: committed", "{}：已提交");
 const COMMITTED_AGAIN: Text = Text::new("{}: committed {} times", "{}：提交 {} 次");
-const SEVERAL_PENDING: Text = Text::new("{} pending", "{} 笔待定");
-const WAS_PENDING: Text = Text::new("{}: was pending", "{}：当时待定");
-const PENDING_HERE: Text = Text::new("{}: still pending here", "{}：此处仍待定");
+const SEVERAL_PENDING: Text = Text::new("{} pending", "{} 笔处理中");
+const WAS_PENDING: Text = Text::new("{}: was pending", "{}：当时处理中");
+const PENDING_HERE: Text = Text::new("{}: still pending here", "{}：此处仍在处理");
 
 /// Chooses the words for a pending payment by what is known at the last step that is drawn, so that they agree with the ledger.
 fn pending(plan: &Plan<'_>, posting: &Posting) -> &'static str {

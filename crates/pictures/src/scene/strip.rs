@@ -12,10 +12,10 @@ use crate::words::{Text, stage};
 
 const LOST: Text = Text::new("message lost", "消息丢失");
 const DELAYED: Text = Text::new("delay {}", "延迟 {}");
-const SLOW: Text = Text::new("{} slower", "变慢 {}");
+const SLOW: Text = Text::new("latency +{}", "延迟 +{}");
 const FAST: Text = Text::new("fast again", "恢复速度");
 const CUT: Text = Text::new("cut", "断开");
-const MENDED: Text = Text::new("mended", "接通");
+const MENDED: Text = Text::new("reconnected", "接通");
 
 /// The most faults that are drawn from folded steps, and the most names that are tried.
 const MOST: usize = 32;

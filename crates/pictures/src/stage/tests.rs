@@ -228,7 +228,7 @@ fn clocks_that_differ_are_shown_side_by_side() {
 
 #[test]
 fn an_unsynced_write_is_marked_until_the_crash_takes_it() {
-    Show::lesson("the-forgotten-promise").plays(&[&["not synced"], &["crashed", "disk stays"]]);
+    Show::lesson("the-forgotten-promise").plays(&[&["not durable"], &["crashed", "disk stays"]]);
 }
 
 #[test]

@@ -216,7 +216,7 @@ pub fn bank_timeout() -> TimerWords {
 pub(crate) fn idle_in_transaction(session: u32) -> TimerWords {
     TimerWords::new(
         "idle-",
-        Text::new("idle time-out", "空闲超时"),
+        Text::new("idle time-out", "事务空闲超时"),
         Text::new(
             "At {it} a session has been idle in its transaction for too long",
             "{it}上有会话在事务中空闲太久",

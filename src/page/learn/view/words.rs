@@ -32,7 +32,7 @@ const ABOUT_US: Text = Text::new(
 );
 const RULE: Text = Text::new("Done. The rule to remember:", "本课完成。记住这一条：");
 const SUPPOSED: Text = Text::new("That case, in a run of its own:", "把这种情况单独运行一遍：");
-const RESUMED: Text = Text::new("Back to the lesson’s own run.", "回到本课自己的运行。");
+const RESUMED: Text = Text::new("Back to the lesson.", "回到本课主线。");
 const SOLUTION: Text = Text::new("One solution. ", "一种做法。");
 const RECAP: Text =
     Text::new("The whole run, from cause to damage.", "回看整次运行：从起因到后果。");

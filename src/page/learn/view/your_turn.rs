@@ -29,7 +29,7 @@ const HOLDS: Text = Text::new("No damage", "没有问题");
 pub(super) const PLAYING: Text = Text::new("This run is your own try.", "这次运行是你自己的尝试。");
 const SCHEDULING: Text = Text::new("Who runs next? ", "下一条让谁执行？");
 pub(crate) const AGAIN: Text = Text::new("Try again", "再试一次");
-const ONWARD: Text = Text::new("Next shows the lesson’s own way.", "下一步是本课的做法。");
+const ONWARD: Text = Text::new("Next shows the lesson’s solution.", "下一步是本课的做法。");
 const PLAY_OUT: Text = Text::new("See what comes of it", "看看后果");
 
 pub(super) fn your_turn(

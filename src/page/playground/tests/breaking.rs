@@ -54,7 +54,7 @@ fn damage_comes_after_about_15_seconds_of_playing() {
     for (lesson, task, fault, law) in [
         ("the-lock-that-expired", 0, "pause worker-a", "an_order_is_charged_once"),
         ("the-lock-that-expired", 1, "delay “charge” worker-a → bank", "an_order_is_charged_once"),
-        ("in-doubt-for-ever", 0, "crash transfers", "every_transfer_is_settled"),
+        ("in-doubt-for-ever", 0, "crash the coordinator", "every_transfer_is_settled"),
         ("shipped-twice", 1, "delay", "an_order_is_shipped_once"),
         ("double-spend", 0, "", "no_wallet_is_overdrawn"),
     ] {

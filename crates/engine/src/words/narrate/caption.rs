@@ -10,7 +10,7 @@ mod changes;
 pub(super) mod damage;
 mod messages;
 
-use super::fragments::{it, sentence, subject};
+use super::fragments::{it, sentence, spoken_names, subject};
 use super::steps::{acting, event_clauses, ignored_clause, timer_clauses};
 use crate::engine::Timeline;
 use crate::kernel::Action;
@@ -38,7 +38,7 @@ struct CaptionedStep<'a> {
 pub fn caption(lang: Lang, run: &Timeline) -> Option<String> {
     let record = &*run.record(run.position())?;
     let (before, after) = (&run.branch().world(run.position() - 1), run.world());
-    let names = &after.names();
+    let names = &spoken_names(lang, after);
     let who = subject(lang, &acting(names, record));
     let step = CaptionedStep { lang, names, record, before, after, who };
 

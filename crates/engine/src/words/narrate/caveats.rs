@@ -18,7 +18,7 @@ pub fn missing_faults(lang: Lang, old: &Timeline, new: &Timeline) -> Option<Stri
 
 /// Names the machines that a run leaves paused.
 pub fn still_paused(lang: Lang, run: &Timeline) -> Option<String> {
-    let names = run.world().names();
+    let names = super::spoken_names(lang, run.world());
     let paused: Vec<_> = run.left_paused().iter().map(|node| names[node.index()].clone()).collect();
     let text = if paused.len() == 1 { ONE_PAUSED } else { MANY_PAUSED };
     (!paused.is_empty()).then(|| fill(text.say(lang), &[list(lang, &paused)]))

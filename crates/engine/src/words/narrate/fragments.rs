@@ -97,7 +97,7 @@ pub(super) fn sentence(lang: Lang, clause: &str) -> String {
 }
 
 /// Formats a name as the subject of a clause. In Chinese, a space separates a Latin name from what follows.
-pub(super) fn subject(lang: Lang, name: &str) -> String {
+pub fn subject(lang: Lang, name: &str) -> String {
     if name.ends_with(is_chinese) { name.into() } else { say(lang, "{}", "{} ", &[name]) }
 }
 

@@ -1,6 +1,6 @@
 //! Instructions as phrases: what a person or a script wants done.
 
-use super::fragments::{factor, list, name, ordinal, quoted, span};
+use super::fragments::{factor, list, name, ordinal, quoted, span, spoken_names};
 use super::labels::phrase;
 use crate::engine::interference::{Interference, Source};
 use crate::engine::partition::Partition;
@@ -81,7 +81,7 @@ pub fn interference(lang: Lang, run: &Timeline, it: &Interference) -> String {
                     false => Some(format!("{} → {}", name(&names, from), name(&names, to))),
                 };
                 let text = match (first.slow(), it.is_repair()) {
-                    (None, true) => Text::new("mend {}", "接通 {}"),
+                    (None, true) => Text::new("reconnect {}", "接通 {}"),
                     (None, false) => Text::new("cut {}", "切断 {}"),
                     (Some(_), true) => Text::new("speed up {}", "恢复速度 {}"),
                     (Some(_), false) => Text::new("slow {}", "减速 {}"),
@@ -115,7 +115,7 @@ pub fn interference(lang: Lang, run: &Timeline, it: &Interference) -> String {
                 let short = envelope(run, it, *at).map(|it| quoted(&phrase(lang, &it)) + " ");
                 (text, vec![short.unwrap_or_default(), name(&names, at.from), name(&names, at.to)])
             }
-            _ => return instruction_phrase(lang, &names, first, None),
+            _ => return instruction_phrase(lang, &spoken_names(lang, run.world()), first, None),
         };
     fill(text.say(lang), &values)
 }
@@ -151,7 +151,7 @@ fn changed_link(instruction: &Instruction) -> Option<(NodeId, NodeId)> {
 
 /// Describes a fault that the learner could inject, with its duration. Names a message under way by its short label.
 pub fn suggestion(lang: Lang, run: &Timeline, fault: &Interference) -> String {
-    let (names, first) = (run.world().names(), &fault.instructions[0]);
+    let (names, first) = (spoken_names(lang, run.world()), &fault.instructions[0]);
     let message = |at: InFlight| {
         if at.is_every() {
             return message_phrase(lang, &names, at);
@@ -174,9 +174,9 @@ pub fn suggestion(lang: Lang, run: &Timeline, fault: &Interference) -> String {
     lasting(lang, what, fault.lasts)
 }
 
-/// Describes a crash during `step`, after `sends` messages were sent: `Crash transfers after writing, before sending`.
+/// Describes a crash during `step`, after `sends` messages were sent: `Crash bank after writing, before sending`.
 pub fn crash_within(lang: Lang, run: &Timeline, step: usize, sends: u16) -> Option<String> {
-    let (record, names) = (run.record(step)?, run.world().names());
+    let (record, names) = (run.record(step)?, spoken_names(lang, run.world()));
     let node = name(&names, record.node?);
     if sends == Action::SAVING {
         let words =

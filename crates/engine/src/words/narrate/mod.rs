@@ -30,7 +30,7 @@ pub use caption::{caption, damage::blockers};
 pub use caveats::{missing_faults, still_paused};
 pub use events::event_sentence;
 #[doc(hidden)]
-pub use fragments::{capitalised, spoken_names};
+pub use fragments::{capitalised, spoken_names, subject};
 pub use fragments::{list, span};
 pub use instructions::instruction_phrase;
 pub(crate) use instructions::message_phrase;

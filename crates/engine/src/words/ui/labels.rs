@@ -218,8 +218,8 @@ const fn labels<const NTH: usize>() -> Ui {
         .say(lang),
         panels: Text::new("Panels", "面板").say(lang),
         select_first: Text::new(
-            "Select a node first: click its lane, or choose it in the Node panel.",
-            "请先选择节点：点击泳道，或在“节点”面板中选择。",
+            "Select a node first: click its lane, or choose it under Inspect › Node.",
+            "请先选择节点：点击泳道，或在“查看详情 › 节点”中选择。",
         )
         .say(lang),
         nothing_further: Text::new(

@@ -24,11 +24,11 @@ pub const NO_PROOF: Text = Text::new("That is no proof:", "这不是证明：");
 const STUCK: Text = Text::new("stuck", "卡住");
 
 pub const LEGEND: [(SpotOutcome, Text); 5] = [
-    (SpotOutcome::Harm, Text::new("money harmed or law broken", "资损或违反不变量")),
+    (SpotOutcome::Harm, Text::new("harm done", "资损或违反不变量")),
     (SpotOutcome::Stuck, STUCK),
-    (SpotOutcome::Late, Text::new("only late", "只是变慢")),
+    (SpotOutcome::Late, Text::new("slower, no harm", "只是变慢")),
     (SpotOutcome::NoHarm, Text::new("no harm seen", "未见损害")),
-    (SpotOutcome::NotJudged, Text::new("not judged", "未判定")),
+    (SpotOutcome::NotJudged, Text::new("outcome unknown", "结果未知")),
 ];
 
 /// Names a fault's kind: `a pause`.
@@ -71,7 +71,7 @@ pub fn question(lang: Lang, fault: SpotFault) -> String {
 
 /// Says what is done at a spot: `Pause worker-a`.
 pub fn fault_at(lang: Lang, baseline: &Baseline, fault: SpotFault, spot: Spot) -> String {
-    let (run, names) = (&baseline.run, baseline.run.world().names());
+    let (run, names) = (&baseline.run, narrate::spoken_names(lang, baseline.run.world()));
     let node = &names[usize::from(spot.node)];
     match (fault, spot.target) {
         (_, SpotTarget::Message(number)) => {
@@ -154,18 +154,18 @@ pub(super) fn ending(
         SpotOutcome::NoHarm => say(lang, "no harm seen. {}", "未见损害。{}", &[&news]),
         SpotOutcome::Late => {
             let late = span(lang, baseline.lateness(struck).unwrap_or_default());
-            say(lang, "only {} late. {}", "只是晚了 {}。{}", &[&late, &news])
+            say(lang, "no harm, but {} late. {}", "只是晚了 {}。{}", &[&late, &news])
         }
         SpotOutcome::NotJudged if struck.is_quiet() => say(
             lang,
-            "not judged, as it reaches code that is not simulated",
-            "未判定，因为执行到了未模拟的代码",
+            "outcome unknown, as it reaches code that is not simulated",
+            "结果未知，因为执行到了未模拟的代码",
             &[],
         ),
         SpotOutcome::NotJudged => say(
             lang,
-            "not judged, as it still runs after {} steps",
-            "未判定，因为 {} 步之后仍未结束",
+            "outcome unknown, as it still runs after {} steps",
+            "结果未知，因为 {} 步之后仍未结束",
             &[&with_commas(struck.len() as u64)],
         ),
         SpotOutcome::Stuck => say(lang, "stuck, and {}", "卡住，{}", &[&harm]),
@@ -275,8 +275,8 @@ pub fn marks(lang: Lang, plan: &SpotPlan, map: &SpotMap) -> String {
         ),
         None if open > 0 => say(
             lang,
-            "No harm found, but {} of {} runs were not judged.",
-            "未发现损害，但 {1} 次运行中有 {0} 次未能判定。",
+            "No harm found, but the outcome of {} of {} runs is unknown.",
+            "未发现损害，但 {1} 次运行中有 {0} 次结果未知。",
             &[&open.to_string(), &runs.to_string()],
         ),
         None if plan.is_cured
@@ -386,7 +386,7 @@ pub fn method(lang: Lang, fault: SpotFault) -> String {
 /// Names the machines on which the fixes are compared.
 fn victim_names(lang: Lang, plan: &SpotPlan, map: &SpotMap) -> Option<String> {
     let (run, machines) = (&plan.baseline.run, plan.baseline.run.world().machines());
-    let (victim, names) = (NodeId(map.victim?), run.world().names());
+    let (victim, names) = (NodeId(map.victim?), narrate::spoken_names(lang, run.world()));
     let is_one = |node: &NodeId| {
         *node == victim
             || machines[node.index()] == machines[victim.index()] && run.index().takes_part(*node)

@@ -11,17 +11,19 @@ use crate::weak_spots::{Exposure, FixGrade, FixVerdict, MapRow, SpotMap};
 use crate::words::text::labelled;
 use crate::words::{Lang, Text, narrate, say};
 
-pub(crate) const NO_COUNTERPART: Text =
-    Text::new("not judged: a fault has no counterpart here", "未判定：有故障在此方案中无从对应");
+pub(crate) const NO_COUNTERPART: Text = Text::new(
+    "outcome unknown: a fault has no counterpart here",
+    "结果未知：有故障在此方案中无从对应",
+);
 pub(crate) const GAVE_UP: Text =
     Text::new("none found, but the search did not finish", "未发现，但搜索没有完成");
-pub(crate) const ONLY_THIS: Text = Text::new("closes only this window", "只关上了这一个窗口");
+pub(crate) const ONLY_THIS: Text = Text::new("closes only this window", "只消除了这一个窗口");
 
 // These sentences get the faults of a run, and then its harm.
 pub(crate) const MOVED: Text = Text::new("only moves it: {0}", "只是换了触发条件：{0}");
 pub(crate) const FAILS: Text = Text::new("fails with {}: {}", "遇到{}仍会出事：{}");
 pub(crate) const CLOSES_BUT: Text =
-    Text::new("closes this window, but with {}: {}", "这个窗口已关上，但遇到{}时：{}");
+    Text::new("closes this window, but with {}: {}", "这个窗口已消除，但遇到{}时：{}");
 pub(crate) const CURES_BUT: Text =
     Text::new("cures this run, but with {}: {}", "这次运行没事了，但遇到{}时：{}");
 pub(crate) const REMAINS: Text =
@@ -32,8 +34,8 @@ const SEARCHING: Text = Text::new("none found yet; searching…", "暂未发现�
 /// Asks the question that the fixes answer.
 pub fn fixes_question(plan: &SpotPlan) -> Text {
     match plan.unmapped_harm() {
-        Some(_) => Text::new("Does a fix cure that?", "修复能解决这个问题吗？"),
-        None => Text::new("Does a fix close it?", "修复能关上这个窗口吗？"),
+        Some(_) => Text::new("Does a fix cure that?", "修复后还有这个问题吗？"),
+        None => Text::new("Does a fix close it?", "修复后还有风险窗口吗？"),
     }
 }
 
@@ -162,7 +164,7 @@ pub(crate) fn no_window(lang: Lang, row: &MapRow, is_unfixed: bool) -> String {
 
 pub(crate) fn holds(lang: Lang, has_window: bool) -> String {
     match has_window {
-        true => say(lang, "closes it, and survives the search", "窗口已关上，搜索也未能攻破", &[]),
+        true => say(lang, "closes it, and survives the search", "窗口已消除，搜索也未能攻破", &[]),
         false => say(lang, "cures it, and survives the search", "问题已解决，搜索也未能攻破", &[]),
     }
 }
@@ -178,9 +180,12 @@ pub(crate) fn cause(lang: Lang, run: &Timeline, fix: &Setup) -> String {
         (SpotFault::Mine, Action::Delay(..)) => say(lang, "a slow wire", "链路变慢", &[]),
         (SpotFault::Mine, _) => say(lang, "a wrong clock", "时钟不准", &[]),
         (kind @ (SpotFault::Pause(_) | SpotFault::CutOff(_)), _) => named(lang, kind),
-        (SpotFault::Crash(_) | SpotFault::CrashForGood, _) => {
-            say(lang, "a crash of {}", "崩溃（{}）", &[&run.world().names()[fault.victim.index()]])
-        }
+        (SpotFault::Crash(_) | SpotFault::CrashForGood, _) => say(
+            lang,
+            "a crash of {}",
+            "崩溃（{}）",
+            &[&narrate::spoken_names(lang, run.world())[fault.victim.index()]],
+        ),
         (kind, _) => super::kind(kind).say(lang).into(),
     };
     let mut faults: Vec<String> = RunFault::all(run).iter().map(name).collect();

@@ -44,7 +44,7 @@ fn checking_the_lock_again_is_broken_and_a_key_holds() {
     let checks_again = "if bank.is_paid(order): return True
     if client.get('lock') != me: return False
     bank.charge(order)";
-    assert_says(&python(checks_again), &["The search breaks it: order charged twice"]);
+    assert_says(&python(checks_again), &["Breaks on another run: order charged twice"]);
     assert_says(&python("bank.charge(order, key=str(order))"), &["Goal met"]);
 }
 

@@ -39,7 +39,7 @@ fn the_goal_cannot_be_left_to_another_lesson() {
 fn a_fix_that_ships_once_but_loses_the_order_is_broken() {
     let terms = "goal an_order_is_shipped_once\nattack 1 crash drop of shop-a shop-b";
     let ruling = judge("shipped-twice", terms, &["set duplicates unique-id", "set answer first"]);
-    assert_says(&ruling, &["The search breaks it: no parcel, no refund"]);
+    assert_says(&ruling, &["Breaks on another run: no parcel, no refund"]);
 }
 
 #[test]
@@ -55,7 +55,7 @@ fn declining_every_transfer_proves_nothing() {
     let funded = format!("{terms}\nattack set funds 500");
     assert_says(
         &judge("bob-has-spent-it", &funded, &fix),
-        &["The search breaks it", "Alice’s balance: 500"],
+        &["Breaks on another run", "Alice’s balance: 500"],
     );
 }
 
@@ -77,7 +77,7 @@ fn three_phase_commit_falls_to_two_cuts() {
     let (script, fix_it) = lesson("in-doubt-for-ever");
     let setup = script.setup.under(crate::catalog::find("commit", "three-phase").unwrap());
     let ruling = Trial::new(&script, &fix_it, &setup, false).finish();
-    assert_says(&ruling, &["The search breaks it: transfer half done", "cut"]);
+    assert_says(&ruling, &["Breaks on another run: transfer half done", "cut"]);
 }
 
 #[test]
@@ -94,7 +94,7 @@ fn a_goal_that_stands_only_a_part_of_the_attack_says_why() {
 fn a_node_that_only_the_fix_has_is_not_spared() {
     let terms = "goal no_wallet_is_overdrawn\nattack 1 crash of database";
     let ruling = judge("double-spend", terms, &["run wallet/unlock-after-commit"]);
-    assert_says(&ruling, &["The search breaks it: wallet overdrawn", "crash redis"]);
+    assert_says(&ruling, &["Breaks on another run: wallet overdrawn", "crash redis"]);
 }
 
 #[test]
@@ -103,7 +103,7 @@ fn blocking_fails_only_where_the_lesson_says_so() {
     let judge = |terms: &str| judge("the-event-nobody-published", terms, &["run commit/two-phase"]);
     let blocking = format!("{terms}\nattack blocking");
     assert_says(&judge(terms), &["Goal met"]);
-    assert_says(&judge(&blocking), &["The search breaks it: transfer never settled"]);
+    assert_says(&judge(&blocking), &["Breaks on another run: transfer never settled"]);
 }
 
 #[test]
@@ -111,7 +111,7 @@ fn an_outbox_that_is_read_by_position_falls_to_a_second_transfer() {
     let terms = "goal money_is_conserved\nattack 1\nattack set transfers 2";
     let ruling =
         judge("the-event-nobody-published", terms, &["run commit/outbox", "set relay by-position"]);
-    assert_says(&ruling, &["The search breaks it"]);
+    assert_says(&ruling, &["Breaks on another run"]);
 }
 
 #[test]
@@ -138,7 +138,7 @@ fn the_run_to_watch_has_the_lessons_own_fault() {
         "goal a_top_up_is_credited_once\nattack 1",
         &["set dead-after 120s"],
     );
-    assert_says(&ruling, &["The search breaks it: credited twice", "pause worker-a"]);
+    assert_says(&ruling, &["Breaks on another run: credited twice", "pause worker-a"]);
 }
 
 #[test]
@@ -161,6 +161,6 @@ fn a_fault_that_never_happens_is_told_and_the_search_decides() {
 #[test]
 fn a_search_after_an_opening_says_so_and_may_prolong_its_fault() {
     let terms = "goal an_order_is_charged_once\nattack 0\nattack after 8";
-    assert_says(&judge(LOCK, terms, &["set lease 60s"]), &["The search breaks it"]);
+    assert_says(&judge(LOCK, terms, &["set lease 60s"]), &["Breaks on another run"]);
     assert_says(&judge(LOCK, terms, &["set key per-order"]), &["Goal met", "after step 8"]);
 }

@@ -4,7 +4,7 @@ use super::LessonState;
 use crate::engine::Until;
 use crate::lessons::choices::choice_text;
 use crate::lessons::rehearsal::Rehearsal;
-use crate::words::narrate::{event_sentence, span};
+use crate::words::narrate::{event_sentence, span, spoken_names};
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
@@ -106,7 +106,7 @@ impl LessonState {
                 Text::new("Judged at the end of the run, at {}.", "以运行结束时为准（{}）。");
             return fill(text.say(lang), &[&time]);
         }
-        let names = run.world().names();
+        let names = spoken_names(lang, run.world());
         let events = run.index().events_between(*step, *step).iter();
         let happens = events.map(|(_, event)| event_sentence(lang, &names, event)).next_back();
         match happens {

@@ -79,7 +79,8 @@ impl Effects {
     /// Tells them after an opening sentence, and then the run's result.
     fn describe(&self, lang: Lang, opening: Option<Text>, run: &Timeline) -> String {
         let mut story = Vec::from_iter(opening.map(|opening| opening.say(lang).to_owned()));
-        let tell = |event| narrate::event_sentence(lang, &run.world().names(), event);
+        let names = narrate::spoken_names(lang, run.world());
+        let tell = |event| narrate::event_sentence(lang, &names, event);
         story.extend(self.missed.as_ref().map(|event| fill(MISSED.say(lang), &[tell(event)])));
         for (step, event) in &self.consequences {
             let time = narrate::span(lang, run.index().time(*step as usize));

@@ -5,7 +5,7 @@ use super::your_turn::does_harm;
 use crate::engine::script::{Change, Part, Variation, VariationUse};
 use crate::lessons::outcome::label;
 use crate::lessons::terms::FirstUses;
-use crate::words::narrate::event_sentence;
+use crate::words::narrate::{event_sentence, spoken_names};
 use crate::words::terms::{self, Mention};
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
@@ -77,11 +77,9 @@ impl LessonState {
         let (run, left) = (self.timeline(), self.pages[self.at - 1].step);
         let events = run.index().events_between(1, run.position());
         let latest = events.last().filter(|(step, _)| *step as usize > left);
-        Some(
-            latest.map_or("…".into(), |(_, event)| {
-                event_sentence(lang, &run.world().names(), event)
-            }),
-        )
+        Some(latest.map_or("…".into(), |(_, event)| {
+            event_sentence(lang, &spoken_names(lang, run.world()), event)
+        }))
     }
 
     /// Returns the projector's sentence for the next page.

@@ -83,7 +83,7 @@ pub static PROPOSES: Verb = Verb {
 
 pub static STANDS: Verb = Verb {
     name: "stands",
-    label: Text::new("stands", "参选"),
+    label: Text::new("candidate", "参选"),
     numbers: &["term"],
     says: |_| Text::new("{who} stands for election in term {term}", "{who}在任期 {term} 参加选举"),
 };

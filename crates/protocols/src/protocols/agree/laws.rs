@@ -108,7 +108,7 @@ impl Law {
         name: "every_deposit_is_settled",
         title: Text::new("Every deposit is settled", "每笔存款都有结果"),
         sentence: Text::new("In the end the customer has an answer.", "最终，用户得到结果。"),
-        breach: Text::new("deposit never settled", "存款没有结果"),
+        breach: Text::new("deposit never settled", "存款悬而未决"),
         rests_on_clocks: true,
         is_of_the_end: true,
         facts: settled,

@@ -82,7 +82,7 @@ impl Law {
         name: "every_payment_is_settled",
         title: Text::new("Every payment is settled", "每笔付款都有结果"),
         sentence: Text::new("In the end the customer has an answer.", "最终，用户得到结果。"),
-        breach: Text::new("payment never settled", "付款没有结果"),
+        breach: Text::new("payment never settled", "付款悬而未决"),
         rests_on_clocks: true,
         is_of_the_end: true,
         facts: settled,

@@ -49,7 +49,7 @@ pub(super) static FINDS_NOTHING: Verb = Verb {
 
 pub(super) static BARS: Verb = Verb {
     name: "bars",
-    label: Text::new("bars the step", "屏障拦截"),
+    label: Text::new("blocks late step", "屏障拦截"),
     numbers: &["transfer"],
     says: |_| {
         Text::new(
@@ -237,7 +237,7 @@ pub static RELEASES: Verb = Verb {
 
 pub static FENCES: Verb = Verb {
     name: "fences",
-    label: Text::new("fences off", "防悬挂"),
+    label: Text::new("blocks late Try", "防悬挂"),
     numbers: &["transfer"],
     says: |_| {
         Text::new(
@@ -277,7 +277,7 @@ pub static DECIDES_ALONE: Verb = Verb {
 
 pub static CONTRADICTS: Verb = Verb {
     name: "contradicts",
-    label: Text::new("contradicts", "决定冲突"),
+    label: Text::new("decisions differ", "决定冲突"),
     numbers: &["transfer"],
     says: |_| {
         Text::new(

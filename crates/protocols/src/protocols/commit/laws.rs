@@ -60,8 +60,8 @@ impl Law {
         name: "a_transfer_is_atomic",
         title: Text::new("A transfer is atomic", "转账要么全做，要么全不做"),
         sentence: Text::new(
-            "Either every bank does its part of a transfer, or none does.",
-            "一笔转账，要么每家银行都执行自己的部分，要么都不执行。",
+            "Either every bank books a transfer, or none does.",
+            "一笔转账，要么每家银行都记账，要么都不记账。",
         ),
         breach: Text::new("transfer half done", "转账只做了一半"),
         rests_on_clocks: false,
@@ -84,7 +84,7 @@ impl Law {
         name: "a_transfer_happens_once",
         title: Text::new("A transfer happens once", "一笔转账只执行一次"),
         sentence: Text::new(
-            "No bank does its part of a transfer twice, however often the customer asks.",
+            "No bank books a transfer twice, however often the customer asks.",
             "无论用户请求多少次，任何银行都不会把同一笔转账执行两次。",
         ),
         breach: Text::new("transfer done twice", "转账执行了两次"),
@@ -100,8 +100,8 @@ impl Law {
         name: "an_acknowledged_transfer_survives",
         title: Text::new("An acknowledged transfer survives", "已确认的转账不会丢失"),
         sentence: Text::new(
-            "If the customer was told that a transfer is done, every bank does its part of it.",
-            "如果已经通知用户转账成功，每家银行就一定会执行自己的部分。",
+            "If the customer was told that a transfer is done, every bank books it.",
+            "如果已经通知用户转账成功，每家银行就一定会记账。",
         ),
         breach: Text::new("acknowledged transfer lost", "已确认的转账丢失"),
         rests_on_clocks: false,
@@ -140,7 +140,7 @@ impl Law {
             "In the end the customer has an answer, and no bank is in doubt.",
             "最终，用户得到结果，也没有银行未决。",
         ),
-        breach: Text::new("transfer never settled", "转账没有结果"),
+        breach: Text::new("transfer never settled", "转账悬而未决"),
         rests_on_clocks: true,
         is_of_the_end: true,
         facts: |score, over| {

@@ -59,11 +59,15 @@ impl Worded for Request {
                 says!("200 no key={key}", "says no to {}", "回复 {}：不行")
             }
             Request::Book(key @ Key { undo: false, .. }, amount) => {
-                says!("POST /bookings {amount} key={key}", "asks {} to book its part", "请 {} 记账")
+                says!(
+                    "POST /bookings {amount} key={key}",
+                    "asks {} to book the amount",
+                    "请 {} 记账"
+                )
             }
             Request::Book(key, amount) => says!(
                 "POST /bookings {amount} key={key}",
-                "asks {} to undo its part",
+                "asks {} to reverse its booking",
                 "请 {} 撤销记账"
             ),
             Request::Booked(key, true) => {

@@ -78,8 +78,8 @@ pub static ARENA: Arena = Arena {
     payment: Text::new("Transfer {id}", "转账 #{id}"),
     account: Text::new("{owner}", "{owner}"),
     bars: Text::new(
-        "A bar shows that a bank is in doubt: it has promised its part, and does not know the decision.",
-        "横条表示银行处于未决状态（in-doubt）：它已承诺执行自己的部分，但还不知道最终决定。",
+        "A bar shows that a bank is in doubt: it has promised to commit, and does not know the decision.",
+        "横条表示银行处于未决状态（in-doubt）：它已承诺提交，但还不知道最终决定。",
     ),
     outcome,
     trials: &trials::TRIALS,

@@ -33,8 +33,8 @@ pub(crate) static PLAYGROUND: Playground = Playground {
         Try {
             id: "crash-service",
             text: Text::new(
-                "Crash transfers once a bank has promised or done its part.",
-                "等一家银行作出承诺或执行之后，让 transfers 崩溃。",
+                "Crash the transfers server once a bank has promised or moved money.",
+                "等一家银行作出承诺或记账之后，让服务器 transfers 崩溃。",
             ),
             deed: Deed::Crash,
             targets: |world| {

@@ -82,7 +82,7 @@ pub static RELEASES: Verb = Verb {
 
 pub static OUTLIVES: Verb = Verb {
     name: "outlives",
-    label: Text::new("outlives", "租约已过"),
+    label: Text::new("lease ran out", "租约已过"),
     numbers: &["order"],
     says: |_| {
         Text::new(
@@ -120,7 +120,7 @@ pub static KEEPS: Verb = Verb {
 
 pub static SUSPECTS: Verb = Verb {
     name: "suspects",
-    label: Text::new("suspects", "认为锁失效"),
+    label: Text::new("lock looks stale", "认为锁失效"),
     numbers: &["order"],
     says: |_| Text::new("{who} considers the lock abandoned", "{who}认为锁已失效"),
 };

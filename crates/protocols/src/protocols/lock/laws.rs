@@ -81,7 +81,7 @@ impl Law {
              customer knows.",
             "当不会再有事情自行发生时，每个提交过的订单都已付款，用户也已得知。",
         ),
-        breach: Text::new("order never settled", "订单没有结果"),
+        breach: Text::new("order never settled", "订单悬而未决"),
         rests_on_clocks: true,
         is_of_the_end: true,
         facts: settled,

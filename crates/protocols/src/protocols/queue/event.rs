@@ -57,7 +57,7 @@ pub static FINISHES: Verb = Verb {
 
 pub static RETURNS: Verb = Verb {
     name: "returns",
-    label: Text::new("returns", "重新入队"),
+    label: Text::new("requeues", "重新入队"),
     numbers: &["top-up"],
     says: |_| {
         Text::new(

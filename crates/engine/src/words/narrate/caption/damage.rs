@@ -6,7 +6,7 @@ use crate::kernel::NodeId;
 use crate::ledger::{Claimed, Law};
 use crate::protocols::card::{Item, LockState};
 use crate::protocols::simulation::{Health, Simulation};
-use crate::words::narrate::fragments::{list, name};
+use crate::words::narrate::fragments::{list, name, spoken_names};
 use crate::words::narrate::{drift, news_of_run};
 use crate::words::text::fill;
 use crate::words::{Lang, Text, anomaly};
@@ -52,7 +52,7 @@ fn said_of(
     words: Text,
     is_one: &dyn Fn(NodeId) -> bool,
 ) -> Option<String> {
-    let names = world.names();
+    let names = spoken_names(lang, world);
     let who: Vec<String> = world
         .world()
         .node_ids()
@@ -65,7 +65,7 @@ fn said_of(
 
 /// Lists clauses about the nodes that wait, are in doubt, or still hold a lock or reserved money.
 pub fn blockers(lang: Lang, world: &Simulation) -> Vec<String> {
-    let (names, claims) = (world.names(), world.score().claims);
+    let (names, claims) = (spoken_names(lang, world), world.score().claims);
     let nodes = || (0..names.len() as u8).map(NodeId);
     let cards: Vec<_> = nodes().filter_map(|node| world.card(node)).collect();
     let mut clauses = Vec::new();

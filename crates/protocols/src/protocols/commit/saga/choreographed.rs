@@ -53,8 +53,8 @@ impl Worded for Packet {
             ),
             Packet::Publish(transfer, SagaEvent::Booked) => says!(
                 "EVENT booked transfer={transfer}",
-                "tells {} that its part is done",
-                "告诉 {}：自己的部分已完成"
+                "tells {} that it has booked",
+                "告诉 {}：已记账"
             ),
             Packet::Publish(transfer, SagaEvent::Cancelled) => says!(
                 "EVENT cancelled transfer={transfer}",

@@ -5,15 +5,15 @@ use crate::protocols::settings::{Quantity, Range, Switch, choice, mistake};
 use crate::text::Text;
 
 pub(super) const ORCHESTRATED: Text = Text::new(
-    "One bank after the other does its part, at once and visibly. If one refuses, the steps before it \
+    "One bank after the other books the transfer, at once and visibly. If one refuses, the steps before it \
      are undone in reverse order.",
-    "各家银行依次执行自己的部分，立即生效；如果有一家拒绝，就按相反顺序逐一补偿已完成的步骤。",
+    "各家银行依次记账，立即生效；如果有一家拒绝，就按相反顺序逐一补偿已完成的步骤。",
 );
 
 pub(super) const CHOREOGRAPHED: Text = Text::new(
-    "A saga without a coordinator. Each bank does its part when it hears that the one before has, and \
+    "A saga without a coordinator. Each bank books the transfer when it hears that the one before has, and \
      publishes an event for the next.",
-    "没有协调者的 Saga：每家银行收到上一家的事件后执行自己的部分，再发送事件通知下一家。",
+    "没有协调者的 Saga：每家银行收到上一家的事件后记账，再发送事件通知下一家。",
 );
 
 pub(super) const ORDER: Switch = Switch {

@@ -113,12 +113,16 @@ impl Worded for About {
         let About(xid, packet) = self;
         match packet {
             Packet::Update(amount) => {
-                says!("UPDATE {amount} xid={xid}", "asks {} to do its part", "请 {} 执行自己的部分")
+                says!(
+                    "UPDATE {amount} xid={xid}",
+                    "asks {} to update the balance",
+                    "请 {} 更新余额"
+                )
             }
             Packet::Updated(true) => {
                 says!(
                     "UPDATED xid={xid}",
-                    "tells {} that its part is committed",
+                    "tells {} that its update is committed",
                     "告诉 {} 已在本地提交"
                 )
             }
@@ -145,7 +149,7 @@ impl Worded for About {
                 "通知 {} 删除 undo log"
             ),
             Packet::Rollback => {
-                says!("BranchRollback xid={xid}", "tells {} to undo its part", "通知 {} 回滚")
+                says!("BranchRollback xid={xid}", "tells {} to undo its update", "通知 {} 回滚")
             }
             Packet::Ended => {
                 says!("BranchEnded xid={xid}", "tells {} that this is done", "告诉 {} 已处理")

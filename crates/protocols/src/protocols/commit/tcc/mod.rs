@@ -110,7 +110,7 @@ impl Worded for Packet {
         match self {
             Packet::Try(transfer, amount) => says!(
                 "POST /try {amount} transfer={transfer}",
-                "asks {} to reserve its part",
+                "asks {} to reserve the amount",
                 "请 {} 冻结（Try）"
             ),
             Packet::Tried(transfer, true) => {

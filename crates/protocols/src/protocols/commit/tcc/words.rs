@@ -6,9 +6,9 @@ use crate::protocols::settings::{Quantity, Range, Switch, choice, mistake};
 use crate::text::Text;
 
 pub(super) const GLOSS: Text = Text::new(
-    "Every bank first reserves its part, and leaves the account unlocked. If all can, the transfer is \
+    "Every bank first reserves the amount, and leaves the account unlocked. If all can, the transfer is \
      confirmed, else the reservations are cancelled.",
-    "每家银行先冻结自己的部分，账户不加锁。全部冻结成功就 Confirm，否则 Cancel，解冻资金。",
+    "每家银行先冻结金额，账户不加锁。全部冻结成功就 Confirm，否则 Cancel，解冻资金。",
 );
 
 pub(super) const SWITCHES: [Switch; 2] = [EMPTY_ROLLBACK, CONFIRM];

@@ -168,7 +168,7 @@ impl Feed for KafkaConsumer {
     fn items(&self, state: &ConsumerState) -> Vec<Item> {
         let position = match (state.position, state.membership.generation) {
             (Some(position), Some(_)) => position.into(),
-            (Some(position), None) => phrase!("{}, but is out", "{}，已退组", position),
+            (Some(position), None) => phrase!("{}, left the group", "{}，已退组", position),
             (None, _) => phrase!("no partition", "没有分区"),
         };
         let batch = (!state.batch.is_empty())
