@@ -11,6 +11,7 @@ mod layout;
 mod playhead;
 pub(super) mod shapes;
 mod size;
+mod spoken;
 mod target;
 #[cfg(test)]
 mod tests;
@@ -28,15 +29,18 @@ use super::run::Run;
 use super::selection::Selection;
 use super::state::Act;
 use super::view::focus;
+use crate::explanation::Explanation;
 use crate::scene::Scene;
 use crate::words::Lang;
 use crate::words::diagram::diagram;
 use buttons::TimelineButtons;
+pub(crate) use figure::tone;
 use figure::{Figure, Layer};
 use gestures::{Gestures, use_gestures};
 pub(crate) use playhead::heading;
 use shapes::px;
 pub use size::use_size;
+use spoken::SpokenSteps;
 
 #[derive(Properties, PartialEq)]
 pub struct DiagramProps {
@@ -83,6 +87,17 @@ pub(crate) struct TimelineProps {
     pub(crate) is_playing: bool,
     #[prop_or_default]
     pub(crate) comparison: Option<Rc<RunComparison>>,
+    #[prop_or_default]
+    pub(crate) explained: Option<ExplainedSteps>,
+}
+
+/// The steps that the timeline of an explanation draws, wherever the playhead is.
+#[derive(Clone, PartialEq)]
+pub(crate) struct ExplainedSteps {
+    pub(crate) explanation: Rc<Explanation>,
+    pub(crate) last_step: usize,
+    /// Whether the steps that are no causes are drawn, too.
+    pub(crate) shows_all: bool,
 }
 
 /// Draws a scene without a playhead, as its lines and its texts, for a picture that has something between them.
@@ -116,10 +131,12 @@ pub(crate) fn TimelineView(props: &TimelineProps) -> Html {
         let layer = |layer| html! { <Figure scene={Rc::clone(scene)} {layer} lang={props.lang} causes={causes.clone()} {is_own} /> };
         let veil = |class| playhead::veil(frame, class, if is_past { x } else { frame.width });
         let summary = format!("{id}-{side}");
+        let is_listed = props.is_live && !props.is_playing && !frame.is_strip;
         html! {
             <>
                 { laid.headings[side].clone() }
                 <p id={summary.clone()} class="diagram-summary">{ &scene.summary }</p>
+                if is_listed { <SpokenSteps scene={Rc::clone(scene)} lang={props.lang} /> }
                 <svg class={classes!("diagram-drawing", frame.is_strip.then_some("diagram-strip"), (!is_own).then_some("diagram-earlier"))}
                     width={px(frame.width * laid.factor)} height={px(frame.height * laid.factor)}
                     viewBox={format!("0 0 {} {}", px(frame.width), px(frame.height))}
@@ -129,7 +146,7 @@ pub(crate) fn TimelineView(props: &TimelineProps) -> Html {
                     { veil("diagram-veil") }
                     { playhead::line(frame, x) }
                     { laid.parting.map(|x| playhead::parting(frame, x, props.lang, is_own)).unwrap_or_default() }
-                    { layer(Layer::Texts) }
+                    <g aria-hidden={is_listed.then_some("true")}>{ layer(Layer::Texts) }</g>
                     { veil("diagram-veil diagram-thin") }
                     { layer(Layer::Margins) }
                     if is_own { { aim::marker(scene, props, gestures.aim.get()) } }
@@ -149,7 +166,7 @@ pub(crate) fn TimelineView(props: &TimelineProps) -> Html {
                 onpointerdown={on(Gestures::press)} onpointermove={on(Gestures::drag)}
                 onpointerup={on(Gestures::release)} onpointercancel={on(Gestures::cancel)}
                 onclick={move |event: MouseEvent| clicked.click(&event)} onkeydown={move |event: KeyboardEvent| typed.key(&event)}>
-                <div>{ laid.earlier.as_ref().map(|earlier| drawing(earlier, 0, playhead::names(earlier))) }</div>
+                <div>{ laid.difference.clone() }{ laid.earlier.as_ref().map(|earlier| drawing(earlier, 0, playhead::names(earlier))) }</div>
                 { drawing(scene, 1, playhead::controls(scene, props, gestures.pulled())) }
             </div>
             { menu(props, &gestures) }

@@ -130,6 +130,11 @@ impl Leg {
         leg
     }
 
+    /// Makes a leg that takes `ms`, however long its step waits.
+    pub(super) fn lasting(run: &Timeline, ms: f64) -> Leg {
+        Leg { ms, ..Leg::of(run, 1, 1) }
+    }
+
     /// Returns the share that is done at a time of day.
     pub(super) fn share(&self, now_ms: f64) -> f64 {
         (self.done + (now_ms - self.since_ms) * self.tempo / self.ms).clamp(0.0, 1.0)

@@ -24,6 +24,7 @@ pub(crate) enum Layer {
     /// The menu of the selected machine, message or step.
     Menu,
     Comparison,
+    Why,
     /// An answer of the worker, in the story's place.
     Sheet,
     /// A run that was opened from a map of weak spots.
@@ -66,6 +67,7 @@ impl State {
             self.hand.is_some().then_some(Layer::Hand),
             self.selected.is_some().then_some(Layer::Menu),
             self.comparison.is_some().then_some(Layer::Comparison),
+            self.asked_why().map(|_| Layer::Why),
             self.lab.is_open().then_some(Layer::Sheet),
             self.map_behind_undo().is_some().then_some(Layer::RunFromMap),
             (self.guise == DisplayMode::Presented).then_some(Layer::Presentation),
@@ -91,6 +93,7 @@ impl State {
                 Layer::Hand => self.put_fault_back(),
                 Layer::Menu => self.selected = None,
                 Layer::Comparison => self.close_comparison(),
+                Layer::Why => self.close_why(),
                 Layer::Sheet => self.in_the_lab(LabAct::Leave),
                 Layer::Presentation => self.leave_presentation(),
                 Layer::ChosenFix => self.update_fix(FixMessage::Back),

@@ -15,14 +15,16 @@ use super::playground::length::LengthMessage;
 use super::route::Route;
 use super::rush::RushMessage;
 use super::settings::SliderMove;
-use super::state::{Act, DisplayMode, State};
+use super::state::{Act, DisplayMode, LabAct, State};
 use super::table::TableMessage;
 use super::teach::TeachMessage;
 use super::teach::homework::HomeworkMessage;
 use super::weak_spots::SpotsMessage;
+use super::why::WhyMessage;
 use crate::engine::interference::Interference;
 use crate::engine::script::View;
 use crate::kernel::NodeId;
+use crate::lab::Command;
 
 #[derive(Clone, PartialEq)]
 pub(crate) enum Message {
@@ -42,6 +44,7 @@ pub(crate) enum Message {
         onward: bool,
     },
     Compare(CompareMessage),
+    Why(WhyMessage),
     /// Open Inspect at a tab, or close it.
     Inspect(Option<InspectTab>),
     /// Choose the machine that the Node tab shows.
@@ -79,6 +82,18 @@ pub(crate) enum Message {
     DepositAt(NodeId),
     /// Wake a machine that was left paused, and show what follows.
     Wake(NodeId),
+}
+
+impl Message {
+    /// Wraps the act of a button. The page answers Why? itself, where a caller of the library gets a sheet.
+    pub(crate) fn of_act(act: Act) -> Message {
+        match act {
+            Act::Lab(LabAct::Ask(Command::Why(law), found)) => {
+                Message::Why(WhyMessage::Toggle { law, found })
+            }
+            act => Message::Act(act),
+        }
+    }
 }
 
 impl State {
@@ -137,8 +152,10 @@ impl State {
                 self.perform(Act::Seek(step));
                 self.change(|timeline| super::run::go_to(timeline, step));
             }
+            Message::KeyMoment { onward } if self.why.is_some() => self.turn_in_why(onward),
             Message::KeyMoment { onward } => self.go_to_key_moment(onward),
             Message::Compare(message) => self.update_comparison(message),
+            Message::Why(message) => self.update_why(message),
             Message::Inspect(tab) => self.inspect(tab),
             Message::InspectNode(node) => self.node = Some(node),
             Message::ToggleCode => self.shows_code = Some(!self.shows_whole_code()),
@@ -147,6 +164,7 @@ impl State {
             Message::View(view) => {
                 self.view = view;
                 self.close_comparison();
+                self.leave_why();
                 self.selected = None;
             }
         }
@@ -162,10 +180,11 @@ impl State {
         self.keep_changed_try();
         self.end_stale_comparison();
         self.renew_rival_list();
-        if self.comparison.is_none() && self.rivals.list.is_none() {
+        if self.comparison.is_none() && self.rivals.list.is_none() && self.asked_why().is_none() {
             self.go_on_to_attack();
         }
         self.renew_weak_spots();
+        self.renew_why();
         self.end_stale_hand();
         // What the worker is to compute for that.
         self.renew_form();

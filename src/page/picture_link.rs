@@ -1,9 +1,10 @@
-//! The links and addresses of a comparison and of a map, which mean nothing without their runs.
+//! The links and addresses of a comparison, a map and an explanation, which mean nothing without their runs.
 //!
 //! | link | picture |
 //! | --- | --- |
 //! | `run-…/weak-spots/FAULT/STEP/LESSON` | a run's map |
 //! | `run-…/versus/KIND/run-…` | the second run above the first |
+//! | `run-…/why/STEP/LAW` | the answer to Why? at a step |
 //!
 //! The address bar has `ROUTE/with/LINK`. A browser that has the run, as after a reload or Back, shows the picture over
 //! it. Any other opens the link.
@@ -14,6 +15,7 @@ use super::route::{Route, WEAK_SPOTS};
 use super::run::Run;
 use super::scripts::{self, Linked};
 use super::state::State;
+use super::why::WHY;
 use crate::engine::link::{self, LinkError, PREFIX};
 use crate::protocols::program;
 
@@ -26,7 +28,7 @@ pub(super) fn split_address(fragment: &str) -> Option<(&str, &str)> {
 
 /// Splits a link into its run, and the rest that names a picture.
 pub(super) fn split_link(link: &str) -> (&str, &str) {
-    let picture = link.find(VERSUS).or(link.find(&format!("/{WEAK_SPOTS}")));
+    let picture = link.find(VERSUS).or(link.find(WHY)).or(link.find(&format!("/{WEAK_SPOTS}")));
     link.split_at(picture.unwrap_or(link.len()))
 }
 
@@ -37,10 +39,11 @@ pub(super) fn played_link(run: &Run) -> Option<String> {
 }
 
 impl State {
-    /// Returns the address of the comparison or the map that is shown.
+    /// Returns the address of the comparison, the map or the explanation that is shown.
     pub(crate) fn picture_address(&self) -> Option<String> {
         let link = match &self.weak_spots.shown {
             Some(map) => map.link.as_deref(),
+            None if let Some(why) = &self.why => why.link.as_deref(),
             None => self.comparison.as_ref()?.link.as_deref(),
         };
         Some(format!("{}{WITH}{}", Route::of_run(self.screen.place, self.addressed_run()), link?))
@@ -82,6 +85,9 @@ impl State {
 
     /// Opens over the shown run the picture that the rest of its link names.
     pub(super) fn open_picture(&mut self, picture: &str) {
+        if let Some(address) = picture.strip_prefix(WHY) {
+            return self.follow_to_why(address);
+        }
         let Some(rival) = picture.strip_prefix(VERSUS) else {
             return self.follow_to_weak_spots(
                 picture.trim_start_matches('/').trim_start_matches(WEAK_SPOTS),

@@ -156,6 +156,7 @@ impl State {
 
     pub(crate) fn go(&mut self, route: &Route) {
         let from = self.route();
+        self.close_why();
         self.close_weak_spots();
         self.dialog = None;
         self.notice.take_if(|notice| notice.is_answer());

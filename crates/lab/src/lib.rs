@@ -61,9 +61,8 @@ mod transcript;
 pub mod verdict;
 #[doc(hidden)]
 pub mod weak_spots;
-pub mod why;
 
 pub use ask::{Answer, Ask, Command, Goal, Shown};
 #[allow(deprecated)]
-pub use compat::{compare, picture, shape, what_if};
+pub use compat::{compare, picture, shape, what_if, why};
 pub use runner::Runner;

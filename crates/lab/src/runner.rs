@@ -18,7 +18,6 @@ use super::history::History;
 use super::message::ToWorker;
 use super::sheet::{Place, Sheet, Tone};
 use super::table::Table;
-use super::why::Why;
 use crate::catalog;
 use crate::engine::Timeline;
 use crate::engine::script::{Performance, Script};
@@ -113,13 +112,6 @@ pub(crate) fn job_for(ask: &Ask, filled: &Filled) -> Box<dyn Job> {
         Command::Experiments => Box::new(experiment::Menu),
         Command::Experiment(name) => experiment::begin(name, arena),
         Command::Table => Box::new(Table::of(arena, ask.runs.len()).with_faults_of(run)),
-        Command::Why(law) => or(
-            Trouble::Unknown,
-            run.world()
-                .law(law)
-                .or(catalog::law(law))
-                .map(|law| Why::of(run, asked.step as usize, law)),
-        ),
         Command::Grid => or(Trouble::Unknown, Grid::of(&run, ask.runs.len())),
         Command::Form(goal) => Box::new(explore::Form::of(&run, *goal == Goal::Prove)),
         Command::BreakAny => or(Trouble::Unreadable, Search::any(run)),
@@ -135,6 +127,7 @@ pub(crate) fn job_for(ask: &Ask, filled: &Filled) -> Box<dyn Job> {
         | Command::Pause
         | Command::Stop
         | Command::Leave
+        | Command::Why(_)
         | Command::WhatIf
         | Command::Compare
         | Command::Unknown => Box::new(Trouble::Unknown),

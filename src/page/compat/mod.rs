@@ -19,5 +19,6 @@ pub use shell::{
 };
 pub use walking::{use_keys, walking};
 
-/// Whether What if? and Side by side are compiled in. The library has them, and the site's program does not.
+/// Whether the sheets of What if?, Side by side and Why? are compiled in. The library has them,
+/// and the site's program does not.
 pub(super) const HAS_RETIRED_SHEETS: bool = !cfg!(all(target_arch = "wasm32", feature = "browser"));

@@ -288,7 +288,7 @@ fn handle(source: FaultSource, drawn: Html) -> Html {
     html! { <g data-fault={source.code()}>{ drawn }</g> }
 }
 
-fn tone(kind: KeyKind) -> &'static str {
+pub(crate) fn tone(kind: KeyKind) -> &'static str {
     match kind {
         KeyKind::Damage => "diagram-wrong",
         KeyKind::Fault | KeyKind::Expiry => "diagram-fault",

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use yew::Html;
 
-use super::TimelineProps;
 use super::playhead::heading;
+use super::{ExplainedSteps, TimelineProps, spoken};
 use crate::catalog::Setup;
 use crate::engine::{BranchId, Timeline};
 use crate::kernel::NodeId;
@@ -28,6 +28,7 @@ pub(super) struct LaidOut {
     /// The run that it is compared with, and the place of their first difference.
     pub(super) earlier: Option<Rc<Scene>>,
     pub(super) parting: Option<f64>,
+    pub(super) difference: Html,
     pub(super) headings: [Html; 2],
     /// The pixels for a unit of the scene.
     pub(super) factor: f64,
@@ -42,6 +43,7 @@ struct RunIdentity {
     /// The part of a lesson, its run, and the number of a tryout.
     part: Option<(usize, usize, Option<usize>)>,
     comparison: Option<Rc<RunComparison>>,
+    explained: Option<ExplainedSteps>,
     fit: bool,
 }
 
@@ -79,7 +81,9 @@ impl TimelineLayout {
         let (viewport, factor) = Viewport::enlarged((width.into(), height.into()), props.lang);
         self.note_course(props, viewport.width);
         self.furthest = self.furthest.max(run.position());
-        let last_drawn = if props.is_live {
+        let last_drawn = if let Some(explained) = &props.explained {
+            explained.last_step.min(run.len())
+        } else if props.is_live {
             props.run.seen().max(self.furthest).min(run.len())
         } else {
             run.position()
@@ -92,6 +96,10 @@ impl TimelineLayout {
             lanes: self.lanes.clone(),
             ..Sight::up_to(last_drawn, viewport)
         };
+        if let Some(explained) = props.explained.as_ref().filter(|explained| !explained.shows_all) {
+            sight.causes = Some(Rc::clone(&explained.explanation));
+            sight.lanes.clear();
+        }
         if let Some((known, laid)) = &self.laid {
             let may_lag = props.is_playing && last_drawn > LONG_RUN && self.zoom == Zoom::Whole;
             let last_drawn = if may_lag && last_drawn.abs_diff(known.last_step) < last_drawn / 50 {
@@ -110,11 +118,13 @@ impl TimelineLayout {
                 return LaidOut { factor, ..laid.clone() };
             }
         }
+        let mut difference = Html::default();
         let (scene, earlier, parting) = match &props.comparison {
             Some(comparison) => {
                 let earlier = comparison.rival.look();
                 let scenes = Scene::compared(&earlier, &run, &sight);
                 let steps = first_difference([(&earlier, earlier.len()), (&run, last_drawn)]);
+                difference = spoken::difference(props.lang, [&earlier, &run], steps);
                 let parting = scenes
                     .iter()
                     .zip(steps)
@@ -124,6 +134,7 @@ impl TimelineLayout {
                 (scene, Some(Rc::new(earlier)), parting)
             }
             None if props.is_live
+                && props.explained.is_none()
                 && props.run.lecture().is_none()
                 && last_drawn <= LONG_RUN
                 && viewport.height >= Frame::STRIP =>
@@ -153,6 +164,7 @@ impl TimelineLayout {
             scene: Rc::new(scene),
             earlier,
             parting,
+            difference,
             factor,
             is_whole: self.zoom == Zoom::Whole,
         };
@@ -171,6 +183,7 @@ impl TimelineLayout {
                 .lecture()
                 .map(|lecture| (lecture.number(), lecture.shown_run(), lecture.tryout_number())),
             comparison: props.comparison.clone(),
+            explained: props.explained.clone(),
             fit: props.fit,
         };
         if self
@@ -186,7 +199,11 @@ impl TimelineLayout {
         });
         let TimelineLayout { folded, lanes, .. } =
             if is_same_system { std::mem::take(self) } else { TimelineLayout::default() };
-        let zoom = if props.fit { Zoom::Whole } else { Zoom::up_to(run.position() + 4, width) };
+        let zoom = if props.fit || props.explained.is_some() {
+            Zoom::Whole
+        } else {
+            Zoom::up_to(run.position() + 4, width)
+        };
         *self = TimelineLayout {
             zoom,
             folded,
@@ -239,6 +256,9 @@ impl TimelineLayout {
 
 /// Collects the steps that the lesson's current part and "Why?" talk about.
 fn focus(props: &TimelineProps) -> Focus {
+    if let Some(explained) = &props.explained {
+        return Focus { part: None, named: explained.explanation.steps.clone() };
+    }
     // The prologue, Fix it and the last part show a whole run, and tell no steps.
     let lecture = props.run.lecture().filter(|lecture| {
         lecture.is_on_its_way()

@@ -54,6 +54,7 @@ impl State {
             && self.guise != DisplayMode::Embedded
             && self.top_screen() == Layer::Player
             && self.comparison.is_none()
+            && self.why.is_none()
             && self.teach.exercises.watched.is_none()
             && !self.lab.is_open()
             && !self.lacks_interpreter()

@@ -1,16 +1,19 @@
 //! A lesson's plain page: its damage, its story in pictures, the line to blame, the fixes, the cure and the advice.
 
+use std::rc::Rc;
 use std::sync::Arc;
 
 use yew::prelude::*;
 
 use super::files::{Content, PagePath};
 use crate::engine::script::TryKind;
+use crate::explanation::Explanation;
 use crate::lessons::{Lesson, LessonState, chapters, find};
-use crate::page::diagram::{Diagram, DiagramProps};
+use crate::page::diagram::{ExplainedSteps, TimelineProps, TimelineView};
 use crate::page::run::Run;
 use crate::page::stage::{StageView, StageViewProps};
 use crate::page::teach::view::printed_code::{printed_blame, printed_cure, printed_fixes};
+use crate::page::view::board::headline_law;
 use crate::page::view::prose::prose;
 use crate::page::view::written;
 use crate::words::text::labelled;
@@ -138,17 +141,34 @@ fn words(lang: Lang, lecture: &LessonState) -> Html {
     }
 }
 
-/// Draws the timeline of the run that has just been told.
+/// Draws the timeline of the run that has just been told. If it did damage, that is its explanation.
 fn timeline(lang: Lang, run: &Run) -> Html {
-    let (timeline, act) = (Run::new(run.look().clone()), Callback::noop());
-    let drawn = written::<Diagram>(yew::props!(DiagramProps {
-        timeline,
+    let run = run.look().clone();
+    let why =
+        headline_law(&run).and_then(|(law, _)| Explanation::of_law(&run, law, lang)).map(Rc::new);
+    let explained = why.clone().map(|explanation| ExplainedSteps {
+        explanation,
+        last_step: run.position(),
+        shows_all: false,
+    });
+    let (run, act) = (Run::new(run), Callback::noop());
+    let drawn = written::<TimelineView>(yew::props!(TimelineProps {
+        run,
+        explained,
         lang,
         size: (WIDE.0, 0),
         fit: true,
         act
     }));
-    html! { <figure class="timeline" tabindex="0" aria-label={stage::TIMELINE.say(lang)}><div inert=true>{ Html::from_html_unchecked(drawn.into()) }</div></figure> }
+    let figure = html! { <figure class="timeline" tabindex="0" aria-label={stage::TIMELINE.say(lang)}><div inert=true>{ Html::from_html_unchecked(drawn.into()) }</div></figure> };
+    let Some(why) = why else { return figure };
+    html! {
+        <section class="causes">
+            <h3>{ &why.headline }</h3>
+            { figure }
+            <ol>for sentence in &why.sentences { <li>{ &sentence.text }</li> }</ol>
+        </section>
+    }
 }
 
 /// Draws the stage at once, as the run goes on to the next part.

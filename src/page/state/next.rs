@@ -19,6 +19,7 @@ impl State {
         for layer in self.layers() {
             match layer {
                 Layer::WeakSpots => self.turn_on_map(onward),
+                Layer::Why => self.turn_in_why(onward),
                 Layer::RunFromMap => self.turn_in_run_from_map(onward),
                 Layer::Lesson => self.turn_in_lesson(onward, by, was_warned),
                 Layer::Player if !self.screen.is_home => self.go_to_key_moment(onward),

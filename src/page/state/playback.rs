@@ -78,7 +78,10 @@ impl State {
     pub(in crate::page) fn keep_flowing(&mut self) {
         if self.leg().is_none() {
             let (run, pacing, most) = (self.run().clone(), self.pacing(), self.steps_to_beat());
-            let leg = self.playing.then(|| self.playback.pacer.leg(&run.look(), pacing, most));
+            let leg = self.playing.then(|| match &self.why {
+                Some(why) => Leg::lasting(&run.look(), why.stay_ms(run.look().position())),
+                None => self.playback.pacer.leg(&run.look(), pacing, most),
+            });
             self.playback.leg = leg.map(|leg| (leg, run));
         }
         let tempo = match self.playback.hold {
@@ -139,7 +142,11 @@ impl State {
 
     /// Starts what has just come into sight, if it plays by itself: a film, or free play that no script tells.
     pub(crate) fn begin_playing(&mut self) {
-        if self.still || self.screen.is_home || self.guise != DisplayMode::Whole {
+        if self.still
+            || self.screen.is_home
+            || self.asked_why().is_some()
+            || self.guise != DisplayMode::Whole
+        {
             return;
         }
         if self.has_film_ended() {

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::icons::{Icon, icon};
 use super::laws::ask;
 use super::on_click;
-use crate::engine::grid;
+use crate::engine::{Timeline, grid};
 use crate::lab::Command;
 use crate::ledger::{Books, Law, Settlement};
 use crate::page::playground::cluster::Quorum;
@@ -70,9 +70,17 @@ pub(crate) fn marked_headline(
 }
 
 /// Chooses the broken law that the verdict is about, with the step that broke it.
-pub(super) fn headline_law(breaks: &[(Law, u32)]) -> Option<(Law, u32)> {
+pub(crate) fn headline_law(run: &Timeline) -> Option<(Law, u32)> {
+    let breaks = run.broken();
+    // Two leases by themselves cost nobody money.
+    let named = breaks.iter().min_by_key(|(law, _)| *law == Law::AT_MOST_ONE_HOLDER)?;
+    // The verdict names that law, unless the books show the damage.
+    let (books, outcome) = (run.world().books(), run.setup().entry.arena.outcome);
+    if books.drift().0 == 0 && !books.payments.iter().any(|payment| outcome(payment).is_bad) {
+        return Some(*named);
+    }
     let usual = HEADLINE_LAWS.iter().find_map(|usual| breaks.iter().find(|(law, _)| law == usual));
-    usual.or(breaks.first()).copied()
+    Some(*usual.unwrap_or(named))
 }
 
 pub fn board(props: &BoardProps) -> Html {
@@ -127,7 +135,7 @@ pub(super) fn verdict(props: &BoardProps, has_why: bool) -> Html {
                 <span>{ marked_headline(props.lang, arena, calls, &books, &headline) }</span>
             </p>
             <p class="headline-link">
-                if let Some((law, step)) = headline_law(&breaks) {
+                if let Some((law, step)) = headline_law(&run) {
                     <button type="button" class="link" title={(ui.go_to_step)(step)}
                         onclick={on_click(&props.act, Act::Seek(step as usize))}>
                         { (ui.broken_at)(step) }

@@ -10,9 +10,10 @@ use crate::page::state::{DisplayMode, State};
 #[derive(Clone, PartialEq)]
 struct HistoryEntry {
     route: Route,
-    /// The route, or the address of a map or a comparison.
+    /// The route, or the address of a map, a comparison or an explanation.
     fragment: String,
     compares: bool,
+    explains: bool,
     /// Whether the query has `present`.
     presents: bool,
     title: String,
@@ -42,7 +43,7 @@ pub(super) fn begin(state: &State) {
 }
 
 /// Follows a change of the page. Another home, lesson or protocol gets an entry of its own, unless the address led to it.
-/// So do a comparison, and the lesson that follows the first screen.
+/// So do a comparison, Why?, and the lesson that follows the first screen.
 pub(super) fn note(state: &State) {
     let route = state.route();
     let title = if route.in_bar().is_empty() {
@@ -53,6 +54,7 @@ pub(super) fn note(state: &State) {
     let new = HistoryEntry {
         fragment: state.picture_address().unwrap_or_else(|| route.in_bar()),
         compares: state.comparison.is_some(),
+        explains: state.asked_why().is_some(),
         route,
         presents: state.guise == DisplayMode::Presented,
         title,
@@ -74,7 +76,7 @@ pub(super) fn note(state: &State) {
         new.write(
             may_add
                 && (leaves_film
-                    || old.compares != new.compares
+                    || (old.compares, old.explains) != (new.compares, new.explains)
                     || old.route.without_part() != new.route.clone().without_part()),
         );
     }

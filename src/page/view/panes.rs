@@ -79,7 +79,7 @@ pub(super) fn use_panes(state: &State) -> Panes {
             send.emit(Message::ResetCode);
         }
     });
-    let is_narrated = lecture.is_some() && !state.lab.is_open();
+    let is_narrated = lecture.is_some() && state.shows_story();
     let show = match &lecture {
         Some(lecture) if is_narrated => lecture.show(),
         _ => Show::Stage,
@@ -90,11 +90,11 @@ pub(super) fn use_panes(state: &State) -> Panes {
     let calls = is_narrated && lecture.as_ref().is_some_and(|lecture| lecture.calls_timeline());
     let is_called = lacks_timeline && calls && *dismissed != part;
     let view = match lacks_timeline {
-        _ if state.comparison.is_some() => Some(View::Timeline),
+        _ if state.comparison.is_some() || state.asked_why().is_some() => Some(View::Timeline),
         // A timeline would show what is veiled.
         _ if matches!(show, Show::Only(_)) => Some(View::Stage),
         true if is_called => Some(View::Timeline),
-        // "Why?" and its like point at the timeline.
+        // A sheet points at the timeline.
         true if !is_narrated => chosen,
         true => Some(View::Stage),
         false => chosen,
@@ -122,12 +122,17 @@ pub(super) fn use_panes(state: &State) -> Panes {
             send.emit(Message::View(*without));
         },
     );
-    let is_watched = state.teach.exercises.watched.is_some() && !state.lab.is_open();
+    let is_watched = state.teach.exercises.watched.is_some() && state.shows_story();
     let has_band = (is_narrated || is_watched) && code != CodeExtent::Whole && !state.is_at_fix();
     Panes { view, is_called, is_ending, code, has_band, hide_timeline }
 }
 
 impl State {
+    /// Tells whether the run's story is in sight, and neither a sheet nor Why? has its place.
+    pub(super) fn shows_story(&self) -> bool {
+        !self.lab.is_open() && self.asked_why().is_none()
+    }
+
     /// Tells whether the whole code is asked for. Somebody's own program is, and a review's at its fixes, until they put it away.
     pub(crate) fn shows_whole_code(&self) -> bool {
         let is_python =
@@ -152,7 +157,7 @@ impl Panes {
         let compare = if offers_compare { comparison::button(state) } else { Html::default() };
         html! {
             <PaneButtons has_code={state.shows_whole_code()} view={self.view} {has_timeline} is_lesson={state.run().lecture().is_some()}
-                is_comparing={state.comparison.is_some()} {compare}
+                has_other_picture={state.comparison.is_some() || state.asked_why().is_some()} {compare}
                 is_inspecting={can_inspect.then(|| state.inspected().is_some())} hide_timeline={self.hide_timeline.clone()} />
         }
     }
@@ -164,7 +169,8 @@ struct PaneButtonsProps {
     view: Option<View>,
     has_timeline: bool,
     is_lesson: bool,
-    is_comparing: bool,
+    /// Whether a comparison or Why? has the place of stage and timeline.
+    has_other_picture: bool,
     /// `None` where there is no Inspect.
     is_inspecting: Option<bool>,
     compare: Html,
@@ -183,7 +189,7 @@ fn PaneButtons(props: &PaneButtonsProps) -> Html {
     };
     let code = sends(Message::ToggleCode);
     let shown = match props.view {
-        _ if props.is_comparing => None,
+        _ if props.has_other_picture => None,
         Some(view) => Some(view),
         None => Some(if props.has_timeline { View::Both } else { View::Stage }),
     };
@@ -194,7 +200,8 @@ fn PaneButtons(props: &PaneButtonsProps) -> Html {
         };
         toggle(view.name(), sign, label, shown == Some(view), onclick)
     };
-    let displaced = (props.has_timeline && !props.has_code).then_some(&props.hide_timeline);
+    let displaced = (props.has_timeline && !props.has_code && !props.has_other_picture)
+        .then_some(&props.hide_timeline);
     // A lesson has one button until its timeline is open.
     let is_closed = props.is_lesson && props.view == Some(View::Stage);
     html! {

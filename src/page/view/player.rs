@@ -35,6 +35,7 @@ use crate::page::teach::view::exercise;
 use crate::page::teach::view::presenting::remote;
 use crate::page::teach::view::slide::{slide, text_slide};
 use crate::page::weak_spots::in_lesson::LessonMaps;
+use crate::page::why;
 use crate::protocols::program::Language;
 use crate::scene::Frame;
 use crate::words::Ui;
@@ -73,7 +74,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
     let (run, lang) = (state.run().clone(), state.lang);
     let facts = BoardProps { run: run.clone(), lang, act: act.clone() };
     let has_sentence = run.lecture().is_some()
-        && !state.lab.is_open()
+        && state.shows_story()
         && !state.is_at_fix()
         && state.comparison.is_none();
     let is_cluster = state.shows_cluster();
@@ -97,7 +98,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
                 .unwrap_or_default(),
         ),
     });
-    let causes = state.lab.causes(&run).unwrap_or_default();
+    let causes = state.why.as_ref().map(|why| why.explanation.steps.clone()).unwrap_or_default();
     let code = match &panes.code {
         CodeExtent::Hidden => Html::default(),
         CodeExtent::Excerpt(text) => {
@@ -116,8 +117,10 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         state.guise.name(),
         format!("view-{}", panes.view.map_or("auto", |it| it.name())),
         if panes.has_band { "banded" } else { "sided" },
-        (run.lecture().is_some() && !state.lab.is_open()).then_some("told"),
+        (run.lecture().is_some() && state.shows_story()).then_some("told"),
         state.comparison.is_some().then_some("comparing"),
+        state.why.as_ref().map(|why| if why.shows_all { "explained" } else { "explained causes" }),
+        state.asked_why().map(|_| "why-open"),
         has_lanes.then_some("has-lanes"),
         (state.leg().is_some() && !state.still).then_some("flowing"),
         panes.is_called.then_some("called"),
@@ -128,7 +131,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         state.inspected().is_none().then_some("no-tools"),
         state.dragged.then_some("dragged"),
         state.is_at_prologue().then_some("prologue"),
-        (run.review_task() == Some(ReviewTask::Mark) && !state.lab.is_open()).then_some("marking"),
+        (run.review_task() == Some(ReviewTask::Mark) && state.shows_story()).then_some("marking"),
         state.is_at_fix().then_some("fixing"),
         panes.is_ending.then_some("ending"),
         has_maps.then_some("mapped"),
@@ -155,6 +158,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
                 <section class="stage" aria-label={Ui::of(lang).stage}>
                     { challenge(state, &act) }
                     { run_label(state) }
+                    { state.why.as_ref().map(why::view::headline) }
                     { ending }
                     if has_maps { <LessonMaps run={run.clone()} /> }
                     if is_cluster { <ClusterBar run={run.clone()} /> }
@@ -163,6 +167,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
                     { tray(state) }
                     <Divider />
                     { timeline_place(state, &act, &place, size) }
+                    { state.asked_why().map(|why| why::view::sentences(state, why)) }
                 </section>
                 if has_head { { run_head(state, &facts) } } else { { board(&facts) } }
             </div>

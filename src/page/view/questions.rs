@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::board::{BoardProps, headline_law, verdict};
+use super::board::{BoardProps, verdict};
 use super::context::Link;
 use super::laws::ask;
 use super::on_click;
@@ -13,6 +13,7 @@ use crate::page::playground::view::faults::UNDO;
 use crate::page::route::Route;
 use crate::page::state::{Act, Dialog, PlayAct, State};
 use crate::page::weak_spots::view::ToWeakSpots;
+use crate::page::why::can_explain;
 use crate::words::{Lang, Text, Ui};
 
 const QUESTIONS: Text = Text::new("Questions about this run", "分析这次运行");
@@ -44,14 +45,14 @@ pub(super) fn run_head(state: &State, facts: &BoardProps) -> Html {
 /// Draws Why?, Weak spots and Compare with….
 pub(crate) fn questions(state: &State, act: &Callback<Act>) -> Html {
     let lang = state.lang;
-    let why = headline_law(&state.run().look().broken())
-        .map(|(law, _)| on_click(act, ask(Command::Why(law.name.into()))));
+    let is_open = state.asked_why().is_some();
+    let is_off = !is_open && !can_explain(&state.run().look());
     html! {
         <div class="questions" role="group" aria-label={QUESTIONS.say(lang)}>
             // A lesson's verdict has its own.
             if state.run().lecture().is_none() {
-                <button type="button" name="why" disabled={why.is_none()} title={why.is_none().then_some(NOTHING_BROKE.say(lang))}
-                    onclick={why.clone()}>{ Ui::of(lang).why }</button>
+                <button type="button" name="why" disabled={is_off} title={is_off.then_some(NOTHING_BROKE.say(lang))}
+                    aria-pressed={is_open.to_string()} onclick={on_click(act, ask(Command::Why(String::new())))}>{ Ui::of(lang).why }</button>
             }
             <ToWeakSpots />
             { comparison::button(state) }

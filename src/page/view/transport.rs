@@ -25,7 +25,8 @@ pub fn transport(state: &State, act: &Callback<Act>) -> Html {
     let (ui, lang) = (Ui::of(state.lang), state.lang);
     let run = state.run().look();
     let (here, last) = (run.position(), run.len());
-    let ended = !state.playing && state.has_ended();
+    let ended = !state.playing
+        && state.why.as_ref().map_or_else(|| state.has_ended(), |why| here >= why.last_drawn());
     let button = |label: &'static str, drawing: Html, class: &'static str, off: bool, does: Act| {
         let is_next = matches!(does, Act::TogglePlay) && state.map_behind_undo().is_some();
         let send = on_click(act, does);

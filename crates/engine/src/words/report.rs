@@ -18,10 +18,35 @@ const MOST_LISTED: usize = 200;
 
 /// Formats the run up to its current step as plain text: the setup, the events, the broken laws and the ledger.
 pub fn incident_report(lang: Lang, timeline: &Timeline) -> String {
+    report_with(lang, timeline, story(lang, timeline))
+}
+
+/// Formats the report with an explanation in the place of the events: its headline, and its sentences with their steps.
+#[doc(hidden)]
+pub fn explained_report(
+    lang: Lang,
+    timeline: &Timeline,
+    headline: &str,
+    sentences: &[(usize, &str)],
+) -> String {
+    let mut story = vec![format!("  {headline}")];
+    for (number, (step, sentence)) in (1_usize..).zip(sentences) {
+        let time = stamp(timeline.index().time(*step));
+        story.push(say(
+            lang,
+            "  {}. {} (step {}, {})",
+            "  {}. {}（第 {} 步，{}）",
+            &[&number.to_string(), sentence, &step.to_string(), time.trim_start()],
+        ));
+    }
+    report_with(lang, timeline, story)
+}
+
+fn report_with(lang: Lang, timeline: &Timeline, story: Vec<String>) -> String {
     let sections = [
         (None, title(lang, timeline)),
         (Some(Text::new("Setup", "设置")), setup(lang, timeline)),
-        (Some(Text::new("What happened", "经过")), story(lang, timeline)),
+        (Some(Text::new("What happened", "经过")), story),
         (Some(Text::new("Laws", "不变量")), laws(lang, timeline)),
         (Some(Text::new("Ledger", "账本")), ledger(lang, timeline)),
         (Some(Text::new("To compare", "核对")), identity(lang, timeline)),

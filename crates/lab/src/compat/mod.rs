@@ -9,10 +9,12 @@ pub mod picture;
 pub mod shape;
 #[deprecated(note = "use `engine::what_if` and `engine::lost`")]
 pub mod what_if;
+pub mod why;
 
 use std::ops::Deref;
 
 use crate::ask::{Ask, Command, Goal};
+use crate::catalog;
 use crate::filled::Filled;
 use crate::runner::{self, Job, Trouble};
 use crate::sheet::{Block, Sheet};
@@ -42,6 +44,10 @@ pub(crate) fn job_for(ask: &Ask, filled: &Filled) -> Box<dyn Job> {
         }
         (Command::Compare, Some(_)) => {
             runner::or(Trouble::Unreadable, compare::Compare::of(ask, filled))
+        }
+        (Command::Why(law), Some(asked)) if let Some(run) = runner::replay(&asked.script) => {
+            let law = run.world().law(law).or(catalog::law(law));
+            runner::or(Trouble::Unknown, law.map(|law| why::Why::of(run, asked.step as usize, law)))
         }
         _ => runner::job_for(ask, filled),
     }

@@ -23,6 +23,7 @@ use crate::page::view::named::coloured;
 use crate::page::view::on_click;
 use crate::page::view::prose::prose;
 use crate::page::view::steps::step_caption;
+use crate::page::why;
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
@@ -79,6 +80,16 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
     }
     let (is_cover, is_trying) = (lecture.number() == 0, try_replaces_text(lecture));
     let presents = state.guise == DisplayMode::Presented;
+    if let Some(recap) = state.recap() {
+        let notes = if state.screen.place == Place::Teach && !presents {
+            notes(state, lecture, act)
+        } else {
+            None
+        };
+        return html! {
+            <div class="words">{ step_caption(&facts, false) }{ why::view::sentences(state, recap) }{ notes }{ class_here(state, act) }</div>
+        };
+    }
     let beat = state.beat().map(|(beat, ..)| beat.words.say(lang));
     let has_left = !state.is_under_way() && !lecture.arrived() && beat.is_none();
     let breaks_it = lecture.review_task() == Some(ReviewTask::Break) && lecture.position() > 0;

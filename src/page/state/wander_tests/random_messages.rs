@@ -35,9 +35,10 @@ use crate::page::teach::TeachMessage;
 use crate::page::teach::homework::HomeworkMessage;
 use crate::page::teach::turning::SlidePosition;
 use crate::page::weak_spots::SpotsMessage;
+use crate::page::why::WhyMessage;
 
 /// The number of variants of [`Message`]. A new one gets an arm in [`message`].
-pub(super) const KINDS: usize = 27;
+pub(super) const KINDS: usize = 28;
 
 /// Makes a message, or none if the chosen kind has no control on the screen.
 pub(super) fn message(rng: &mut Pcg32, page: &State) -> Option<Message> {
@@ -79,6 +80,7 @@ pub(super) fn message(rng: &mut Pcg32, page: &State) -> Option<Message> {
         61 if is_free => Message::Resize(3 + nth as u64),
         62 if is_free => Message::ToggleStream,
         63 if is_free => Message::DepositAt(NodeId(1)),
+        64 if nth == 1 => Message::Why(WhyMessage::Toggle { law: String::new(), found: None }),
         64 => Message::KeyMoment { onward: nth > 0 },
         66 => Message::WeakSpots(SpotsMessage::Open),
         65 if page.rivals.list.is_some() => Message::Compare(CompareMessage::Choose(nth)),

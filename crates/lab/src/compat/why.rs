@@ -1,10 +1,10 @@
 //! Why a law broke, as a sheet.
 
-use super::runner::{Job, Working};
-use super::sheet::{Block, Item, Place, Sheet, Tone};
 use crate::engine::Timeline;
 use crate::engine::why::{self, Account};
 use crate::ledger::Law;
+use crate::runner::{Job, Working};
+use crate::sheet::{Block, Item, Place, Sheet, Tone};
 use crate::words::why::{account, heading, nothing_to_say, remarks};
 use crate::words::{Lang, Text};
 

@@ -1,0 +1,270 @@
+//! Why?: a headline, the timeline with only the causes, and a few numbered sentences. A lesson's recap shows the same.
+//!
+//! The page computes the explanation itself: a recap and a report need it at once, and so the worker's program does
+//! without that code. It is not stored: its address carries the run.
+
+pub(crate) mod share;
+mod stepping;
+#[cfg(test)]
+mod tests;
+pub(crate) mod view;
+
+use std::rc::Rc;
+
+use super::picture_link::played_link;
+use super::route::Route;
+use super::run::{self, Run};
+use super::state::State;
+use super::view::board::headline_law;
+use crate::catalog::Setup;
+use crate::engine::{BranchId, News, Timeline};
+use crate::explanation::Explanation;
+use crate::judge;
+use crate::ledger::Law;
+use crate::lessons::Interlude;
+use crate::words::{Lang, narrate};
+
+/// The word in a link between the run and the step that is asked about.
+pub(super) const WHY: &str = "/why/";
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum WhyMessage {
+    /// Open the explanation of a law, or close it if it is open. Without a law's name, the verdict is explained.
+    /// `found` is one of the runs of the open sheet.
+    Toggle {
+        law: String,
+        found: Option<u32>,
+    },
+    /// Draw all steps, or only the causes again.
+    ToggleAll,
+    Close,
+}
+
+/// An explanation on the screen.
+#[derive(Clone, PartialEq)]
+pub(crate) struct OpenWhy {
+    pub(crate) explanation: Rc<Explanation>,
+    /// The diagnosis and the cure of a user's program.
+    advice: Vec<String>,
+    lang: Lang,
+    /// `None` if no harm was done.
+    law: Option<Law>,
+    /// A copy of the run, at the step that was asked about.
+    asked: Run,
+    /// The last step of the whole timeline.
+    last_step: usize,
+    pub(crate) shows_all: bool,
+    is_recap: bool,
+    shown: Run,
+    home: WhyHome,
+    /// The link to it, unless the run is too large for one.
+    pub(super) link: Option<String>,
+}
+
+/// The screen and the course of the run that an explanation belongs to.
+#[derive(Clone, PartialEq)]
+struct WhyHome {
+    route: Route,
+    tryout: Option<usize>,
+    setup: Setup,
+    branch: BranchId,
+    steps: usize,
+    sheets: u32,
+}
+
+impl OpenWhy {
+    fn law_name(&self) -> &'static str {
+        self.law.map_or("", |law| law.name)
+    }
+
+    /// Returns the last step that is drawn.
+    pub(crate) fn last_drawn(&self) -> usize {
+        match self.explanation.steps.last() {
+            Some(last) if !self.shows_all => *last,
+            _ => self.last_step,
+        }
+    }
+
+    /// Extends a link to the run, so that it opens this explanation.
+    fn link_from(&self, run: &str) -> String {
+        format!("{run}{WHY}{}/{}", self.asked.look().position(), self.law_name())
+    }
+}
+
+/// Tells whether there is something to explain at the playhead: damage, or a fault after which all went well.
+pub(crate) fn can_explain(run: &Timeline) -> bool {
+    let is_past_fault =
+        |(step, news): &(u32, News)| *news == News::Fault && *step as usize <= run.position();
+    !run.broken().is_empty()
+        || run.index().news().iter().any(is_past_fault)
+            && run.index().standing_breaks(run.len()).next().is_none()
+            && !run.is_unsettled()
+}
+
+/// Explains a broken law, or else why no harm was done. If no cause is found, the headline only repeats the verdict.
+fn explain(run: &Timeline, law: Option<Law>, lang: Lang) -> (Rc<Explanation>, Vec<String>) {
+    let (explanation, advice) = match law {
+        Some(law) => (Explanation::of_law(run, law, lang), judge::advice(lang, run, law)),
+        None => (Explanation::of_harmless(run, lang), Vec::new()),
+    };
+    let verdict = || Explanation {
+        headline: narrate::news_of_run(lang, run, law).0,
+        has_cause: false,
+        sentences: Vec::new(),
+        steps: Vec::new(),
+        messages: Vec::new(),
+    };
+    (Rc::new(explanation.unwrap_or_else(verdict)), advice)
+}
+
+impl State {
+    /// Returns the explanation that the user has asked for, which has the whole player.
+    pub(crate) fn asked_why(&self) -> Option<&Rc<OpenWhy>> {
+        self.why.as_ref().filter(|why| !why.is_recap)
+    }
+
+    pub(crate) fn recap(&self) -> Option<&Rc<OpenWhy>> {
+        self.why.as_ref().filter(|why| why.is_recap)
+    }
+
+    #[inline(never)]
+    pub(super) fn update_why(&mut self, message: WhyMessage) {
+        match message {
+            WhyMessage::Toggle { law, .. }
+                if self.asked_why().is_some_and(|why| law.is_empty() || why.law_name() == law) =>
+            {
+                self.close_why();
+            }
+            WhyMessage::Toggle { law, found } => {
+                match found {
+                    Some(found) => self.visit_finding(found),
+                    None if self.editor_shown().is_some() && self.shows_own_run() => {
+                        self.screen.is_home = false;
+                    }
+                    None => {}
+                }
+                self.ask_why(&law);
+            }
+            WhyMessage::ToggleAll => {
+                if let Some(why) = self.why.as_mut().map(Rc::make_mut) {
+                    why.shows_all = !why.shows_all || why.explanation.steps.is_empty();
+                }
+            }
+            WhyMessage::Close => self.close_why(),
+        }
+    }
+
+    fn ask_why(&mut self, name: &str) {
+        if self.screen.is_home || !can_explain(&self.run().look()) {
+            return;
+        }
+        self.close_weak_spots();
+        self.comparison = None;
+        self.playing = false;
+        self.selected = None;
+        let run = self.run().look().clone();
+        let named = run.broken().into_iter().find(|(law, _)| law.name == name);
+        let law = named.or_else(|| headline_law(&run)).map(|(law, _)| law);
+        self.open_why(run, law, false);
+    }
+
+    /// Opens the explanation that a link names as `STEP/LAW`.
+    pub(super) fn follow_to_why(&mut self, address: &str) {
+        let (step, law) = address.split_once('/').unwrap_or((address, ""));
+        self.change(|run| run.seek(step.parse().unwrap_or(usize::MAX).min(run.len())));
+        self.ask_why(law);
+    }
+
+    fn open_why(&mut self, run: Timeline, law: Option<Law>, is_recap: bool) {
+        let (explanation, advice) = explain(&run, law, self.lang);
+        let last_told = explanation.steps.last().map_or(0, |last| *last).max(run.position());
+        if last_told > self.run().look().position() {
+            self.change(|run| run::go_to(run, last_told));
+        }
+        let shown = self.run().clone();
+        let last_step = shown.seen().min(shown.look().len());
+        let mut why = OpenWhy {
+            shows_all: explanation.steps.is_empty(),
+            explanation,
+            advice,
+            lang: self.lang,
+            law,
+            asked: Run::new(run),
+            last_step,
+            is_recap,
+            shown,
+            home: self.why_home(),
+            link: None,
+        };
+        if !is_recap {
+            why.link = played_link(self.run()).map(|run| why.link_from(&run));
+        }
+        self.why = Some(Rc::new(why));
+    }
+
+    /// Closes Why?, and returns to the step at which it was asked.
+    pub(super) fn close_why(&mut self) {
+        if let Some(why) = self.leave_why()
+            && why.shown.is(self.run())
+        {
+            self.change(|run| run.seek(why.asked.look().position()));
+        }
+    }
+
+    /// Closes Why?, and stays at the current step.
+    pub(super) fn leave_why(&mut self) -> Option<Rc<OpenWhy>> {
+        let why = self.why.take_if(|why| !why.is_recap)?;
+        self.playing = false;
+        Some(why)
+    }
+
+    fn why_home(&self) -> WhyHome {
+        let run = self.run().look();
+        WhyHome {
+            route: self.route(),
+            tryout: self.run().tryout_number(),
+            setup: run.setup().clone(),
+            branch: run.current(),
+            steps: run.len(),
+            sheets: self.lab.questions(),
+        }
+    }
+
+    /// Keeps the explanation in step with the screen, the run and the language.
+    pub(super) fn renew_why(&mut self) {
+        if self.why.is_some() {
+            self.renew_open_why();
+        }
+        let is_at_recap = self.run().lecture().is_some_and(|lecture| {
+            lecture.interlude() == Some(Interlude::Recap) && lecture.arrived()
+        });
+        if is_at_recap && self.why.is_none() {
+            self.open_recap();
+        }
+    }
+
+    #[inline(never)]
+    fn renew_open_why(&mut self) {
+        let Some(mut why) = self.why.take() else { return };
+        if !why.shown.is(self.run()) || why.home != self.why_home() || self.comparison.is_some() {
+            return;
+        }
+        if why.lang != self.lang {
+            let why = Rc::make_mut(&mut why);
+            (why.explanation, why.advice) = explain(&why.asked.look(), why.law, self.lang);
+            why.lang = self.lang;
+        }
+        self.why = Some(why);
+    }
+
+    /// Explains the damage of a lesson. One that breaks no law keeps its whole timeline.
+    #[inline(never)]
+    fn open_recap(&mut self) {
+        let is_covered = self.screen.is_home || self.comparison.is_some() || self.lab.is_open();
+        let law = headline_law(&self.run().look());
+        if !is_covered && let Some((law, _)) = law {
+            let run = self.run().look().clone();
+            self.open_why(run, Some(law), true);
+        }
+    }
+}

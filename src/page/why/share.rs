@@ -1,0 +1,81 @@
+//! Shares an explanation: as a link, as a picture, and in the incident report.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::OpenWhy;
+use crate::engine::Timeline;
+use crate::explanation::Explanation;
+use crate::page::diagram::{ExplainedSteps, TimelineView};
+use crate::page::view::export::{Export, Format, use_exports};
+use crate::page::view::share::{Copied, ShareLink, TIMELINE, picture_sharing, use_link};
+use crate::words::report::{explained_report, incident_report};
+use crate::words::{Lang, Text, Ui};
+
+const LINK: Text = Text::new("Link to this explanation", "这份原因分析的链接");
+const PICTURES: [(Format, Text); 2] = [
+    (Format::Png, Text::new("Explanation as PNG", "导出原因分析 PNG")),
+    (Format::Svg, Text::new("Explanation as SVG", "导出原因分析 SVG")),
+];
+
+/// Writes the incident report. It lists the run's events only if there is no explanation.
+pub(crate) fn report(lang: Lang, run: &Timeline, explanation: Option<&Explanation>) -> String {
+    match explanation {
+        Some(Explanation { headline, sentences, .. }) if !sentences.is_empty() => {
+            let told: Vec<_> = sentences.iter().map(|one| (one.step, one.text.as_str())).collect();
+            explained_report(lang, run, headline, &told)
+        }
+        _ => incident_report(lang, run),
+    }
+}
+
+impl OpenWhy {
+    /// Returns what the timeline draws of it.
+    pub(crate) fn drawn(&self) -> ExplainedSteps {
+        ExplainedSteps {
+            explanation: Rc::clone(&self.explanation),
+            last_step: self.last_drawn(),
+            shows_all: self.shows_all,
+        }
+    }
+
+    /// Draws the picture for a file, in which `static/drawing.js` makes a line of each part of a heading.
+    fn poster(&self) -> Html {
+        let mut run = self.shown.copy_at_last_step();
+        run.change(|run| run.seek(self.last_drawn()));
+        let lines = (1..).zip(&self.explanation.sentences);
+        html! {
+            <>
+                <h1>{ &self.explanation.headline }</h1>
+                <TimelineView {run} lang={self.lang} size={TIMELINE} fit=true act={Callback::noop()} explained={self.drawn()} />
+                <h2 class="diagram-heading">for (number, line) in lines { <span>{ format!("{number}. {}", line.text) }</span> }</h2>
+            </>
+        }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct ShareWhyProps {
+    pub(crate) why: Rc<OpenWhy>,
+}
+
+/// The Share dialog of Why?. A recap adds only its pictures to the lesson's dialog.
+#[component]
+pub(crate) fn ShareWhy(ShareWhyProps { why }: &ShareWhyProps) -> Html {
+    let (lang, title) = (why.lang, Ui::of(why.lang).report);
+    let whole = use_memo((), |()| why.shown.copy_at_last_step());
+    let mut link = use_link(&whole);
+    let picture = |format| Export::Picture(format, "why", why.poster());
+    let exports = use_exports(lang, &PICTURES, &picture);
+    if why.is_recap {
+        return html! { <div class="share">{ exports }</div> };
+    }
+    let mut text = report(lang, &why.asked.look(), Some(&why.explanation));
+    if let ShareLink::Made(link) = &mut link {
+        *link = why.link_from(link);
+        text = format!("{text}\n{link}\n");
+    }
+    let copied = html! { <Copied id="report" {title} button={title} {text} is_hidden=true /> };
+    picture_sharing(lang, LINK, &link, Html::from_iter([copied, exports]))
+}

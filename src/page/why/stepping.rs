@@ -1,0 +1,72 @@
+//! Stepping and playing within an explanation: only the steps that are drawn count.
+
+use super::OpenWhy;
+use crate::page::state::{Act, State};
+
+/// The time that Play stays at a step with a sentence, and at another.
+const SENTENCE_MS: f64 = 1_800.0;
+const STEP_MS: f64 = 450.0;
+
+/// Finds the nearest of some sorted steps after `here`, or before it.
+fn beside(steps: &[usize], here: usize, onward: bool) -> Option<usize> {
+    let mut steps = steps.iter().copied();
+    if onward { steps.find(|step| *step > here) } else { steps.rfind(|step| *step < here) }
+}
+
+impl OpenWhy {
+    fn step_beside(&self, here: usize, onward: bool) -> usize {
+        let next = match (self.shows_all, onward) {
+            (false, _) => beside(&self.explanation.steps, here.min(self.last_drawn()), onward),
+            (true, true) => (here < self.last_step).then_some(here + 1),
+            (true, false) => here.checked_sub(1),
+        };
+        next.unwrap_or(if onward { here } else { 0 })
+    }
+
+    fn numbered_steps(&self) -> Vec<usize> {
+        self.explanation.sentences.iter().map(|sentence| sentence.step).collect()
+    }
+
+    /// Finds the step of the next sentence, or of the one before.
+    pub(crate) fn sentence_beside(&self, here: usize, onward: bool) -> Option<usize> {
+        beside(&self.numbered_steps(), here.min(self.last_drawn()), onward)
+    }
+
+    /// Returns the time that Play stays at a step.
+    #[inline(never)]
+    pub(crate) fn stay_ms(&self, step: usize) -> f64 {
+        if self.numbered_steps().contains(&step) { SENTENCE_MS } else { STEP_MS }
+    }
+}
+
+impl State {
+    /// Carries out an act of the transport within the open explanation. Returns `false` for any other act.
+    #[inline(never)]
+    pub(in crate::page) fn step_in_why(&mut self, act: &Act) -> bool {
+        let Some(why) = &self.why else { return false };
+        let (here, last) = (self.run().look().position(), why.last_drawn());
+        let (step, plays) = match act {
+            Act::Step => (why.step_beside(here, true), false),
+            Act::Back => (why.step_beside(here, false), false),
+            Act::ToEnd => (last.max(here), false),
+            Act::Tick if self.playing => (why.step_beside(here, true), true),
+            Act::TogglePlay => (if here < last { here } else { 0 }, !self.playing),
+            _ => return false,
+        };
+        self.change(|run| run.seek(step));
+        self.playing = plays && step < last;
+        self.stepped = false;
+        true
+    }
+
+    /// Goes to the next sentence, or the one before. After the last, a lesson comes back, as a clicker has no Escape.
+    #[inline(never)]
+    pub(in crate::page) fn turn_in_why(&mut self, onward: bool) {
+        let here = self.run().look().position();
+        match self.why.as_ref().and_then(|why| why.sentence_beside(here, onward)) {
+            Some(step) => self.perform(Act::Seek(step)),
+            None if onward && self.run().lecture().is_some() => self.close_why(),
+            None => self.perform(if onward { Act::ToEnd } else { Act::ToStart }),
+        }
+    }
+}

@@ -1,0 +1,80 @@
+use super::*;
+use crate::page::comparison::CompareMessage;
+use crate::page::message::Message;
+use crate::page::state::{Act, OpenRun};
+use crate::page::{saved, scripts};
+
+const EXPIRED: &str =
+    "run lock/redis\nset fencing off\nat 0s submit order 42\nat 1s pause worker-a for 40s";
+
+fn visit(address: &str) -> State {
+    let mut page = State::new(Lang::En, true);
+    page.act(Act::Follow(address.into()));
+    page
+}
+
+fn press_why(page: &mut State) {
+    page.update(Message::Why(WhyMessage::Toggle { law: String::new(), found: None }));
+}
+
+fn explained() -> State {
+    let mut page = visit("playground");
+    page.act(Act::Open(OpenRun(scripts::open(Lang::En, EXPIRED).unwrap().0)));
+    page.act(Act::ToEnd);
+    press_why(&mut page);
+    page
+}
+
+fn explanation(page: &State) -> Rc<Explanation> {
+    Rc::clone(&page.why.as_ref().expect("an explanation").explanation)
+}
+
+#[test]
+fn play_visits_the_causes_and_closing_returns_to_the_damage() {
+    let mut page = explained();
+    let asked = page.run().look().position();
+    let mut visited = Vec::new();
+    page.act(Act::TogglePlay);
+    while page.playing {
+        page.act(Act::Tick);
+        visited.push(page.run().look().position());
+    }
+    assert_eq!(visited, explanation(&page).steps);
+    page.act(Act::ToStart);
+    page.act(Act::Escape);
+    assert!(page.why.is_none() && page.run().look().position() == asked);
+}
+
+#[test]
+fn it_is_the_same_after_a_reload_and_in_another_browser() {
+    let mut page = explained();
+    page.act(Act::ToStart);
+    let address = page.picture_address().unwrap();
+    let mut again = saved::restore(&saved::save(&page), State::new(Lang::En, true)).unwrap();
+    again.act(Act::Follow(address.clone()));
+    assert_eq!((explanation(&again), again.runs.len()), (explanation(&page), page.runs.len()));
+    assert_eq!(explanation(&visit(&address)), explanation(&page));
+}
+
+#[test]
+fn it_follows_the_language_and_ends_with_its_run() {
+    let mut page = explained();
+    page.act(Act::ToStart);
+    page.act(Act::NextLang);
+    assert!(explanation(&page).headline.contains(|letter| ('一'..='龥').contains(&letter)));
+    page.act(Act::NextSeed);
+    assert!(page.why.is_none());
+    page.act(Act::ToEnd);
+    press_why(&mut page);
+    page.update(Message::Compare(CompareMessage::WithRunBefore));
+    assert!(page.why.is_none());
+}
+
+#[test]
+fn the_report_has_the_headline_and_the_sentences() {
+    let page = explained();
+    let explanation = explanation(&page);
+    let report = share::report(Lang::En, &page.run().look(), Some(&explanation));
+    assert!(report.contains(&format!("What happened\n  {}\n  1. ", explanation.headline)));
+    assert!(explanation.sentences.iter().all(|sentence| report.contains(&sentence.text)));
+}
