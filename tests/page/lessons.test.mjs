@@ -72,13 +72,13 @@ const further = [
   },
   {
     title: "The task that died with its worker",
-    mistake: "Top-up 1 in nobody’s hands; Top-up 2 credited; Top-up 3 credited",
+    mistake: "Top-up 1 in nobody’s hands",
     cured: CREDITED,
     sides: [/nobody’s hands[^]*alice\s*0\.00/, /credited[^]*alice\s*100\.00/],
   },
   {
     title: "Slow is not dead",
-    mistake: "Top-up 1 credited twice; Top-up 2 credited; Top-up 3 credited",
+    mistake: "Top-up 1 credited twice",
     cured: CREDITED,
     sides: [/credited twice[^]*alice\s*200\.00/, /credited[^]*alice\s*100\.00/],
   },
@@ -90,7 +90,7 @@ const further = [
   },
   {
     title: "The job and the money in one transaction",
-    mistake: "Top-up 1 credited; Top-up 2 credited twice; Top-up 3 credited",
+    mistake: "Top-up 2 credited twice",
     cured: CREDITED,
     sides: [/credited twice[^]*bob\s*200\.00/, /credited[^]*bob\s*100\.00/],
   },

@@ -10,7 +10,7 @@ use crate::kernel::NodeId;
 use crate::ledger::{Claim, Claimed, PaymentId};
 use crate::protocols::event::Verb;
 use crate::protocols::simulation::Event;
-use crate::protocols::{Role, cache, commit, lock, queue, wallet};
+use crate::protocols::{Role, agree, cache, commit, lock, queue, wallet};
 use crate::sorted;
 
 /// The most key moments of a run.
@@ -19,7 +19,10 @@ const MOST: usize = 8;
 const RECENT: usize = 96;
 
 static EXPIRIES: [&Verb; 2] = [&lock::event::EXPIRES, &queue::event::RETURNS];
-static DECISIONS: [&Verb; 11] = [
+static DECISIONS: [&Verb; 14] = [
+    &agree::event::CHECKPOINTS,
+    &cache::event::JOINS,
+    &wallet::event::FAILS,
     &commit::event::COMMITS,
     &commit::event::ABORTS,
     &commit::event::DECIDES_ALONE,
@@ -114,6 +117,10 @@ impl KeyMoment {
             {
                 return None;
             }
+            (KeyKind::Expiry, Some(event))
+        } else if let Some(event) = among(&[&cache::event::FORGETS])
+            && run.record(step)?.fired.as_ref().is_some_and(|timer| timer.ends_lease)
+        {
             (KeyKind::Expiry, Some(event))
         } else if let Some(kind) = takeover(index, step) {
             (kind, events().next_back())

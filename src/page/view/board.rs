@@ -106,6 +106,13 @@ pub(super) fn verdict(props: &BoardProps, has_why: bool) -> Html {
             counted
         }
     };
+    let waste = if bad { None } else { run.waste(run.position()) };
+    if let Some(waste) = &waste {
+        let (who, what) =
+            (&run.world().names()[waste.node.index()], narrate::phrase(props.lang, &waste.text));
+        headline = [headline, labelled(props.lang, who, &what)]
+            .join(Text::new("; ", "；").say(props.lang));
+    }
     let is_stuck = Quorum::of(&run).is_some_and(|quorum| !quorum.has_majority());
     let is_unsettled = is_stuck || run.is_unsettled();
     if run.position() == 0 && !bad {
@@ -117,7 +124,12 @@ pub(super) fn verdict(props: &BoardProps, has_why: bool) -> Html {
         props.run.lacks_a_fault || props.run.lecture().is_none() && !run.left_paused().is_empty();
     let (class, drawing) = if bad {
         ("panel board bad", Icon::Bad)
-    } else if is_unsettled || is_inconclusive || !untested.is_empty() || lacks_logic {
+    } else if is_unsettled
+        || is_inconclusive
+        || !untested.is_empty()
+        || lacks_logic
+        || waste.is_some()
+    {
         ("panel board unsettled", Icon::Open)
     } else {
         ("panel board", Icon::Good)

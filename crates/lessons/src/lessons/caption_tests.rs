@@ -80,7 +80,8 @@ fn every_step_has_one_short_sentence_without_wire_text() {
                     *wire != phrase(Lang::En, label) && en.contains(&format!("“{wire}”"))
                 });
                 let is_one = !en.contains(". ") && zh.matches('。').count() == 1;
-                let is_garbled = ["  ", "“”", "{", "="].iter().any(|flaw| en.contains(flaw))
+                let is_garbled = ["  ", "“”", "{"].iter().any(|flaw| en.contains(flaw))
+                    || en.replace("= ", "").contains('=')
                     || zh.contains("  ")
                     || crate::words::unspaced(&zh).is_some();
                 if words > 24 || !is_one || quotes_wire || is_garbled {

@@ -1,20 +1,20 @@
-//! What nodes have booked: a charge, a transfer, a deposit in the log. Between two changes, a lane has one cell for each
-//! payment; the last one takes the rest of the room. A backlog is one cell with a count.
+//! What nodes have booked: a charge, a transfer, a deposit in the log. Between two changes, a lane has one cell: for the
+//! payment that was booked too often, or else for all of them.
 
 use super::Plan;
 use super::bars::{Bar, BarKind};
-use super::labels::{Face, width};
 use crate::engine::Posting;
 use crate::kernel::NodeId;
 use crate::ledger::{Claim, Claimed};
 use crate::protocols::Role;
-use crate::sorted;
 use crate::words::Text;
 use crate::words::diagram::fill;
 use crate::words::narrate::request_name;
 
 /// Between two cells.
 const GAP: f64 = 2.0;
+/// The most payments that a cell names.
+const MOST_LISTED: usize = 3;
 
 pub(super) fn postings(plan: &Plan<'_>) -> Vec<Bar> {
     let seen = plan.track.changes(plan.index.posting_changes());
@@ -26,53 +26,55 @@ pub(super) fn postings(plan: &Plan<'_>) -> Vec<Bar> {
         let mut stretch: (usize, Vec<Posting>) = (0, Vec::new());
         for (since, all) in &seen {
             let mut own: Vec<_> = all.iter().filter(|it| it.at == node).copied().collect();
-            // The last one is sure to be seen.
-            sorted::sort_by_key(&mut own, |posting| posting.times > 1);
+            if own.iter().any(|posting| posting.times > 1) {
+                own.retain(|posting| posting.times > 1);
+            }
             if own != stretch.1 {
-                bars.extend(cells(plan, node, &stretch, Some(*since as usize)));
+                bars.extend(stretch_cell(plan, node, &stretch, Some(*since as usize)));
                 stretch = (*since as usize, own);
             }
         }
-        bars.extend(cells(plan, node, &stretch, None));
+        bars.extend(stretch_cell(plan, node, &stretch, None));
     }
     bars
 }
 
-fn cells(
+fn stretch_cell(
     plan: &Plan<'_>,
     lane: NodeId,
     (since, postings): &(usize, Vec<Posting>),
     until: Option<usize>,
-) -> Vec<Bar> {
+) -> Option<Bar> {
     let end = until.map_or(plan.track.end(), |step| plan.track.x(step) - GAP);
-    let mut x = plan.track.x(*since);
+    let x = plan.track.x(*since);
     let says_more = |claim: &Claim| claim.lane == lane && claim.kind != Claimed::Held;
     let is_covered = !plan.frame.two_rows && plan.index.claims(*since).iter().any(says_more);
     if is_covered || !plan.frame.has_postings() {
-        return Vec::new();
+        return None;
     }
-    if postings.len() > 1 && postings.iter().all(|posting| posting.times == 0) {
-        let count = postings.len().to_string();
-        let texts = vec![fill(SEVERAL_PENDING.say(plan.words.lang), &[count])];
-        let first = cell(plan, lane, *since, &postings[0], (x, end - x));
-        return vec![Bar { name: texts[0].clone(), texts, ..first }];
+    let most_booked = postings.iter().max_by_key(|posting| posting.times)?;
+    let bar = cell(plan, lane, *since, most_booked, (x, end - x));
+    if postings.len() == 1 {
+        return Some(bar);
     }
-    // The latest ones matter most.
-    let narrow = |posting: &Posting| width(&short(posting), Face::Sans) + 14.0;
-    let mut room = end - x;
-    let fitting = postings.iter().rev().take_while(|posting| {
-        room -= narrow(posting);
-        room >= 0.0
-    });
-    let shown = &postings[postings.len() - fitting.count().max(1).min(postings.len())..];
-    let cell = |(nth, posting): (usize, &Posting)| {
-        let is_last = nth + 1 == shown.len();
-        let w = if is_last { end - x } else { narrow(posting) - GAP };
-        let bar = cell(plan, lane, *since, posting, (x, w));
-        x += w + GAP;
-        bar
+    let texts = summary(plan, postings);
+    Some(Bar { name: texts[0].clone(), texts, ..bar })
+}
+
+/// Words several postings, longest first: `booked #1, #2 · 1 pending`.
+fn summary(plan: &Plan<'_>, postings: &[Posting]) -> Vec<String> {
+    let lang = plan.words.lang;
+    let booked: Vec<_> = postings.iter().filter(|posting| posting.times > 0).map(short).collect();
+    let pending = fill(SEVERAL_PENDING.say(lang), &[(postings.len() - booked.len()).to_string()]);
+    let listed = match booked.len() {
+        0 => return vec![pending],
+        1..=MOST_LISTED => booked.join(", "),
+        count => format!("…, {}", booked[count - MOST_LISTED..].join(", ")),
     };
-    shown.iter().enumerate().map(cell).collect()
+    let says = if plan.timeline.world().calls().is_empty() { SEVERAL_BOOKED } else { COMMITTED };
+    let done = fill(says.say(lang), &[listed]);
+    let both = (booked.len() < postings.len()).then(|| format!("{done} · {pending}"));
+    both.into_iter().chain([done]).collect()
 }
 
 /// `#42`, or `#42 ×2`.
@@ -86,6 +88,7 @@ const COMMITTED_AGAIN: Text = Text::new("{}: committed {} times", "{}：提交 {
 const SEVERAL_PENDING: Text = Text::new("{} pending", "{} 笔处理中");
 const WAS_PENDING: Text = Text::new("{}: was pending", "{}：当时处理中");
 const PENDING_HERE: Text = Text::new("{}: still pending here", "{}：此处仍在处理");
+const SEVERAL_BOOKED: Text = Text::new("booked {}", "已记账 {}");
 
 /// Chooses the words for a pending payment by what is known at the last step that is drawn, so that they agree with the ledger.
 fn pending(plan: &Plan<'_>, posting: &Posting) -> &'static str {

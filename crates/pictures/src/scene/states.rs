@@ -8,6 +8,7 @@ use crate::kernel::NodeId;
 use crate::ledger::{Account, Cents, Claimed};
 use crate::protocols::card::{Card, Item, LockState, Machine, Stamp, StateBar};
 use crate::protocols::simulation::Simulation;
+use crate::protocols::waste::Waste;
 use crate::protocols::wording::Phrase;
 use crate::words::text::fill;
 use crate::words::{Text, narrate, stage};
@@ -21,6 +22,8 @@ const WAITS: [Text; 2] = [Text::new("waits for {}", "等待 {}"), Text::new("wai
 
 /// Across a longer fold, a kept world is nearer than a replay.
 const LONGEST_REPLAY: usize = 32;
+
+const AMBER: &str = "of-waste";
 
 /// The holder of a declared bar, which keeps its number apart from that of a claim.
 const NOBODY: NodeId = NodeId(u8::MAX);
@@ -64,8 +67,8 @@ impl LaneStates {
                 .nodes()
                 .filter(|node| step != before + 1 || plan.index.node(step) == Some(*node))
             {
-                let mut card = world.card(node).unwrap_or_default();
-                declared[node.index()] = std::mem::take(&mut card.bars);
+                let card = world.card(node).unwrap_or_default();
+                declared[node.index()].clone_from(&card.bars);
                 locks[node.index()] = locks_on_card(card);
             }
             for (node, open) in plan.nodes().zip(&mut open_declared) {
@@ -91,6 +94,7 @@ impl LaneStates {
             states.bars.extend(close(&mut open));
             states.declared.extend(close(&mut open_declared));
         }
+        states.declared.extend(waste(plan));
         states
     }
 
@@ -104,18 +108,32 @@ impl LaneStates {
         claims.extend_from_slice(&self.bars);
         let meets = |bar: &Bar, others: &[Bar]| {
             let area = bar.area().grown(-0.5);
-            others.iter().any(|other| other.h >= bar.h && other.area().overlaps(&area))
+            others.iter().any(|other| other.area().overlaps(&area))
         };
         let mut declared = self.declared.clone();
         for bar in &mut declared {
             bar.holder = NOBODY;
             if self.declared.iter().any(|own| own.lane == bar.lane && meets(own, &claims)) {
-                bar.y += plan.frame.rows_of_lane().last().unwrap_or(0.0);
+                // A replica's log has the second row.
+                let rows = plan.frame.rows_of_lane().take(if plan.frame.two_rows { 2 } else { 3 });
+                bar.y += rows.last().unwrap_or(0.0);
             }
         }
-        postings.retain(|posting| !meets(posting, &declared));
+        postings.retain(|posting| {
+            let is_replaced =
+                plan.frame.two_rows && posting.kind != BarKind::Doubt && !declared.is_empty();
+            !is_replaced && !meets(posting, &declared)
+        });
         [postings, claims, declared].concat()
     }
+}
+
+/// Makes the amber bar of what the run has wasted.
+fn waste(plan: &Plan<'_>) -> Option<Bar> {
+    let Waste { node, steps: (first, last), text } = plan.timeline.waste(plan.position)?;
+    let (steps, texts) = ((first as usize, last as usize), vec![plan.words.phrase(&text)]);
+    (first < last)
+        .then(|| Bar { colour: AMBER, ..Bar::new(plan, BarKind::Belief, node, steps, texts) })
 }
 
 /// Puts a lane into a state from a step on. Returns the bar of the state that ends there.
@@ -154,8 +172,14 @@ fn later_phase(plan: &Plan<'_>, phase: Phrase, first: &mut Option<Phrase>) -> La
 }
 
 fn locks_on_card(card: Card) -> Vec<LockState> {
-    let items = card.memory.into_iter().chain(card.disk);
-    items.filter_map(|item| if let Item::Lock(lock) = item { Some(lock) } else { None }).collect()
+    let has_bar = !card.bars.is_empty();
+    let lock = |item| match item {
+        // Without its note, a lock that has a bar at its server gets none at its holder.
+        Item::Lock(lock) if has_bar => Some(LockState { note: None, ..lock }),
+        Item::Lock(lock) => Some(lock),
+        _ => None,
+    };
+    card.memory.into_iter().chain(card.disk).filter_map(lock).collect()
 }
 
 /// Shows whom a node waits for, or else the rows that it has locked.
@@ -179,9 +203,9 @@ fn locking(plan: &Plan<'_>, node: NodeId, locks: &[Vec<LockState>]) -> LaneState
     (!names.is_empty()).then(|| (BarKind::Belief, worded(&LOCKS, &names.join(", "))))
 }
 
-/// Words the change of the first balance that differs from the `old` ones.
+/// Words the change of the first customer's balance that differs from the `old` ones.
 fn money(plan: &Plan<'_>, old: &[Account], world: &Simulation) -> Option<Vec<String>> {
-    world.books().accounts.iter().find_map(|new| {
+    world.books().accounts.iter().filter(|new| new.owner != Account::CLEARING).find_map(|new| {
         let old = old.iter().find(|old| old.owner == new.owner && old.balance != new.balance)?;
         let owner =
             narrate::account_name(plan.words.lang, plan.timeline.setup().entry.arena, new.owner);

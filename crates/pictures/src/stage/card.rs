@@ -299,7 +299,7 @@ impl Painter<'_> {
             card.x + if self.state.crown.is_some() { card.w.min(224.0) / 8.0 + 12.0 } else { -4.0 };
         let tags = self.moment.past.tags(node, self.state.health);
         for (nth, (icon, text)) in tags.iter().enumerate() {
-            let (text, font) = (text.say(self.lang), bold(12.5));
+            let (text, font) = (&phrase(self.lang, text), bold(12.5));
             let room =
                 (right - left - 22.0 * (tags.len() - nth) as f64 - 2.0).min(font.width(text));
             let is_spelled = !is_round && font.fits(text, room);
@@ -316,11 +316,15 @@ impl Painter<'_> {
         }
     }
 
-    /// Spells out the card's most serious mark.
+    /// Spells out the card's most serious mark, or its waste.
     fn damage(&mut self) {
         let CardAreas { node, card, memory, disk, is_round, .. } = *self.place;
-        let Some(worst) = self.moment.marks(node).next() else { return };
-        let text = phrase(self.lang, &worst.text);
+        let Some((text, colour)) = self.moment.label(node) else { return };
+        let text = phrase(self.lang, text);
+        self.pen.colour = colour;
+        if colour != WRONG {
+            self.pen.say(&text);
+        }
         // In an empty memory, no envelope or neighbour gets in its way.
         let is_free = self.state.memory.is_empty() && disk.is_some() && memory.h > 40.0;
         let (area, filled) = if is_free { (memory, memory.y) } else { (card, self.filled) };

@@ -3,7 +3,7 @@
 //! A label uses what is free on its card, or hangs below it.
 
 use super::Icon;
-use super::pen::{Pen, WRONG, bold};
+use super::pen::{Pen, bold};
 use crate::engine::Timeline;
 use crate::kernel::{Action, NodeId};
 use crate::ledger::{Fact, Law, PaymentId, Score};
@@ -91,7 +91,6 @@ pub(super) fn label(pen: &mut Pen, text: &str, card: Rect, filled: f64, floor: f
     // The tags of the card below stand on the right.
     let x = card.x + if is_wide { inset } else { (card.w - w) / 2.0 };
     let y = filled.max(card.y + card.h - h - 6.0).min(floor - h);
-    pen.colour = WRONG;
     pen.rect("s-own s-damage", Rect { x, y, w, h }, 6.0);
     if icon > 0.0 {
         pen.icon("s-on", Icon::WARNING, (x + 12.0, y + h / 2.0), 15.0);

@@ -248,9 +248,14 @@ impl Envelope {
         self.delivery == Delivery::Travelling && self.remaining >= SLOW
     }
 
-    /// Splits a label such as `Accept 2b · deposit 1` into a name and a value.
+    /// Splits a label such as `Accept 2b · deposit 1` into a name and a value. Also wraps one that is too long.
     fn parts(&self) -> (&str, &str) {
-        self.short.split_once(" · ").unwrap_or((&self.short, ""))
+        let fits = |name: &str| bold(14.0).fits(name, 87.0);
+        let wrapped = || {
+            let mut splits = [", ", " "].into_iter().filter_map(|gap| self.short.split_once(gap));
+            splits.find(|(name, _)| fits(name) && !fits(&self.short))
+        };
+        self.short.split_once(" · ").or_else(wrapped).unwrap_or((&self.short, ""))
     }
 
     /// Measures the tag below the envelope, which shows its value.

@@ -5,14 +5,21 @@ use super::{Icon, Layout, Wall};
 use crate::engine::Timeline;
 use crate::engine::partition::{Cut, Partition};
 use crate::kernel::{Action, NodeId};
-use crate::protocols::card::Machine;
+use crate::protocols::card::{Item, Machine};
 use crate::protocols::simulation::Health;
+use crate::protocols::wording::Phrase;
 use crate::words::{Text, stage as words};
+
+const FORGOT: Text = Text::new("forgot: {} {}", "忘了：{} {}");
+/// The number of steps for which a card tells what a crash made it forget.
+const RECENT: usize = 100;
 
 #[derive(Default)]
 pub struct Past {
     /// The nodes that have come back, and from what.
     absences: Vec<(NodeId, Health)>,
+    /// The numbers, such as a promised ballot, that crashes have taken from disks.
+    forgotten: Vec<(NodeId, Phrase)>,
     /// The partitions that have healed, the latest last.
     partitions: Vec<Partition>,
     /// The links that were cut, and are whole now.
@@ -31,8 +38,11 @@ impl Past {
             }
         }
         let (mut cuts, mut has_grown) = (Vec::new(), false);
-        for entry in &run.branch().log()[..run.position()] {
+        for (step, entry) in (1..).zip(&run.branch().log()[..run.position()]) {
             match entry.step.action {
+                Action::Crash { node, .. } if step + RECENT > run.position() => {
+                    past.forgotten.extend(forgotten(run, node, step).map(|text| (node, text)))
+                }
                 Action::Cut(from, to) => {
                     cuts.push((from, to));
                     has_grown = true;
@@ -53,7 +63,7 @@ impl Past {
     }
 
     /// Lists what a node has been through, except for what it suffers again now.
-    pub(super) fn tags(&self, node: NodeId, now: Health) -> Vec<(Icon, Text)> {
+    pub(super) fn tags(&self, node: NodeId, now: Health) -> Vec<(Icon, Phrase)> {
         let was = |health| health != now && self.absences.contains(&(node, health));
         let was_cut_off = self.partitions.iter().any(|partition| partition.0[0].contains(&node));
         let tags = [
@@ -61,7 +71,9 @@ impl Past {
             was(Health::Paused).then_some((Icon::PAUSE, words::WAS_PAUSED)),
             was_cut_off.then_some((Icon::SCISSORS, words::WAS_CUT_OFF)),
         ];
-        tags.into_iter().flatten().collect()
+        let forgotten = self.forgotten.iter().rfind(|(own, _)| *own == node && now == Health::Up);
+        let tags = tags.into_iter().flatten().map(|(icon, text)| (icon, text.into()));
+        forgotten.map(|(_, text)| (Icon::WARNING, text.clone())).into_iter().chain(tags).collect()
     }
 
     /// Draws a dotted line where the latest wall stood, and hollow scissors on other wires that were cut.
@@ -80,4 +92,16 @@ impl Past {
         }
         pen.shapes
     }
+}
+
+/// Words the number that a node had not synced when it crashed in `step`.
+#[inline(never)]
+fn forgotten(run: &Timeline, node: NodeId, step: usize) -> Option<Phrase> {
+    run.branch().cached_record(step)?.changes.iter().find(|change| change.on_disk)?;
+    let disk = |step| Some(run.branch().world(step).card(node)?.disk);
+    let kept = disk(step)?;
+    disk(step - 1)?.into_iter().filter(|item| !kept.contains(item)).find_map(|item| match item {
+        Item::Token(label, number) => Some(FORGOT.with([label, number])),
+        _ => None,
+    })
 }

@@ -15,6 +15,7 @@ use crate::kernel::{Action, Jump, NodeId, Rate, Span};
 use crate::protocols::card::{Card, Item, Machine};
 use crate::protocols::damage::Mark;
 use crate::protocols::simulation::{Health, TimerView};
+use crate::protocols::waste::Waste;
 use crate::protocols::wording::Phrase;
 use crate::scene::claims::ClaimStatus;
 use crate::scene::labels::Rect;
@@ -30,6 +31,7 @@ pub struct StageState {
     pub(super) waits: Vec<Wait>,
     pub(super) mail: Vec<Envelope>,
     marks: Vec<Mark>,
+    waste: Option<Waste>,
     pub(super) majorities: Vec<Majority>,
     pub past: Past,
 }
@@ -67,12 +69,19 @@ impl StageState {
         self.marks.iter().filter(move |mark| mark.node == node)
     }
 
+    /// Returns the text and the colour of a card's label: its most serious mark, or else its waste.
+    pub(super) fn label(&self, node: NodeId) -> Option<(&Phrase, &'static str)> {
+        let waste = self.waste.iter().find(|waste| waste.node == node);
+        let worst = self.marks(node).next().map(|mark| (&mark.text, WRONG));
+        worst.or(waste.map(|waste| (&waste.text, DANGER)))
+    }
+
     /// Tells whether nothing about a node draws the eye: it runs, breaks no law, and has no message coming or going.
     pub fn is_uneventful(&self, node: NodeId) -> bool {
         let NodeState { health, memory, .. } = &self.nodes[node.index()];
         let is_wrong = |piece: &Piece| matches!(piece, Piece::Belief { is_wrong: true, .. });
         *health == Health::Up
-            && self.marks(node).next().is_none()
+            && self.label(node).is_none()
             && !memory.iter().any(is_wrong)
             && self.mail.iter().all(|mail| ![mail.at.from, mail.at.to].contains(&node))
     }
@@ -95,7 +104,7 @@ impl StageState {
     fn card_areas(&self, layout: &Layout) -> Vec<Rect> {
         let mut areas = Vec::new();
         for place in &layout.places {
-            let label = self.marks(place.node).next().map_or(0.0, |_| damage::OVERHANG);
+            let label = self.label(place.node).map_or(0.0, |_| damage::OVERHANG);
             areas.push(Rect { h: place.card.h + label, ..place.card });
             let NodeState { clock, health, .. } = self.nodes[place.node.index()];
             let has_tally = place.is_round && !self.nodes[place.node.index()].memory.is_empty();
@@ -189,6 +198,7 @@ impl StageState {
             mail,
             majorities,
             marks: damage::marks(run),
+            waste: run.waste(step),
             past: Past::of(run, &survey.cast.machines),
         }
     }

@@ -33,6 +33,12 @@ pub struct Account {
     pub balance: Cents,
 }
 
+impl Account {
+    /// The owner of a bank's own account, from which customers are credited.
+    #[doc(hidden)]
+    pub const CLEARING: &'static str = "clearing";
+}
+
 /// The id of a payment, such as an order or a transfer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PaymentId(pub u32);

@@ -3,6 +3,7 @@
 use super::actor::{System, World};
 use super::event::Verb;
 use super::simulation::{Event, Simulation};
+use super::waste::{EventLog, Waste};
 use crate::kernel::NodeId;
 use crate::ledger::{Law, PaymentId};
 use crate::text::Text;
@@ -24,6 +25,8 @@ pub struct Dialect {
     pub unguarded: Option<PaymentId>,
     /// The event that the headline counts, and the text for the count, such as `Database reads: {}`.
     pub cost: Option<(&'static Verb, Text)>,
+    /// Finds what a run has wasted.
+    pub waste: fn(&EventLog<'_>) -> Option<Waste>,
     /// Returns the law with texts that describe how this world breaks it.
     pub(crate) as_broken: fn(Law, &World) -> Law,
 }
@@ -37,6 +40,7 @@ impl Dialect {
         term: Text::new("term", "任期"),
         unguarded: None,
         cost: None,
+        waste: |_| None,
         as_broken: |law, _| law,
     };
 

@@ -35,6 +35,8 @@ pub mod timeouts;
 pub mod trial;
 pub mod wallet;
 #[doc(hidden)]
+pub mod waste;
+#[doc(hidden)]
 pub mod weakness;
 pub mod wording;
 

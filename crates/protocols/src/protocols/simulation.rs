@@ -300,7 +300,7 @@ impl Simulation {
                 remaining: flight.remaining,
                 text: wire,
                 gloss,
-                short: flight.message.short(),
+                short: self.0.protocol().short(&flight.message, self.0.node(at.to)),
                 deliverable: self.0.may(&Action::Deliver(at)),
                 fifo: self.0.protocol().link(at.from, at.to).delivery == Delivery::Fifo,
             }
@@ -491,7 +491,14 @@ fn record(world: &World, step: &Step, outcome: Outcome<System>) -> StepRecord {
         command: command.map(|command| command.words().wire),
         arrived: outcome.arrived.map(|(at, message, fate)| {
             let MessageWords { wire, gloss, .. } = message_words(&message);
-            Arrival { at, text: wire, gloss, short: message.short(), fate }
+            let recipient = outcome.before.as_ref().map(|(_, node)| node).or(world.node(at.to));
+            Arrival {
+                at,
+                text: wire,
+                gloss,
+                short: world.protocol().short(&message, recipient),
+                fate,
+            }
         }),
         moved: outcome.moved,
         sent: outcome
@@ -503,7 +510,7 @@ fn record(world: &World, step: &Step, outcome: Outcome<System>) -> StepRecord {
                     at: sent.at,
                     latency: sent.latency,
                     text: wire,
-                    short: sent.message.short(),
+                    short: world.protocol().short(&sent.message, world.node(sent.at.to)),
                     means,
                 }
             })

@@ -4,6 +4,7 @@
 //! others can act between it and its automatic commit. An error rolls back, unlocks and ends the call.
 
 mod checks;
+mod gist;
 mod snapshot;
 mod trail;
 

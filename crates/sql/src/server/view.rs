@@ -107,6 +107,15 @@ impl Server {
         seen
     }
 
+    /// Lists the tables as a session's snapshot has them, if it keeps one for its whole transaction.
+    #[doc(hidden)]
+    pub fn snapshot_tables(&self, session: Session) -> Option<Vec<TableView>> {
+        let own = &self.open[self.place(session)?];
+        let rows = own.snapshot.as_ref()?;
+        (own.level != Level::ReadCommitted)
+            .then(|| Server::new(&self.schema, rows.clone()).tables())
+    }
+
     /// Runs a query on the committed rows, with the open writes of `writer` over them. `None` if it fails.
     #[doc(hidden)]
     pub fn look_up(&self, lookup: &Lookup, writer: Option<Session>) -> Option<Datum> {

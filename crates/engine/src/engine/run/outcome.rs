@@ -9,6 +9,7 @@ use crate::engine::script::judge;
 use crate::kernel::{Action, NodeId};
 use crate::ledger::{Law, Settlement, Verdict};
 use crate::protocols::simulation::Health;
+use crate::protocols::waste::{EventLog, Waste};
 
 /// The maximum number of steps to play after the last fault has ended. A longer run may be endless.
 const MOST_STEPS: usize = 5_000;
@@ -27,6 +28,22 @@ impl Timeline {
     pub fn first_damage(&self, step: usize) -> Option<(Law, usize)> {
         let mut breaks = self.index().standing_breaks(step);
         breaks.find(|(law, _)| !is_precursor(*law)).map(|(law, at)| (*law, *at as usize))
+    }
+
+    /// Finds what the run has wasted up to `step`. A node that was down or paused meanwhile is not to blame.
+    #[doc(hidden)]
+    pub fn waste(&self, step: usize) -> Option<Waste> {
+        let index = self.index();
+        let waste = (self.world().dialect().waste)(&EventLog {
+            settings: &self.setup().settings,
+            events: index.events_between(1, step),
+            time: &|step| index.time(step as usize),
+        })?;
+        let was_away = index.health_changes().iter().any(|(step, healths)| {
+            (waste.steps.0..waste.steps.1).contains(step)
+                && healths[waste.node.index()] != Health::Up
+        });
+        (!was_away).then_some(waste)
     }
 
     /// Lists the laws that are broken at the current step, the most serious first, each with the step that broke it.

@@ -46,7 +46,13 @@ fn headline_with(
     blocked_for: &dyn Fn(&Payment) -> Option<Span>,
 ) -> String {
     let is_any = books.payments.iter().any(is_begun);
-    let listed = books.payments.iter().filter(|payment| !is_any || is_begun(payment));
+    // Among three or more, the payments that went well would hide the harmed one.
+    let is_bad = |payment: &Payment| (arena.outcome)(payment).is_bad;
+    let only_bad = books.payments.len() > 2 && books.payments.iter().any(is_bad);
+    let listed = books
+        .payments
+        .iter()
+        .filter(|payment| if only_bad { is_bad(payment) } else { !is_any || is_begun(payment) });
     let payments = listed.map(|payment| {
         let (mut outcome, _) = payment_outcome(lang, arena, payment);
         if let Some(blocked) = blocked_for(payment) {

@@ -52,7 +52,7 @@ fn a_rows_version_stands_under_its_balance() {
 fn a_snapshot_keeps_the_ledgers_old_sum() {
     Show::lesson("a-stricter-level-a-new-overdraft").plays(&[
         &["row: wallets #1, app-a, app-b waits", "app-a, not committed, -80.00"],
-        &["alice, 20.00", "app-b, still sees, 100.00", "balance is 100, but now it is 20"],
+        &["alice, 20.00", "app-b, snapshot, 100.00", "balance is 100, but now it is 20"],
         &["alice, -50.00, ledger #1, +100.00, ledger #11, -80.00, ledger #12, -70.00"],
     ]);
 }

@@ -12,7 +12,7 @@ use crate::protocols::dialect::Dialect;
 use crate::protocols::event::Happening;
 use crate::protocols::gateway::Submit;
 use crate::protocols::settings::Settings;
-use crate::protocols::wording::{MessageWords, Worded};
+use crate::protocols::wording::{MessageWords, Phrase, Worded};
 use crate::protocols::{Glance, Role};
 
 /// A node: its name in scripts, its role, and the actor that runs on it.
@@ -30,6 +30,9 @@ impl Member {
         Member { name: name.into(), role, actor: Arc::new(actor) }
     }
 }
+
+/// A function that labels a message, given its recipient before the message arrives.
+type Labels = dyn Fn(&Message, &NodeOf<System>) -> Option<Phrase> + Send + Sync;
 
 /// The maximum number of repeated submissions in a run.
 const MOST_REPEATS: usize = 3;
@@ -50,6 +53,8 @@ pub struct System {
     pub(crate) dialect: &'static Dialect,
     /// Returns a message's text. An arena replaces it where a setting changes what is on the wire.
     pub(crate) message_words: fn(&Message) -> MessageWords,
+    /// The labels that replace [`Worded::short`], where a message alone does not have their words.
+    pub(crate) labels: Option<Arc<Labels>>,
     /// The requests' own names, such as `redeem(7)`. Empty where the arena numbers them.
     pub(crate) calls: Vec<String>,
     further: Vec<(NodeId, Message)>,
@@ -76,11 +81,18 @@ impl System {
             interleaves: false,
             dialect: &Dialect::PLAIN,
             message_words: Worded::words,
+            labels: None,
             calls: Vec::new(),
             further: Vec::new(),
             most_further: 0,
             repeats: false,
         }
+    }
+
+    /// Labels a message's envelope and its arrow.
+    pub(crate) fn short(&self, message: &Message, recipient: Option<&NodeOf<System>>) -> Phrase {
+        let own = self.labels.as_ref().and_then(|label| label(message, recipient?));
+        own.unwrap_or_else(|| message.short())
     }
 
     /// Offers [further commands](Protocol::further_commands). `most` limits how many of them a run accepts.

@@ -228,9 +228,16 @@ impl Actor for App {
             .iter()
             .flat_map(|caching| caching.rings(self.workload.owners(), *node.disk));
         memory.splice(..0, rings.take(1).map(Item::Ring));
-        let status = (self.workload.caches > 1)
-            .then(|| phrase!("knows {} nodes", "已知 {} 个节点", node.disk));
-        Card { status, ..Card::of(memory, []) }
+        let card = Card::of(memory, []);
+        if self.workload.caches == 1 {
+            return card;
+        }
+        let knows = phrase!("knows {} nodes", "已知 {} 个节点", node.disk);
+        card.status(knows.clone()).bar(
+            Stamp::Open,
+            knows,
+            phrase!("{} nodes", "{} 个节点", node.disk),
+        )
     }
 }
 

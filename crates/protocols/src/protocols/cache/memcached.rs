@@ -239,7 +239,14 @@ impl Actor for Server {
                 Slip::new(phrase!("lifetime", "有效期"), "", Stamp::Open).lasting(left).into(),
             );
         }
-        Card::of(memory, []).vacant(Text::new("no copy", "无缓存"))
+        let card = Card::of(memory, []).vacant(Text::new("no copy", "无缓存"));
+        let mut owners = self.workload.owners().to_vec();
+        owners.retain(|owner| item(owner).is_some_and(|item| !item.value.is_empty()));
+        if self.workload.accounts == 1 || owners.is_empty() {
+            return card;
+        }
+        let names = owners.join(", ");
+        card.bar(Stamp::Open, phrase!("has {}", "缓存了 {}", &names), names.into())
     }
 
     fn machine(&self) -> Option<Machine> {

@@ -22,6 +22,7 @@ pub mod nodes;
 pub(super) mod playground;
 pub mod through;
 mod trials;
+mod waste;
 pub mod wire;
 mod words;
 
@@ -34,7 +35,6 @@ use crate::kernel::{Delivery, Link, NodeId, Span};
 use crate::ledger::{Booked, Cents, Law, Payment, PaymentId, Settlement};
 use crate::protocols::actor::{Member, Message, System};
 use crate::protocols::assumption::Assumption;
-use crate::protocols::dialect::Dialect;
 use crate::protocols::entry::protocols;
 use crate::protocols::gateway::{Gateway, Submit};
 use crate::protocols::settings::Settings;
@@ -66,12 +66,6 @@ const PAYMENT_IS_RETRIED: Assumption = Assumption {
         "Assumes that a payment is retried until its key is deleted. One lost delete leaves the old balance: send deletes from an outbox or the database’s log, and expire keys.",
         "前提：付款请求会一直重试，直到缓存被删除。删除只要丢一次，旧余额就会留下：应通过本地消息表或数据库日志发出删除，并设置过期时间。",
     ),
-};
-
-/// The dialect of protocols whose mistakes cost only reads.
-static COUNTING_READS: Dialect = Dialect {
-    cost: Some((&event::READS, Text::new("Database reads: {}", "数据库读取 {} 次"))),
-    ..Dialect::PLAIN
 };
 
 pub static ARENA: Arena = Arena {

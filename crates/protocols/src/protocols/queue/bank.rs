@@ -70,7 +70,7 @@ impl Accounts {
         let paid = Cents(AMOUNT.0 * self.0.len() as i64);
         let books = &mut score.books;
         books.opening = paid;
-        books.accounts.push(Account { owner: "clearing", balance: self.clearing() });
+        books.accounts.push(Account { owner: Account::CLEARING, balance: self.clearing() });
         for ((id, owner), times) in (1..).map(PaymentId).zip(CUSTOMERS).zip(&self.0) {
             books.accounts.push(Account { owner, balance: held(*times) });
             let top_up = books.payment(id, AMOUNT);

@@ -76,6 +76,17 @@ pub trait Feed: Clone + Debug + Send + Sync + 'static {
     fn items(&self, _: &Self::Client) -> Vec<Item> {
         Vec::new()
     }
+
+    /// Adds the worker's deadline to its card. `remaining` returns the time left on one of the feed's timers.
+    #[doc(hidden)]
+    fn with_deadline(
+        &self,
+        _: &Self::Client,
+        _remaining: &dyn Fn(Self::Timer) -> Option<Span>,
+        card: Card,
+    ) -> Card {
+        card
+    }
 }
 
 /// What a worker learns from its queue.
@@ -263,7 +274,14 @@ impl<F: Feed> Actor for Worker<F> {
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
         let memory = node.memory.map(|memory| self.feed.items(&memory.client));
-        Card::of(memory.unwrap_or_default(), []).vacant(short::NO_TASK)
+        let mut card = Card::of(memory.unwrap_or_default(), []).vacant(short::NO_TASK);
+        let Some(Memory { client, task }) = node.memory else { return card };
+        if self.keyed
+            && let Some(Task::Crediting(top_up)) = task
+        {
+            card.status = Some(Text::new("sends key {}", "带幂等键 {}").with([top_up.into()]));
+        }
+        self.feed.with_deadline(client, &|timer| node.remaining(&Timer::Feed(timer)), card)
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {

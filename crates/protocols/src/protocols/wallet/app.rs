@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::laws::not_simulated;
-use super::wire::{Locking, Query, Reply};
+use super::wire::{Locking, Query, Reply, error_name};
 use super::{Cast, app_name, event, payment_of};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Booked, Booking, Cents, Score, Settlement};
@@ -211,7 +211,7 @@ impl Actor for App {
 fn standing(request: &Request) -> Phrase {
     match (request.settlement, request.error) {
         _ if request.refusal.is_some() => phrase!("not simulated", "无法模拟"),
-        (_, Some(code)) => phrase!("error {}", "错误 {}", code),
+        (_, Some(code)) => error_name(code),
         (Settlement::NotSubmitted, _) => phrase!("not begun", "未开始"),
         (Settlement::Open, _) if request.attempt > 1 => {
             phrase!("attempt {}", "第 {} 次执行", request.attempt)

@@ -1,13 +1,15 @@
 //! The money in a built-in recipe's tables: for the score, and for the database's card.
 
 use super::database::app_of;
-use super::view::{NOT_COMMITTED, STILL_SEES, View, name_of};
+use super::view::{NOT_COMMITTED, Snapshot, name_of};
 use crate::kernel::NodeId;
 use crate::ledger::{Account, Cents, Claim, Claimed, Score};
-use crate::protocols::card::{Item, Slip, Stamp};
+use crate::protocols::card::{Item, Slip, Stamp, StateBar};
 use crate::protocols::wording::phrase;
 use crate::sql::{Datum, RowView, Server, TableView};
 use crate::text::Text;
+
+const SNAPSHOT: Text = Text::new("snapshot", "快照");
 
 /// Where a recipe keeps its money. Of somebody's own SQL that is not known.
 #[derive(Clone, Copy, Debug, Default)]
@@ -53,13 +55,40 @@ impl Books {
             self.total.unwrap_or(Cents(accounts.iter().map(|it| it.balance.0).sum()));
     }
 
+    /// Lists the bars of the first account: its version, and its balance in each snapshot.
+    pub(super) fn bars(self, tables: &[TableView], snapshots: &[Snapshot]) -> Vec<StateBar> {
+        let (first, mut bars) = (self.accounts.first(), Vec::new());
+        if let Some(number) = first.and_then(|sum| sum.version(tables)) {
+            let texts = [phrase!("version {}", "版本号 {}", &number), format!("v{number}").into()];
+            bars.push(StateBar { lane: None, stamp: Stamp::Open, texts });
+        }
+        for (app, snapshot) in snapshots {
+            let full = first.map_or(SNAPSHOT.into(), |sum| {
+                phrase!("snapshot: {} {}", "快照：{} {}", sum.owner, sum.committed(snapshot))
+            });
+            bars.push(StateBar {
+                lane: Some(*app),
+                stamp: Stamp::Open,
+                texts: [full, SNAPSHOT.into()],
+            });
+        }
+        bars
+    }
+
     /// Lists each account's committed balance with its slips. `start` is the server before any payment.
-    pub(super) fn items(self, tables: &[TableView], views: &[View], start: &Server) -> Vec<Item> {
+    pub(super) fn items(
+        self,
+        tables: &[TableView],
+        snapshots: &[Snapshot],
+        start: &Server,
+    ) -> Vec<Item> {
         let mut items = Vec::from_iter(self.premise.map(|(label, value)| Item::fact(label, value)));
         for sum in self.accounts {
             items.push(Item::amount(sum.owner, sum.committed(tables)));
-            items.extend(sum.version(tables));
-            let slips = sum.slips(tables, views);
+            items.extend(
+                sum.version(tables).map(|number| Item::fact(phrase!("version", "版本号"), number)),
+            );
+            let slips = sum.slips(tables, snapshots);
             items.extend(slips.is_empty().then_some(Item::Space));
             items.extend(slips.into_iter().map(Item::from));
         }
@@ -80,28 +109,26 @@ impl Sum {
         if is_own { cents(self.column).map(Cents) } else { None }
     }
 
-    fn total<'r>(&self, table: &TableView, rows: impl Iterator<Item = &'r Vec<Datum>>) -> Cents {
-        Cents(rows.filter_map(|row| Some(self.share(table, row)?.0)).sum())
-    }
-
     fn committed(&self, tables: &[TableView]) -> Cents {
         tables.iter().find(|table| table.name == self.table).map_or(Cents(0), |table| {
-            self.total(table, table.rows.iter().filter_map(|row| row.committed.as_ref()))
+            let shares =
+                table.rows.iter().filter_map(|row| self.share(table, row.committed.as_ref()?));
+            Cents(shares.map(|share| share.0).sum())
         })
     }
 
-    /// Shows the committed version of the account's row, if its table has such a column.
-    fn version(&self, tables: &[TableView]) -> Option<Item> {
+    /// Returns the committed version of the account's row, if its table has such a column.
+    fn version(&self, tables: &[TableView]) -> Option<String> {
         let table = tables.iter().find(|table| table.name == self.table)?;
         let column = table.columns.iter().position(|column| column == "version")?;
         let mut rows = table.rows.iter().filter_map(|row| row.committed.as_ref());
         let row = rows.find(|row| self.share(table, row).is_some())?;
-        Some(Item::fact(phrase!("version", "版本号"), row[column].to_string()))
+        Some(row[column].to_string())
     }
 
     /// Lists the account's rows and uncommitted writes, and the old balances that snapshots have of it.
-    fn slips(&self, tables: &[TableView], views: &[View]) -> Vec<Slip> {
-        let (mut slips, mut writers) = (Vec::new(), Vec::new());
+    fn slips(&self, tables: &[TableView], snapshots: &[Snapshot]) -> Vec<Slip> {
+        let mut slips = Vec::new();
         let Some(table) = tables.iter().find(|table| table.name == self.table) else {
             return slips;
         };
@@ -119,15 +146,12 @@ impl Sum {
                 let value =
                     if committed.is_some() { format!("→ {amount}") } else { signed(amount) };
                 slips.push(Slip::new(NOT_COMMITTED, value, Stamp::Tentative).by(app_of(*writer)));
-                writers.push(app_of(*writer));
             }
         }
-        for (app, seen) in views.iter().filter(|(app, _)| !writers.contains(app)) {
-            let rows =
-                seen.iter().filter(|(name, _)| name == self.table).flat_map(|(_, rows)| rows);
-            let seen = self.total(table, rows);
+        for (app, snapshot) in snapshots {
+            let seen = self.committed(snapshot);
             if seen != self.committed(tables) {
-                slips.push(Slip::new(STILL_SEES, seen, Stamp::Tentative).by(*app));
+                slips.push(Slip::new(SNAPSHOT, seen, Stamp::Tentative).by(*app));
             }
         }
         slips

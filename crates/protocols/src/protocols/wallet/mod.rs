@@ -175,6 +175,7 @@ fn open(settings: &Settings, text: &str, laws: &'static [Law], books: Books) -> 
         Some(recipe) if books.accounts.is_empty() => (own::laws(laws, recipe), own::calls(recipe)),
         _ => (laws, Vec::new()),
     };
+    let labelled = read.iter().flatten().next().cloned();
     let members = match read {
         Some(Ok(recipe)) => members(settings, &recipe, laws, books).unwrap_or_else(unread::members),
         Some(Err(refusal)) => unread::members(refusal),
@@ -186,6 +187,7 @@ fn open(settings: &Settings, text: &str, laws: &'static [Law], books: Books) -> 
     let link = Link { delivery: Delivery::Fifo, latency: (Span::ZERO, Span::ms(4)) };
     let mut system = System::new(settings, laws, members, commands, |_, _| link).interleaving();
     system.calls = calls;
+    system.labels = Some(Arc::new(move |message, to| wire::label(labelled.as_ref()?, message, to)));
     Simulation::new(system)
 }
 

@@ -6,8 +6,8 @@ use super::event;
 use super::wire::Locking;
 use crate::kernel::{Clock, NodeId, Rule, Span};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, LockState};
-use crate::protocols::wording::{Timed, TimerWords};
+use crate::protocols::card::{Card, Item, LockState, Stamp};
+use crate::protocols::wording::{Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::services::redis::{Deadlines, Key, Keyspace, Reply, Request};
@@ -92,7 +92,14 @@ impl Actor for Redis {
         };
         let mut locks: Vec<LockState> = memory.keyspace.iter().map(lock).collect();
         locks.resize(locks.len().max(1), LockState::default());
-        Card::of(locks.into_iter().map(Item::Lock), [])
+        let holder = if let [only] = &locks[..] { only.holder.map(super::app_name) } else { None };
+        let card = Card::of(locks.into_iter().map(Item::Lock), []);
+        match holder {
+            Some(name) => {
+                card.bar(Stamp::Open, phrase!("held by {}", "{} 持有", &name), name.into())
+            }
+            None => card,
+        }
     }
 }
 

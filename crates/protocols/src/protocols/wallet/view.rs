@@ -3,7 +3,7 @@
 use super::app_name;
 use super::database::{Database, Memory, Stored, app_of, session};
 use crate::kernel::NodeId;
-use crate::protocols::card::{Card, Item, LockState, Slip, Stamp, Table, TableRow};
+use crate::protocols::card::{Card, Item, LockState, Slip, Stamp, StateBar, Table, TableRow};
 use crate::protocols::wording::{Phrase, phrase};
 use crate::protocols::{Glance, Row};
 use crate::sql::{Datum, Engine, Level, RowView, Server, Session, TableView};
@@ -46,12 +46,17 @@ pub(super) fn glance(memory: Option<&Memory>, disk: &Stored) -> Glance {
 pub(super) fn card(database: &Database, memory: Option<&Memory>, disk: &Stored) -> Card {
     let Database { engine, level, books, ref start, .. } = *database;
     let server = memory.map_or(&disk.server, |it| &it.server);
-    let apps = memory.into_iter().flat_map(|it| it.connections.keys().copied());
-    let apps = apps.filter(|app| server.in_transaction(session(*app)));
-    let views: Vec<_> = apps.map(|app| (app, server.sees(session(app)))).collect();
+    let apps: Vec<_> = memory.into_iter().flat_map(|it| it.connections.keys().copied()).collect();
+    let apps = apps.into_iter().filter(|app| server.in_transaction(session(*app)));
+    let snapshots: Vec<_> =
+        apps.clone().filter_map(|app| Some((app, server.snapshot_tables(session(app))?))).collect();
     let tables = server.tables();
-    let (mut items, has_tables) = (books.items(&tables, &views, start), books.accounts.is_empty());
+    let (mut items, has_tables) =
+        (books.items(&tables, &snapshots, start), books.accounts.is_empty());
+    let mut bars = books.bars(&tables, &snapshots);
     if has_tables {
+        bars.extend(first_update(&start.tables(), &tables));
+        let views: Vec<_> = apps.map(|app| (app, server.sees(session(app)))).collect();
         items.extend(tables.iter().map(|rows| Item::Table(table(rows, &views))));
         let found = |name| Item::from(Slip::new(phrase!("found", "查出"), name, Stamp::Wrong));
         items.extend(disk.found.iter().map(found));
@@ -63,7 +68,10 @@ pub(super) fn card(database: &Database, memory: Option<&Memory>, disk: &Stored) 
     let mut large: Vec<Phrase> = wallets
         .filter_map(|row| Some(name_of(books.wallets, row.committed.as_ref()?).into()))
         .collect();
-    let locks = locks(server, &tables, &large, has_tables);
+    let mut locks = locks(server, &tables, &large, has_tables);
+    if level == Level::RepeatableRead && !has_tables && memory.is_some() {
+        locks.push(Item::fact(phrase!("plain reads", "普通查询"), phrase!("snapshot", "读快照")));
+    }
     large.extend(items.iter().filter_map(Item::label).cloned());
     let product = if engine == Engine::Postgres { "PostgreSQL" } else { "MySQL" };
     let level = match level {
@@ -71,7 +79,7 @@ pub(super) fn card(database: &Database, memory: Option<&Memory>, disk: &Stored) 
         Level::RepeatableRead => Text::new("repeatable read", "可重复读"),
         Level::Serializable => Text::new("serializable", "可串行化"),
     };
-    Card { large, ..Card::of(locks, items) }.role(product).status(level).showing_claims()
+    Card { large, bars, ..Card::of(locks, items) }.role(product).status(level).showing_claims()
 }
 
 /// Lists the locks of `wallets`, those that somebody waits for, and those that no table or slip on the card shows.
@@ -107,8 +115,25 @@ fn locks(server: &Server, tables: &[TableView], wallets: &[Phrase], has_tables: 
     items
 }
 
+/// Makes a bar of the first committed value that is not what it was at the `start`.
+fn first_update(start: &[TableView], tables: &[TableView]) -> Option<StateBar> {
+    start.iter().zip(tables).find_map(|(before, table)| {
+        before.rows.iter().zip(&table.rows).find_map(|(old, new)| {
+            let (old, new) = (old.committed.as_ref()?, new.committed.as_ref()?);
+            let column = old.iter().zip(new).position(|(old, new)| old != new)?;
+            let value = format!("{} = {}", table.columns.get(column)?, new[column]);
+            let texts =
+                [phrase!("{}: {}", "{}：{}", name_of(&table.name, new), &value), value.into()];
+            (column > 0).then_some(StateBar { lane: None, stamp: Stamp::Open, texts })
+        })
+    })
+}
+
+/// An application server, and the tables in its transaction's snapshot.
+pub(super) type Snapshot = (NodeId, Vec<TableView>);
+
 /// What the transaction of an application server sees: the rows of each table.
-pub(super) type View = (NodeId, Vec<(String, Vec<Vec<Datum>>)>);
+type View = (NodeId, Vec<(String, Vec<Vec<Datum>>)>);
 
 /// Lists each committed row, and after it what a transaction has written there or sees in its place.
 fn table(table: &TableView, views: &[View]) -> Table {
@@ -152,4 +177,4 @@ fn table(table: &TableView, views: &[View]) -> Table {
 }
 
 pub(super) const NOT_COMMITTED: Text = Text::new("not committed", "未提交");
-pub(super) const STILL_SEES: Text = Text::new("still sees", "仍然看到");
+const STILL_SEES: Text = Text::new("still sees", "仍然看到");

@@ -1,10 +1,12 @@
 //! What application servers say to the database and to Redis. A message has the number of its attempt, which stands for a
 //! connection.
 
-use crate::kernel::Dated;
+use super::app::{Request as AppRequest, Running};
+use crate::kernel::{Dated, NodeOf};
+use crate::protocols::actor::{Message, System};
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 use crate::services::redis::{Reply as RedisReply, Request};
-use crate::sql::{Answer, Sql};
+use crate::sql::{Answer, Recipe, Sql};
 use crate::text::Text;
 
 /// A statement, with the `BEGIN` or `SET` before it.
@@ -35,6 +37,28 @@ pub(super) enum Locking {
 impl Dated for Query {}
 impl Dated for Reply {}
 impl Dated for Locking {}
+
+/// Labels a statement or a row with the names that the recipe has for its values.
+pub(super) fn label(recipe: &Recipe, message: &Message, to: &NodeOf<System>) -> Option<Phrase> {
+    if let Some(Query { statements, .. }) = message.get() {
+        return recipe.gist(statements.last()?);
+    }
+    let Reply::Answer(attempt, Answer::Rows(rows)) = message.get()? else { return None };
+    let running = to.life.process()?.memory.get::<Option<Running>>()?.as_ref()?;
+    let is_awaited = to.disk.read().get::<AppRequest>()?.attempt == *attempt;
+    if is_awaited && rows.len() == 1 { running.call.gist(recipe, &rows[0]) } else { None }
+}
+
+/// Names an error of PostgreSQL or MySQL, given its code.
+pub(super) fn error_name(code: &str) -> Phrase {
+    match code {
+        "40P01" | "1213" | "3058" => phrase!("deadlock", "死锁"),
+        "40001" => phrase!("conflict 40001", "冲突 40001"),
+        "23505" | "1062" => phrase!("duplicate key", "唯一键冲突"),
+        "23514" | "3819" => phrase!("CHECK failed", "违反 CHECK"),
+        _ => phrase!("error {}", "错误 {}", code),
+    }
+}
 
 impl Query {
     fn keyword(&self) -> &'static str {
@@ -90,10 +114,7 @@ impl Worded for Reply {
             Reply::Answer(_, Answer::Done(_, Some(1))) => phrase!("1 row", "1 行"),
             Reply::Answer(_, Answer::Done(_, Some(rows))) => phrase!("{} rows", "{} 行", rows),
             Reply::Answer(_, Answer::Done(..)) => "OK".into(),
-            Reply::Answer(_, Answer::Failed(why)) if why.is_deadlock() => {
-                phrase!("deadlock", "死锁")
-            }
-            Reply::Answer(_, Answer::Failed(why)) => phrase!("error {}", "错误 {}", why.code()),
+            Reply::Answer(_, Answer::Failed(why)) => error_name(why.code()),
             Reply::Answer(_, Answer::Refused(_)) => phrase!("not simulated", "无法模拟"),
             Reply::Closed(_) => phrase!("closed", "已断开"),
         }

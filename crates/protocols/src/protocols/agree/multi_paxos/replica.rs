@@ -175,8 +175,9 @@ impl Actor for Replica {
             let cell = items::cell(slot as usize, command.request(), decisions.contains_key(&slot));
             Some(Cell { term: proposal.map(|it| (BALLOT, it.ballot)), ..cell })
         });
-        let card =
+        let mut card =
             Card::of([], [Item::Log(cells.collect())]).status(BALLOT.with([promised.into()]));
+        card.bars.extend(node.disk.bar());
         match node.memory {
             None => card,
             Some(Part::Follower) => card.role(items::FOLLOWER),

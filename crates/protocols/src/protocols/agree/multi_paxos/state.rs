@@ -9,7 +9,8 @@ use crate::ledger::PaymentId;
 use crate::protocols::agree::deposits::Distinct;
 use crate::protocols::agree::wire::Request;
 use crate::protocols::agree::words::DEPOSIT;
-use crate::protocols::wording::Phrase;
+use crate::protocols::card::{Stamp, StateBar};
+use crate::protocols::wording::{Phrase, phrase};
 use crate::text::Text;
 
 /// Each belongs to one replica; 0 is before the first.
@@ -65,6 +66,25 @@ impl Stored {
     pub fn command(&self, slot: Slot) -> Option<Command> {
         let proposed = || self.accepted.get(&slot).map(|proposal| proposal.command);
         self.decisions.get(&slot).copied().or_else(proposed)
+    }
+
+    /// Shows the last two slots up to the latest decided deposit, or an earlier hole and that deposit.
+    pub(super) fn bar(&self) -> Option<StateBar> {
+        let is_deposit = |command: &Command| matches!(command.request(), Some(Request::Deposit(_)));
+        let (&last, _) = self.decisions.iter().rfind(|(_, command)| is_deposit(command))?;
+        let what = |slot: Slot| {
+            self.decisions.get(&slot).map_or(phrase!("hole", "空洞"), |command| command.what())
+        };
+        let numbered = |slot: Slot| phrase!("slot {}: {}", "槽位 {}：{}", slot, what(slot));
+        let both = Text::new("{}, {}", "{}，{}");
+        let texts = match self.slot_out().min(last - 1) {
+            0 => [numbered(last), what(last)],
+            first => {
+                [both.with([numbered(first), numbered(last)]), both.with([what(first), what(last)])]
+            }
+        };
+        let stamp = if self.slot_out() < last { Stamp::Tentative } else { Stamp::Done };
+        Some(StateBar { lane: None, stamp, texts })
     }
 
     /// The deposits in the slots before `end`. Two slots can have the same command: it is performed once.

@@ -9,7 +9,7 @@ use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::agree::one_entry::Ledger;
 use crate::protocols::agree::wire::Request;
 use crate::protocols::agree::{AMOUNT, FIRST_REPLICA, Workload, event, items};
-use crate::protocols::card::{Backing, Card, Item, Slip, Stamp};
+use crate::protocols::card::{Backing, Card, Item, Slip, Stamp, StateBar};
 use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
@@ -167,12 +167,13 @@ impl Actor for Replica {
                 of: number.proposer,
             }),
         ];
+        let bars = Vec::from_iter(Replica::bar(node.disk));
         let backs = Some(backs.into_iter().flatten().collect());
         let promised = promised.map(|number| Item::token(phrase!("promised", "已承诺"), number));
         let disk = promised.into_iter().chain(value.map(Item::Slip));
         let Some(Attempt { number, phase }) = node.memory.and_then(|me| me.attempt.as_ref()) else {
             let status = node.remaining(&TryAgain).map(|_| phrase!("backs off", "退避中"));
-            return Card { status, backs, ..Card::of([], disk) }
+            return Card { status, backs, bars, ..Card::of([], disk) }
                 .role(phrase!("acceptor", "接受者"));
         };
         let all = self.workload.replicas();
@@ -184,11 +185,35 @@ impl Actor for Replica {
                 items::majority(Text::new("accepts", "接受票"), all, &|it| heard.contains(it))
             }
         };
-        Card { backs, ..Card::of([tally], disk) }.role(phrase!("proposer", "提议者")).status(number)
+        Card { backs, bars, ..Card::of([tally], disk) }
+            .role(phrase!("proposer", "提议者"))
+            .status(number)
     }
 }
 
 impl Replica {
+    /// Shows an acceptor's latest commitment on the timeline.
+    fn bar(Acceptor { promised, accepted, chosen }: &Acceptor) -> Option<StateBar> {
+        let entry = |deposit| items::entry(Some(Request::Deposit(deposit)));
+        let (stamp, texts) = match (chosen.0, *accepted) {
+            (Some(value), _) => {
+                (Stamp::Done, [phrase!("chosen: {}", "已选定：{}", entry(value)), entry(value)])
+            }
+            (None, Some(Proposal { number, value })) if Some(number) >= *promised => {
+                let short = phrase!("accepted {}", "已接受 {}", number);
+                (
+                    Stamp::Tentative,
+                    [phrase!("{}: {}", "{}：{}", short.clone(), entry(value)), short],
+                )
+            }
+            _ => {
+                let number = (*promised)?;
+                (Stamp::Open, [phrase!("promised {}", "已承诺 {}", number), number.into()])
+            }
+        };
+        Some(StateBar { lane: None, stamp, texts })
+    }
+
     /// What is chosen stays chosen, so whoever knows it can answer.
     fn on_request(&self, me: &mut Proposer, client: NodeId, request: Request, cx: &mut Context) {
         me.waiting.insert(client, request);

@@ -7,7 +7,7 @@ use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::agree::wire::{Answer, Request};
 use crate::protocols::agree::words::{self, DEPOSIT};
 use crate::protocols::agree::{AMOUNT, event, items};
-use crate::protocols::card::{Card, Cell, Item, Machine};
+use crate::protocols::card::{Card, Cell, Item, Machine, Slip, Stamp};
 use crate::protocols::wording::{Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
@@ -176,16 +176,49 @@ impl Actor for Server {
             items::cell(record.lsn, Some(Request::Deposit(record.deposit)), !waits)
         });
         let listed = statement.deposits.iter().map(|(deposit, _)| (deposit.into(), None));
+        let is_ahead = *checkpoint > up_to(&node.disk.pages);
+        let named = phrase!("checkpoint {}", "检查点 {}", checkpoint);
         let disk = [
             Item::Log(cells.collect()),
-            Item::token(phrase!("checkpoint", "检查点"), checkpoint),
+            if is_ahead {
+                Slip::new(named.clone(), phrase!("too early", "早于落盘"), Stamp::Wrong).into()
+            } else {
+                Item::token(phrase!("checkpoint", "检查点"), checkpoint)
+            },
             Item::fact(phrase!("balance page", "余额页"), balance.balance()),
             Item::Queue(phrase!("statement page", "流水页"), listed.collect()),
         ];
-        Card::of(
+        let card = Card::of(
             node.memory.map(|it| Item::amount(words::BALANCE, it.pages[BALANCE].balance())),
             disk,
-        )
+        );
+        let (logged, paged) =
+            (log.iter().filter(|record| record.is_whole()).count(), balance.page_lsn);
+        if is_ahead {
+            let full = phrase!("{}, but pages not on disk", "{}，但数据页未落盘", named);
+            card.bar(Stamp::Tentative, full, phrase!("pages not on disk", "数据页未落盘"))
+        } else if logged < log.len() {
+            card.bar(
+                Stamp::Tentative,
+                phrase!("torn log record", "日志记录不完整"),
+                phrase!("torn", "不完整"),
+            )
+        } else if logged.max(paged) > 0 {
+            let full = phrase!(
+                "log up to record {}, balance page up to {}, {}",
+                "日志到记录 {}，余额页到 {}，{}",
+                logged,
+                paged,
+                named
+            );
+            card.bar(
+                Stamp::Open,
+                full,
+                phrase!("log {}, page {}", "日志 {}，数据页 {}", logged, paged),
+            )
+        } else {
+            card
+        }
     }
 
     fn machine(&self) -> Option<Machine> {

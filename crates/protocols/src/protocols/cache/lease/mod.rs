@@ -86,7 +86,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
         Machine::Worker,
         &[Remedy::set(&ON_EXPIRY, "everybody-reads", "one-reads")],
     )])
-    .dialect(&super::COUNTING_READS)
+    .dialect(&super::waste::STAMPEDE)
     .assuming(&[PAYMENT_IS_RETRIED])
     .only_costly(&["on-expiry everybody-reads"]),
 ];

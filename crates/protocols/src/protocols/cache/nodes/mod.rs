@@ -60,7 +60,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     &[Remedy::set(&DELETE_ON, "own-list", "both-lists")],
 )])
 .formation(Formation::Shards)
-.dialect(&super::COUNTING_READS)
+.dialect(&super::waste::MOVED_KEYS)
 .assuming(&[PAYMENT_IS_RETRIED])
 .only_costly(&["place modulo"])];
 

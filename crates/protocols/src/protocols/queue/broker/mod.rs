@@ -36,14 +36,16 @@ mod server;
 mod words;
 
 use super::redis::REDIS_KEEPS_ALL;
-use super::{ARENA, Errand, KEYED, Nodes, WORKLOAD, Workload, short};
+use super::{ARENA, Errand, KEYED, Nodes, WORKLOAD, Workload, event, short};
 use crate::kernel::{Dated, Offset, Span};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{Member, Message};
 use crate::protocols::card::Machine;
 use crate::protocols::descriptor::{Descriptor, Guarantee};
+use crate::protocols::dialect::Dialect;
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::simulation::Simulation;
+use crate::protocols::waste::{EventLog, Waste};
 use crate::protocols::weakness::{Remedy, SpotFault, weakness};
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 use crate::protocols::{Entry, Role};
@@ -123,8 +125,31 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
         ],
     )])
     .assuming(&[REDIS_KEEPS_ALL])
+    .dialect(&SHARING)
     .only_costly(&["share round-robin"]),
 ];
+
+static SHARING: Dialect = Dialect { waste: idle_worker, ..Dialect::PLAIN };
+
+/// Finds the first worker that ran out of tasks while another one still had some to begin.
+fn idle_worker(log: &EventLog<'_>) -> Option<Waste> {
+    let (takes, finishes) = (log.of(&event::TAKES), log.of(&event::FINISHES));
+    let &(since, node) = finishes.iter().find(|(since, worker)| {
+        takes.iter().all(|(step, taker)| taker != worker || step < since)
+    })?;
+    let (last_take, last) = (takes.last()?.0, finishes.last()?.0);
+    let is_waste = log.settings.is_at(&words::SHARE, "round-robin")
+        && last > since
+        && log.between(since, last_take.clamp(since, last)) >= Span::s(1);
+    is_waste.then(|| {
+        let idle = Span::s((log.between(since, last).as_ms() + 500) / 1_000);
+        Waste {
+            node,
+            steps: (since, last),
+            text: phrase!("idle for {}", "空闲了 {}", Phrase::Time(idle)),
+        }
+    })
+}
 
 pub(super) const STORIES: &[&str] = &[include_str!("celery.story"), include_str!("sharing.story")];
 

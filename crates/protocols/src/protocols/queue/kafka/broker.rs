@@ -150,6 +150,11 @@ impl Actor for KafkaBroker {
         );
         Card::of(node.memory.map(|_| Item::fact(OWNER, node.disk.owner())), disk)
             .role(phrase!("one partition", "单个分区"))
+            .bar(
+                Stamp::Open,
+                phrase!("committed offset {}", "已提交位点 {}", committed),
+                phrase!("offset {}", "位点 {}", committed),
+            )
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {

@@ -5,10 +5,10 @@ use super::words::LEAVES;
 use crate::kernel::{NodeId, Rule, Span};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::Message;
-use crate::protocols::card::Item;
+use crate::protocols::card::{Card, Item, Slip, Stamp};
 use crate::protocols::queue::worker::{self, Feed, Heard, IGNORED, Token};
 use crate::protocols::queue::{FIRST_WORKER, QUEUE, cards};
-use crate::protocols::wording::{Timed, TimerWords, phrase};
+use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
 use crate::text::Text;
 
 const AUTO_COMMIT_INTERVAL: Span = Span::s(5);
@@ -174,6 +174,30 @@ impl Feed for KafkaConsumer {
         let batch = (!state.batch.is_empty())
             .then(|| cards::tasks(cards::WAITING, state.batch.iter().copied()));
         [Item::fact(phrase!("position", "消费位置"), position)].into_iter().chain(batch).collect()
+    }
+
+    fn with_deadline(
+        &self,
+        state: &ConsumerState,
+        remaining: &dyn Fn(ConsumerTimer) -> Option<Span>,
+        mut card: Card,
+    ) -> Card {
+        let limit = || Phrase::Time(self.poll_interval);
+        let label = phrase!("{} limit", "限时 {}", limit());
+        if let Some(left) = remaining(ConsumerTimer::PollInterval) {
+            card.memory.push(Slip::new(label.clone(), "", Stamp::Open).lasting(left).into());
+            card.bar(
+                Stamp::Open,
+                phrase!("must poll within {}", "须在 {}内再次拉取", limit()),
+                label,
+            )
+        } else if state.position.is_some() && state.membership.generation.is_none() {
+            card.memory.push(Slip::new(label, phrase!("missed", "已超时"), Stamp::Wrong).into());
+            let full = phrase!("too late: out of the group", "已超时，退出了消费组");
+            card.bar(Stamp::Tentative, full, phrase!("too late", "已超时"))
+        } else {
+            card
+        }
     }
 }
 

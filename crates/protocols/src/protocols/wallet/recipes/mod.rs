@@ -10,8 +10,10 @@ use crate::ledger::{Cents, Law};
 use crate::protocols::assumption::Assumption;
 use crate::protocols::card::Machine;
 use crate::protocols::descriptor::{Descriptor, Guarantee};
+use crate::protocols::dialect::Dialect;
 use crate::protocols::program::Language;
 use crate::protocols::settings::Settings;
+use crate::protocols::waste::{EventLog, Waste};
 use crate::protocols::weakness::{Remedy, SpotFault, Weakness, weakness};
 use crate::protocols::{Entry, Notes};
 use crate::text::Text;
@@ -266,6 +268,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
             "钱不会丢，但死锁可能让其中一笔转账失败。",
         ),
     )
+    .dialect(&DEADLOCKING)
     .weaknesses(&[WEAK_ISOLATION]),
     Descriptor::of(
         "unlock-before-commit",
@@ -354,3 +357,11 @@ pub(super) const STORIES: &[&str] = &[
     include_str!("unlock-after-commit.story"),
     include_str!("sql.story"),
 ];
+
+static DEADLOCKING: Dialect = Dialect { waste: last_deadlock, ..Dialect::PLAIN };
+
+fn last_deadlock(log: &EventLog<'_>) -> Option<Waste> {
+    let (step, node) = log.of(&super::event::DEADLOCKS).pop()?;
+    let text = Text::new("ended a deadlock", "解除了死锁").into();
+    Some(Waste { node, steps: (step, step), text })
+}

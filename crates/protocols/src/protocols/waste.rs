@@ -1,0 +1,39 @@
+//! Waste: a cost that breaks no law, such as an idle worker or a burst of reads. Views show it in amber.
+
+use super::event::Verb;
+use super::settings::Settings;
+use super::simulation::Event;
+use super::wording::Phrase;
+use crate::kernel::{NodeId, Span};
+
+/// The waste of a run so far.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Waste {
+    /// The node at which it shows.
+    pub node: NodeId,
+    /// Its first and its last step.
+    pub steps: (u32, u32),
+    /// A description in a few words, such as `idle for 27 s`.
+    pub text: Phrase,
+}
+
+/// The part of a run in which a protocol looks for waste. Worlds keep no history.
+pub struct EventLog<'a> {
+    pub settings: &'a Settings,
+    /// The events so far, each with its step.
+    pub events: &'a [(u32, Event)],
+    /// Returns the time of a step.
+    pub time: &'a dyn Fn(u32) -> Span,
+}
+
+impl EventLog<'_> {
+    /// Lists the steps and the nodes of the events of one kind.
+    pub(super) fn of(&self, verb: &Verb) -> Vec<(u32, NodeId)> {
+        let events = self.events.iter().filter(|(_, event)| event.verb == verb);
+        events.map(|(step, event)| (*step, event.node)).collect()
+    }
+
+    pub(super) fn between(&self, first: u32, last: u32) -> Span {
+        (self.time)(last).minus((self.time)(first))
+    }
+}
