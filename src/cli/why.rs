@@ -13,7 +13,9 @@ use super::{Outcome, is_for_a_person, language, write_json};
 use crate::engine::script::judge;
 use crate::engine::why::{self, Account, Part};
 use crate::engine::{Script, Timeline};
+use crate::explanation::Explanation;
 use crate::ledger::{Law, Verdict};
+use crate::page::picture;
 use crate::protocols::wallet;
 use crate::services::sql::spelling;
 use crate::words::text::fill;
@@ -56,6 +58,9 @@ pub(super) struct WhyArgs {
     /// Print JSON
     #[arg(long)]
     json: bool,
+    /// Print the explanation of the first broken law as a picture, in SVG
+    #[arg(long, conflicts_with = "json")]
+    svg: bool,
 }
 
 pub(super) struct WhyAnswer {
@@ -66,6 +71,7 @@ pub(super) struct WhyAnswer {
     tried: AnswerScope,
     lang: Lang,
     json: bool,
+    picture: Option<String>,
 }
 
 /// The scope of an answer that is about more, or less, than one whole run.
@@ -153,7 +159,17 @@ impl WhyArgs {
             tried.notes.push(GOES_ON.say(self.lang).into());
         }
         let (title, lang, json) = (script.title.own, self.lang, self.json);
-        Ok(WhyAnswer { timeline, title, law, accounts, tried, lang, json })
+        let picture = self.svg.then(|| self.picture(&timeline, &accounts)).transpose()?;
+        Ok(WhyAnswer { timeline, title, law, accounts, tried, lang, json, picture })
+    }
+
+    fn picture(&self, run: &Timeline, accounts: &[Account]) -> Result<String, String> {
+        let explanation =
+            accounts.first().map(|account| Explanation::of_account(run, account, self.lang));
+        let explanation = explanation.or_else(|| Explanation::of_harmless(run, self.lang)).ok_or(
+            "--svg: there is nothing to explain. To draw the whole run, use `faultline run --svg`",
+        )?;
+        Ok(picture::of_explanation(run, explanation, self.lang))
     }
 
     /// Returns the run that `explore` finds for a file of SQL, or else the file's own run.
@@ -191,6 +207,9 @@ impl WhyAnswer {
     }
 
     pub(super) fn write(&self, out: &mut impl Write) -> io::Result<()> {
+        if let Some(picture) = &self.picture {
+            return writeln!(out, "{picture}");
+        }
         if self.json {
             return write_json(out, &self.report());
         }

@@ -34,11 +34,11 @@ use crate::scene::Scene;
 use crate::words::Lang;
 use crate::words::diagram::diagram;
 use buttons::TimelineButtons;
-pub(crate) use figure::tone;
 use figure::{Figure, Layer};
 use gestures::{Gestures, use_gestures};
 pub(crate) use playhead::heading;
 use shapes::px;
+pub(crate) use shapes::tone;
 pub use size::use_size;
 use spoken::SpokenSteps;
 

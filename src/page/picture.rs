@@ -1,53 +1,15 @@
-//! The page's diagram of a run, as an SVG file.
+//! The page's drawings as pictures that stand alone. The command line writes them as SVG files.
 
+#[cfg(not(target_arch = "wasm32"))]
+mod file;
+#[cfg(not(target_arch = "wasm32"))]
 mod inline;
+mod poster;
+#[cfg(not(target_arch = "wasm32"))]
 mod selector;
 
-use yew::html::ChildrenProps;
-use yew::prelude::*;
-
-use super::diagram::{Diagram, DiagramProps};
-use super::run::Run;
-use super::view::written;
-use super::weak_spots::poster::poster;
-use crate::engine::Timeline;
-use crate::engine::weak_spots::SpotPlan;
-use crate::lab::weak_spots::SpotMap;
-use crate::words::Lang;
-
-/// In pixels. The height follows from the number of lanes.
-const WIDTH: i32 = 1280;
-const STYLE: &str = include_str!("../../static/diagram.css");
-
-pub fn of(timeline: Timeline, lang: Lang) -> String {
-    file(&written::<Diagram>(DiagramProps {
-        timeline: Run::new(timeline),
-        lang,
-        size: (WIDTH, 0),
-        fit: true,
-        selected: None,
-        causes: None,
-        act: Callback::noop(),
-    }))
-}
-
-pub(crate) fn of_weak_spots(plan: &SpotPlan, map: &SpotMap, lang: Lang) -> String {
-    #[component]
-    fn Drawn(ChildrenProps { children }: &ChildrenProps) -> Html {
-        children.clone()
-    }
-    file(&written::<Drawn>(ChildrenProps { children: poster(plan, map, lang) }))
-}
-
-/// Makes a file of the first drawing in some markup.
-fn file(diagram: &str) -> String {
-    // A script's texts may contain characters that XML forbids.
-    let is_forbidden = |it: char| it.is_control() || matches!(it, '\u{fffe}' | '\u{ffff}');
-    let diagram = diagram.replace(is_forbidden, " ");
-    let drawing = diagram.split_once("<svg").and_then(|(_, rest)| rest.split_once("</svg>"));
-    let (drawing, _) = drawing.unwrap_or_default();
-    let (attributes, content) = drawing.split_once('>').unwrap_or_default();
-    let paper = r##"<rect width="100%" height="100%" fill="#ffffff"/>"##;
-    inline::styled(&format!("<svg{attributes}>{paper}{content}</svg>"), STYLE)
-        .expect("Yew writes well-formed markup")
-}
+#[cfg(not(target_arch = "wasm32"))]
+pub use file::of;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use file::{of_explanation, of_weak_spots};
+pub(crate) use poster::poster;

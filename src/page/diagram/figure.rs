@@ -4,7 +4,9 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::shapes::{curve, disc, path, plate, rectangle, shift, text, tip, unread, way};
+use super::shapes::{
+    curve, disc, number, path, plate, rectangle, shift, text, tip, tone, unread, way,
+};
 use super::target::TimelineTarget;
 use crate::kernel::Fate;
 use crate::key_moments::KeyKind;
@@ -77,6 +79,7 @@ impl FigureProps {
                 path("diagram-lane", way((-8.0, lane.line), (frame.width, lane.line)))
             }),
             each(&scene.badges, |badge| self.badge_line(badge)),
+            if scene.is_figure { self.measures() } else { Html::default() },
             each(&scene.bars, |one| bar(one)),
             each(folds, |fold| {
                 let area = Rect {
@@ -147,13 +150,15 @@ impl FigureProps {
                 &Rect { x: -scene.shift, y: 0.0, w: frame.gutter, h: frame.height },
                 0.0,
             ),
+            if scene.is_figure { self.flags() } else { Html::default() },
             each(&scene.badges, |badge| {
                 let drawn = html! {
                     <>
-                        { disc("diagram-disc", badge.at, 9.5) }
-                        <text class="diagram-number" transform={shift(badge.at.0, badge.at.1 + 4.2)}>{ badge.number }</text>{ " " }
-                        // Widths are estimated, so a title before its number is aligned at its end.
-                        if let Some(label) = badge.label.as_ref().filter(|label| label.x < badge.at.0) {
+                        { number(badge.number, badge.at) }{ " " }
+                        if badge.label.as_ref().is_some_and(|label| label.room.y > badge.at.1) {
+                            { plate("diagram-title", &badge.label) }
+                        } else if let Some(label) = badge.label.as_ref().filter(|label| label.x < badge.at.0) {
+                            // Widths are estimated, so a title before its number is aligned at its end.
                             <text class="diagram-title" text-anchor="end" transform={shift(badge.at.0 - 13.0, label.y)}>{ &label.text }</text>
                         } else {
                             { text("diagram-title", &badge.label) }
@@ -172,9 +177,46 @@ impl FigureProps {
         ]
     }
 
+    fn flags(&self) -> Html {
+        each(&self.scene.flags, |flag| {
+            TimelineTarget::Step(flag.step).area(
+                classes!("diagram-flag"),
+                &flag.name,
+                plate("diagram-flag-text", &flag.label),
+            )
+        })
+    }
+
+    /// Draws the lengths of a figure's long waits, and a line below the name of each broken law.
+    #[inline(never)]
+    fn measures(&self) -> Html {
+        let (mut drawn, y) = (Vec::new(), self.scene.frame.axis + 5.0);
+        for wait in &self.scene.waits {
+            let (from, to) = (wait.x - wait.w / 2.0 + 1.0, wait.x + wait.w / 2.0 - 1.0);
+            drawn.push(path(
+                "diagram-wait",
+                way((from, y - 4.0), (from, y)) + &way((from, y), (to, y)) + "v-4",
+            ));
+            drawn.push(plate("diagram-time", &wait.label));
+        }
+        for flag in self.scene.flags.iter().filter(|flag| flag.label.is_some()) {
+            drawn.push(path("diagram-pole diagram-wrong", way((flag.x, 20.0), (flag.x, y))));
+        }
+        Html::from_iter(drawn)
+    }
+
     /// Leads from a key moment's number to its step. An expiry and a broken law cross all lanes.
     fn badge_line(&self, badge: &KeyBadge) -> Html {
         let (frame, (x, y)) = (&self.scene.frame, badge.target);
+        if self.scene.is_figure {
+            return match badge.kind {
+                KeyKind::Expiry => path(
+                    "diagram-pole diagram-across diagram-fault",
+                    way((x, frame.top), (x, frame.axis)),
+                ),
+                _ => path("diagram-stems", way(badge.at, badge.target)),
+            };
+        }
         let crosses = matches!(badge.kind, KeyKind::Expiry | KeyKind::Damage);
         let [from, bend, top] = [badge.at, (badge.at.0, frame.top - 4.0), (x, frame.top + 2.0)];
         let d = [
@@ -190,6 +232,7 @@ impl FigureProps {
         let weight = match arrow.rank {
             _ if arrow.is_tagged => Some("diagram-fault diagram-bold"),
             _ if arrow.is_late => Some("diagram-fault"),
+            _ if self.scene.is_figure => None,
             Rank::Key if !arrow.is_reply => Some("diagram-bold"),
             Rank::Background => Some("diagram-minor diagram-routine"),
             _ => arrow.is_reply.then_some("diagram-minor"),
@@ -271,13 +314,7 @@ impl FigureProps {
             each(&scene.blocks, |block| {
                 of_block(block, rectangle("diagram-solid", &block.area, 3.0))
             }),
-            each(&scene.flags, |flag| {
-                TimelineTarget::Step(flag.step).area(
-                    classes!("diagram-flag"),
-                    &flag.name,
-                    plate("diagram-flag-text", &flag.label),
-                )
-            }),
+            self.flags(),
             each(&scene.marks, |mark| self.mark(mark, mark.is_wrong || mark.kind.is_fault())),
         ]
     }
@@ -286,14 +323,6 @@ impl FigureProps {
 /// Wraps the drawing of a fault, so that it can be picked up.
 fn handle(source: FaultSource, drawn: Html) -> Html {
     html! { <g data-fault={source.code()}>{ drawn }</g> }
-}
-
-pub(crate) fn tone(kind: KeyKind) -> &'static str {
-    match kind {
-        KeyKind::Damage => "diagram-wrong",
-        KeyKind::Fault | KeyKind::Expiry => "diagram-fault",
-        _ => "of-0",
-    }
 }
 
 /// Lists the classes that a bar shares with its text.

@@ -60,7 +60,9 @@ fn lanes(scene: &Scene) -> impl Iterator<Item = &Lane> {
 }
 
 fn name(lane: &Lane, frame: &Frame) -> Html {
-    html! { <text class={classes!("diagram-name", lane.colour)} x={px(frame.indent())} y={px(lane.line + 4.0)}>{ &lane.name }</text> }
+    let role = (!lane.role.is_empty())
+        .then(|| Label::at(lane.role.clone(), Face::Sans, frame.indent() - 2.0, lane.line + 13.0));
+    html! { <><text class={classes!("diagram-name", lane.colour)} x={px(frame.indent())} y={px(lane.line + 4.0)}>{ &lane.name }</text>{ text("diagram-role", &role) }</> }
 }
 
 /// Writes the names of lanes that cannot be pressed.
@@ -146,7 +148,7 @@ fn head(lane: &Lane, frame: &Frame, props: &TimelineProps) -> Html {
             { ground("diagram-head-ground", frame.indent() - 2.0, frame.gutter - frame.indent() + 2.0) }
             { name(lane, frame) }{ " " }
             if let Some(below) = frame.note() {
-                <text class="diagram-note" x={px(frame.indent())} y={px(lane.line + 4.0 + below)}>{ state }</text>
+                <text class="diagram-note" x={px(frame.indent())} y={px(lane.line + 4.0 + if lane.role.is_empty() { below } else { -below })}>{ state }</text>
             }
         </>
     };

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::key_moments::KeyKind;
 use crate::scene::Route;
 pub(crate) use crate::scene::digits::tenths as px;
 use crate::scene::labels::{Label, Rect};
@@ -74,5 +75,19 @@ pub(crate) fn unread(route: &Route, x: f64) -> Html {
         path("diagram-unread", way(route.end, (x, route.end.1)))
     } else {
         Html::default()
+    }
+}
+
+/// Draws a number on a disc.
+pub(crate) fn number(number: usize, (x, y): Point) -> Html {
+    html! { <>{ disc("diagram-disc", (x, y), 9.5) }<text class="diagram-number" transform={shift(x, y + 4.2)}>{ number }</text></> }
+}
+
+/// Returns the class that colours the number of a key moment or a sentence.
+pub(crate) fn tone(kind: KeyKind) -> &'static str {
+    match kind {
+        KeyKind::Damage => "diagram-wrong",
+        KeyKind::Fault | KeyKind::Expiry => "diagram-fault",
+        _ => "of-0",
     }
 }

@@ -7,12 +7,12 @@ use crate::engine::Timeline;
 use crate::engine::weak_spots::{Baseline, Spot, SpotFault};
 use crate::kernel::NodeId;
 use crate::page::diagram::shapes::px;
-use crate::scene::{Focus, Point, Scene, Sight, Viewport, Zoom};
+use crate::scene::{Focus, Frame, Point, Scene, Sight, Viewport, Zoom};
 
 /// The width of the mark after a run's last step.
 const TAIL: f64 = 28.0;
 /// The distance between the marks of one step's sends.
-pub(super) const PIN: f64 = 13.0;
+pub(super) const PIN: f64 = Frame::PIN;
 /// The number of straight pieces that stand for an arrow's curve.
 const PIECES: u8 = 8;
 
@@ -57,10 +57,7 @@ impl SpotGeometry<'_> {
     pub(crate) fn pin(&self, Spot { after, node, .. }: Spot, sends: u16) -> Point {
         let nth = self.run.crash_points(after + 1).partition_point(|point| *point < sends);
         let frame = &self.scene.frame;
-        (
-            self.x(after + 1) + PIN * nth as f64,
-            frame.line(NodeId(node)) - (frame.lane / 2.0).min(22.0),
-        )
+        (self.x(after + 1) + PIN * nth as f64, frame.pins(NodeId(node)))
     }
 
     /// Lists points along a message's arrow. One that the scene leaves out goes straight.

@@ -67,7 +67,10 @@ pub(super) fn ended(plan: &Plan<'_>) -> Vec<Arrow> {
     let later = index.arrivals_between(last + 1, plan.position).iter();
     let passing = later
         .filter(|(_, number)| plan.track.has(index.messages()[*number as usize].sent as usize));
-    ends.chain(passing).filter_map(|(step, number)| arrow(plan, *number, *step as usize)).collect()
+    ends.chain(passing)
+        .filter(|(_, number)| plan.draws_message(*number))
+        .filter_map(|(step, number)| arrow(plan, *number, *step as usize))
+        .collect()
 }
 
 /// Finds the request that a message answers. Between two nodes, requests and replies take turns.
@@ -159,5 +162,6 @@ pub(super) fn door(plan: &Plan<'_>, line: &MessageLine, until: usize) -> Option<
         _ => None,
     });
     let (from, to) = (plan.track.x(next - 1), plan.track.x(next));
-    (was_held_up != Some(true)).then_some(from + (to - from) * 0.7)
+    let furthest = if plan.causes.is_some() { 14.0 } else { f64::MAX };
+    (was_held_up != Some(true)).then_some(from + ((to - from) * 0.7).min(furthest))
 }

@@ -1,22 +1,14 @@
 //! The row of key moments above the lanes.
 
-use super::labels::{Face, Label, width};
-use super::{Items, Plan};
+use super::labels::{Face, Label, Placer, Rect, width};
+use super::{Items, Plan, Point};
 use crate::key_moments::KeyKind;
 use crate::sorted;
 
-/// The room for a number, and after a title.
-const DISC: f64 = 22.0;
-const GAP: f64 = 8.0;
-/// The furthest that a title pushes any number, which then still stands over its line.
-const REACH: f64 = DISC / 2.0;
-
-/// The room that a title takes on each side of its number.
-#[derive(Clone, Copy, Default)]
-struct TitleRoom {
-    before: f64,
-    after: f64,
-}
+/// The room for a number.
+const DISC: f64 = 21.0;
+/// The middles of the row of numbers, and of the row below it for titles that have no room there.
+const ROWS: [f64; 2] = [12.0, 30.0];
 
 /// A key moment's number and title.
 #[derive(Clone, Debug, PartialEq)]
@@ -34,76 +26,74 @@ pub struct KeyBadge {
 }
 
 pub(super) fn badges(plan: &Plan<'_>, items: &Items) -> Vec<KeyBadge> {
-    let (run, frame, lang) = (plan.timeline, &plan.frame, plan.words.lang);
+    let (run, lang) = (plan.timeline, plan.words.lang);
     let mut badges = Vec::new();
     for (number, moment) in (1..).zip(&plan.key_moments) {
         let (step, kind, x) = (moment.step, moment.kind, plan.track.x(moment.step));
-        let node = plan.index.node(step).filter(|node| frame.has(*node));
-        let block =
-            items.blocks.iter().find(|block| block.steps.0 == step).map(|block| block.area.y);
-        let mark = || items.marks.iter().find(|mark| mark.step == step).map(|mark| mark.at);
-        let target = node
-            .map(|node| frame.line(node))
-            .or(block)
-            .map(|y| (x, y))
-            .or_else(mark)
-            .unwrap_or((x, frame.top));
         if (plan.left()..plan.right()).contains(&x) {
             let (title, sentence) = (moment.title(run, lang), moment.sentence(run, lang));
             badges.push(KeyBadge {
                 number,
                 step,
                 kind,
-                at: (x, 12.0),
-                target,
+                at: (x, ROWS[0]),
+                target: target(plan, items, step),
                 title,
                 label: None,
                 sentence,
             });
         }
     }
-    let rooms = title_rooms(plan, &badges);
-    let places = spread(plan, &badges, &rooms);
-    for ((badge, x), room) in badges.iter_mut().zip(places).zip(rooms) {
-        badge.at.0 = x;
-        let left =
-            if room.before > 0.0 { x - DISC / 2.0 - room.before + GAP } else { x + DISC / 2.0 };
-        badge.label = (room.before + room.after > 0.0)
-            .then(|| Label::at(badge.title.clone(), Face::Strong, left, badge.at.1));
-    }
+    let places = spread(plan, &badges);
+    badges.iter_mut().zip(places).for_each(|(badge, x)| badge.at.0 = x);
+    write_titles(plan, &mut badges);
     badges
 }
 
-/// Puts each title after its number, or else before it, the most important first. Only the damage's title may push
-/// numbers off their lines; any other is then left out.
-fn title_rooms(plan: &Plan<'_>, badges: &[KeyBadge]) -> Vec<TitleRoom> {
-    let mut order: Vec<_> = (0..badges.len()).collect();
-    sorted::sort_by_key(&mut order, |nth| (badges[*nth].kind, usize::MAX - nth));
-    let mut rooms = vec![TitleRoom::default(); badges.len()];
-    let mut homes = spread(plan, badges, &rooms);
+/// Finds the point of the lanes at which a step happens.
+pub(super) fn target(plan: &Plan<'_>, items: &Items, step: usize) -> Point {
+    let (frame, x) = (&plan.frame, plan.track.x(step));
+    let node = plan.index.node(step).filter(|node| frame.has(*node));
+    let block = items.blocks.iter().find(|block| block.steps.0 == step).map(|block| block.node);
+    let mark = items.marks.iter().find(|mark| mark.step == step).map(|mark| mark.at);
+    let arrow = items.arrows.iter().find(|arrow| arrow.step == step).map(|arrow| arrow.end);
+    node.or(block).map(|node| (x, frame.line(node))).or(mark).or(arrow).unwrap_or((x, frame.top))
+}
+
+/// Puts each title after its number, or else before it. Titles that decide the run choose first, and may stand below
+/// their numbers. The others may be left out: the lanes show faults and money anyway.
+fn write_titles(plan: &Plan<'_>, badges: &mut [KeyBadge]) {
+    let decides = |kind| {
+        !matches!(kind, KeyKind::Fault | KeyKind::Repair | KeyKind::Money | KeyKind::Premise)
+    };
+    let mut order: Vec<_> = (0..badges.len()).rev().collect();
+    sorted::sort_by_key(&mut order, |nth| {
+        (badges[*nth].kind != KeyKind::Damage, !decides(badges[*nth].kind))
+    });
+    let (mut placer, left) = (Placer::default(), leftmost(plan) - DISC / 2.0);
+    badges.iter().for_each(|badge| placer.take(Rect::around(badge.at, DISC - 0.1, DISC)));
     for nth in order {
-        let length = width(&badges[nth].title, Face::Strong) + GAP;
-        let sides = [
-            TitleRoom { before: 0.0, after: length },
-            TitleRoom { before: length + GAP / 2.0, after: 0.0 },
-        ];
-        let pushes = sides.map(|side| {
-            rooms[nth] = side;
-            let places = spread(plan, badges, &rooms);
-            if places[0] - rooms[0].before < leftmost(plan) - 0.01 {
-                return f64::INFINITY;
-            }
-            places.iter().zip(&homes).map(|(x, home)| (x - home).abs()).fold(REACH, f64::max)
-        });
-        let best = usize::from(pushes[0] > REACH && pushes[1] <= REACH);
-        rooms[nth] = sides[best];
-        if badges[nth].kind == KeyKind::Damage && pushes[best].is_finite() {
-            homes = spread(plan, badges, &rooms);
-        } else if pushes[best] > REACH {
-            rooms[nth] = TitleRoom::default();
+        let KeyBadge { number, kind, at: (x, _), ref title, .. } = badges[nth];
+        let room = |x, row: usize, w| Rect { x, y: ROWS[row] - 7.0, w, h: 14.0 };
+        let w = width(title, Face::Strong) + 4.0;
+        let mut rooms = vec![(title, room(x + DISC / 2.0, 0, w))];
+        // Right after another number, it would be read as that one's.
+        if nth == 0 || badges[nth - 1].at.0 + 2.0 * DISC + w < x {
+            rooms.push((title, room(x - DISC / 2.0 - w, 0, w)));
         }
+        let below =
+            if kind == KeyKind::Damage { title.clone() } else { format!("{number} {title}") };
+        if kind == KeyKind::Damage || decides(kind) && plan.frame.lane >= 20.0 {
+            let w = width(&below, Face::Strong) + 4.0;
+            for start in [x - 6.0, x - w / 2.0, x - w + 6.0, x - w - DISC] {
+                rooms.push((&below, room(start.max(plan.left()).min(plan.right() - w), 1, w)));
+            }
+        }
+        let free = rooms.into_iter().find(|(_, room)| {
+            room.x >= left && room.x + room.w <= plan.right() + 0.1 && placer.is_free(room)
+        });
+        badges[nth].label = free.map(|(text, room)| placer.write(text, room));
     }
-    rooms
 }
 
 /// Returns the first place for a number. In a wide drawing, the corner above the names has buttons.
@@ -112,20 +102,20 @@ fn leftmost(plan: &Plan<'_>) -> f64 {
 }
 
 /// Places the numbers near their steps: halfway between pushing the crowded ones right, and pushing them left.
-fn spread(plan: &Plan<'_>, badges: &[KeyBadge], rooms: &[TitleRoom]) -> Vec<f64> {
+fn spread(plan: &Plan<'_>, badges: &[KeyBadge]) -> Vec<f64> {
     let push_right = |mut places: Vec<f64>| {
         let mut free = leftmost(plan);
-        for (x, room) in places.iter_mut().zip(rooms) {
-            *x = x.max(free + room.before);
-            free = *x + DISC + room.after;
+        for x in &mut places {
+            *x = x.max(free);
+            free = *x + DISC;
         }
         places
     };
     let push_left = |mut places: Vec<f64>| {
         let mut free = plan.right() + DISC / 2.0;
-        for (x, room) in places.iter_mut().zip(rooms).rev() {
-            *x = x.min(free - DISC - room.after);
-            free = *x - room.before;
+        for x in places.iter_mut().rev() {
+            *x = x.min(free - DISC);
+            free = *x;
         }
         places
     };

@@ -49,14 +49,16 @@ pub struct LaneBlock {
 pub(super) fn blocks(plan: &mut Plan<'_>) -> Vec<LaneBlock> {
     let faults =
         RunFault::up_to(plan.timeline, plan.track.last_drawn()).rev().filter(RunFault::lasts);
-    let faults =
-        faults.enumerate().filter(|(nth, fault)| *nth < MOST_FOLDED || plan.track.has(fault.step));
+    let faults = faults.enumerate().filter(|(nth, fault)| match plan.causes {
+        Some(causes) => causes.outages.contains(fault),
+        None => *nth < MOST_FOLDED || plan.track.has(fault.step),
+    });
     let mut blocks: Vec<_> = faults.flat_map(|(_, fault)| of_fault(plan, &fault)).collect();
     blocks.reverse();
     if !plan.frame.is_strip {
         blocks.extend(plan.track.repeats.rows.iter().filter_map(|repeat| of_repeat(plan, repeat)));
     }
-    blocks.retain(|block| plan.frame.has(block.node) && plan.is_in_sight(&block.area));
+    blocks.retain(|block| plan.frame.heads_lane(block.node) && plan.is_in_sight(&block.area));
     for LaneBlock { area, .. } in &mut blocks {
         let mut rows = plan.frame.rows_of_lane().map(|down| Rect { y: area.y + down, ..*area });
         let is_free =

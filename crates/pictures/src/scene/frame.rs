@@ -78,6 +78,21 @@ pub(super) const MARGIN: f64 = 12.0;
 /// Heights of a lane: the least for its name, and without a given height.
 const LEAST: f64 = 13.0;
 const NATURAL: f64 = 80.0;
+/// The least height of a lane that has a note below its name.
+const NOTED: f64 = 28.0;
+
+/// The lanes of a drawing from top to bottom, and those of them that get less height.
+pub(super) struct Rows {
+    pub(super) lanes: Vec<NodeId>,
+    pub(super) folded: Vec<NodeId>,
+    pub(super) quiet: Vec<NodeId>,
+}
+
+impl Rows {
+    pub(super) fn even(lanes: Vec<NodeId>) -> Rows {
+        Rows { lanes, folded: Vec::new(), quiet: Vec::new() }
+    }
+}
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Frame {
@@ -99,6 +114,9 @@ pub struct Frame {
     rows: [u8; NO_ROW as usize],
     /// One bit for each row that is folded.
     folded: u64,
+    /// One bit for each row that has little traffic, and the height of such a row.
+    quiet: u64,
+    quiet_lane: f64,
     /// Whether what nodes have booked stands below their bars, not in their place.
     pub(super) two_rows: bool,
 }
@@ -110,13 +128,15 @@ impl Frame {
     /// A narrower place gets narrower margins.
     #[doc(hidden)]
     pub const NARROW: f64 = 600.0;
+    /// The room for the mark of a crash within a step.
+    #[doc(hidden)]
+    pub const PIN: f64 = 13.0;
 
     /// Measures a drawing with these lanes from top to bottom, and with room for any of the `names`.
     pub(super) fn of(
         viewport: &Viewport,
         timeline: &Timeline,
-        lanes: &[NodeId],
-        folded: &[NodeId],
+        Rows { lanes, folded, quiet }: &Rows,
         names: &[String],
     ) -> Frame {
         let width = viewport.width.max(280.0).round();
@@ -125,9 +145,10 @@ impl Frame {
         let (top, below, least) = if is_strip { (4.0, 4.0, 0.5) } else { (28.0, 24.0, LEAST) };
         let (folded, open): (Vec<NodeId>, Vec<_>) =
             lanes.iter().partition(|node| !is_strip && folded.contains(node));
-        let (mut rows, mut folded_rows) = ([NO_ROW; NO_ROW as usize], 0);
+        let (mut rows, mut folded_rows, mut quiet_rows) = ([NO_ROW; NO_ROW as usize], 0, 0_u64);
         for (row, node) in (0..NO_ROW).zip(lanes) {
             folded_rows |= u64::from(folded.contains(node)) << row;
+            quiet_rows |= u64::from(quiet.contains(node) && open.contains(node)) << row;
             rows.get_mut(node.index()).into_iter().for_each(|place| *place = row);
         }
         let count = open.len().max(1) as f64;
@@ -148,6 +169,9 @@ impl Frame {
             false => (longest.clamp(68.0, 140.0).ceil() + 18.0, RESERVE),
         };
         let axis = (top + lane * count + shelf).round();
+        let quiet_count = f64::from(quiet_rows.count_ones());
+        let quiet_lane = (lane / 2.0).max(NOTED).min(lane);
+        let lane = lane + (lane - quiet_lane) * quiet_count / (count - quiet_count).max(1.0);
         Frame {
             width,
             height: axis + below,
@@ -160,6 +184,8 @@ impl Frame {
             is_strip,
             rows,
             folded: folded_rows,
+            quiet: quiet_rows,
+            quiet_lane,
             // A replica has a leader and a log.
             two_rows: !timeline.world().nodes_as(Role::Replica).is_empty(),
         }
@@ -212,6 +238,19 @@ impl Frame {
         self.rows.get(node.index()).copied().unwrap_or(NO_ROW)
     }
 
+    /// Puts nodes on the lane of the first of them.
+    pub(super) fn share_lane(&mut self, nodes: &[NodeId]) {
+        let row = self.row(nodes[0]);
+        for node in nodes {
+            self.rows.get_mut(node.index()).into_iter().for_each(|place| *place = row);
+        }
+    }
+
+    /// Tells whether a node's bars and blocks are drawn: it has an open lane, and is the first on it.
+    pub(super) fn heads_lane(&self, node: NodeId) -> bool {
+        self.has(node) && !self.rows[..node.index()].contains(&self.row(node))
+    }
+
     /// Tells whether a node has an open lane.
     #[doc(hidden)]
     pub fn has(&self, node: NodeId) -> bool {
@@ -226,7 +265,11 @@ impl Frame {
     /// Returns the height of a node's lane.
     #[doc(hidden)]
     pub fn height_of(&self, node: NodeId) -> f64 {
-        if self.has(node) { self.lane } else { FOLDED }
+        match self.quiet.unbounded_shr(self.row(node).into()) & 1 {
+            _ if !self.has(node) => FOLDED,
+            1 => self.quiet_lane,
+            _ => self.lane,
+        }
     }
 
     /// Lists how far below a lane's line a bar or a block can stand, the best place first.
@@ -245,7 +288,7 @@ impl Frame {
     /// Returns how far a lane's note stands below its name, if there is room for one.
     #[doc(hidden)]
     pub fn note(&self) -> Option<f64> {
-        (self.lane >= 28.0).then_some(14.0)
+        (self.lane >= NOTED).then_some(14.0)
     }
 
     /// Measures the handle of a playhead at `x`, which shows the time `now`.
@@ -265,8 +308,12 @@ impl Frame {
     }
 
     fn row_top(&self, row: u8) -> f64 {
-        let folded = f64::from(self.folded.unbounded_shl((NO_ROW - row).into()).count_ones());
-        self.top + self.lane * (f64::from(row) - folded) + FOLDED * folded
+        let above = |rows: u64| f64::from(rows.unbounded_shl((NO_ROW - row).into()).count_ones());
+        let (folded, quiet) = (above(self.folded), above(self.quiet));
+        self.top
+            + self.lane * (f64::from(row) - folded - quiet)
+            + FOLDED * folded
+            + self.quiet_lane * quiet
     }
 
     /// Lists the nodes that have a lane, from the top.
@@ -288,6 +335,12 @@ impl Frame {
             return self.rail();
         }
         (self.lane_top(node) + self.height_of(node) / 2.0).floor() + 0.5
+    }
+
+    /// Returns the height at which crashes within a node's steps are marked.
+    #[doc(hidden)]
+    pub fn pins(&self, node: NodeId) -> f64 {
+        self.line(node) - (self.lane / 2.0).min(22.0)
     }
 
     /// The top of the lane's bars.

@@ -4,6 +4,7 @@ use super::digits::decimal;
 use super::labels::{Face, Rect, shorten, width};
 use super::{BlockKind, LaneBlock, Plan};
 use crate::kernel::{NodeId, Rate};
+use crate::protocols::card::Machine;
 use crate::protocols::simulation::Health;
 use crate::words::Text;
 use crate::words::diagram::fill;
@@ -25,6 +26,9 @@ pub struct Lane {
     pub start: f64,
     #[doc(hidden)]
     pub colour: &'static str,
+    /// The words below its name, such as `coordinator`.
+    #[doc(hidden)]
+    pub role: String,
 }
 
 impl Lane {
@@ -85,12 +89,27 @@ fn lane(plan: &Plan<'_>, node: NodeId) -> Option<Lane> {
         health,
         state,
         colour: plan.colour(node),
+        role: role(plan, node, room).unwrap_or_default(),
         badge: badge.to_owned(),
         notes: notes(plan, node, rate, room),
         top: frame.lane_top(node),
         line: frame.line(node),
         start: if plan.track.is_whole { 0.0 } else { plan.left() },
     })
+}
+
+/// Names a role that lasts for the whole run, if the node's name does not, and there is room.
+fn role(plan: &Plan<'_>, node: NodeId, room: f64) -> Option<String> {
+    let is_told = match plan.machines[node.index()] {
+        Machine::Coordinator => true,
+        Machine::Worker | Machine::Database => plan.causes.is_some(),
+        _ => false,
+    };
+    if !is_told || !plan.frame.has(node) || plan.frame.is_strip || plan.frame.note().is_none() {
+        return None;
+    }
+    let role = plan.words.phrase(&plan.timeline.branch().world(0).card(node)?.role?);
+    shorten(&role, Face::Sans, room + super::frame::MARGIN)
 }
 
 const ONE_CUT: Text = Text::new("1 cut", "1 处断开");

@@ -1,9 +1,9 @@
 //! Places the texts among the lanes: faults and damage, then states, requests, and replies. A text without a free place
 //! is left out.
 
-use super::labels::{Face, Placer, Rect};
+use super::labels::{Face, Rect};
 use super::space::Space;
-use super::{Arrow, Bar, BarKind, BlockKind, Flight, LaneBlock, Mark, Plan, TimerTick};
+use super::{Arrow, Bar, BarKind, BlockKind, Flight, KeyBadge, LaneBlock, Mark, Plan, TimerTick};
 use crate::key_moments::KeyKind;
 use crate::sorted;
 
@@ -34,42 +34,18 @@ pub(super) struct Items {
     pub(super) marks: Vec<Mark>,
 }
 
-pub(super) fn label(plan: &Plan<'_>, items: &mut Items) {
+pub(super) fn label(plan: &Plan<'_>, items: &mut Items, badges: &[KeyBadge]) {
+    let (mut space, mut covers) = Space::among(plan, items);
+    for title in badges.iter().filter_map(|badge| badge.label.as_ref()) {
+        space.texts.take(title.room.grown(1.0));
+    }
+    label_faults(&mut space, items, &mut covers);
     let Items { blocks, bars, arrows, flights, timers, marks } = items;
-    let under_way = flights.iter().filter(|flight| flight.is_drawn).map(|flight| flight.route);
-    let routes = arrows.iter().map(|arrow| arrow.route).chain(under_way).collect();
-    let mut space = Space { plan, texts: Placer::default(), shapes: Placer::default(), routes };
-    plan.covered.iter().for_each(|area| space.shapes.take(*area));
-    let signs =
-        marks.iter().filter(|mark| mark.has_sign).map(|mark| Rect::around(mark.at, 15.0, 15.0));
-    let mut covers: Vec<Rect> = signs.collect();
-    covers.iter().for_each(|sign| space.texts.take(*sign));
-    let grips = flights.iter().map(|flight| flight.end).chain(timers.iter().map(|timer| timer.at));
-    grips.for_each(|at| space.shapes.take(Rect::around(at, 16.0, 16.0)));
-
-    let (repeats, faults): (Vec<_>, Vec<_>) =
-        blocks.iter_mut().partition(|block| block.kind == BlockKind::Repeat);
-    for block in faults {
-        // The last text lacks the length.
-        let (area, timed) = (block.area, &block.texts[..block.texts.len().max(2) - 1]);
-        let inside = space.inside(area, timed, Face::Strong, &covers, false);
-        let middle = area.x.max(plan.left()).midpoint((area.x + area.w).min(plan.right()));
-        block.label = inside.or_else(|| {
-            space.tag((middle, area.centre().1), &block.texts[timed.len() - 1..], true)
-        });
-        covers.push(area);
-    }
-    for mark in marks.iter_mut().rev().filter(|mark| mark.is_bold()) {
-        mark.label = space.tag(mark.at, &mark.texts, false);
-    }
-    for block in repeats {
+    for block in blocks.iter_mut().filter(|block| block.kind == BlockKind::Repeat) {
         block.label = space.centred(block.area, &block.texts);
         covers.push(block.area);
     }
-    for bar in bars.iter_mut().rev() {
-        bar.label = space.inside(bar.area(), &bar.texts, Face::Sans, &covers, true);
-        covers.push(bar.area());
-    }
+    label_bars(&mut space, bars, &mut covers);
     if arrows.len() <= MOST_LABELLED {
         label_arrows(&mut space, arrows, Rank::Key..=Rank::InFocus);
         label_marks(&mut space, marks, true);
@@ -108,6 +84,31 @@ pub(super) fn label(plan: &Plan<'_>, items: &mut Items) {
         tick.label = space
             .beside(tick.at, std::slice::from_ref(&tick.title))
             .filter(|label| label.room.x > plan.track.end());
+    }
+}
+
+/// Labels faults, damage and money, and adds the faults' blocks to the `covers` of bars.
+pub(super) fn label_faults(space: &mut Space<'_>, items: &mut Items, covers: &mut Vec<Rect>) {
+    let plan = space.plan;
+    for block in items.blocks.iter_mut().filter(|block| block.kind != BlockKind::Repeat) {
+        // The last text lacks the length.
+        let (area, timed) = (block.area, &block.texts[..block.texts.len().max(2) - 1]);
+        let inside = space.inside(area, timed, Face::Strong, covers, false);
+        let middle = area.x.max(plan.left()).midpoint((area.x + area.w).min(plan.right()));
+        block.label = inside.or_else(|| {
+            space.tag((middle, area.centre().1), &block.texts[timed.len() - 1..], true)
+        });
+        covers.push(area);
+    }
+    for mark in items.marks.iter_mut().rev().filter(|mark| mark.is_bold()) {
+        mark.label = space.tag(mark.at, &mark.texts, false);
+    }
+}
+
+pub(super) fn label_bars(space: &mut Space<'_>, bars: &mut [Bar], covers: &mut Vec<Rect>) {
+    for bar in bars.iter_mut().rev() {
+        bar.label = space.inside(bar.area(), &bar.texts, Face::Sans, covers, true);
+        covers.push(bar.area());
     }
 }
 

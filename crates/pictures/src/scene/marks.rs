@@ -88,7 +88,7 @@ pub(super) fn marks(plan: &Plan<'_>, messages: Messages<'_>) -> Vec<Mark> {
     let steps = match plan.frame.is_strip {
         true => super::strip::steps(plan),
         false => {
-            plan.track.steps().map(|(_, step)| step).filter(|step| plan.track.has(*step)).collect()
+            plan.track.steps().map(|(_, step)| step).filter(|step| plan.draws_step(*step)).collect()
         }
     };
     steps

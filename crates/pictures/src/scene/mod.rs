@@ -11,6 +11,7 @@ mod axis;
 mod badges;
 mod bars;
 mod blocks;
+mod causes;
 pub(crate) mod claims;
 pub mod digits;
 mod frame;
@@ -63,6 +64,7 @@ use crate::explanation::Explanation;
 use crate::kernel::NodeId;
 use crate::protocols::simulation::Simulation;
 use crate::words::diagram::fill;
+use frame::Rows;
 use lettering::Items;
 use plan::Plan;
 use states::LaneStates;
@@ -114,6 +116,12 @@ pub struct Scene {
     pub blocks: Vec<LaneBlock>,
     #[doc(hidden)]
     pub badges: Vec<KeyBadge>,
+    /// Whether it is the figure of an explanation, which has only the causes.
+    #[doc(hidden)]
+    pub is_figure: bool,
+    /// The long waits in such a figure.
+    #[doc(hidden)]
+    pub waits: Vec<Break>,
     track: Track,
 }
 
@@ -129,11 +137,11 @@ pub struct Sight {
     pub focus: Focus,
     pub zoom: Zoom,
     pub folded: Vec<NodeId>,
-    /// The lanes as the viewer knows them. They keep that order until another one is needed.
+    /// The nodes that have a lane in a bare drawing, even if they are idle.
     pub lanes: Vec<NodeId>,
-    /// Whether it has only messages and faults, and leaves the lanes free to be painted. It then has all of `lanes`.
+    /// Whether it has only messages and faults, and leaves the lanes free to be painted.
     pub is_bare: bool,
-    /// The explanation whose causes alone are drawn.
+    /// The explanation whose causes alone are drawn. Of the other fields, only the viewport then counts.
     pub causes: Option<Rc<Explanation>>,
 }
 
@@ -179,17 +187,16 @@ impl Scene {
     pub fn in_sight(timeline: &Timeline, sight: &Sight) -> Scene {
         let mut frame = every_lane(timeline, &sight.viewport);
         if !frame.is_strip {
-            let (mut lanes, names) = (order::lanes(timeline), timeline.world().names());
-            if sight.is_bare {
-                let idle: Vec<_> =
-                    sight.lanes.iter().filter(|node| !lanes.contains(node)).collect();
-                lanes.extend(idle);
-            } else if lanes.iter().all(|node| sight.lanes.contains(node)) {
-                crate::sorted::sort_by_key(&mut lanes, |node| {
-                    sight.lanes.iter().position(|known| known == node)
-                });
+            if let Some(explanation) = &sight.causes {
+                return causes::scene(timeline, explanation, sight.viewport);
             }
-            frame = Frame::of(&sight.viewport, timeline, &lanes, &sight.folded, &names);
+            let lanes = order::lanes(timeline, if sight.is_bare { &sight.lanes } else { &[] });
+            let rows = if sight.is_bare {
+                Rows::even(lanes)
+            } else {
+                order::by_traffic(timeline, lanes, sight.folded.clone())
+            };
+            frame = Frame::of(&sight.viewport, timeline, &rows, &timeline.world().names());
         }
         Scene::framed(timeline, sight, frame)
     }
@@ -211,7 +218,7 @@ impl Scene {
                     .any(|own| names[1].get(own.index()) == run.world().names().get(node.index()))
             };
             let folded: Vec<_> = lanes.iter().copied().filter(is_folded).collect();
-            Frame::of(&sight.viewport, run, &lanes, &folded, &names.concat())
+            Frame::of(&sight.viewport, run, &order::by_traffic(run, lanes, folded), &names.concat())
         };
         let length = frame(timeline).length();
         let scale = Scale::up_to(&[(earlier, earlier.len()), (timeline, sight.last_step)], length);
@@ -272,15 +279,22 @@ impl Scene {
     }
 
     fn planned(mut plan: Plan<'_>) -> Scene {
-        let items = items(&mut plan);
+        let mut items = items(&mut plan);
         let badges = badges::badges(&plan, &items);
         let mut flags = axis::flags(&plan, &badges);
-        let Items { blocks, bars, arrows, flights, timers, mut marks } = items;
         if plan.frame.is_strip {
-            strip::label(&plan, &mut flags, &mut marks);
+            strip::label(&plan, &mut flags, &mut items.marks);
+        } else {
+            lettering::label(&plan, &mut items, &badges);
         }
+        Scene::assembled(plan, items, badges, flags)
+    }
+
+    fn assembled(plan: Plan<'_>, items: Items, badges: Vec<KeyBadge>, flags: Vec<Flag>) -> Scene {
+        let Items { blocks, bars, arrows, flights, timers, marks } = items;
+        let is_figure = plan.causes.is_some();
         let lanes = lanes::lanes(&plan);
-        let (ticks, breaks) = axis::ticks(&plan);
+        let (ticks, breaks) = if is_figure { (Vec::new(), Vec::new()) } else { axis::ticks(&plan) };
         Scene {
             shift: plan.frame.start(),
             ahead: plan.ahead,
@@ -300,6 +314,8 @@ impl Scene {
             breaks: shared(breaks),
             blocks,
             badges,
+            is_figure,
+            waits: Vec::new(),
             frame: plan.frame,
             track: plan.track,
         }
@@ -308,21 +324,25 @@ impl Scene {
 
 fn every_lane(timeline: &Timeline, viewport: &Viewport) -> Frame {
     let lanes: Vec<_> = timeline.world().world().node_ids().collect();
-    Frame::of(viewport, timeline, &lanes, &[], &timeline.world().names())
+    Frame::of(viewport, timeline, &Rows::even(lanes), &timeline.world().names())
 }
 
-/// Lays out what lies among the lanes: bars and blocks, then the lines that end at them, then texts in the room that is left.
+/// Lays out what lies among the lanes: bars and blocks, then the lines that end at them. Texts get the room that is left.
 fn items(plan: &mut Plan<'_>) -> Items {
     let (has_lanes, states, mut bars) = (!plan.frame.is_strip, LaneStates::of(plan), Vec::new());
     if has_lanes && !plan.is_bare {
         bars = states.among(plan, postings::postings(plan), bars::bars(plan));
-        bars.retain(|bar| plan.frame.has(bar.lane) && plan.is_in_sight(&bar.area()));
+        bars.retain(|bar| plan.frame.heads_lane(bar.lane) && plan.is_in_sight(&bar.area()));
+        if let Some(causes) = plan.causes {
+            causes.trim(plan, &mut bars);
+        }
     }
     plan.covered =
         bars.iter().filter(|bar| bar.h == plan.frame.bar_height()).map(Bar::area).collect();
     let blocks = blocks::blocks(plan);
     let mut arrows = if has_lanes { arrows::ended(plan) } else { Vec::new() };
     let (mut flights, timers) = ahead::ahead(plan);
+    flights.retain(|flight| plan.draws_message(flight.number));
     if has_lanes && arrows.len() <= lettering::MOST_LABELLED {
         let under_way = flights.iter_mut().take(ahead::DETAILED).map(|flight| &mut flight.route);
         let mut earlier = Vec::new();
@@ -354,9 +374,20 @@ fn items(plan: &mut Plan<'_>) -> Items {
             w: frame.width,
             h: frame.bar_height(),
         }));
-    }
-    if has_lanes {
-        lettering::label(plan, &mut items);
+        for (_, step) in plan.track.steps().skip(1) {
+            if let (Some(node), count @ 1..) =
+                (plan.index.node(step), plan.timeline.crash_points(step).len())
+            {
+                let (x, y) =
+                    (plan.track.x(step) - Frame::PIN / 2.0, frame.pins(node) - Frame::PIN / 2.0);
+                plan.covered.push(labels::Rect {
+                    x,
+                    y,
+                    w: Frame::PIN * count as f64,
+                    h: Frame::PIN,
+                });
+            }
+        }
     }
     items
 }

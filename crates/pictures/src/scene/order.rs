@@ -1,33 +1,60 @@
-//! Chooses the lanes, and an order that keeps arrows short.
+//! Chooses the lanes, their order and their heights. The order follows from the setup, so all pictures of a run share it.
 
+use super::frame::Rows;
 use crate::engine::Timeline;
 use crate::kernel::NodeId;
+use crate::protocols::Role;
 use crate::protocols::card::Machine;
+use crate::protocols::simulation::Simulation;
+use crate::sorted;
 
-/// Only the first messages decide, so that lanes keep their places in a run that goes on.
+/// Only the first messages count as traffic, so that lanes keep their heights in a run that goes on.
 const FIRST_MESSAGES: usize = 400;
 
-/// Lists the nodes that take part in a run, from top to bottom.
-pub(super) fn lanes(run: &Timeline) -> Vec<NodeId> {
-    let machines = run.world().machines();
-    let takes_part = |node: &NodeId| run.is_empty() || run.index().takes_part(*node);
-    let mut order: Vec<_> = (0..machines.len() as u8).map(NodeId).filter(takes_part).collect();
-    let mut pairs = Vec::new();
-    for line in run.index().messages().iter().take(FIRST_MESSAGES) {
-        let pair = [line.from.min(line.to), line.from.max(line.to)];
-        if !pairs.contains(&pair) {
-            pairs.push(pair);
-        }
-    }
-    let cost = |order: &Vec<NodeId>| {
-        length_of_arrows(order, &pairs, &machines) + untidiness(order, &machines)
-    };
-    while let Some(better) =
-        moves(&order).min_by_key(cost).filter(|moved| cost(moved) < cost(&order))
-    {
-        order = better;
-    }
+/// Lists all nodes from top to bottom. Customers come first. To keep arrows short, those who compete stand between the
+/// machines that they use: between two banks, or else between the servers and the bank, or around their only server.
+pub(super) fn of_setup(world: &Simulation) -> Vec<NodeId> {
+    let (machines, banks) = (world.machines(), world.nodes_as(Role::Bank));
+    let used = machines.iter().filter(|kind| !kind.is_outside() && !kind.competes()).count();
+    let first_worker = machines.iter().position(|kind| *kind == Machine::Worker);
+    let mut order: Vec<_> = world.world().node_ids().collect();
+    sorted::sort_by_key(&mut order, |node| match machines[node.index()] {
+        Machine::Phone | Machine::Shop => 0_usize,
+        Machine::Watcher if banks.len() > 1 => 7,
+        Machine::Watcher => 1,
+        Machine::Worker if used == 1 && first_worker == Some(node.index()) => 2,
+        kind if kind.competes() => 4,
+        _ if banks.len() > 1 && banks[0] == *node => 3,
+        Machine::Database if used == 1 => 3,
+        _ if banks.contains(node) => 5,
+        _ if banks.len() > 1 => 6,
+        _ => 3,
+    });
     order
+}
+
+/// Lists the nodes that take part in a run, and the `wanted` ones. A bank always does: money may be missing there.
+pub(super) fn lanes(run: &Timeline, wanted: &[NodeId]) -> Vec<NodeId> {
+    let mut order = of_setup(run.world());
+    order.retain(|node| {
+        run.is_empty()
+            || wanted.contains(node)
+            || run.index().takes_part(*node)
+            || run.world().role(*node) == Some(Role::Bank)
+    });
+    order
+}
+
+/// Gives less height to customers and watchers with little traffic, if there are several of them.
+pub(super) fn by_traffic(run: &Timeline, lanes: Vec<NodeId>, folded: Vec<NodeId>) -> Rows {
+    let traffic = |node: &NodeId| {
+        let lines = run.index().messages().iter().take(FIRST_MESSAGES);
+        lines.filter(|line| line.from == *node || line.to == *node).count()
+    };
+    let (machines, most) = (run.world().machines(), lanes.iter().map(traffic).max().unwrap_or(0));
+    let mut quiet = lanes.clone();
+    quiet.retain(|node| machines[node.index()].is_outside() && 2 * traffic(node) < most);
+    Rows { lanes, folded, quiet: if quiet.len() > 1 { quiet } else { Vec::new() } }
 }
 
 /// Names the lanes of two compared runs in one order. Those of `own` stand as they do without the other run.
@@ -35,7 +62,7 @@ pub(super) fn shared_lanes(own: &Timeline, other: &Timeline) -> Vec<String> {
     let mut order: Vec<String> = Vec::new();
     for run in [own, other] {
         let (names, mut next_row) = (run.world().names(), 0);
-        for name in lanes(run).into_iter().map(|node| &names[node.index()]) {
+        for name in lanes(run, &[]).into_iter().map(|node| &names[node.index()]) {
             match order.iter().position(|known| known == name) {
                 Some(row) => next_row = row,
                 None => order.insert(next_row, name.clone()),
@@ -44,41 +71,4 @@ pub(super) fn shared_lanes(own: &Timeline, other: &Timeline) -> Vec<String> {
         }
     }
     order
-}
-
-/// Lists the orders in which one lane stands elsewhere.
-fn moves(order: &[NodeId]) -> impl Iterator<Item = Vec<NodeId>> {
-    (0..order.len().pow(2)).map(|nth| {
-        let mut moved = order.to_vec();
-        let lane = moved.remove(nth / order.len());
-        moved.insert(nth % order.len(), lane);
-        moved
-    })
-}
-
-/// Sums the squares of the distances between nodes that talk. Customers count less.
-fn length_of_arrows(order: &[NodeId], pairs: &[[NodeId; 2]], machines: &[Machine]) -> usize {
-    let length = |pair: &[NodeId; 2]| {
-        let [one, other] =
-            pair.map(|node| order.iter().position(|lane| *lane == node).unwrap_or(0));
-        let is_outside = pair.iter().any(|node| machines[node.index()].is_outside());
-        one.abs_diff(other).pow(2) * if is_outside { 1 } else { 4 }
-    };
-    pairs.iter().map(length).sum()
-}
-
-/// Penalises machines of a kind that are out of their order, or apart if they are three or more, and a first customer
-/// who is not on top.
-fn untidiness(order: &[NodeId], machines: &[Machine]) -> usize {
-    let is_untidy = |row: &usize| {
-        let (node, kind) = (order[*row], machines[order[*row].index()]);
-        let is_alike = |other: &&NodeId| machines[other.index()] == kind;
-        let is_apart = |above| above != order[row - 1] && order.iter().filter(is_alike).count() > 2;
-        node == NodeId(0) && kind.is_outside()
-            || order[..*row]
-                .iter()
-                .rfind(is_alike)
-                .is_some_and(|above| *above > node || is_apart(*above))
-    };
-    10_000 * (1..order.len()).filter(is_untidy).count()
 }

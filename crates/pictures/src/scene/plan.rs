@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use super::causes::Causes;
 use super::labels::Rect;
 use super::{Ahead, Focus, Frame, GREY, Rank, Sight, Track, claims, clock, duration, palette};
 use crate::engine::{Index, MessageLine, Timeline};
@@ -9,6 +10,7 @@ use crate::kernel::{NodeId, Span};
 use crate::key_moments::KeyMoment;
 use crate::protocols::card::Machine;
 use crate::protocols::simulation::{Simulation, StepRecord};
+use crate::protocols::wording::Phrase;
 use crate::words::Ui;
 use crate::words::diagram::{DiagramWords, diagram};
 
@@ -30,6 +32,8 @@ pub(super) struct Plan<'a> {
     /// Whether a service keeps the lock.
     pub(super) is_served: bool,
     pub(super) is_bare: bool,
+    /// The causes, if only they are drawn.
+    pub(super) causes: Option<&'a Causes<'a>>,
     focus: &'a Focus,
     palette: Vec<&'static str>,
 }
@@ -63,6 +67,7 @@ impl<'a> Plan<'a> {
             names: world.names(),
             is_served: claims::is_served(timeline.index()),
             is_bare: sight.is_bare,
+            causes: None,
             focus: &sight.focus,
             palette: palette(&world),
             world,
@@ -84,9 +89,15 @@ impl<'a> Plan<'a> {
 
     /// Returns the word on the envelope of a message that is no copy.
     pub(super) fn short(&self, number: usize) -> Option<String> {
-        let line = self.index.messages().get(number)?;
-        let record = self.record(line.sent as usize)?;
-        Some(self.words.phrase(&record.sent.get(usize::from(line.nth_send?))?.short))
+        Some(self.words.phrase(&short_phrase(self.timeline, number)?))
+    }
+
+    pub(super) fn draws_step(&self, step: usize) -> bool {
+        self.causes.map_or(self.track.has(step), |causes| causes.steps.contains(&step))
+    }
+
+    pub(super) fn draws_message(&self, number: u32) -> bool {
+        self.causes.is_none_or(|causes| causes.messages.contains(&(number as usize)))
     }
 
     pub(super) fn record(&self, step: usize) -> Option<Rc<StepRecord>> {
@@ -103,7 +114,9 @@ impl<'a> Plan<'a> {
     }
 
     pub(super) fn rank(&self, step: usize) -> Rank {
-        if self.key_moments.iter().any(|moment| moment.step == step) {
+        if self.causes.is_some() {
+            Rank::InFocus
+        } else if self.key_moments.iter().any(|moment| moment.step == step) {
             Rank::Key
         } else if self.focus.has(step) {
             Rank::InFocus
@@ -151,4 +164,11 @@ impl<'a> Plan<'a> {
     pub(super) fn right(&self) -> f64 {
         self.frame.width - self.frame.start() - 4.0
     }
+}
+
+/// Returns the phrase on the envelope of a message that is no copy.
+pub(super) fn short_phrase(run: &Timeline, number: usize) -> Option<Phrase> {
+    let line = run.index().messages().get(number)?;
+    let record = run.branch().cached_record(line.sent as usize)?;
+    Some(record.sent.get(usize::from(line.nth_send?))?.short.clone())
 }

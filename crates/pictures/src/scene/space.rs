@@ -1,8 +1,8 @@
 //! Finds free places for texts: in a bar, along an arrow, or at a point.
 
-use super::Plan;
 use super::labels::{APART, Face, LINE, Label, Placer, Rect, width};
 use super::route::{Point, Route};
+use super::{Items, Plan};
 
 /// The distance between two rows of texts.
 const ROW: f64 = LINE + 2.0 * APART;
@@ -16,7 +16,24 @@ pub(super) struct Space<'a> {
     pub(super) routes: Vec<Route>,
 }
 
-impl Space<'_> {
+impl<'a> Space<'a> {
+    /// Measures the room among some items. Also returns the areas of their round signs.
+    pub(super) fn among(plan: &'a Plan<'a>, items: &Items) -> (Space<'a>, Vec<Rect>) {
+        let Items { arrows, flights, timers, marks, .. } = items;
+        let under_way = flights.iter().filter(|flight| flight.is_drawn).map(|flight| flight.route);
+        let routes = arrows.iter().map(|arrow| arrow.route).chain(under_way).collect();
+        let mut space = Space { plan, texts: Placer::default(), shapes: Placer::default(), routes };
+        plan.covered.iter().for_each(|area| space.shapes.take(*area));
+        let signs =
+            marks.iter().filter(|mark| mark.has_sign).map(|mark| Rect::around(mark.at, 15.0, 15.0));
+        let signs: Vec<Rect> = signs.collect();
+        signs.iter().for_each(|sign| space.texts.take(*sign));
+        let grips =
+            flights.iter().map(|flight| flight.end).chain(timers.iter().map(|timer| timer.at));
+        grips.for_each(|at| space.shapes.take(Rect::around(at, 16.0, 16.0)));
+        (space, signs)
+    }
+
     fn has_room(&self, room: &Rect) -> bool {
         let (plan, frame) = (self.plan, &self.plan.frame);
         (room.x >= plan.left() && room.x + room.w <= plan.right())
@@ -122,6 +139,50 @@ impl Space<'_> {
         let room = aside
             .next()
             .or_else(|| on.min_by_key(crossings).filter(|room| insists || crossings(room) == 0))?;
+        Some(self.texts.write(text, room))
+    }
+
+    /// Writes along a route, or else wherever a text can touch it, over lines and bars if need be.
+    pub(super) fn near(&mut self, route: &Route, text: &str) -> Option<Label> {
+        self.along(route, text, true).or_else(|| {
+            let (w, mut rooms) = (width(text, Face::Sans) + 4.0, Vec::new());
+            for aside in [0.0, -0.25, 0.25, -0.5, 0.5, -0.7, 0.7] {
+                for part in [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9, 0.0, 1.0] {
+                    let (x, y) = route.at(part);
+                    rooms.push(Rect::around((x + aside * w, y), w, LINE - 3.0));
+                }
+            }
+            let room = self.best(&rooms, &[Space::is_free, Space::has_room])?;
+            Some(self.texts.write(text, room))
+        })
+    }
+
+    /// Takes the room for a number next to a point, and returns its middle.
+    pub(super) fn disc(&mut self, (x, y): Point) -> Point {
+        let (rise, mut rooms) = (self.plan.frame.bar_height() / 2.0 + 11.0, Vec::new());
+        for aside in [0.0, -13.0, 13.0, -22.0, 22.0] {
+            rooms.extend([-rise, rise].map(|down| Rect::around((x + aside, y + down), 19.0, 19.0)));
+        }
+        let room = self
+            .best(&rooms, &[Space::is_clear, Space::is_free, Space::has_room])
+            .unwrap_or(rooms[0]);
+        self.texts.take(room.grown(APART));
+        room.centre()
+    }
+
+    /// Finds the first room that passes the first test that any passes.
+    fn best(&self, rooms: &[Rect], tests: &[fn(&Self, &Rect) -> bool]) -> Option<Rect> {
+        tests.iter().find_map(|fits| rooms.iter().copied().find(|room| fits(self, room)))
+    }
+
+    /// Writes next to a point, or next to its number, over lines if need be.
+    pub(super) fn remark(&mut self, (x, y): Point, texts: &[String]) -> Option<Label> {
+        let tests: [fn(&Self, &Rect) -> bool; 2] = [Space::is_clear, Space::is_free];
+        let (text, room) = tests.into_iter().find_map(|fits| {
+            [x, x + 10.0, x - 10.0]
+                .into_iter()
+                .find_map(|x| self.around((x, y), texts, Face::Sans, &[-1.0, 1.0], fits))
+        })?;
         Some(self.texts.write(text, room))
     }
 

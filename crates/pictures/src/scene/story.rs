@@ -50,6 +50,8 @@ pub(super) struct Story<'a> {
     pub(super) repeats: Repeats,
     /// The first and last steps of faults that need room for their names.
     outages: Vec<(usize, usize)>,
+    /// The steps of the key moments, which need room for their numbers.
+    numbered: Vec<usize>,
 }
 
 impl<'a> Story<'a> {
@@ -57,8 +59,10 @@ impl<'a> Story<'a> {
     pub(super) fn of_run(run: &'a Timeline, last: usize, focus: &Focus, length: f64) -> Story<'a> {
         let faults: Vec<_> =
             RunFault::up_to(run, last).rev().take(capacity(last, length) / 3).collect();
-        let moments = KeyMoment::up_to(run, last).into_iter().map(|moment| moment.step);
-        let key: Vec<_> = moments.chain(faults.iter().map(|fault| fault.step)).collect();
+        let numbered: Vec<_> =
+            KeyMoment::up_to(run, last).iter().map(|moment| moment.step).collect();
+        let key: Vec<_> =
+            numbered.iter().copied().chain(faults.iter().map(|fault| fault.step)).collect();
         let end = |fault: &RunFault| {
             fault.end(run, fault.links.first().copied()).unwrap_or(last).min(last)
         };
@@ -67,7 +71,7 @@ impl<'a> Story<'a> {
         let outages = outages
             .filter(|(first, last)| run.index().time(*first) < run.index().time(*last))
             .collect();
-        Story { outages, ..Story::of(run.index(), last, focus, &key, length) }
+        Story { outages, numbered, ..Story::of(run.index(), last, focus, &key, length) }
     }
 
     /// Chooses among the steps up to `last`. The `key` steps are sure to be drawn.
@@ -84,7 +88,14 @@ impl<'a> Story<'a> {
             focus.named.iter().chain(key).copied().filter(|step| *step <= last).collect();
         let first_steps = first_occurrences(index, &part);
         let repeats = Repeats::of(index, last, &[&named[..], &first_steps].concat());
-        let mut story = Story { index, last, steps: vec![0], repeats, outages: Vec::new() };
+        let mut story = Story {
+            index,
+            last,
+            steps: vec![0],
+            repeats,
+            outages: Vec::new(),
+            numbered: Vec::new(),
+        };
         if story.add(story.without_repeats(1..last + 1, room), room) {
             return story;
         }
@@ -166,19 +177,26 @@ impl<'a> Story<'a> {
     /// Spreads the steps, and the end of the run, over at most `length` pixels.
     pub(super) fn places(&self, focus: &Focus, length: f64) -> Vec<(usize, f64)> {
         let unit = |places: &[(usize, f64)]| (length / places[places.len() - 1].1).min(WIDEST);
-        let plain = unit(&self.measured(focus, 1.0, 3.0));
+        let plain = unit(&self.measured(focus, 1.0, 3.0, 0.0));
         let in_focus = self.steps.iter().filter(|step| focus.has(**step)).count();
         let magnified = (ROOMY.min(length / in_focus as f64) / plain).clamp(1.0, 4.0);
-        let mut places =
-            self.measured(focus, magnified, (BLOCK.min(length / 5.0) / plain).min(6.0));
+        let block = (BLOCK.min(length / 5.0) / plain).min(6.0);
+        let number = NUMBER.min(length / 14.0) / unit(&self.measured(focus, magnified, block, 0.0));
+        let mut places = self.measured(focus, magnified, block, number);
         let unit = unit(&places);
         places.iter_mut().for_each(|(_, x)| *x *= unit);
         places
     }
 
-    /// Puts each step as far left as the step before it, its message and the blocks that it ends allow. The unit is
-    /// the width of a request.
-    fn measured(&self, focus: &Focus, magnified: f64, block: f64) -> Vec<(usize, f64)> {
+    /// Puts each step as far left as the step before it, its message, the blocks that it ends and the last number allow.
+    /// The unit is the width of a request.
+    fn measured(
+        &self,
+        focus: &Focus,
+        magnified: f64,
+        block: f64,
+        number: f64,
+    ) -> Vec<(usize, f64)> {
         let (index, mut places) = (self.index, vec![(0, 0.0)]);
         let repeats = self.repeats.rows.iter().map(|row| (row.span().0 - 1, row.span().1));
         let blocks: Vec<_> = repeats.chain(self.outages.iter().copied()).collect();
@@ -210,7 +228,9 @@ impl<'a> Story<'a> {
             let ended = blocks
                 .iter()
                 .filter(|(first, last)| *first < step && (before + 1..=step).contains(last));
+            let numbers = self.numbered.windows(2).find(|pair| pair[1] == step);
             let least = ended.map(|(first, _)| place(*first) + block).chain(after_sending);
+            let least = least.chain(numbers.map(|pair| place(pair[0]) + number));
             places.push((step, least.fold(from + 0.25 * weight + wait + folded, f64::max)));
         }
         places
@@ -222,6 +242,8 @@ const ROOMY: f64 = 56.0;
 const WIDEST: f64 = 100.0;
 /// Pixels for the text of a block.
 const BLOCK: f64 = 140.0;
+/// Pixels between two key moments.
+const NUMBER: f64 = 24.0;
 
 /// Lists the steps in which a node first does something of a kind, or first hears from another.
 fn first_occurrences(index: &Index, steps: &Range<usize>) -> Vec<usize> {

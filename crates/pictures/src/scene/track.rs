@@ -117,6 +117,22 @@ impl Track {
         }
     }
 
+    /// Makes the axis of steps that have their `places` already, and are all in sight.
+    pub(super) fn whole(places: Vec<(usize, f64)>, drawn: Vec<usize>) -> Track {
+        Track {
+            is_whole: true,
+            first_visible: 0,
+            last_step: places[places.len() - 1].0,
+            places,
+            drawn,
+            ends_folded: false,
+            repeats: Repeats::default(),
+            shares: (0.0, 1.0),
+            is_zoomed: false,
+            is_dense: false,
+        }
+    }
+
     /// Lists the drawn steps, each after the one before it.
     pub fn steps(&self) -> impl Iterator<Item = (usize, usize)> {
         let before = self.drawn.iter().take(1).chain(&self.drawn);

@@ -15,7 +15,7 @@ use crate::words::stage as words;
 pub(super) const OVERHANG: f64 = 15.0;
 
 /// Lists the marks at a run's current step, those of the most serious law first. There are some exactly when the ledger is red.
-pub(super) fn marks(run: &Timeline) -> Vec<Mark> {
+pub(crate) fn marks(run: &Timeline) -> Vec<Mark> {
     // Judging a run takes long.
     if run.index().standing_breaks(run.position()).next().is_none() {
         return Vec::new();

@@ -9,7 +9,7 @@
 mod card;
 mod close_up;
 mod content;
-mod damage;
+pub(crate) mod damage;
 mod grid;
 mod icon;
 mod items;

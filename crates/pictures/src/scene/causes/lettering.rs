@@ -1,0 +1,118 @@
+//! Places the texts of the figure. Unlike on a whole timeline, every arrow has one, and numbers stand on the lanes.
+
+use super::Causes;
+use crate::kernel::NodeId;
+use crate::scene::labels::{Face, Placer, Rect, width};
+use crate::scene::lettering::{label_bars, label_faults};
+use crate::scene::space::Space;
+use crate::scene::{Flag, Items, KeyBadge, Mark, MarkKind, Plan, Rank, axis, badges};
+use crate::words::Text;
+use crate::words::text::fill;
+
+const NOT_SENT: Text = Text::new("not sent to {}", "未发给 {}");
+
+impl Causes<'_> {
+    /// Labels the items, and returns the sentences' numbers and the names of the damage.
+    pub(super) fn label(&self, plan: &Plan<'_>, items: &mut Items) -> (Vec<KeyBadge>, Vec<Flag>) {
+        items.timers.clear();
+        self.mark_damage(plan, &mut items.marks);
+        let (mut space, mut covers) = Space::among(plan, items);
+        let mut numbers = Vec::new();
+        for (number, sentence) in (1..).zip(&self.explanation.sentences) {
+            let target = badges::target(plan, items, sentence.step);
+            numbers.push(KeyBadge {
+                number,
+                step: sentence.step,
+                kind: sentence.kind,
+                at: space.disc(target),
+                target,
+                title: String::new(),
+                label: None,
+                sentence: sentence.text.clone(),
+            });
+        }
+        label_faults(&mut space, items, &mut covers);
+        for arrow in &mut items.arrows {
+            let names_it = |mark: &Mark| {
+                let text = mark.label.as_ref().map(|label| &label.text);
+                mark.message == Some(arrow.number) && text == mark.texts.first()
+            };
+            if !items.marks.iter().any(names_it) {
+                arrow.label = space.near(&arrow.route, &self.counted(arrow.from, &arrow.short));
+            }
+        }
+        for flight in &mut items.flights {
+            flight.label = space.near(&flight.route, &self.counted(flight.at.from, &flight.short));
+        }
+        label_bars(&mut space, &mut items.bars, &mut covers);
+        for mark in items.marks.iter_mut().rev().filter(|mark| !mark.is_bold()) {
+            mark.label = space.remark(mark.at, &self.deed(plan, mark));
+        }
+        (numbers, flags(plan))
+    }
+
+    /// Counts the senders of a message from a shared lane: `5× OK`.
+    fn counted(&self, from: NodeId, text: &str) -> String {
+        match self.lane_of(from).len() {
+            count @ 2.. => format!("{count}× {text}"),
+            _ => text.to_owned(),
+        }
+    }
+
+    /// Words what a step does, unless an arrow or a block tells it.
+    fn deed(&self, plan: &Plan<'_>, mark: &Mark) -> Vec<String> {
+        if let Some(record) = plan.record(mark.step)
+            && let Some(unsent) = record.unsent.first()
+        {
+            return vec![fill(NOT_SENT.say(plan.words.lang), &[plan.name(unsent.to)])];
+        }
+        let has_arrow = self.messages.iter().any(|number| self.ends(*number).contains(&mark.step));
+        let is_key = plan.key_moments.iter().any(|moment| moment.step == mark.step);
+        let is_told =
+            has_arrow && mark.kind == MarkKind::Handled && !is_key && !self.is_numbered(mark.step);
+        if is_told || mark.kind.is_fault() { Vec::new() } else { mark.texts.clone() }
+    }
+
+    /// Says at the end of a lane what is wrong there, unless the step that breaks the law does.
+    fn mark_damage(&self, plan: &Plan<'_>, marks: &mut Vec<Mark>) {
+        for damage in &self.damage {
+            let at = (plan.track.end(), plan.frame.line(damage.node));
+            if marks
+                .iter()
+                .any(|mark| mark.at == at && mark.is_wrong && (mark.is_money || !mark.has_sign))
+            {
+                continue;
+            }
+            let name = plan.words.phrase(&damage.text);
+            marks.push(Mark {
+                step: self.last,
+                kind: MarkKind::Handled,
+                by_hand: false,
+                is_telling: true,
+                is_wrong: true,
+                at,
+                label: None,
+                texts: vec![name.clone()],
+                name,
+                colour: plan.colour(damage.node),
+                has_sign: false,
+                is_money: false,
+                message: None,
+                rank: Rank::Key,
+            });
+        }
+    }
+}
+
+/// Names the broken laws above their steps, the latest first.
+fn flags(plan: &Plan<'_>) -> Vec<Flag> {
+    let (mut flags, mut placer) = (axis::flags(plan, &[]), Placer::default());
+    for flag in flags.iter_mut().rev() {
+        let text = plan.words.breach(flag.laws[0]);
+        let w = width(text, Face::Strong) + 12.0;
+        let x = (flag.x - w / 2.0).max(plan.left()).min(plan.right() - w);
+        let room = Rect { x, y: 3.0, w, h: 19.0 };
+        flag.label = placer.is_free(&room).then(|| placer.write(text, room));
+    }
+    flags
+}

@@ -1,0 +1,199 @@
+//! The figure of Why?: a timeline with only the causes.
+//!
+//! This module chooses its steps, messages and lanes. The code of every timeline then lays them out.
+
+mod alike;
+mod lettering;
+mod spacing;
+
+use std::rc::Rc;
+
+use super::frame::Rows;
+use super::{Bar, BarKind, Frame, Plan, Scene, Sight, Viewport, order};
+use crate::engine::Timeline;
+use crate::explanation::Explanation;
+use crate::faults::RunFault;
+use crate::kernel::{Action, NodeId};
+use crate::key_moments::KeyKind;
+use crate::protocols::damage;
+use crate::sorted;
+use crate::words::Lang;
+
+/// The parts of a run that the figure of an explanation draws.
+pub(super) struct Causes<'a> {
+    run: &'a Timeline,
+    explanation: &'a Explanation,
+    /// The steps, in order.
+    pub(super) steps: Vec<usize>,
+    pub(super) messages: Vec<usize>,
+    /// The faults that get a block.
+    pub(super) outages: Vec<RunFault>,
+    /// The nodes of each lane, from the top. The first one stands for the others.
+    lanes: Vec<Vec<NodeId>>,
+    damage: Vec<damage::Mark>,
+    last: usize,
+}
+
+impl Scene {
+    /// Lays out the figure of an explanation for a place of so many pixels, with type as large as its content allows.
+    /// Also returns the factor by which it is to be enlarged. A height of 0 stands for the natural one.
+    #[doc(hidden)]
+    #[inline(never)]
+    pub fn of_causes(
+        run: &Timeline,
+        explanation: &Rc<Explanation>,
+        (width, height): (f64, f64),
+        lang: Lang,
+    ) -> (Scene, f64) {
+        let causes = Causes::of(run, explanation);
+        let least_width = (140.0 + 44.0 * causes.steps.len() as f64).clamp(760.0, 960.0);
+        let least_height = 62.0 + 50.0 * causes.lanes.len() as f64;
+        let by_height = if height > 0.0 { height / least_height } else { f64::MAX };
+        let usual = Viewport::enlarged((width, height), lang).1;
+        let factor = (width / least_width).min(by_height).max(usual);
+        let [width, height] = [width, height].map(|length| (length / factor).floor());
+        let sight = Sight::up_to(causes.last, Viewport { width, height, lang, fit: true });
+        (Scene::in_sight(run, &Sight { causes: Some(Rc::clone(explanation)), ..sight }), factor)
+    }
+}
+
+/// Lays out the figure of an explanation. It ends with the last cause, or with the damage.
+#[inline(never)]
+pub(super) fn scene(run: &Timeline, explanation: &Explanation, viewport: Viewport) -> Scene {
+    let (causes, names) = (Causes::of(run, explanation), run.world().names());
+    let heads: Vec<_> = causes.lanes.iter().map(|nodes| nodes[0]).collect();
+    let titles: Vec<_> = causes.lanes.iter().map(|nodes| alike::name(&names, nodes).0).collect();
+    let mut frame = Frame::of(&viewport, run, &Rows::even(heads), &titles);
+    causes.lanes.iter().for_each(|nodes| frame.share_lane(nodes));
+    let sight = Sight::up_to(causes.last, viewport);
+    let mut plan = Plan::new(run, &sight, frame, causes.track(frame.length(), viewport.lang));
+    plan.causes = Some(&causes);
+    let mut items = super::items(&mut plan);
+    let (badges, flags) = causes.label(&plan, &mut items);
+    let waits = causes.waits(&plan);
+    let mut scene = Scene::assembled(plan, items, badges, flags);
+    for nodes in causes.lanes.iter().filter(|nodes| nodes.len() > 1) {
+        let lane = Rc::make_mut(&mut scene.lanes[nodes[0].index()]);
+        (lane.name, lane.role) = alike::name(&names, nodes);
+    }
+    Scene { waits, ..scene }
+}
+
+impl<'a> Causes<'a> {
+    fn of(run: &'a Timeline, explanation: &'a Explanation) -> Causes<'a> {
+        let mut causes = Causes {
+            run,
+            explanation,
+            steps: explanation.steps.clone(),
+            messages: explanation.messages.clone(),
+            outages: Vec::new(),
+            lanes: Vec::new(),
+            damage: Vec::new(),
+            last: explanation.steps.last().map_or(0, |last| run.len().min(*last)),
+        };
+        causes.messages.retain(|number| *number < run.index().messages().len());
+        causes.add_damage();
+        causes.add_faults();
+        causes.steps.retain(|step| (1..=causes.last).contains(step));
+        sorted::sort(&mut causes.steps);
+        causes.steps.dedup();
+        causes.lanes = causes.group_alike(&order::of_setup(run.world()));
+        let involved = causes.involved();
+        causes.lanes.retain(|nodes| nodes.iter().any(|node| involved.contains(node)));
+        causes.drop_parallels();
+        causes
+    }
+
+    /// Goes on to the step that breaks a law, if the sentences tell of damage, and finds the nodes at which it shows.
+    fn add_damage(&mut self) {
+        if self.explanation.sentences.iter().any(|sentence| sentence.kind == KeyKind::Damage)
+            && self.run.index().standing_breaks(self.last).next().is_none()
+            && let Some((_, step)) = self.run.index().standing_breaks(self.run.len()).next()
+        {
+            self.last = self.last.max(*step as usize);
+        }
+        let mut then = self.run.clone();
+        then.seek(self.last);
+        self.damage = crate::stage::damage::marks(&then);
+    }
+
+    /// Completes the faults among the steps: with both ends of each outage, and with each message that is hit.
+    fn add_faults(&mut self) {
+        let (run, told) = (self.run, self.steps.clone());
+        self.steps.extend(told.iter().filter_map(|step| run.strikes_at(*step)));
+        for fault in RunFault::up_to(run, self.last) {
+            let hit = match fault.action {
+                Action::Drop(at) | Action::Delay(at, _) | Action::Duplicate(at)
+                    if !at.is_every() =>
+                {
+                    run.under_way(fault.step - 1).number(at).map(|number| number as usize)
+                }
+                _ => None,
+            };
+            let own = fault.step + 1 - fault.links.len().max(1)..=fault.step;
+            let end = fault.end(run, fault.links.first().copied());
+            let is_told = self.steps.iter().any(|step| own.contains(step) || end == Some(*step));
+            if !is_told && !hit.is_some_and(|number| self.messages.contains(&number)) {
+                continue;
+            }
+            self.steps.retain(|step| !own.contains(step));
+            self.steps.push(fault.step);
+            if fault.lasts() {
+                self.steps.extend(end);
+                self.outages.push(fault);
+            } else if let Some(number) = hit.filter(|number| !self.messages.contains(number)) {
+                self.messages.push(number);
+                self.steps.extend(self.ends(number));
+            }
+        }
+    }
+
+    /// Returns the steps at which a message is sent and ends. One that is still under way has the first twice.
+    fn ends(&self, number: usize) -> [usize; 2] {
+        let line = &self.run.index().messages()[number];
+        [line.sent, line.ended.map_or(line.sent, |(step, _)| step)].map(|step| step as usize)
+    }
+
+    fn is_numbered(&self, step: usize) -> bool {
+        self.explanation.sentences.iter().any(|sentence| sentence.step == step)
+    }
+
+    /// Lists the nodes that need a lane.
+    fn involved(&self) -> Vec<NodeId> {
+        let index = self.run.index();
+        let mut nodes: Vec<_> = self.steps.iter().filter_map(|step| index.node(*step)).collect();
+        nodes.extend(self.damage.iter().map(|mark| mark.node));
+        for line in self.messages.iter().map(|number| &index.messages()[*number]) {
+            nodes.extend([line.from, line.to]);
+        }
+        // A link's block stands at the end that has more of the fault's links.
+        for RunFault { links, .. } in &self.outages {
+            let count = |node| links.iter().filter(|link| link.0 == node || link.1 == node).count();
+            for &(from, to) in links {
+                nodes.extend((count(from) >= count(to)).then_some(from));
+                nodes.extend((count(to) >= count(from)).then_some(to));
+            }
+        }
+        nodes
+    }
+
+    /// Lists the nodes on the lane of `node`.
+    fn lane_of(&self, node: NodeId) -> &[NodeId] {
+        self.lanes.iter().find(|nodes| nodes.contains(&node)).map_or(&[], Vec::as_slice)
+    }
+
+    /// Keeps the bars that hold at a drawn step. A state that the last step brings about gets the room after it.
+    pub(super) fn trim(&self, plan: &Plan<'_>, bars: &mut Vec<Bar>) {
+        let has_record = plan.is_served && bars.iter().any(|bar| bar.kind == BarKind::Record);
+        bars.retain_mut(|bar| {
+            bar.expected = None;
+            if bar.since == self.last {
+                bar.w = plan.right() - bar.x;
+            }
+            let holds = |step: &usize| (bar.x..bar.x + bar.w + 2.1).contains(&plan.track.x(*step));
+            // A right belief only repeats the record.
+            let is_repeated = has_record && bar.kind == BarKind::Belief;
+            !is_repeated && bar.w > 3.0 && self.steps.iter().chain([&self.last]).any(holds)
+        });
+    }
+}

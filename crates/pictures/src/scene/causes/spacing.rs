@@ -1,0 +1,92 @@
+//! The horizontal axis of the figure: each cause gets the room that its text needs, and long waits are measured.
+
+use super::Causes;
+use crate::kernel::Span;
+use crate::scene::labels::{Face, LINE, Placer, Rect, width};
+use crate::scene::plan::short_phrase;
+use crate::scene::track::LONG;
+use crate::scene::{Break, Plan, Track};
+use crate::words::Lang;
+use crate::words::diagram::diagram;
+
+/// The widths of a step, a long wait and a fault's block, before all are stretched to fill the axis.
+const STEP: f64 = 20.0;
+const WAIT: f64 = 64.0;
+const BLOCK: f64 = 110.0;
+/// In a longer run, the lanes' states are read only at the drawn steps.
+const MOST_READ: usize = 600;
+
+impl Causes<'_> {
+    fn time_between(&self, first: usize, last: usize) -> Span {
+        self.run.index().time(last).minus(self.run.index().time(first))
+    }
+
+    /// Lists the drawn steps, with the start and the end of the figure.
+    fn stations(&self) -> Vec<usize> {
+        let mut steps = [&[0], &self.steps[..], &[self.last]].concat();
+        steps.dedup();
+        steps
+    }
+
+    /// Spreads the steps over `length` pixels. Those that are not drawn stand between the others by their time.
+    pub(super) fn track(&self, length: f64, lang: Lang) -> Track {
+        let (mut spans, stations) = (Vec::new(), self.stations());
+        for &number in &self.messages {
+            let text = short_phrase(self.run, number).map(|short| diagram(lang).phrase(&short));
+            spans.push((
+                self.ends(number),
+                24.0 + width(&text.unwrap_or_default(), Face::Sans) / 2.0,
+            ));
+        }
+        for fault in &self.outages {
+            let end = fault.end(self.run, fault.links.first().copied()).unwrap_or(self.last);
+            spans.push(([fault.step, end.min(self.last)], BLOCK));
+        }
+        let mut places = vec![(0, 0.0)];
+        for pair in stations.windows(2) {
+            let ((before, from), step) = (places[pair[0]], pair[1]);
+            let waited = self.time_between(before, step);
+            let ended = spans.iter().filter(|([first, last], _)| *first <= before && *last == step);
+            let least = if before > 0 && waited >= LONG { WAIT } else { STEP };
+            let room =
+                ended.map(|([first, _], w)| places[*first].1 + w - from).fold(least, f64::max);
+            for between in before + 1..=step {
+                let by_count = (between - before) as f64 / (step - before) as f64;
+                let by_time = self.time_between(before, between).as_s() / waited.as_s();
+                let part = if waited < LONG { by_count } else { 0.1 * by_count + 0.9 * by_time };
+                places.push((between, from + room * part));
+            }
+        }
+        let stretch = length / places[self.last].1.max(1.0);
+        places.iter_mut().for_each(|(_, x)| *x *= stretch);
+        Track::whole(
+            places,
+            if self.last > MOST_READ { stations } else { (0..=self.last).collect() },
+        )
+    }
+
+    /// Measures the long waits between drawn steps.
+    pub(super) fn waits(&self, plan: &Plan<'_>) -> Vec<Break> {
+        let (mut waits, mut placer) = (Vec::new(), Placer::default());
+        for pair in self.stations()[1..].windows(2) {
+            let (before, step) = (pair[0], pair[1]);
+            let (from, to) = (plan.track.x(before), plan.track.x(step));
+            let (waited, x) = (self.time_between(before, step), from.midpoint(to));
+            let text = plan.duration(waited);
+            let room = Rect::around((x, plan.frame.axis + 15.0), width(&text, Face::Sans), LINE);
+            if waited >= LONG && placer.is_free(&room) {
+                let (label, hidden) = (Some(placer.write(&text, room)), step - before - 1);
+                waits.push(Break {
+                    step,
+                    hidden,
+                    x,
+                    w: to - from,
+                    is_repeat: false,
+                    is_opaque: false,
+                    label,
+                });
+            }
+        }
+        waits
+    }
+}

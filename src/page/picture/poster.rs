@@ -1,0 +1,74 @@
+//! The answer to Why? as one picture: its headline, its figure and its numbered sentences.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::engine::Timeline;
+use crate::explanation::Explanation;
+use crate::page::diagram::shapes::{number, px, shift, text, tone};
+use crate::page::diagram::under_and_over;
+use crate::scene::Scene;
+use crate::scene::labels::{Face, LINE, Label, TEXT, width};
+use crate::words::Lang;
+
+/// The width in pixels. The other measures are in the figure's units.
+const WIDTH: f64 = 1_280.0;
+const MARGIN: f64 = 16.0;
+/// The size of `.diagram-headline`.
+const HEADLINE: f64 = 17.0;
+/// The room for a sentence's number.
+const INDENT: f64 = 24.0;
+
+/// Draws an explanation as one `<svg>`.
+#[inline(never)]
+pub(crate) fn poster(run: &Timeline, explanation: &Rc<Explanation>, lang: Lang) -> Html {
+    let (scene, factor) = Scene::of_causes(run, explanation, (WIDTH, 0.0), lang);
+    let (frame, mut parts, mut y) = (scene.frame, Vec::new(), MARGIN);
+    let room = frame.width - 2.0 * MARGIN;
+    let write = |class, line, x, y| text(class, &Some(Label::at(line, Face::Sans, x, y)));
+    for line in wrapped(&explanation.headline, Face::Strong, room * TEXT / HEADLINE) {
+        parts.push(write("diagram-headline", line, frame.width / 2.0, y + 12.0));
+        y += 24.0;
+    }
+    let layers = Html::from_iter(under_and_over(&Rc::new(scene), lang));
+    parts.push(html! { <g transform={shift(0.0, y + 4.0)}>{ layers }</g> });
+    y += frame.height + MARGIN;
+    let count = explanation.sentences.len();
+    let (columns, mut top) = (if count > 4 { 3 } else { count }, y);
+    for (nth, sentence) in explanation.sentences.iter().enumerate() {
+        if nth % columns == 0 {
+            top = y + LINE / 2.0;
+        }
+        let column = room / columns as f64;
+        let (x, mut middle) = (MARGIN + column * (nth % columns) as f64, top);
+        parts
+            .push(html! { <g class={tone(sentence.kind)}>{ number(nth + 1, (x + 9.5, top)) }</g> });
+        for line in wrapped(&sentence.text, Face::Sans, column - INDENT - 8.0) {
+            parts.push(write("diagram-sentence", line, x + INDENT, middle));
+            middle += LINE;
+        }
+        y = y.max(middle + LINE / 2.0);
+    }
+    html! {
+        <svg class="diagram-drawing" width={px(WIDTH)} height={px(y * factor)} viewBox={format!("0 0 {} {}", px(frame.width), px(y))}
+            role="img" aria-label={explanation.headline.clone()}>{ parts }</svg>
+    }
+}
+
+/// Breaks a text into lines: after a space, or before a Chinese character.
+fn wrapped(text: &str, face: Face, room: f64) -> Vec<String> {
+    let (mut lines, mut start, mut last_break) = (Vec::new(), 0, 0);
+    for (at, letter) in text.char_indices() {
+        let is_chinese = ('\u{4e00}'..='\u{9fff}').contains(&letter);
+        if text[..at].ends_with(' ') || is_chinese && !text[..at].ends_with(['“', '（']) {
+            last_break = at;
+        }
+        if last_break > start && width(&text[start..at + letter.len_utf8()], face) > room {
+            lines.push(text[start..last_break].to_owned());
+            start = last_break;
+        }
+    }
+    lines.push(text[start..].to_owned());
+    lines
+}
