@@ -89,7 +89,7 @@ const views = {
     await page.locator("[name=compare]").click();
     await page.locator(".branch-list > li:nth-child(2)").waitFor({ state: "attached" });
   },
-  "why a law broke": asked(".laws .why", (page) => page.locator(".lab-list li").first().waitFor()),
+  "why a law broke": asked(".laws .why", (page) => page.locator(".why-words li").first().waitFor()),
   "the bounds of a search": asked("[name=search]", async (page) => {
     await page.locator(".lab").getByRole("button", { name: /a proof|证明/ }).click();
     await page.locator(".lab .check").first().waitFor();

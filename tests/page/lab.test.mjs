@@ -13,6 +13,7 @@ const still = { reducedMotion: "reduce" };
 const lab = (page) => page.locator(".lab");
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const inLab = (page, name) => lab(page).getByRole("button", { name, exact: true });
+const sentences = (page) => page.locator(".why-words li button");
 const title = (page, name) => lab(page).getByRole("heading", { name, level: 2 });
 
 /** Closes the page, in which nothing has gone wrong but what was meant to. */
@@ -109,16 +110,13 @@ test("journey: the double charge is found, opened where it happens, and explaine
   await page.keyboard.press("ArrowRight");
 
   await inLab(page, "Why?").click();
-  await title(page, `Why “An order is charged once” broke at step ${step}`).waitFor();
-  const sentences = lab(page).locator(".lab-list button");
-  await expect.poll(() => sentences.count()).toBeGreaterThan(3);
-  await lab(page).getByText("Without this, the law is not broken.").first().waitFor();
-  const number = Number(await sentences.first().locator(".at").innerText());
-  await sentences.first().click();
-  await stepIs(page, number);
-  await sentences.first().getByText("worker-a gets “OK” from redis").waitFor();
-  await page.locator(".caption").getByText("worker-a gets OK from redis, and now believes it holds the lock").waitFor();
+  await expect(sentences(page).last()).toHaveAttribute("aria-current", "step");
+  await sentences(page).first().click();
+  await expect(sentences(page).first()).toHaveAttribute("aria-current", "step");
   await assertAccessible(page, "the cause");
+  await page.keyboard.press("Escape");
+  await stepIs(page, step);
+  await title(page, "It breaks").waitFor();
 
   await inLab(page, "Close").click();
   await lab(page).waitFor({ state: "detached" });
@@ -229,29 +227,25 @@ test("why, at a broken law", async () => {
   const why = button(page, "Why?: An order is charged once");
   await tabTo(page, why);
   await page.keyboard.press("Enter");
-  await title(page, "Why “An order is charged once” broke at step 27").waitFor();
-  await focusIs(page.locator("#lab-title"));
-  await inLab(page, "Close").press("Enter");
+  await focusIs(page.locator(".why-head h2"));
+  await button(page.locator(".why-head"), "Close").press("Enter");
   await focusIs(why); // it goes back
   await why.press("Enter");
-  await lab(page).locator(".lab-list li").nth(7).waitFor();
-  await lab(page).getByRole("button", { name: /worker-a is paused/ }).click();
-  await stepIs(page, 5);
+  await page.keyboard.press("Home");
+  await sentences(page).last().click();
+  await stepIs(page, 27);
   await close();
 });
 
 for (const { width, height, touch } of sizes) {
-  test(`at ${width} × ${height} a step of the account is seen in the diagram`, async () => {
+  test(`at ${width} × ${height} a step of the explanation is seen in the diagram`, async () => {
     const { page, close } = await site.open({ ...still, width, height, touch });
     await charged(page);
     await showLanes(page);
     await button(page, "Why?: An order is charged once").click();
-    for (const [told, step, drawn] of [
-      [/worker-a is paused/, 5, /^worker-a is paused/],
-      [/charges order 42 a second time/, 27, /charges order 42 a second time/],
-    ]) {
-      await lab(page).getByRole("button", { name: told }).click();
-      await stepIs(page, step);
+    for (const sentence of [sentences(page).first(), sentences(page).last()]) {
+      await sentence.click();
+      await expect(sentence).toHaveAttribute("aria-current", "step");
       await page.waitForFunction(() => {
         const lane = [...document.querySelectorAll(".diagram-drawing .diagram-head")];
         // What lies in front of a place hides it: the score above, the transport below.
@@ -260,7 +254,6 @@ for (const { width, height, touch } of sizes) {
           return document.elementFromPoint(x + width / 2, y + height / 2)?.closest(".diagram-place");
         });
       });
-      await page.locator(".caption").getByText(drawn).waitFor();
     }
     await close();
   });
@@ -335,7 +328,8 @@ test("the challenge is won by keyboard, with as few faults as can be", async () 
   await strip.getByText("Won with 1 fault: nobody can do it with fewer.").waitFor();
   await assertAccessible(page, "a challenge that was won");
   await press(strip.getByRole("button", { name: "Why?" }));
-  await lab(page).locator(".lab-list li").first().waitFor();
+  await sentences(page).first().waitFor();
+  await page.keyboard.press("Escape");
   await strip.waitFor();
 
   // Undo is free.
@@ -363,12 +357,12 @@ test("a laboratory that cannot be had is told, and had again when it can", async
   const { page, context, troubles } = await site.open(still);
   await charged(page);
   await context.route("**/faultline-lab*", (route) => route.abort());
-  await button(page, "Why?: An order is charged once").click();
+  await button(page, "Find a way to break it").click();
   await expect.poll(() => told(page)).toMatch(/could not be loaded.*press the button again/);
   await expect(lab(page)).toHaveCount(0);
   await headlineIs(page, "Order 42 charged twice");
   await context.unroute("**/faultline-lab*");
-  await button(page, "Why?: An order is charged once").click();
+  await button(page, "Find a way to break it").click();
   await lab(page).locator(".lab-list li").first().waitFor();
   await onlyTroubles(context, troubles, /faultline-lab|ERR_FAILED/); // what was aborted was meant to be
 });

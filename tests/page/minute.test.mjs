@@ -187,14 +187,14 @@ test("Esc closes what is open, in the order in which it lies there", async () =>
   const { page, close } = await site.open(still);
   await page.keyboard.press("End");
   await page.locator(".board").getByRole("button", { name: "Why?" }).click();
-  await page.locator(".lab .lab-list li").first().waitFor();
+  await page.locator(".why-words li").first().waitFor();
   await page.locator(".diagram-head").first().click();
   await page.locator(".fault-menu").waitFor();
   await page.keyboard.press("Escape");
   await page.locator(".fault-menu").waitFor({ state: "detached" });
-  await page.locator(".lab").waitFor();
+  await page.locator(".why-head").waitFor();
   await page.keyboard.press("Escape");
-  await page.locator(".lab").waitFor({ state: "detached" });
+  await page.locator(".why-head").waitFor({ state: "detached" });
   await close();
 });
 

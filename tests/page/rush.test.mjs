@@ -35,7 +35,8 @@ for (const [device, size] of [
     await (size.touch ? page.touchscreen.tap(...(await redCross(page))) : page.mouse.click(...(await redCross(page))));
     await headlineIs(page, "Order 42 charged twice");
     await button(page, "Why?").click();
-    await expect(page.locator(".lab")).toContainText("worker-a");
+    await expect(page.locator(".why-words")).toContainText("worker-a");
+    await page.keyboard.press("Escape");
     await page.getByRole("link", { name: "Back to Rush hour" }).click();
     await button(page, "Try the fix").click();
     await expect(page.locator(".rush-next")).toContainText(/charged twice\. \d+ wait\. With the change, none of these is harmed/);

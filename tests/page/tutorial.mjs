@@ -34,8 +34,8 @@ export async function followTutorial(site, picture = async () => {}) {
   await page.keyboard.press("End");
 
   await press("Why?");
-  await expect(page.locator(".lab")).toContainText("worker-a");
-  await expect(page.locator(".diagram-arrow:not(.diagram-faded)", { hasText: "unpaid" }).first()).toBeVisible();
+  await expect(page.locator(".why-head")).toContainText("worker-a");
+  await expect(page.locator(".diagram-wire", { hasText: "unpaid" }).first()).toBeVisible();
   await picture(page, "why");
   await page.keyboard.press("Escape");
 

@@ -18,5 +18,6 @@ mod sessions;
 mod stepping;
 mod teaching;
 mod timeline;
+mod why;
 
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);

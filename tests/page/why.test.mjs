@@ -1,0 +1,102 @@
+// Why? on screens of each size, its picture and its link. tests/web/why.rs has the presses.
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { after, before, test } from "node:test";
+import { assertAccessible, expect, start } from "./harness.mjs";
+import { focusIs, headlineIs, place, stepIs } from "./visitor.mjs";
+
+let site;
+before(async () => (site = await start()));
+after(() => site.stop());
+
+const open = (path, how) => site.open({ first: true, reducedMotion: "reduce", path, ...how });
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+const title = (page) => page.locator(".why-head h2");
+const sentences = (page) => page.locator(".why-words li button");
+
+async function explained(how) {
+  const visit = await open("#playground/lock/redis", how);
+  await expect(button(visit.page, "Why?")).toBeDisabled();
+  await button(visit.page, "off").click();
+  await button(visit.page, /^Without fencing, pause/).click();
+  await button(visit.page, "Why?").click();
+  await focusIs(title(visit.page));
+  return visit;
+}
+
+async function assertInSight(page) {
+  for (const part of [title(page), page.locator(".diagram-drawing"), sentences(page).last()]) await expect(part).toBeInViewport({ ratio: 0.98 });
+  await assertAccessible(page);
+}
+
+for (const size of [{ width: 1440, height: 900 }, { width: 1366, height: 650 }, { width: 390, height: 664, touch: true }]) {
+  test(`at ${size.width} × ${size.height} the headline, the figure and the sentences are in sight together`, async () => {
+    const { page, close } = await explained(size);
+    await assertInSight(page);
+    const count = await sentences(page).count();
+    await expect(page.locator(".diagram-number")).toHaveCount(count);
+    await button(page, /Show all \d+ steps/).click();
+    await expect(page.locator(".diagram-number")).toHaveCount(count);
+    await page.keyboard.press("Escape");
+    await focusIs(button(page, "Why?"));
+    await close();
+  });
+}
+
+test("a projector shows a lesson's recap, and the clicker goes on", async () => {
+  const { page, close } = await open("?present#learn/the-lock-that-expired/damage/recap", { width: 1280, height: 720 });
+  await assertInSight(page);
+  await page.keyboard.press("PageDown");
+  await page.locator(".goal").waitFor();
+  await expect(title(page)).toHaveCount(0);
+  await close();
+});
+
+test("keys and Play step through the causes, a reload keeps them, and Back closes them", async () => {
+  const { page, close } = await explained();
+  const { step } = await place(page);
+  await page.keyboard.press("Home");
+  await page.keyboard.press("PageDown");
+  await expect(sentences(page).first()).toHaveAttribute("aria-current", "step");
+  await page.getByLabel("Speed").selectOption("4×");
+  await button(page, "Play").click();
+  await stepIs(page, step);
+  await page.keyboard.press("ArrowLeft");
+  await page.reload();
+  await expect(sentences(page).last()).toHaveAttribute("aria-current", "step");
+  await page.goBack();
+  await expect(title(page)).toHaveCount(0);
+  await headlineIs(page, "Order 42 charged twice");
+  await close();
+});
+
+test("Share has the explanation as a picture and as a link", async () => {
+  const { page, close } = await explained();
+  const headline = await title(page).innerText();
+  await button(page, "Share").click();
+  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Explanation as SVG").click()]);
+  assert.ok((await readFile(await download.path(), "utf8")).includes(headline));
+  const colleague = await open(new URL(await page.locator("#share-link").inputValue()).hash);
+  await expect(title(colleague.page)).toHaveText(headline);
+  await colleague.close();
+  await close();
+});
+
+test("Why? says why a fault did no harm", async () => {
+  const { page, close } = await explained();
+  await button(page, "Why?").click();
+  await button(page, "on").click();
+  await page.keyboard.press("End");
+  await button(page, "Why?").click();
+  await expect(title(page)).toContainText("token");
+  await close();
+});
+
+test("a screen reader gets the steps with their senders, and the difference of two runs", async () => {
+  const { page, close } = await explained();
+  await expect(page.getByRole("list", { name: "Steps in the timeline" })).toContainText(/bank (→|to) worker-a/);
+  await button(page, "Compare with…").click();
+  await page.locator(".rival:enabled", { hasText: /Fencing tokens: on/ }).first().click();
+  await expect(page.getByText(/^The runs first differ here\. Upper run: .+ Lower run: .+/)).toHaveCount(1);
+  await close();
+});

@@ -1,0 +1,54 @@
+//! Why?: the causes of the damage as a figure, and a lesson's recap.
+
+use crate::driver::*;
+
+fn sentence(text: &str) -> Target {
+    part(".why-words li button").named(text)
+}
+
+fn arrows() -> usize {
+    part(".diagram-shaft").all().len()
+}
+
+async fn explained() -> Page {
+    let page = Page::open("#playground/lock/redis").await;
+    page.press(button("off").inside(group("Fencing tokens*"))).await;
+    page.press(button("Without fencing, pause*")).await;
+    page.press(button("Why?")).await;
+    page
+}
+
+#[wasm_bindgen_test]
+async fn why_draws_only_the_causes_and_all_steps_are_one_press_away() {
+    let page = explained().await;
+    let (causes, damage) = (arrows(), page.step());
+    page.press(sentence("1 *")).await;
+    page.has(part(".why-words [aria-current]").named("1 *"));
+    assert!(page.step() < damage && arrows() == causes);
+    page.press(button("Only the causes are drawn*")).await;
+    assert!(arrows() > causes);
+    page.press(button("*Show only the causes")).await;
+    assert_eq!(arrows(), causes);
+    page.press(button("Why?")).await;
+    page.lacks(sentence("*"));
+    assert_eq!(page.step(), damage);
+}
+
+#[wasm_bindgen_test]
+async fn a_reload_keeps_the_explanation_and_back_closes_it() {
+    let page = explained().await;
+    let sentences = sentence("*").names();
+    page.reload().await;
+    assert_eq!(sentence("*").names(), sentences);
+    page.back().await;
+    page.lacks(sentence("*"));
+    page.has(verdict("Order 42 charged twice"));
+}
+
+#[wasm_bindgen_test]
+async fn a_recap_is_the_explanation_of_its_lesson() {
+    let page = Page::open("#learn/the-lock-that-expired/damage/recap").await;
+    page.has(sentence("1 *worker-a*"));
+    page.press(button("Next")).await;
+    page.lacks(sentence("*"));
+}
