@@ -18,6 +18,20 @@ pub(crate) fn coloured(world: &Simulation, text: &str) -> Html {
     marked(&with_spoken(world), &palette(world).repeat(1 + Lang::ALL.len()), text)
 }
 
+/// Keeps each name such as `worker-a` on one line. A browser would break it at the hyphen.
+pub(crate) fn unbroken(text: &str) -> Html {
+    let word = |word: &str| {
+        let end = word.find(|letter: char| !letter.is_ascii_graphic()).unwrap_or(word.len());
+        match word.split_at(end) {
+            (name, rest) if name.contains('-') => {
+                html! { <><span class="unbroken">{ name }</span>{ rest }</> }
+            }
+            _ => html! { { word } },
+        }
+    };
+    text.split_inclusive(|letter: char| !letter.is_ascii_graphic()).map(word).collect()
+}
+
 /// Tells the style sheet which name the pointer is on. With `:has(:hover)`, the browser would search the whole page
 /// after every change of a picture.
 pub(super) fn point_out(event: MouseEvent) {

@@ -13,6 +13,7 @@ use crate::page::learn::LearnMessage;
 use crate::page::message::Message;
 use crate::page::playground::view::story::PlayProps;
 use crate::page::view::context::{use_lang, use_send};
+use crate::page::view::named::unbroken;
 use crate::words::Text;
 
 const SIDES: [Text; 2] =
@@ -39,7 +40,7 @@ pub(crate) fn LessonMaps(PlayProps { run }: &PlayProps) -> Html {
         html! {
             <Marks shown={shown.clone()} watch={send.reform(move |(_, spot)| Message::Learn(LearnMessage::Mark(nth, spot)))}>
                 if maps.len() > 1 {
-                    <p class="spots-finding"><b class={tone}>{ SIDES[nth].say(lang) }</b>{ " " }{ words::finding(lang, &shown.plan, &shown.map) }</p>
+                    <p class="spots-finding"><b class={tone}>{ SIDES[nth].say(lang) }</b>{ " " }{ unbroken(&words::finding(lang, &shown.plan, &shown.map)) }</p>
                 }
                 <MapLanes shown={shown.clone()} />
             </Marks>

@@ -23,6 +23,7 @@ use crate::page::state::{DisplayMode, State};
 use crate::page::view::context::{use_lang, use_send};
 use crate::page::view::export::{Export, Format, use_exports};
 use crate::page::view::laws::ask;
+use crate::page::view::named::unbroken;
 use crate::page::view::share::{ShareLink, picture_sharing, use_link};
 use crate::scene::Viewport;
 use crate::sorted;
@@ -120,7 +121,7 @@ pub(crate) fn WeakSpotsScreen(MapProps { shown, guise }: &MapProps) -> Html {
             <Marks shown={shown.clone()} watch={send.reform(|(row, spot)| Message::WeakSpots(SpotsMessage::Watch(row, spot)))}>
                 if !folds_lanes { <MapLanes shown={shown.clone()} /> }
                 <p class="spots-finding">
-                    <b class={worst} role="status">{ words::finding(lang, plan, map) }</b>{ " " }
+                    <b class={worst} role="status">{ unbroken(&words::finding(lang, plan, map)) }</b>{ " " }
                     if !folds_lanes { { premise.clone() } }
                 </p>
                 <div class="spots-below">
