@@ -119,9 +119,15 @@ impl KeyMoment {
             }
             (KeyKind::Expiry, Some(event))
         } else if let Some(event) = among(&[&cache::event::FORGETS])
-            && run.record(step)?.fired.as_ref().is_some_and(|timer| timer.ends_lease)
+            && run
+                .branch()
+                .cached_record(step)?
+                .fired
+                .as_ref()
+                .is_some_and(|timer| timer.ends_lease)
         {
-            (KeyKind::Expiry, Some(event))
+            let event = Some(Event { verb: &cache::event::FORGETS_EXPIRED, ..event.clone() });
+            return Some(KeyMoment { step, kind: KeyKind::Expiry, event });
         } else if let Some(kind) = takeover(index, step) {
             (kind, events().next_back())
         } else if books_money(run, step) {

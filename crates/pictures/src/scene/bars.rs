@@ -154,6 +154,7 @@ fn join(bars: &mut Vec<Bar>, bar: Bar) {
 }
 
 const WRITTEN_BY: Text = Text::new("written by {}", "由 {} 写入");
+const BOTH_ON: Text = Text::new("two on #{}", "同时处理 #{}");
 const LEADER: Text = Text::new("leader", "领导者");
 /// The height of a follower's bar, which has only its leader's colour.
 const FOLLOWER: f64 = 3.0;
@@ -175,7 +176,10 @@ fn bar(
     let kind = says.kind(lane, holder, trouble <= last);
     let mut texts = said(plan, holder, says);
     // A claim's shortest text is the same whether it is right or wrong.
-    if kind == BarKind::Doubt {
+    if let ClaimStatus::BothWorkOn(task, _) = says {
+        texts.insert(1, fill(BOTH_ON.say(plan.words.lang), &[task.to_string()]));
+        texts[2].push('!');
+    } else if kind == BarKind::Doubt {
         let short = texts.pop().unwrap_or_default();
         texts.extend(WRONG.map(|text| fill(text.say(plan.words.lang), &[&short])));
     }

@@ -1,10 +1,11 @@
 //! Finds what a node does again and again: retries, polls and heartbeats.
 //!
 //! An exchange is a step that no message causes, with all messages that follow from it. It is a repeat if it changes
-//! nothing, and the viewer has seen the like of each of its messages since the last fault.
+//! nothing, and the viewer has seen the like of each of its messages since the last fault. A heartbeat that
+//! arrives and changes nothing is a repeat from the first one on.
 
 use crate::engine::{Index, News};
-use crate::kernel::NodeId;
+use crate::kernel::{Fate, NodeId, Span};
 
 /// A longer run is folded by its news alone.
 pub(super) const LONG_RUN: usize = 2_000;
@@ -38,6 +39,9 @@ impl Repeats {
         }
         let sent = |step| &index.messages()[index.sent_between(step, step)];
         let (mut starts, mut is_new) = (vec![0], vec![false; last + 1]);
+        let is_beat: Vec<_> = (0..=last)
+            .map(|step| index.sends_heartbeat(step) && is_smooth(index, step, 2))
+            .collect();
         is_new[0] = true;
         for step in 1..=last {
             let start = index.arrival(step).map_or(step, |line| starts[line.sent as usize]);
@@ -47,7 +51,7 @@ impl Repeats {
                 start == step && sent(step).iter().any(|line| line.ended.is_some());
             is_new[start] |= index.is_news(step)
                 || kept.contains(&step)
-                || index.repeats(step) == 0 && !is_judged_later;
+                || index.repeats(step) == 0 && !is_judged_later && !is_beat[start];
         }
         let (mut rows, mut open) = (Vec::new(), Vec::<Repeat>::new());
         for step in 1..=last {
@@ -74,10 +78,25 @@ impl Repeats {
             let idle = (first..last).filter(|step| !is_new[*step] && sent(*step).is_empty());
             idle.chain(row.starts.iter().copied()).for_each(|step| is_counted[step] = true);
         }
+        // A row of heartbeats also stands for its node's single ones.
+        for step in (1..=last).filter(|step| is_beat[*step] && !is_new[*step]) {
+            is_counted[step] |=
+                rows.iter().any(|row| Some(row.node) == index.node(step) && is_beat[row.starts[0]]);
+        }
         Repeats { rows, by_step: starts.into_iter().map(|start| is_counted[start]).collect() }
     }
 
     pub(super) fn has(&self, step: usize) -> bool {
         self.by_step.get(step) == Some(&true)
     }
+}
+
+/// Tells whether a step has no event, and all that follows from it arrives promptly and ends within `hops` messages.
+fn is_smooth(index: &Index, step: usize, hops: u8) -> bool {
+    index.events_between(step, step).is_empty()
+        && index.messages()[index.sent_between(step, step)].iter().all(|line| {
+            let Some((end, Fate::Handled)) = line.ended else { return false };
+            let is_prompt = index.time(end as usize).minus(index.time(step)) < Span::s(1);
+            hops > 0 && is_prompt && is_smooth(index, end as usize, hops - 1)
+        })
 }

@@ -61,7 +61,9 @@ impl LaneStates {
                 }
                 let old = (!has_logs && plan.index.is_news(step)).then(|| world.books().accounts);
                 branch.replay(&mut world, step - 1, step);
-                states.money.extend(old.and_then(|old| Some((step, money(plan, &old, &world)?))));
+                states
+                    .money
+                    .extend(old.and_then(|old| Some((step, money(plan, step, &old, &world)?))));
             }
             for node in plan
                 .nodes()
@@ -114,11 +116,16 @@ impl LaneStates {
         for bar in &mut declared {
             bar.holder = NOBODY;
             if self.declared.iter().any(|own| own.lane == bar.lane && meets(own, &claims)) {
-                // A replica's log has the second row.
-                let rows = plan.frame.rows_of_lane().take(if plan.frame.two_rows { 2 } else { 3 });
+                // Below the line is the place of a replica's log, and no arrow is below the last lane.
+                let is_below = plan.frame.two_rows || plan.frame.lanes().last() == Some(bar.lane);
+                let rows = plan.frame.rows_of_lane().take(if is_below { 2 } else { 3 });
                 bar.y += rows.last().unwrap_or(0.0);
             }
         }
+        // In a lane with one row, a contradiction matters more.
+        let doubts: Vec<_> =
+            claims.iter().filter(|bar| bar.kind == BarKind::Doubt).cloned().collect();
+        declared.retain(|bar| !meets(bar, &doubts));
         postings.retain(|posting| {
             let is_replaced =
                 plan.frame.two_rows && posting.kind != BarKind::Doubt && !declared.is_empty();
@@ -204,7 +211,10 @@ fn locking(plan: &Plan<'_>, node: NodeId, locks: &[Vec<LockState>]) -> LaneState
 }
 
 /// Words the change of the first customer's balance that differs from the `old` ones.
-fn money(plan: &Plan<'_>, old: &[Account], world: &Simulation) -> Option<Vec<String>> {
+fn money(plan: &Plan<'_>, step: usize, old: &[Account], world: &Simulation) -> Option<Vec<String>> {
+    // Damage to a balance that has its own bar, such as a lost update, lies in the new value.
+    let is_overwritten = plan.index.breaks().iter().any(|(_, at)| *at as usize == step)
+        && plan.index.claims(step).iter().any(|claim| matches!(claim.kind, Claimed::Shows(_)));
     world.books().accounts.iter().filter(|new| new.owner != Account::CLEARING).find_map(|new| {
         let old = old.iter().find(|old| old.owner == new.owner && old.balance != new.balance)?;
         let owner =
@@ -212,8 +222,11 @@ fn money(plan: &Plan<'_>, old: &[Account], world: &Simulation) -> Option<Vec<Str
         let sign = if new.balance < old.balance { '−' } else { '+' };
         let change = format!("{sign}{}", Cents((new.balance.0 - old.balance.0).abs()));
         // Beside an overdraft, a change would be taken for the balance.
-        let change =
-            if new.balance.0 < 0 { format!("{} → {}", old.balance, new.balance) } else { change };
+        let change = if new.balance.0 < 0 || is_overwritten {
+            format!("{} → {}", old.balance, new.balance)
+        } else {
+            change
+        };
         Some(vec![format!("{owner} {change}"), change])
     })
 }

@@ -48,7 +48,7 @@ pub(super) struct Story<'a> {
     last: usize,
     pub(super) steps: Vec<usize>,
     pub(super) repeats: Repeats,
-    /// The first and last steps of faults that need room for their names.
+    /// The first and last steps of faults and waste, which need room for their names.
     outages: Vec<(usize, usize)>,
     /// The steps of the key moments, which need room for their numbers.
     numbered: Vec<usize>,
@@ -70,6 +70,7 @@ impl<'a> Story<'a> {
             faults.iter().filter(|fault| fault.lasts()).map(|fault| (fault.step, end(fault)));
         let outages = outages
             .filter(|(first, last)| run.index().time(*first) < run.index().time(*last))
+            .chain(run.waste(last).map(|waste| (waste.steps.0 as usize, waste.steps.1 as usize)))
             .collect();
         Story { outages, numbered, ..Story::of(run.index(), last, focus, &key, length) }
     }

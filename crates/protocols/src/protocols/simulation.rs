@@ -6,7 +6,7 @@ use super::card::{Card, Machine};
 use super::dialect::Dialect;
 use super::event::{Happening, Verb};
 use super::gateway::Submit;
-use super::wording::{MessageWords, Phrase, Timed, TimerWords, Worded};
+use super::wording::{MessageWords, Phrase, SIGNS_OF_LIFE, Timed, TimerWords, Worded};
 use super::{Glance, Role, Row};
 use crate::kernel::{
     Action, Delivery, Fate, Fingerprint, InFlight, Life, NodeId, NodeOf, Outcome, Protocol, Rate,
@@ -39,6 +39,14 @@ impl Event {
 }
 
 impl StepRecord {
+    /// Tells whether the step sends a heartbeat or a ping.
+    #[doc(hidden)]
+    pub fn sends_heartbeat(&self) -> bool {
+        self.sent.iter().any(
+            |sent| matches!(&sent.short, Phrase::Words(text, _) if SIGNS_OF_LIFE.contains(text)),
+        )
+    }
+
     /// Returns the node that has crashed in the middle of this step.
     #[doc(hidden)]
     pub fn crashed_mid_step(&self) -> Option<NodeId> {

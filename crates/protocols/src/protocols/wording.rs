@@ -9,6 +9,14 @@ use faultline_kernel::phrase::printed;
 
 use crate::text::Text;
 
+pub(super) const HEARTBEAT: Text = Text::new("heartbeat", "心跳");
+pub(super) const PING: Text = Text::new("ping", "心跳");
+pub(super) const REDIS_PING: Text = Text::new("PING", "PING");
+pub(super) const PROBE: Text = Text::new("still there?", "还在吗？");
+
+/// The labels by which a protocol declares that a message is only a sign of life. The timeline folds such messages.
+pub(super) const SIGNS_OF_LIFE: [Text; 4] = [HEARTBEAT, PING, REDIS_PING, PROBE];
+
 /// A message that can describe itself.
 pub trait Worded {
     fn words(&self) -> MessageWords;

@@ -73,6 +73,8 @@ pub struct Index {
     /// The notable steps, which a summary of the run would show.
     news: Vec<(u32, News)>,
     fresh: FreshSteps,
+    /// The steps that send a heartbeat or a ping.
+    heartbeats: Vec<u32>,
     /// The score after the last step.
     score: Score,
 }
@@ -98,6 +100,7 @@ impl Index {
             mid_step_crashes: Vec::new(),
             news: Vec::new(),
             fresh: FreshSteps::default(),
+            heartbeats: Vec::new(),
             score,
         }
     }
@@ -169,6 +172,11 @@ impl Index {
     #[doc(hidden)]
     pub fn is_news(&self, step: usize) -> bool {
         self.news.binary_search_by_key(&step, |(step, _)| *step as usize).is_ok()
+    }
+
+    #[doc(hidden)]
+    pub fn sends_heartbeat(&self, step: usize) -> bool {
+        self.heartbeats.binary_search(&(step as u32)).is_ok()
     }
 
     /// Counts the consecutive repetitive steps that end at `step`: heartbeats, polls and retries that resemble earlier
@@ -313,6 +321,7 @@ impl Index {
         // Slowing a wire is notable, but the individual delays that follow are not.
         let is_routine = by == By::Director && record.moved.is_some();
         let news = if is_routine && !broke { None } else { news };
+        self.heartbeats.extend(record.sends_heartbeat().then_some(step));
         self.fresh.push(step, record, by != By::Director, news.is_some());
         self.news.extend(news.map(|news| (step, news)));
         push_changed(&mut self.claims, step, &score.claims);
@@ -348,6 +357,7 @@ impl Index {
             mid_step_crashes: between(&self.mid_step_crashes, 0, step, |(at, _)| *at).to_vec(),
             news: self.news.iter().filter(|(at, _)| keep(at)).copied().collect(),
             fresh: self.fresh.until(step),
+            heartbeats: self.heartbeats.iter().copied().filter(keep).collect(),
             score,
         };
         for message in &mut index.messages {

@@ -4,4 +4,5 @@ mod accuracy;
 mod figures;
 mod layout;
 mod legibility;
+mod states;
 mod wording;

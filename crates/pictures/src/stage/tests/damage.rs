@@ -164,3 +164,10 @@ fn a_cover_waits_for_the_money_that_moves_with_the_damage() {
 fn the_herd_is_being_woken_on_its_cover() {
     assert!(Show::cover("the-herd").run.world().flights().len() >= 5);
 }
+
+#[test]
+fn a_cause_that_breaks_no_law_is_named_on_its_card() {
+    Show::lesson("the-acceptor-that-forgot").plays(&[&["forgot: promised 1b"]]);
+    Show::lesson("the-stampede").plays(&[&["reads at once"]]);
+    Show::lesson("the-batch-that-took-too-long").plays(&[&["30 s limit, missed"]]);
+}

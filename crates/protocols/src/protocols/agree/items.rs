@@ -4,13 +4,13 @@ use super::wire::Request;
 use super::words::DEPOSIT;
 use crate::kernel::NodeId;
 use crate::protocols::card::{Cell, Item, Tally};
+pub(super) use crate::protocols::wording::HEARTBEAT;
 use crate::protocols::wording::{Phrase, phrase};
 use crate::text::Text;
 
 pub(super) const FOLLOWER: Text = Text::new("follower", "跟随者");
 pub(super) const PROMISES: Text = Text::new("promises", "承诺");
 pub(super) const ACCEPTED: Text = Text::new("accepted", "已接受");
-pub(super) const HEARTBEAT: Text = Text::new("heartbeat", "心跳");
 pub(super) const GOT_IT: Text = Text::new("got it", "ACK");
 
 /// Names an entry of a log. One without a request is a no-op.

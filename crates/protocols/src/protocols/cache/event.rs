@@ -156,6 +156,14 @@ pub static FORGETS: Verb = Verb {
     says: |_| Text::new("{who} no longer has the balance", "{who}不再缓存余额"),
 };
 
+/// The words for [`FORGETS`] when a timer causes it.
+#[doc(hidden)]
+pub static FORGETS_EXPIRED: Verb = Verb {
+    label: Text::new("expires", "缓存过期"),
+    says: |_| Text::new("{who} drops the balance, which has expired", "{who}缓存的余额过期了"),
+    ..FORGETS
+};
+
 pub static REFUSES: Verb = Verb {
     name: "refuses",
     label: Text::new("refuses", "拒绝写入"),

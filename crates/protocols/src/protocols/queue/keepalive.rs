@@ -12,7 +12,9 @@ use super::worker::{Context, Feed, Heard, IGNORED, Token};
 use super::{QUEUE, short};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::protocols::actor::{Actor, Cx, Message};
-use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, phrase, says};
+use crate::protocols::wording::{
+    MessageWords, PROBE, Phrase, Timed, TimerWords, Worded, phrase, says,
+};
 use crate::ran;
 use crate::text::Text;
 
@@ -139,7 +141,7 @@ impl Worded for Segment {
 
     fn short(&self) -> Phrase {
         match self {
-            Segment::Probe(..) => phrase!("still there?", "还在吗？"),
+            Segment::Probe(..) => PROBE.into(),
             Segment::Reset(..) => short::CLOSED.into(),
             Segment::Restarted => phrase!("back", "已恢复"),
         }

@@ -130,7 +130,9 @@ pub(super) fn money(step: &CaptionedStep<'_>) -> Option<String> {
     }
     let (old, new) = (step.before.books().accounts, step.after.books().accounts);
     let (_, moved) = old.iter().zip(&new).find(|(old, new)| {
-        old.owner == new.owner && old.balance != new.balance && new.owner != "clearing"
+        old.owner == new.owner
+            && old.balance != new.balance
+            && new.owner != crate::ledger::Account::CLEARING
     })?;
     let values = [moved.owner, &moved.balance.to_string()];
     Some(step.say("{} now has {}", "{} 的余额变为 {}", &values))

@@ -3,7 +3,7 @@
 use crate::kernel::{Countdown, Dated, Span};
 use crate::protocols::lock::labels;
 use crate::protocols::lock::redis_server::{Call, Stored};
-use crate::protocols::wording::{MessageWords, Phrase, Worded, says};
+use crate::protocols::wording::{MessageWords, Phrase, REDIS_PING, Worded, says};
 use crate::services::redis::replication::ReplicationId;
 use crate::services::redis::{Effect, Effects};
 use crate::text::Text;
@@ -159,7 +159,7 @@ impl Worded for Message {
             Message::FullResync(..) => Text::new("full copy", "全量同步"),
             Message::Continue(_) => Text::new("continue", "继续同步"),
             Message::Closed => labels::CLOSED,
-            Message::Ping => Text::new("PING", "PING"),
+            Message::Ping => REDIS_PING,
             Message::Pong => Text::new("PONG", "PONG"),
             Message::Follow(_) => Text::new("be replica", "降为从节点"),
             Message::Lead => Text::new("be master", "升为主节点"),

@@ -45,7 +45,9 @@ use crate::protocols::descriptor::{Descriptor, Guarantee};
 use crate::protocols::settings::Settings;
 use crate::protocols::simulation::Simulation;
 use crate::protocols::weakness::{Remedy, SpotFault, weakness};
-use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, phrase, says};
+use crate::protocols::wording::{
+    MessageWords, PING, Phrase, Timed, TimerWords, Worded, phrase, says,
+};
 use crate::protocols::{Entry, Role, Row};
 use crate::ran;
 use crate::services::zookeeper::{Done, Op, Path, Reply, Request, ToClient, ToServer};
@@ -195,7 +197,7 @@ fn means(packet: &ToServer) -> Option<Text> {
 fn short_request(packet: &ToServer) -> Text {
     match packet {
         ToServer::Connect { .. } => labels::CONNECT,
-        ToServer::Ping => Text::new("ping", "心跳"),
+        ToServer::Ping => PING,
         ToServer::Request { request, .. } => match request {
             Request::Write(Op::Create { .. }) => labels::LOCK,
             Request::Write(Op::Delete { .. }) => labels::UNLOCK,

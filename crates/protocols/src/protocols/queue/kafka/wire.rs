@@ -4,7 +4,7 @@ use crate::kernel::Dated;
 use crate::ledger::PaymentId;
 use crate::protocols::queue::short;
 use crate::protocols::queue::worker::Token;
-use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
+use crate::protocols::wording::{HEARTBEAT, MessageWords, Phrase, Worded, phrase, says};
 
 /// A record's place in the log, from 0.
 pub(super) type RecordOffset = u32;
@@ -100,7 +100,7 @@ impl Worded for KafkaMessage {
             Self::Commit(_, offset) => phrase!("commit {}", "提交 {}", offset),
             Self::Committed(.., true) => short::OK.into(),
             Self::Committed(.., false) => phrase!("refused", "已拒绝"),
-            Self::Heartbeat(_) => phrase!("heartbeat", "心跳"),
+            Self::Heartbeat(_) => HEARTBEAT.into(),
             Self::Rejoin(..) => phrase!("rejoin", "重新加入"),
             Self::Join(_) => phrase!("join", "加入"),
             Self::Assigned(_, Some(offset)) => phrase!("start at {}", "从 {} 开始", offset),
