@@ -51,7 +51,6 @@ struct RunIdentity {
 pub(super) struct TimelineLayout {
     pub(super) zoom: Zoom,
     pub(super) folded: Vec<NodeId>,
-    lanes: Vec<NodeId>,
     shown: Option<(Run, RunIdentity)>,
     /// The playhead, and the furthest that it has been on this course.
     position: usize,
@@ -80,6 +79,10 @@ impl TimelineLayout {
         };
         let (viewport, factor) = Viewport::enlarged((width.into(), height.into()), props.lang);
         self.note_course(props, viewport.width);
+        if let Some(explained) = props.explained.as_ref().filter(|explained| !explained.shows_all) {
+            let room = Viewport { width: width.into(), height: height.into(), ..viewport };
+            return self.figure(&run, explained, room);
+        }
         self.furthest = self.furthest.max(run.position());
         let last_drawn = if let Some(explained) = &props.explained {
             explained.last_step.min(run.len())
@@ -93,13 +96,9 @@ impl TimelineLayout {
             focus: focus(props),
             zoom: self.zoom,
             folded: self.folded.clone(),
-            lanes: self.lanes.clone(),
+            numbered: props.explained.as_ref().map(|explained| Rc::clone(&explained.explanation)),
             ..Sight::up_to(last_drawn, viewport)
         };
-        if let Some(explained) = props.explained.as_ref().filter(|explained| !explained.shows_all) {
-            sight.causes = Some(Rc::clone(&explained.explanation));
-            sight.lanes.clear();
-        }
         if let Some((known, laid)) = &self.laid {
             let may_lag = props.is_playing && last_drawn > LONG_RUN && self.zoom == Zoom::Whole;
             let last_drawn = if may_lag && last_drawn.abs_diff(known.last_step) < last_drawn / 50 {
@@ -107,13 +106,7 @@ impl TimelineLayout {
             } else {
                 last_drawn
             };
-            if *known
-                == (Sight {
-                    last_step: last_drawn,
-                    horizon: known.horizon,
-                    lanes: known.lanes.clone(),
-                    ..sight.clone()
-                })
+            if *known == (Sight { last_step: last_drawn, horizon: known.horizon, ..sight.clone() })
             {
                 return LaidOut { factor, ..laid.clone() };
             }
@@ -145,9 +138,6 @@ impl TimelineLayout {
             }
             None => (Scene::in_sight(&run, &sight), None, None),
         };
-        if !scene.frame.is_strip && sight.horizon > 0 {
-            self.lanes = scene.frame.lanes().collect();
-        }
         let laid = LaidOut {
             headings: props
                 .comparison
@@ -172,7 +162,31 @@ impl TimelineLayout {
         laid
     }
 
-    /// Begins anew for another course. Lanes stay as they are as long as the machines are the same.
+    /// Lays out the causes alone, for a `room` in pixels. They are never zoomed.
+    #[inline(never)]
+    fn figure(&mut self, run: &Timeline, explained: &ExplainedSteps, room: Viewport) -> LaidOut {
+        self.zoom = Zoom::Whole;
+        if let Some((known, laid)) = &self.laid
+            && known.viewport == room
+        {
+            return laid.clone();
+        }
+        let (scene, factor) =
+            Scene::of_causes(run, &explained.explanation, (room.width, room.height), room.lang);
+        let laid = LaidOut {
+            scene: Rc::new(scene),
+            earlier: None,
+            parting: None,
+            difference: Html::default(),
+            headings: Default::default(),
+            factor,
+            is_whole: true,
+        };
+        self.laid = Some((Sight::up_to(explained.last_step, room), laid.clone()));
+        laid
+    }
+
+    /// Begins anew for another course. Lanes stay folded as long as the machines are the same.
     fn note_course(&mut self, props: &TimelineProps, width: f64) {
         let run = props.run.look();
         let course = RunIdentity {
@@ -197,8 +211,7 @@ impl TimelineLayout {
             std::ptr::eq(known.setup.entry, run.setup().entry)
                 && known.setup.open().names() == run.world().names()
         });
-        let TimelineLayout { folded, lanes, .. } =
-            if is_same_system { std::mem::take(self) } else { TimelineLayout::default() };
+        let folded = if is_same_system { std::mem::take(&mut self.folded) } else { Vec::new() };
         let zoom = if props.fit || props.explained.is_some() {
             Zoom::Whole
         } else {
@@ -207,7 +220,6 @@ impl TimelineLayout {
         *self = TimelineLayout {
             zoom,
             folded,
-            lanes,
             shown: Some((props.run.clone(), course)),
             position: run.position(),
             ..TimelineLayout::default()

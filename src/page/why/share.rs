@@ -8,6 +8,7 @@ use super::OpenWhy;
 use crate::engine::Timeline;
 use crate::explanation::Explanation;
 use crate::page::diagram::{ExplainedSteps, TimelineView};
+use crate::page::picture::poster;
 use crate::page::view::export::{Export, Format, use_exports};
 use crate::page::view::share::{Copied, ShareLink, TIMELINE, picture_sharing, use_link};
 use crate::words::report::{explained_report, incident_report};
@@ -40,8 +41,11 @@ impl OpenWhy {
         }
     }
 
-    /// Draws the picture for a file, in which `static/drawing.js` makes a line of each part of a heading.
-    fn poster(&self) -> Html {
+    /// Draws the picture for a file. `static/drawing.js` makes a line of each part of a heading.
+    fn picture(&self) -> Html {
+        if !self.shows_all {
+            return poster(&self.shown.look(), &self.explanation, self.lang);
+        }
         let mut run = self.shown.copy_at_last_step();
         run.change(|run| run.seek(self.last_drawn()));
         let lines = (1..).zip(&self.explanation.sentences);
@@ -66,7 +70,7 @@ pub(crate) fn ShareWhy(ShareWhyProps { why }: &ShareWhyProps) -> Html {
     let (lang, title) = (why.lang, Ui::of(why.lang).report);
     let whole = use_memo((), |()| why.shown.copy_at_last_step());
     let mut link = use_link(&whole);
-    let picture = |format| Export::Picture(format, "why", why.poster());
+    let picture = |format| Export::Picture(format, "why", why.picture());
     let exports = use_exports(lang, &PICTURES, &picture);
     if why.is_recap {
         return html! { <div class="share">{ exports }</div> };

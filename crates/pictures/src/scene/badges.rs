@@ -2,7 +2,8 @@
 
 use super::labels::{Face, Label, Placer, Rect, width};
 use super::{Items, Plan, Point};
-use crate::key_moments::KeyKind;
+use crate::explanation::NumberedSentence;
+use crate::key_moments::{KeyKind, KeyMoment};
 use crate::sorted;
 
 /// The room for a number.
@@ -28,10 +29,20 @@ pub struct KeyBadge {
 pub(super) fn badges(plan: &Plan<'_>, items: &Items) -> Vec<KeyBadge> {
     let (run, lang) = (plan.timeline, plan.words.lang);
     let mut badges = Vec::new();
-    for (number, moment) in (1..).zip(&plan.key_moments) {
-        let (step, kind, x) = (moment.step, moment.kind, plan.track.x(moment.step));
+    let tell = |moment: &KeyMoment| NumberedSentence {
+        step: moment.step,
+        kind: moment.kind,
+        text: moment.sentence(run, lang),
+    };
+    let sentences = match plan.numbered {
+        Some(explanation) if !plan.frame.is_strip => explanation.sentences.clone(),
+        _ => plan.key_moments.iter().map(tell).collect(),
+    };
+    for (number, NumberedSentence { step, kind, text: sentence }) in (1..).zip(sentences) {
+        let x = plan.track.x(step);
         if (plan.left()..plan.right()).contains(&x) {
-            let (title, sentence) = (moment.title(run, lang), moment.sentence(run, lang));
+            let moment = plan.key_moments.iter().find(|moment| moment.step == step);
+            let title = moment.map(|moment| moment.title(run, lang)).unwrap_or_default();
             badges.push(KeyBadge {
                 number,
                 step,
@@ -66,7 +77,8 @@ fn write_titles(plan: &Plan<'_>, badges: &mut [KeyBadge]) {
     let decides = |kind| {
         !matches!(kind, KeyKind::Fault | KeyKind::Repair | KeyKind::Money | KeyKind::Premise)
     };
-    let mut order: Vec<_> = (0..badges.len()).rev().collect();
+    let mut order: Vec<_> =
+        (0..badges.len()).rev().filter(|nth| !badges[*nth].title.is_empty()).collect();
     sorted::sort_by_key(&mut order, |nth| {
         (badges[*nth].kind != KeyKind::Damage, !decides(badges[*nth].kind))
     });

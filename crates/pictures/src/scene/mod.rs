@@ -143,6 +143,8 @@ pub struct Sight {
     pub is_bare: bool,
     /// The explanation whose causes alone are drawn. Of the other fields, only the viewport then counts.
     pub causes: Option<Rc<Explanation>>,
+    /// The explanation whose sentences are numbered in the place of the key moments.
+    pub numbered: Option<Rc<Explanation>>,
 }
 
 impl Sight {
@@ -158,6 +160,7 @@ impl Sight {
             lanes: Vec::new(),
             is_bare: false,
             causes: None,
+            numbered: None,
         }
     }
 }

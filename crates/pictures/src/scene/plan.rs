@@ -6,6 +6,7 @@ use super::causes::Causes;
 use super::labels::Rect;
 use super::{Ahead, Focus, Frame, GREY, Rank, Sight, Track, claims, clock, duration, palette};
 use crate::engine::{Index, MessageLine, Timeline};
+use crate::explanation::Explanation;
 use crate::kernel::{NodeId, Span};
 use crate::key_moments::KeyMoment;
 use crate::protocols::card::Machine;
@@ -34,6 +35,7 @@ pub(super) struct Plan<'a> {
     pub(super) is_bare: bool,
     /// The causes, if only they are drawn.
     pub(super) causes: Option<&'a Causes<'a>>,
+    pub(super) numbered: Option<&'a Explanation>,
     focus: &'a Focus,
     palette: Vec<&'static str>,
 }
@@ -68,6 +70,7 @@ impl<'a> Plan<'a> {
             is_served: claims::is_served(timeline.index()),
             is_bare: sight.is_bare,
             causes: None,
+            numbered: sight.numbered.as_deref(),
             focus: &sight.focus,
             palette: palette(&world),
             world,
