@@ -252,7 +252,16 @@ impl WhyAnswer {
         recipe.flatten().map_or_else(|| text.into(), |recipe| spelling::concrete_in(text, &recipe))
     }
 
+    fn write_explanation(&self, out: &mut impl Write, explanation: &Explanation) -> io::Result<()> {
+        writeln!(out, "{}\n", self.spelled(&explanation.headline))?;
+        for (number, sentence) in (1..).zip(&explanation.sentences) {
+            writeln!(out, "  {number}. {}", self.spelled(&sentence.text))?;
+        }
+        writeln!(out)
+    }
+
     fn write_account(&self, out: &mut impl Write, account: &Account) -> io::Result<()> {
+        self.write_explanation(out, &Explanation::of_account(&self.timeline, account, self.lang))?;
         writeln!(out, "{}\n", words::why::heading(self.lang, account))?;
         for said in words::why::account(self.lang, &self.timeline, account) {
             writeln!(

@@ -58,7 +58,7 @@ pub struct KeyMoment {
     pub step: usize,
     pub kind: KeyKind,
     /// The event that it is named after.
-    event: Option<Event>,
+    pub(crate) event: Option<Event>,
 }
 
 impl KeyMoment {

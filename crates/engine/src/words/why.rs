@@ -1,6 +1,6 @@
 //! Why a law broke, in sentences generated from the records of the steps.
 
-use super::narrate::{list, step_sentence};
+use super::narrate::{list, spoken_names, step_sentence};
 use super::report::stamp;
 use super::text::{fill, labelled};
 use super::{Lang, Text, say};
@@ -42,7 +42,7 @@ pub fn nothing_to_say(lang: Lang, law: Option<Law>) -> String {
 }
 
 pub fn account(lang: Lang, timeline: &Timeline, account: &Account) -> Vec<MessageWords> {
-    let names = timeline.world().names();
+    let names = spoken_names(lang, timeline.world());
     let said = |(nth, link): (usize, &Link)| {
         let record = timeline.record(link.step as usize)?;
         let before = nth.checked_sub(1).and_then(|last| account.links.get(last));

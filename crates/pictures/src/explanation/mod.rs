@@ -1,7 +1,11 @@
 //! The answer to Why?: a headline, a few numbered sentences, and the steps and messages that its figure draws.
 
 mod damage;
+mod facts;
 mod harmless;
+mod outline;
+mod patterns;
+mod wording;
 
 use crate::engine::Timeline;
 use crate::engine::why::why;

@@ -61,7 +61,7 @@ impl KeyMoment {
     }
 
     /// Words the fault or the repair of its step.
-    fn fault(&self, run: &Timeline, lang: Lang) -> Option<(Text, String)> {
+    pub(crate) fn fault(&self, run: &Timeline, lang: Lang) -> Option<(Text, String)> {
         let (fault, names) =
             (RunFault::at(run, self.step)?, narrate::spoken_names(lang, run.world()));
         if !fault.is_repair()

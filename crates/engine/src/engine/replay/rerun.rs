@@ -64,12 +64,17 @@ pub fn breach(timeline: &Timeline, law: Law) -> Option<Breach> {
 /// Plays the recipe's moves, skipping those that are refused. Then continues until the law breaks, nothing more
 /// happens, or the step limit is reached.
 pub fn retry(recipe: &Recipe, law: Law, effort: &mut StepBudget) -> Option<Breach> {
+    breach(&retried(recipe, law, effort), law)
+}
+
+/// Returns the run that [`retry`] judges.
+pub(in crate::engine) fn retried(recipe: &Recipe, law: Law, effort: &mut StepBudget) -> Timeline {
     let steps: usize = recipe.moves.iter().map(planned).sum();
     let most = effort.allow(patience(steps));
     let mut retry = Retry { timeline: recipe.timeline(), law, most };
     let _ = retry.play(&recipe.moves);
     effort.spend(retry.timeline.len());
-    breach(&retry.timeline, law)
+    retry.timeline
 }
 
 impl Recipe {

@@ -6,7 +6,7 @@ use std::ops::Range;
 use super::causes::rule_of;
 use crate::engine::branch::By;
 use crate::engine::explain::reduce::reduce;
-use crate::engine::rerun::{Breach, Recipe, StepBudget, patience, retry};
+use crate::engine::rerun::{Breach, Recipe, StepBudget, breach, patience, retried};
 use crate::engine::timeline::Timeline;
 use crate::kernel::{Action, NodeId, Span};
 use crate::ledger::Law;
@@ -81,17 +81,17 @@ impl<'t> Counterfactuals<'t> {
         !self.breaks_in_time(&[(step, Action::Drop(at))])
     }
 
-    /// Returns whether the law never breaks if the message that `step` delivered arrives after step `other` instead.
-    pub(super) fn needs_before(&mut self, step: u32, other: u32) -> bool {
+    /// Replays with the message that `step` delivered arriving after step `other`. Returns that run if the law holds.
+    pub(super) fn with_later_arrival(&mut self, step: u32, other: u32) -> Option<Timeline> {
         let entry = self.timeline.branch().log().get(step as usize - 1);
-        let Some(Action::Deliver(at)) = entry.map(|entry| entry.step.action) else { return false };
+        let Some(Action::Deliver(at)) = entry.map(|entry| entry.step.action) else { return None };
         let time = |step: u32| self.timeline.index().time(step as usize);
         let by = time(other).minus(time(step));
         let waiting = self.turns_of(at.from, step + 1..other);
         // The replay draws other latencies, so the other step may come a little later, too.
-        [Span::ms(1), Span::ms(50), SLACK].into_iter().any(|more| {
+        [Span::ms(1), Span::ms(50), SLACK].into_iter().find_map(|more| {
             let instead = [&[(step, Action::Delay(at, by + more))], &waiting[..]].concat();
-            self.breaks(&instead, &[]).is_some_and(|it| it.is_none())
+            self.replay(&instead, &[]).filter(|run| breach(run, self.law).is_none())
         })
     }
 
@@ -127,12 +127,16 @@ impl<'t> Counterfactuals<'t> {
     /// Replays the run with the steps in `instead` replaced and the rules in `silent` disabled. Returns the breach,
     /// `Some(None)` if there is none, or `None` if the step budget is used up.
     fn breaks(&mut self, instead: &[(u32, Action)], silent: &[usize]) -> Option<Option<Breach>> {
+        Some(breach(&self.replay(instead, silent)?, self.law))
+    }
+
+    fn replay(&mut self, instead: &[(u32, Action)], silent: &[usize]) -> Option<Timeline> {
         let steps = self.breach.step as usize;
         if self.effort.allow(patience(steps)) < patience(steps) {
             self.thorough = false;
             return None;
         }
         let recipe = Recipe::of(self.timeline, steps, instead, silent);
-        Some(retry(&recipe, self.law, &mut self.effort))
+        Some(retried(&recipe, self.law, &mut self.effort))
     }
 }

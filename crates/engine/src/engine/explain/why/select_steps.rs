@@ -125,7 +125,7 @@ impl StepSelector<'_> {
             // If only their order at this node links the two steps, they could have happened in either order.
             let elsewhere = |of, tie| tie != Tie::Node || self.node(of) != node;
             let apart = !self.causes.past(&[later], elsewhere).contains(&step);
-            if apart && counterfactuals.needs_before(step, later) {
+            if apart && counterfactuals.with_later_arrival(step, later).is_some() {
                 races.push((step, Part::Before(later)));
             }
         }

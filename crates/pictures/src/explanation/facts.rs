@@ -1,0 +1,94 @@
+//! The questions that an explanation asks about a run's messages and steps. A message is its index in the run.
+
+use crate::engine::{Index, MessageLine, Timeline};
+use crate::faults::RunFault;
+use crate::kernel::{Action, Fate, NodeId};
+use crate::protocols::card::Machine;
+use crate::protocols::event::Verb;
+use crate::protocols::simulation::{Event, Sent};
+use crate::words::{Lang, narrate};
+
+/// A run, and the language in which it is explained.
+pub(super) struct RunFacts<'a> {
+    pub(super) run: &'a Timeline,
+    pub(super) index: &'a Index,
+    pub(super) lang: Lang,
+    /// The nodes' names as a sentence has them.
+    pub(super) names: Vec<String>,
+    pub(super) machines: Vec<Machine>,
+}
+
+impl<'a> RunFacts<'a> {
+    pub(super) fn new(run: &'a Timeline, lang: Lang) -> RunFacts<'a> {
+        let names = narrate::spoken_names(lang, run.world());
+        RunFacts { run, index: run.index(), lang, names, machines: run.world().machines() }
+    }
+
+    pub(super) fn line(&self, message: usize) -> MessageLine {
+        self.index.messages()[message]
+    }
+
+    /// Returns the step that sent a message.
+    pub(super) fn sent(&self, message: usize) -> usize {
+        self.line(message).sent as usize
+    }
+
+    /// Returns the step that handled a message, unless it was lost or is still under way.
+    pub(super) fn handled(&self, message: usize) -> Option<usize> {
+        let (step, fate) = self.line(message).ended?;
+        (fate == Fate::Handled).then_some(step as usize)
+    }
+
+    /// Returns the message that arrives, or is lost, in a step.
+    pub(super) fn arrival(&self, step: usize) -> Option<usize> {
+        Some(self.index.arrivals_between(step, step).first()?.1 as usize)
+    }
+
+    /// Lists the messages that `node` handles in the steps `first..=last`.
+    pub(super) fn heard(&self, node: NodeId, first: usize, last: usize) -> Vec<usize> {
+        let ended = self.index.arrivals_between(first, last).iter();
+        ended
+            .map(|(_, message)| *message as usize)
+            .filter(|message| self.line(*message).to == node && self.handled(*message).is_some())
+            .collect()
+    }
+
+    /// Finds the message that goes back to the sender of `request`, in the step that handles it.
+    pub(super) fn reply(&self, request: usize) -> Option<usize> {
+        let (step, asker) = (self.handled(request)?, self.line(request).from);
+        self.index.sent_between(step, step).find(|message| self.line(*message).to == asker)
+    }
+
+    /// Returns the text of a message, or of the one that it is a copy of.
+    pub(super) fn content(&self, message: usize) -> Option<Sent> {
+        let step = self.sent(message);
+        match self.line(message).nth_send {
+            Some(nth) => self.run.record(step)?.sent.get(usize::from(nth)).cloned(),
+            None => self.content(self.message_hit(&RunFault::at(self.run, step)?)?),
+        }
+    }
+
+    /// Finds the message that a fault loses, delays or duplicates.
+    pub(super) fn message_hit(&self, fault: &RunFault) -> Option<usize> {
+        let (Action::Drop(at) | Action::Duplicate(at) | Action::Delay(at, _)) = fault.action else {
+            return None;
+        };
+        Some(self.run.under_way(fault.step - 1).number(at)? as usize)
+    }
+
+    /// Finds the step that ends a lasting fault.
+    pub(super) fn end_of(&self, fault: &RunFault) -> Option<usize> {
+        fault.end(self.run, fault.links.first().copied())
+    }
+
+    /// Finds a step's event among `verbs`.
+    pub(super) fn event(&self, step: usize, verbs: &[&Verb]) -> Option<&'a Event> {
+        let mut events = self.index.events_between(step, step).iter().map(|(_, event)| event);
+        events.find(|event| verbs.contains(&event.verb))
+    }
+
+    /// Tells whether a node only sends requests or observes.
+    pub(super) fn is_outside(&self, node: NodeId) -> bool {
+        self.machines[node.index()].is_outside()
+    }
+}

@@ -1,0 +1,153 @@
+//! Plain words for a run's messages, faults and steps. A clause has no full stop, so that it can be joined to another.
+
+use super::facts::RunFacts;
+use crate::faults::RunFault;
+use crate::kernel::{Action, NodeId, Span};
+use crate::key_moments::KeyMoment;
+use crate::protocols::card::Machine;
+use crate::protocols::wording::Phrase;
+use crate::words::text::fill;
+use crate::words::{narrate, say};
+
+impl RunFacts<'_> {
+    pub(super) fn say(&self, en: &'static str, zh: &'static str, values: &[&str]) -> String {
+        say(self.lang, en, zh, values)
+    }
+
+    /// Makes a sentence of a clause.
+    pub(super) fn as_sentence(&self, clause: &str) -> String {
+        narrate::capitalised(self.say("{}.", "{}。", &[clause.trim_end_matches(['.', '。'])]))
+    }
+
+    pub(super) fn name(&self, node: NodeId) -> &str {
+        &self.names[node.index()]
+    }
+
+    pub(super) fn list(&self, nodes: &[NodeId]) -> String {
+        let names: Vec<String> = nodes.iter().map(|node| self.name(*node).to_owned()).collect();
+        narrate::list(self.lang, &names)
+    }
+
+    fn quoted(&self, label: &Phrase) -> String {
+        format!("“{}”", narrate::phrase(self.lang, label).replace(['“', '”'], ""))
+    }
+
+    /// Quotes a message by the label of its arrow.
+    pub(super) fn label(&self, message: usize) -> String {
+        self.content(message).map(|sent| self.quoted(&sent.short)).unwrap_or_default()
+    }
+
+    /// Fills a text with a message's label, sender and receiver, and then with `more`.
+    pub(super) fn about(
+        &self,
+        message: usize,
+        en: &'static str,
+        zh: &'static str,
+        more: &[&str],
+    ) -> String {
+        let (line, label) = (self.line(message), self.label(message));
+        self.say(en, zh, &[&[&label, self.name(line.from), self.name(line.to)], more].concat())
+    }
+
+    /// Words the time between two steps. From a second on, it is rounded to tenths.
+    pub(super) fn time_between(&self, first: usize, last: usize) -> String {
+        let exact = self.index.time(last).minus(self.index.time(first));
+        let rounded = Span::ms((exact.as_ms() + 50) / 100 * 100);
+        narrate::span(self.lang, if exact < Span::s(1) { exact } else { rounded })
+    }
+
+    /// Returns the clause for a fault or a repair, with its victim and its length.
+    pub(super) fn fault(&self, fault: &RunFault) -> String {
+        if let Some(message) = self.message_hit(fault) {
+            let (en, zh, by) = match fault.action {
+                // A delivery by hand cuts a delay short.
+                Action::Delay(_, by) if self.takes(message).is_none_or(|time| time >= by) => {
+                    ("{} from {} to {} is delayed by {}", "{1} 发给 {2} 的{0}延迟了 {3}", by)
+                }
+                Action::Delay(..) => {
+                    ("{} from {} to {} is held up", "{1} 发给 {2} 的{0}被延迟", Span::ZERO)
+                }
+                Action::Drop(_) => {
+                    ("{} from {} to {} is lost", "{1} 发给 {2} 的{0}丢失", Span::ZERO)
+                }
+                _ => (
+                    "{} from {} to {} is duplicated",
+                    "{1} 发给 {2} 的{0}被网络复制了一份",
+                    Span::ZERO,
+                ),
+            };
+            return self.about(message, en, zh, &[&narrate::span(self.lang, by)]);
+        }
+        let clause = self.fault_without_length(fault);
+        let end = if fault.lasts() { self.end_of(fault) } else { None };
+        let Some(end) = end else { return clause };
+        let values = [clause.as_str(), &self.time_between(fault.step, end)];
+        match fault.action {
+            Action::Crash { .. } if self.index.time(end) == self.index.time(fault.step) => {
+                self.say("{}, and restarts at once", "{}，随即重启", &values)
+            }
+            Action::Crash { .. } => self.say("{}, and restarts {} later", "{}，{}后重启", &values),
+            _ => self.say("{} for {}", "{}，持续 {}", &values),
+        }
+    }
+
+    /// Returns the time that a message was under way.
+    fn takes(&self, message: usize) -> Option<Span> {
+        let (ended, _) = self.line(message).ended?;
+        Some(self.index.time(ended as usize).minus(self.index.time(self.sent(message))))
+    }
+
+    fn fault_without_length(&self, fault: &RunFault) -> String {
+        if let Action::Cut(from, to) = fault.action
+            && fault.links.len() > 2
+            && fault.partition(self.run).is_some()
+            && let Some(alone) = [from, to]
+                .into_iter()
+                .find(|node| fault.links.iter().all(|(from, to)| from == node || to == node))
+        {
+            return self.say("{} is cut off", "{} 被网络隔离", &[self.name(alone)]);
+        }
+        let moment = KeyMoment::at(self.run, fault.step);
+        let sentence = moment.and_then(|moment| Some(moment.fault(self.run, self.lang)?.1));
+        sentence.unwrap_or_default().trim_end_matches(['.', '。']).to_owned()
+    }
+
+    /// Returns the clause for what happens in a step: its event, or else its message or its timer.
+    pub(super) fn happening(&self, step: usize) -> Option<String> {
+        let arrival = self.arrival(step);
+        let last_event = || Some(self.index.events_between(step, step).last()?.1.clone());
+        let key_event = KeyMoment::at(self.run, step).and_then(|moment| moment.event);
+        if let Some(event) = key_event.or_else(last_event) {
+            let deed = narrate::event_sentence(self.lang, &self.names, &event);
+            let deed = deed.trim_end_matches(['.', '。']);
+            let client = arrival.map(|message| self.line(message).from).filter(|client| {
+                let kind = self.machines[client.index()];
+                kind == Machine::Worker
+                    && self.machines[event.node.index()] == Machine::Bank
+                    && !deed.contains(self.name(*client))
+            });
+            return Some(match client {
+                Some(client) => {
+                    self.say("Asked by {}, {}", "应 {} 的请求，{}", &[self.name(client), deed])
+                }
+                None => deed.to_owned(),
+            });
+        }
+        if let Some(message) = arrival {
+            return Some(self.fate(message));
+        }
+        let (timer, node) = (self.run.record(step)?.fired.clone()?, self.index.node(step)?);
+        let who = narrate::subject(self.lang, self.name(node));
+        Some(fill(&timer.fired.say(self.lang).replace("{it}", &who), &[&timer.of]))
+    }
+
+    /// Returns the clause for the arrival or the loss of a message.
+    pub(super) fn fate(&self, message: usize) -> String {
+        match self.handled(message) {
+            Some(_) => self.about(message, "{2} gets {0} from {1}", "{2} 收到 {1} 的{0}", &[]),
+            None => {
+                self.about(message, "{} from {} does not reach {}", "{1} 的{0}没有送达 {2}", &[])
+            }
+        }
+    }
+}
