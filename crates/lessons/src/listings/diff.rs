@@ -69,6 +69,27 @@ impl Diff {
         lines
     }
 
+    /// Lists the added lines that tell a long diff from a rival fix of `old` that adds mostly the same.
+    #[doc(hidden)]
+    pub fn distinct_lines(&self, old: &Setup, rivals: &[Setup]) -> Vec<&Line> {
+        let added = self.added();
+        if added.len() <= MOST_ROWS {
+            return Vec::new();
+        }
+        let against = |rival| {
+            let rival = diff(old, rival);
+            let (mut own, theirs) = (added.clone(), rival.added());
+            own.retain(|line| theirs.iter().all(|other| other.code != line.code));
+            (1..added.len() / 2).contains(&own.len()).then_some(own)
+        };
+        rivals.iter().find_map(against).unwrap_or_default()
+    }
+
+    fn added(&self) -> Vec<&Line> {
+        let rows = self.roles.iter().flat_map(|role| &role.rows);
+        rows.filter(|(edit, _)| *edit == Edit::Added).map(|(_, line)| line).collect()
+    }
+
     /// Writes it for people: a role is a heading, and above changed lines the protocol would only repeat the title.
     pub fn lines_under_a_title(&self, lang: Lang) -> Vec<String> {
         let repeats = usize::from(self.protocol.is_some() && !self.roles.is_empty());

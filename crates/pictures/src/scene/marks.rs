@@ -57,7 +57,7 @@ pub struct Mark {
     /// Whether the lanes show a round sign for it: a broken law, or a fault that has no block.
     #[doc(hidden)]
     pub has_sign: bool,
-    /// Whether it changes a balance.
+    /// Whether it changes a balance, or has a remark.
     #[doc(hidden)]
     pub is_money: bool,
     /// The number of the message that its fault meets.

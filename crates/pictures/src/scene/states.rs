@@ -36,7 +36,7 @@ pub(super) struct LaneStates {
     bars: Vec<Bar>,
     /// The bars that cards declare.
     declared: Vec<Bar>,
-    /// The steps that change a balance, each with its texts: `alice −100.00`.
+    /// The steps that have a remark or change a balance, with their texts: `alice −100.00`. Of two, the later counts.
     pub(super) money: Vec<(usize, Vec<String>)>,
 }
 
@@ -61,6 +61,7 @@ impl LaneStates {
                 }
                 let old = (!has_logs && plan.index.is_news(step)).then(|| world.books().accounts);
                 branch.replay(&mut world, step - 1, step);
+                states.money.extend(remark(plan, step).map(|texts| (step, texts)));
                 states
                     .money
                     .extend(old.and_then(|old| Some((step, money(plan, step, &old, &world)?))));
@@ -170,6 +171,13 @@ fn declared_state(plan: &Plan<'_>, lane: NodeId, declared: &[Vec<StateBar>]) -> 
         Stamp::Wrong => BarKind::Doubt,
     };
     Some((kind, bar.texts.iter().map(|text| plan.words.phrase(text)).collect()))
+}
+
+/// Words a step's remark, if it has one.
+fn remark(plan: &Plan<'_>, step: usize) -> Option<Vec<String>> {
+    let (_, remark) = plan.index.remarks_between(step, step).first()?;
+    let both = Text::new("{}: {}", "{}：{}").with([remark.label.clone(), remark.value.clone()]);
+    Some(vec![plan.words.phrase(&both)])
 }
 
 /// Shows a phase of doubt, unless it is the `first`, which the claim's own bar names.

@@ -22,6 +22,7 @@ mod money;
 mod needs;
 mod past_faults;
 mod pen;
+mod remarks;
 mod ring;
 mod special_items;
 mod state;

@@ -25,7 +25,7 @@ const GUARDS: [&str; 4] = [" AND ", " FOR UPDATE", " ON CONFLICT", " HAVING "];
 const ROW_COUNT: &str = "ROW_COUNT()";
 
 impl StageNeeds {
-    /// Lists the values that a server has after a step, as its listing judges them. Other machines have none.
+    /// Lists the values that a server has after a step, as its listing judges them. Other machines have their remarks.
     pub(super) fn readings(
         &mut self,
         run: &Timeline,
@@ -34,7 +34,7 @@ impl StageNeeds {
         card: &Card,
     ) -> Vec<Piece> {
         if card.code().is_none() {
-            return Vec::new();
+            return super::remarks::standing(run.index(), step, node);
         }
         self.tracker.take_if(|tracker| tracker.setup() != run.setup());
         let tracker = self.tracker.get_or_insert_with(|| Tracker::new(run));

@@ -28,6 +28,8 @@ pub mod program;
 pub mod queue;
 #[doc(hidden)]
 pub mod quorum;
+#[doc(hidden)]
+pub mod remark;
 pub mod settings;
 pub mod simulation;
 #[doc(hidden)]

@@ -10,6 +10,7 @@ use super::news::News;
 use super::repeats::FreshSteps;
 use crate::kernel::{Action, Fate, InFlight, NodeId, Refusal, Span};
 use crate::ledger::{Booked, Books, Claim, Law, PaymentId, Score};
+use crate::protocols::remark::Remark;
 use crate::protocols::simulation::{Event, Health, Simulation, StepRecord};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -50,6 +51,7 @@ pub struct Index {
     times: Vec<Span>,
     nodes: Vec<Option<NodeId>>,
     events: Vec<(u32, Event)>,
+    remarks: Vec<(u32, Remark)>,
     /// All messages, in the order in which they were sent.
     messages: Vec<MessageLine>,
     /// Messages that left the network: the step, and the index in `messages`. In the order of
@@ -86,6 +88,7 @@ impl Index {
             times: Vec::new(),
             nodes: Vec::new(),
             events: Vec::new(),
+            remarks: Vec::new(),
             messages: Vec::new(),
             arrivals: Vec::new(),
             under_way: UnderWay::default(),
@@ -129,6 +132,11 @@ impl Index {
     /// Returns the events of the steps `first..=last`.
     pub fn events_between(&self, first: usize, last: usize) -> &[(u32, Event)] {
         between(&self.events, first, last, |(step, _)| *step)
+    }
+
+    #[doc(hidden)]
+    pub fn remarks_between(&self, first: usize, last: usize) -> &[(u32, Remark)] {
+        between(&self.remarks, first, last, |(at, _)| *at)
     }
 
     pub fn messages(&self) -> &[MessageLine] {
@@ -297,6 +305,7 @@ impl Index {
         self.nodes.push(record.node);
         let step = self.len() as u32;
         self.events.extend(record.events.iter().cloned().map(|event| (step, event)));
+        self.remarks.extend(Remark::on(record, world).map(|remark| (step, remark)));
         self.follow_messages(step, record);
         self.mid_step_crashes.extend(record.crashed_mid_step().map(|node| (step, node)));
         let score = world.score();
@@ -343,6 +352,7 @@ impl Index {
             times: self.times[..step].to_vec(),
             nodes: self.nodes[..step].to_vec(),
             events: self.events.iter().filter(|(at, _)| keep(at)).cloned().collect(),
+            remarks: self.remarks_between(0, step).to_vec(),
             messages: self.messages.iter().filter(|line| keep(&line.sent)).copied().collect(),
             arrivals: self.arrivals.iter().filter(|(at, _)| keep(at)).copied().collect(),
             under_way,

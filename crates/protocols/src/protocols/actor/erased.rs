@@ -6,6 +6,8 @@ use crate::kernel::{Clock, Context, Input, NodeId, NodeOf, Rule};
 use crate::ledger::Score;
 use crate::protocols::Glance;
 use crate::protocols::card::{Card, Machine};
+use crate::protocols::remark::Remark;
+use crate::protocols::simulation::StepRecord;
 
 /// The type-erased form of [`Actor`].
 pub trait AnyActor: Send + Sync {
@@ -32,6 +34,11 @@ pub trait AnyActor: Send + Sync {
 
     fn card(&self, id: NodeId, node: &NodeOf<System>) -> Card {
         self.glance(id, node).into()
+    }
+
+    #[doc(hidden)]
+    fn remark(&self, _: NodeId, _: &NodeOf<System>, _: &StepRecord) -> Option<Remark> {
+        None
     }
 
     fn machine(&self) -> Option<Machine> {
@@ -104,6 +111,10 @@ impl<A: Actor> AnyActor for A {
 
     fn card(&self, id: NodeId, node: &NodeOf<System>) -> Card {
         with_seen(id, node, |seen| Actor::card(self, seen))
+    }
+
+    fn remark(&self, id: NodeId, node: &NodeOf<System>, step: &StepRecord) -> Option<Remark> {
+        with_seen(id, node, |seen| Actor::remark(self, seen, step))
     }
 
     fn machine(&self) -> Option<Machine> {

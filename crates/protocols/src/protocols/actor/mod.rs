@@ -27,6 +27,8 @@ use crate::kernel::{Clock, Dated, NodeId, Rule, Span};
 use crate::ledger::Score;
 use crate::protocols::Glance;
 use crate::protocols::card::{Card, Machine};
+use crate::protocols::remark::Remark;
+use crate::protocols::simulation::StepRecord;
 use crate::protocols::wording::Timed;
 
 pub use context::Cx;
@@ -115,6 +117,12 @@ pub trait Actor: Send + Sync + Sized + 'static {
     /// Lists what the stage shows of the node. By default, the first rows of its glance.
     fn card(&self, node: &Seen<'_, Self>) -> Card {
         self.glance(node).into()
+    }
+
+    /// Tells the pictures what a step of this node has found that no state records. It sees the node after the step.
+    #[doc(hidden)]
+    fn remark(&self, _node: &Seen<'_, Self>, _step: &StepRecord) -> Option<Remark> {
+        None
     }
 
     /// Returns the kind of machine, if it differs from the default for the node's role.

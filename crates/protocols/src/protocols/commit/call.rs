@@ -1,9 +1,12 @@
 //! The calls on the accounts of all banks, which are treated as one shared object.
 
-use super::FIRST_BANK;
+use super::{FIRST_BANK, items};
 use crate::ledger::{Cents, PaymentId};
 use crate::protocols::actor::{Actor, Cx};
-use crate::protocols::call::{Call, Effect, Like, Object};
+use crate::protocols::call::{Call, Effect, Like, Object, What};
+use crate::protocols::remark::Remark;
+use crate::protocols::simulation::StepRecord;
+use crate::protocols::wording::phrase;
 use crate::text::Text;
 
 static ACCOUNTS: Object =
@@ -29,6 +32,14 @@ pub(super) static AUDIT: Call = Call {
     says: Text::new("reads all balances", "读取所有余额"),
     answers: &[Text::new("{money}", "{money}")],
 };
+
+/// Remarks that a customer has spent money in the step that credited it, which leaves the balance as it was.
+pub(super) fn spending(step: &StepRecord) -> Option<Remark> {
+    let spend = step.calls.iter().find(|passing| *passing.call == SPEND)?;
+    let What::Asked(parts) = &spend.what else { return None };
+    let credit = format!("{} +{}", items::customer(step.node?), Cents(-*parts.last()?));
+    Some(Remark::passing(credit.into(), phrase!("spent at once", "随即花掉")))
+}
 
 /// Records that this bank's customer spends the money received from `transfer`.
 pub(super) fn spend<A: Actor>(transfer: PaymentId, amount: Cents, cx: &mut Cx<'_, '_, A>) {

@@ -10,7 +10,7 @@ use super::{AMOUNT, Workload, event, items};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Account, Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message};
-use crate::protocols::card::{Card, Item, LockState, Stamp};
+use crate::protocols::card::{Card, Item, LockState, Slip, Stamp};
 use crate::protocols::commit::words::LOG;
 use crate::protocols::event::Event;
 use crate::protocols::wording::{Phrase, Timed, TimerWords};
@@ -75,6 +75,17 @@ impl Timed for InDoubtFor {
     }
 }
 
+impl Transaction {
+    pub(super) fn title(self) -> Phrase {
+        Text::new("attempt {}", "尝试 {}").with([self.into()])
+    }
+
+    /// Creates the slip that shows how far this attempt is.
+    pub(super) fn slip(self, state: Phrase, stamp: Stamp) -> Item {
+        Slip::new(self.title(), state, stamp).about(self.transfer).into()
+    }
+}
+
 /// Formats the transfer and the epoch, such as `7.1`.
 impl fmt::Display for Transaction {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -136,8 +147,11 @@ impl Decision {
 
     /// Returns the item that shows this decision on the coordinator's card.
     pub(super) fn slip(self, transfer: PaymentId) -> Item {
-        let stamp = if self == Decision::Commit { Stamp::Done } else { Stamp::Refused };
-        items::transfer(transfer, self, stamp)
+        items::transfer(transfer, self, self.stamp())
+    }
+
+    pub(super) fn stamp(self) -> Stamp {
+        if self == Decision::Commit { Stamp::Done } else { Stamp::Refused }
     }
 }
 
@@ -228,6 +242,19 @@ impl Database {
             let whose = workload.service_of(txn.transfer);
             score.claims.push(Claim { lane: at, kind: Claimed::InDoubt, whose });
         }
+    }
+
+    /// Lists the state of each attempt, oldest first.
+    pub(super) fn attempts(&self) -> impl Iterator<Item = Item> {
+        self.records.iter().filter_map(|record| match *record {
+            BankLogRecord::Outcome(txn, decision) => {
+                Some(txn.slip(decision.into(), decision.stamp()))
+            }
+            BankLogRecord::Prepared(txn, _) => self
+                .outcome_of(txn)
+                .is_none()
+                .then(|| txn.slip(Text::new("prepared", "已准备").into(), Stamp::Tentative)),
+        })
     }
 
     /// Builds a card with the account and the state of each transfer. The stage already shows that a bank is in doubt,
@@ -375,6 +402,10 @@ impl AccountLock {
     pub fn wait_for_lock(&mut self, from: NodeId, message: &Message) -> Rule {
         self.waiting.push((from, message.clone()));
         Rule("wait_for_lock")
+    }
+
+    pub(super) fn waiting(&self) -> impl Iterator<Item = &Message> {
+        self.waiting.iter().map(|(_, message)| message)
     }
 
     pub fn retain_waiting(&mut self, keep: impl Fn(NodeId, &Message) -> bool) {

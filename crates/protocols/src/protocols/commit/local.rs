@@ -3,12 +3,14 @@
 use std::fmt;
 
 use super::wire::Audit;
-use super::{AMOUNT, event};
+use super::{AMOUNT, FIRST_BANK, event};
 use super::{call, items};
 use crate::kernel::{Dated, NodeId, Rule};
 use crate::ledger::{Account, Booked, Booking, Cents, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::card::{Card, Item, Slip, Stamp};
+use crate::protocols::remark::Remark;
+use crate::protocols::simulation::StepRecord;
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 use crate::protocols::{Glance, Never, Row};
 use crate::rule;
@@ -85,7 +87,12 @@ impl Worded for Request {
             Request::Verified(_, true) => phrase!("yes", "可以"),
             Request::Verified(_, false) => phrase!("no", "不行"),
             Request::Book(Key { undo: true, .. }, _) => phrase!("undo", "撤销"),
+            // A later attempt has another key, so the bank takes it for another request.
+            Request::Book(key, amount) if key.attempt > 1 => {
+                phrase!("{} {}", "{} {}", items::debit_or_credit(*amount), key)
+            }
             Request::Book(_, amount) => items::debit_or_credit(*amount),
+            Request::Booked(Key { undo: true, .. }, true) => phrase!("undone", "已撤销"),
             Request::Booked(_, true) => phrase!("booked", "已记账"),
             Request::Booked(_, false) => phrase!("refused", "已拒绝"),
         }
@@ -155,6 +162,15 @@ impl Actor for LocalBank {
             let rest = Booking { at: node.id, amount: Cents(0), state: Booked::Pending };
             score.books.payment(key.transfer, AMOUNT).bookings.push(rest);
         }
+    }
+
+    fn remark(&self, node: &Seen<'_, Self>, step: &StepRecord) -> Option<Remark> {
+        // Only the payer's balance can fail the check.
+        if step.rule == Some("on_verify") && node.id.0 == FIRST_BANK {
+            let label = phrase!("saw {}", "查到 {}", node.disk.balance);
+            return Some(Remark::lasting(label, phrase!("not reserved", "未冻结"), Stamp::Open));
+        }
+        call::spending(step)
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
@@ -251,7 +267,7 @@ impl Ledger {
             }
         }
         if self.spent > Cents(0) {
-            all.push(Slip::new(items::SPENT, Cents(-self.spent.0), Stamp::Done).into());
+            all.push(Item::amount(items::SPENT, self.spent));
         }
         all.append(&mut compensations);
         all

@@ -117,6 +117,23 @@ pub trait Lock: Clone + Debug + Send + Sync + 'static {
     fn items(&self, _client: &Self::Client, _peers: &[NodeId]) -> Vec<Item> {
         Vec::new()
     }
+
+    /// Returns the time that would be left of the lease if it were granted now, while a client that checks this asks
+    /// for the lock. `remaining` reads one of its timers.
+    #[doc(hidden)]
+    fn lease_left(
+        &self,
+        _client: &Self::Client,
+        _remaining: &dyn Fn(Self::Timer) -> Option<Span>,
+    ) -> Option<Span> {
+        None
+    }
+
+    /// Returns a worker without which this one cannot get the lock, if no server's card shows that.
+    #[doc(hidden)]
+    fn awaited(&self, _client: &Self::Client) -> Option<NodeId> {
+        None
+    }
 }
 
 /// A lock's report to its worker after a step.

@@ -5,16 +5,18 @@ mod release;
 mod view;
 
 use super::call::{ACQUIRE, CHARGE, READ};
+use super::event;
 use super::wire::{Reply, Request};
 use super::{Cx, Job, JobId, Lock, Progress, Workload};
-use super::{cards, event};
 use crate::kernel::{Countdown, Dated, NodeId, Rule, Span};
 use crate::ledger::{Claim, Claimed, PaymentId, Score};
 use crate::protocols::actor::{Actor, Message, Seen};
 use crate::protocols::card::Card;
 use crate::protocols::lock::ledger::{Answer, Fence};
+use crate::protocols::remark::Remark;
+use crate::protocols::simulation::StepRecord;
 use crate::protocols::wording::{Timed, TimerWords, bank_timeout};
-use crate::protocols::{Glance, Role, Row};
+use crate::protocols::{Glance, Role};
 use crate::rule;
 use crate::text::Text;
 use release::AfterRelease;
@@ -146,17 +148,15 @@ impl<L: Lock> Actor for Worker<L> {
     }
 
     fn glance(&self, node: &Seen<'_, Self>) -> Glance {
-        let mut glance =
-            node.memory.map_or_else(Glance::default, |memory| self.glance_memory(memory));
-        glance.disk = vec![Row::new(Text::new("attempts begun", "已开始的尝试"), node.disk.jobs)];
-        glance.disk.extend(self.lock.glance_disk(&node.disk.kept));
-        glance
+        self.glance_at(node)
+    }
+
+    fn remark(&self, _: &Seen<'_, Self>, step: &StepRecord) -> Option<Remark> {
+        view::clock_check(step)
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
-        let memory = node.memory.map(|memory| self.items(node.id, memory));
-        let card = Card::of(memory.unwrap_or_default(), []).vacant(cards::NO_LOCK);
-        Card { shows_claims: self.lock.is_absent(), ..card }
+        self.card_of(node)
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {

@@ -15,11 +15,16 @@ pub(crate) struct DiffProps {
     /// One more added line.
     #[prop_or_default]
     pub(crate) besides: Option<String>,
+    /// The setups of the fixes that it is compared with.
+    pub(crate) rivals: Vec<Setup>,
 }
 
 #[component]
-pub(crate) fn CodeDiff(DiffProps { change: (old, new), besides }: &DiffProps) -> Html {
+pub(crate) fn CodeDiff(DiffProps { change: (old, new), besides, rivals }: &DiffProps) -> Html {
     let (lang, diff) = (use_lang(), diff(old, new));
+    let distinct = diff.distinct_lines(old, rivals);
+    let distinct: Vec<_> = distinct.iter().map(|line| line.text(lang)).collect();
+    let lines = |all| lines(all, &distinct);
     let heading = |title: &str| html! { <small>{ title }</small> };
     // Above changed lines, the protocol's name would only repeat the fix's title.
     let protocol = if diff.roles.is_empty() { diff.protocol } else { None };
@@ -40,8 +45,8 @@ pub(crate) fn CodeDiff(DiffProps { change: (old, new), besides }: &DiffProps) ->
     html! { <div class="diff">{ for rows }</div> }
 }
 
-/// Draws lines. Where one replaces another, the words that differ stand out.
-fn lines(all: Vec<(Edit, String)>) -> Html {
+/// Draws lines. Where one replaces another, the words that differ stand out, and so do the `distinct` lines.
+fn lines(all: Vec<(Edit, String)>, distinct: &[String]) -> Html {
     let mut drawn = Vec::new();
     for hunk in all.chunk_by(|one, next| one.0 != Edit::Context && next.0 != Edit::Context) {
         for (edit, text) in hunk {
@@ -52,7 +57,8 @@ fn lines(all: Vec<(Edit, String)>) -> Html {
                 (Edit::Added, _) => ("ins", text),
                 (Edit::Context, _) => ("span", text),
             };
-            let [start, changed, end] = split_at_change(text, other);
+            let [start, changed, end] =
+                split_at_change(text, if distinct.contains(text) { "" } else { other });
             drawn.push(html! { <@{tag}><code>{ start }<b>{ changed }</b>{ end }</code></@> });
         }
     }

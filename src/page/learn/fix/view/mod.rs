@@ -87,6 +87,8 @@ struct Card<'a> {
     change: (Setup, Setup),
     /// A change that is no part of a setup.
     besides: Option<String>,
+    /// The setups of all offered fixes.
+    rivals: Vec<Setup>,
 }
 
 /// The context that all cards share.
@@ -118,6 +120,7 @@ fn Fixes(props: &FixesProps) -> Html {
         because: fix.because.say(lang),
         change: (setup.clone(), fix.setup(&setup)),
         besides: words::restart(lang, fix),
+        rivals: fix_it.fixes.iter().map(|rival| rival.setup(&setup)).collect(),
     });
     let program = attempts.named(OWN).and_then(|own| own.program.as_ref());
     let own = Option::as_ref(&twin).zip(program).map(|(twin, program)| Card {
@@ -126,6 +129,7 @@ fn Fixes(props: &FixesProps) -> Html {
         because: "",
         change: (twin.clone(), with_program(twin.clone(), program)),
         besides: None,
+        rivals: Vec::new(),
     });
     let has_chosen = attempts.chosen.is_some();
     let titles: Vec<&str> = fix_it.fixes.iter().map(|fix| fix.title.say(lang)).collect();
@@ -187,7 +191,7 @@ impl CardContext<'_> {
                             <small class="changed">{ NEW.say(self.lang) }</small>
                         }
                     </button>
-                    <CodeDiff change={card.change} besides={card.besides} />
+                    <CodeDiff change={card.change} besides={card.besides} rivals={card.rivals} />
                 </div>
                 { self.votes(nth, card.title) }
                 <div aria-live="polite">{ attempt.map(|attempt| self.answers(attempt, card.because, is_chosen)) }</div>

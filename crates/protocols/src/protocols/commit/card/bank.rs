@@ -10,6 +10,8 @@ use crate::protocols::card::{Card, Item, Slip, Stamp};
 use crate::protocols::commit::local::on_audit;
 use crate::protocols::commit::local::{BOOKING, KEYED};
 use crate::protocols::commit::{AMOUNT, FIRST_BANK, Workload, event};
+use crate::protocols::remark::Remark;
+use crate::protocols::simulation::StepRecord;
 use crate::protocols::wording::{Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
@@ -184,6 +186,17 @@ impl Actor for Bank {
             let rest = Booking { at: node.id, amount: Cents(0), state: Booked::Pending };
             score.books.payment(id.order, AMOUNT).bookings.push(rest);
         }
+    }
+
+    fn remark(&self, _: &Seen<'_, Self>, step: &StepRecord) -> Option<Remark> {
+        // Only a known key is answered at once.
+        (step.rule == Some("on_charge") && !step.sent.is_empty()).then(|| {
+            Remark::lasting(
+                phrase!("known key", "键已存在"),
+                phrase!("no charge", "不再扣款"),
+                Stamp::Done,
+            )
+        })
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {

@@ -10,6 +10,8 @@ use crate::protocols::card::{Card, Item, Slip, Stamp};
 use crate::protocols::commit::local::{Key, Request, on_audit};
 use crate::protocols::commit::words::PUBLISHES;
 use crate::protocols::commit::{AMOUNT, FIRST_BANK, Workload, back_off, event, items};
+use crate::protocols::remark::Remark;
+use crate::protocols::simulation::StepRecord;
 use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
@@ -189,6 +191,12 @@ impl Actor for Database {
         }
     }
 
+    fn remark(&self, _: &Seen<'_, Self>, step: &StepRecord) -> Option<Remark> {
+        let published = step.events.iter().find(|emitted| *emitted.verb == event::PUBLISHES)?;
+        let (_, number) = published.numbers.first()?;
+        Some(Remark::passing(phrase!("relay", "转发"), phrase!("event {}", "事件 {}", number)))
+    }
+
     fn card(&self, node: &Seen<'_, Self>) -> Card {
         let position = (self.relay != Relay::Unsent).then(|| node.disk.position());
         let mut rows = LiteMap::<EventNumber, Item>::new();
@@ -215,7 +223,23 @@ impl Actor for Database {
             let passed = rows.keys().filter(|number| **number <= position).count();
             disk.insert(1 + passed, Item::Position(phrase!("relay is here", "转发程序读到这里")));
         }
-        Card::of([], disk).role(phrase!("outbox and relay", "消息表与转发程序"))
+        let card = Card::of([], disk).role(phrase!("outbox and relay", "消息表与转发程序"));
+        let Some(position) = position else { return card };
+        let open = node.memory.and_then(|memory| memory.open.first());
+        let skipped =
+            node.disk.outbox.iter().find(|event| !event.is_sent && event.number < position);
+        let relay = phrase!("relay at {}", "已转发到 {}", position);
+        let (stamp, row) = match (skipped, open) {
+            (Some(event), _) => {
+                (Stamp::Wrong, phrase!("event {} skipped", "事件 {} 被跳过", event.number))
+            }
+            (None, Some(open)) => {
+                (Stamp::Tentative, phrase!("event {} uncommitted", "事件 {} 未提交", open.first))
+            }
+            (None, None) => return card.bar(Stamp::Open, relay.clone(), relay),
+        };
+        let both = phrase!("{}; {}", "{}；{}", relay.clone(), row.clone());
+        card.bar(stamp, both, if skipped.is_some() { row } else { relay })
     }
 }
 

@@ -8,7 +8,7 @@ use super::wire::{About, Packet};
 use crate::kernel::{NodeId, Rule};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Backing, Card, Item, Machine, Tally};
+use crate::protocols::card::{Backing, Card, Item, Machine, Stamp, Tally};
 use crate::protocols::commit::database::Decision;
 use crate::protocols::commit::wire::Request;
 use crate::protocols::commit::words::{COLLECTS_VOTES, TAKES_OVER};
@@ -163,8 +163,24 @@ impl Actor for Coordinator {
             };
             Backing { label, of: self.cluster.leader_of(*transfer, accepted.ballot) }
         });
-        Card { status, backs: Some(backs.collect()), ..Card::of(memory, disk) }
-            .role(items::COORDINATOR)
+        let mut card = Card { status, backs: Some(backs.collect()), ..Card::of(memory, disk) }
+            .role(items::COORDINATOR);
+        let is_taking_over = |leader: &&Leader| {
+            leader.phase == Phase::One && leader.ballot == node.disk[&leader.transfer].promised
+        };
+        let Some(leader) = node.memory.into_iter().flatten().find(is_taking_over) else {
+            return card;
+        };
+        let lacks = phrase!("no majority yet", "尚未过半");
+        card.memory.push(Item::Thought(lacks.clone()));
+        let count = phrase!(
+            "{}: {} of {}",
+            "{}：{}/{}",
+            lacks.clone(),
+            leader.heard.len(),
+            self.cluster.acceptors
+        );
+        card.bar(Stamp::Tentative, count, lacks)
     }
 
     fn machine(&self) -> Option<Machine> {

@@ -70,7 +70,12 @@ impl Actor for ResourceManager {
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
-        node.disk.card(node.memory.map(|bank| &bank.account), self.cluster.workload, &self.customer)
+        let mut account = node.memory.map(|bank| bank.account.clone());
+        // Another coordinator that asks about the prepared transfer is no rival for the account.
+        if let (Some(account), Some(txn)) = (&mut account, node.disk.in_doubt()) {
+            account.retain_waiting(|_, message| !matches!(message.get(), Some(About(transfer, _)) if *transfer == txn.transfer));
+        }
+        node.disk.card(account.as_ref(), self.cluster.workload, &self.customer)
     }
 }
 

@@ -8,6 +8,8 @@ use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::card::{Card, Item, Machine, Slip, Stamp};
 use crate::protocols::commit::{AMOUNT, Workload, event};
 use crate::protocols::event::Verb;
+use crate::protocols::remark::Remark;
+use crate::protocols::simulation::StepRecord;
 use crate::protocols::wording::{Phrase, phrase};
 use crate::protocols::{Glance, Never, Row};
 use crate::rule;
@@ -128,6 +130,24 @@ impl Actor for Tablet {
             let whose = self.workload.service_of(transfer);
             score.claims.push(Claim { lane: node.id, kind: Claimed::InDoubt, whose });
         }
+    }
+
+    fn remark(&self, _: &Seen<'_, Self>, step: &StepRecord) -> Option<Remark> {
+        let verb = step.events.first()?.verb;
+        if *verb == event::COMMITS {
+            return Some(Remark::lasting(
+                phrase!("primary", "主锁"),
+                phrase!("committed", "已提交"),
+                Stamp::Done,
+            ));
+        }
+        (*verb == event::DROPS).then(|| {
+            Remark::lasting(
+                phrase!("lock erased", "锁被清除"),
+                phrase!("rolled back", "已回滚"),
+                Stamp::Refused,
+            )
+        })
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {

@@ -7,8 +7,11 @@ use crate::kernel::{Dated, NodeId, Rule};
 use crate::ledger::{Cents, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::card::{Card, Slip, Stamp};
+use crate::protocols::commit::call::spending;
 use crate::protocols::commit::event;
 use crate::protocols::commit::local::{Key, Ledger, LocalBank, Request, on_audit};
+use crate::protocols::remark::Remark;
+use crate::protocols::simulation::StepRecord;
 use crate::protocols::wording::phrase;
 use crate::protocols::{Glance, Never, Row};
 use crate::rule;
@@ -63,6 +66,10 @@ impl Actor for Bank {
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
         node.disk.ledger.report(node.id, &self.local.customer, score);
+    }
+
+    fn remark(&self, _: &Seen<'_, Self>, step: &StepRecord) -> Option<Remark> {
+        spending(step)
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {

@@ -10,10 +10,13 @@ use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Booked, Booking, Cents, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::card::{Card, Machine, Stamp};
+use crate::protocols::commit::call::spending;
 use crate::protocols::commit::local::{Key, Ledger, LocalBank, on_audit};
 use crate::protocols::commit::wire::Request;
 use crate::protocols::commit::words::PUBLISHES;
 use crate::protocols::commit::{AMOUNT, Workload, back_off, items};
+use crate::protocols::remark::Remark;
+use crate::protocols::simulation::StepRecord;
 use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, phrase, says};
 use crate::protocols::{Glance, Never, Row};
 use crate::rule;
@@ -279,6 +282,10 @@ impl Actor for Bank {
             let rest = Booking { at: node.id, amount: Cents(0), state: Booked::Pending };
             score.books.payment(*transfer, AMOUNT).bookings.push(rest);
         }
+    }
+
+    fn remark(&self, _: &Seen<'_, Self>, step: &StepRecord) -> Option<Remark> {
+        spending(step)
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {

@@ -9,6 +9,8 @@ use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::card::{Card, Item, Slip, Stamp};
 use crate::protocols::commit::local::{BOOKING, on_audit};
 use crate::protocols::commit::{AMOUNT, SERVICE, call, event, items};
+use crate::protocols::remark::Remark;
+use crate::protocols::simulation::StepRecord;
 use crate::protocols::wording::{Timed, TimerWords, phrase, reply_timeout};
 use crate::protocols::{Glance, Row};
 use crate::rule;
@@ -163,6 +165,16 @@ impl Actor for Branch {
         if !undo_log.is_empty() {
             score.claims.push(Claim { lane: node.id, kind: Claimed::Undoable, whose: SERVICE });
         }
+    }
+
+    fn remark(&self, _: &Seen<'_, Self>, step: &StepRecord) -> Option<Remark> {
+        // The undo log is deleted, but the row no longer matched it.
+        if step.rule == Some("undo") && step.forced && step.events.is_empty() {
+            let (label, value) =
+                (phrase!("not undone", "未能回滚"), phrase!("already spent", "钱已花掉"));
+            return Some(Remark::lasting(label, value, Stamp::Wrong));
+        }
+        if self.spends_at_once { call::spending(step) } else { None }
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {

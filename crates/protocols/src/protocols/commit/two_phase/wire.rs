@@ -38,6 +38,9 @@ impl Worded for Packet {
 
     fn short(&self) -> Phrase {
         match self {
+            // After the coordinator's restart, messages of two attempts can meet.
+            Packet::Prepare(txn, _) if txn.epoch > 1 => format!("PREPARE {txn}").into(),
+            Packet::Tell(txn, decision) if txn.epoch > 1 => format!("{decision} {txn}").into(),
             Packet::Prepare(..) => "PREPARE".into(),
             Packet::Vote(_, true) => "YES".into(),
             Packet::Vote(_, false) => "NO".into(),

@@ -4,11 +4,12 @@ use super::wire::XaMessage;
 use crate::kernel::{NodeId, Rule};
 use crate::ledger::{Account, Cents, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::Card;
+use crate::protocols::card::{Card, Item, Stamp};
 use crate::protocols::commit::database::{
     AccountLock, Bank, Database, Decision, Transaction, end, let_in, on_audit,
 };
 use crate::protocols::commit::{Workload, event};
+use crate::protocols::wording::phrase;
 use crate::protocols::{Glance, Never};
 use crate::rule;
 
@@ -63,7 +64,22 @@ impl Actor for ResourceManager {
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
-        node.disk.card(node.memory.map(|bank| &bank.account), self.workload, &self.customer)
+        let account = node.memory.map(|bank| &bank.account);
+        let mut card = node.disk.card(account, self.workload, &self.customer);
+        // A database knows attempts by their names, and nothing of the transfer that they share.
+        card.disk = vec![Item::amount(self.customer.owner, node.disk.balance)];
+        card.disk.extend(node.disk.attempts());
+        let Some(holder) = node.disk.in_doubt() else { return card };
+        for message in account.into_iter().flat_map(AccountLock::waiting) {
+            if let Some(XaMessage::Prepare(txn, _)) = message.get() {
+                card.memory.push(txn.slip(phrase!("waits", "等锁"), Stamp::Open));
+            }
+        }
+        card.bar(
+            Stamp::Tentative,
+            phrase!("account locked by attempt {}", "账户被尝试 {} 锁住", holder),
+            holder.into(),
+        )
     }
 }
 

@@ -5,7 +5,7 @@ use super::wire::XaMessage;
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Machine};
+use crate::protocols::card::{Card, Item, Machine, Stamp};
 use crate::protocols::commit::database::{Decision, Transaction};
 use crate::protocols::commit::wire::Request;
 use crate::protocols::commit::words::{COLLECTS_VOTES, LOG, UNANSWERED, banks_late};
@@ -133,7 +133,7 @@ impl Actor for TransactionManager {
         if let Some(memory) = node.memory {
             if let Some(txn) = memory.running {
                 shown.extend([
-                    Item::fact(phrase!("running", "进行中"), txn),
+                    txn.slip(phrase!("running", "进行中"), Stamp::Open),
                     items::answers(items::VOTES, self.workload, &memory.missing),
                 ]);
             }
@@ -146,10 +146,15 @@ impl Actor for TransactionManager {
                 },
             ));
         }
-        let decided = node.disk.decided.map(|(txn, decision)| decision.slip(txn.transfer));
+        let decided =
+            node.disk.decided.map(|(txn, decision)| txn.slip(decision.into(), decision.stamp()));
         let records =
             (!node.disk.records.is_empty()).then(|| Item::fact(RECORDS, node.disk.records.len()));
-        Card::of(shown, decided.into_iter().chain(records)).role(items::COORDINATOR)
+        let card = Card::of(shown, decided.into_iter().chain(records)).role(items::COORDINATOR);
+        match node.memory.and_then(|memory| memory.running) {
+            Some(txn) => card.bar(Stamp::Open, txn.title(), txn.into()),
+            None => card,
+        }
     }
 
     fn machine(&self) -> Option<Machine> {

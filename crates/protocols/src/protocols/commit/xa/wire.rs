@@ -68,12 +68,12 @@ impl Worded for XaMessage {
 
     fn short(&self) -> Phrase {
         match *self {
-            Self::Prepare(..) => "PREPARE".into(),
+            Self::Prepare(txn, _) => format!("PREPARE {txn}").into(),
             Self::Prepared(_, true) => "YES".into(),
             Self::Prepared(_, false) => "NO".into(),
-            Self::End(_, decision) => verb(decision).into(),
+            Self::End(txn, decision) => format!("{} {txn}", verb(decision)).into(),
             Self::Ended(_, true) => "OK".into(),
-            Self::Ended(_, false) => phrase!("not found", "不存在"),
+            Self::Ended(txn, false) => phrase!("no {} here", "没有 {}", txn),
             Self::List(_) => phrase!("prepared?", "有未决的？"),
             Self::Listed(_, Some(txn)) => phrase!("I have {}", "有 {}", txn),
             Self::Listed(_, None) => phrase!("none", "没有"),

@@ -159,6 +159,13 @@ impl Lock for Lamport {
         .collect()
     }
 
+    fn awaited(&self, client: &Client) -> Option<NodeId> {
+        match client.queue.first() {
+            Some(first) if Some(*first) != client.request => Some(first.node),
+            _ => client.silent.first().copied(),
+        }
+    }
+
     fn items(&self, client: &Client, peers: &[NodeId]) -> Vec<Item> {
         let queue = requests(cards::QUEUE, &client.queue);
         [tally(peers, &client.silent, &[]), queue].into_iter().flatten().collect()

@@ -169,6 +169,10 @@ impl Lock for RicartAgrawala {
         .collect()
     }
 
+    fn awaited(&self, client: &Client) -> Option<NodeId> {
+        client.awaited.first().copied()
+    }
+
     fn items(&self, client: &Client, peers: &[NodeId]) -> Vec<Item> {
         let own = own_request(if client.awaited.is_empty() { None } else { client.request });
         let deferred = requests(Text::new("owes a reply", "暂缓响应"), &client.deferred);

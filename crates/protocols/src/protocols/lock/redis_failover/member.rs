@@ -9,11 +9,14 @@ use super::wire::{Message, Replicate, SERVERS, StreamPosition};
 use crate::kernel::{Clock, NodeId, Rule, Span};
 use crate::ledger::Score;
 use crate::protocols::actor::{self, Actor, Seen};
-use crate::protocols::card::Card;
+use crate::protocols::card::{Card, Stamp};
 use crate::protocols::lock::record;
 use crate::protocols::lock::redis_server::{
     self, Call, Expiries, Persistence, Redis, Stored, Timer, fsync,
 };
+use crate::protocols::remark::Remark;
+use crate::protocols::simulation::StepRecord;
+use crate::protocols::wording::phrase;
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::services::redis::replication::{
@@ -29,6 +32,8 @@ const SOME_DAY: u64 = 1_700_000_000_000;
 
 /// `repl-timeout`: how long a replica waits for the answer to `PSYNC`.
 const HANDSHAKE_TIMEOUT: Span = Span::s(60);
+
+const ROLE: Text = Text::new("role", "角色");
 
 type Cx<'a, 'w> = actor::Cx<'a, 'w, Server>;
 
@@ -149,17 +154,37 @@ impl Actor for Server {
         let memory = node.memory.map(|member| {
             let role = role(member.redis.is_replica);
             let offset = Text::new("replication offset", "复制偏移量");
-            let rows =
-                [Row::new(Text::new("role", "角色"), role), Row::new(offset, member.part.offset())];
+            let rows = [Row::new(ROLE, role), Row::new(offset, member.part.offset())];
             rows.into_iter().chain(member.redis.glance(node))
         });
         Glance::of(memory.into_iter().flatten(), node.disk.glance())
     }
 
+    fn remark(&self, node: &Seen<'_, Self>, step: &StepRecord) -> Option<Remark> {
+        let is_promotion = step.rule == Some("lead")
+            && step.changes.iter().any(|change| change.label == ROLE.into());
+        if !is_promotion {
+            return None;
+        }
+        let (value, stamp) = match node.memory?.redis.holder() {
+            Some(_) => (phrase!("with the lock", "当时有锁"), Stamp::Done),
+            None => (phrase!("with no lock", "当时没有锁"), Stamp::Open),
+        };
+        Some(Remark::lasting(phrase!("promoted", "升为主节点"), value, stamp))
+    }
+
     fn card(&self, node: &Seen<'_, Self>) -> Card {
         let redis = node.memory.map(|member| &member.redis);
-        redis_server::card(redis, node)
-            .role(role(redis.map_or(node.disk.follows, |it| it.is_replica)))
+        let card = redis_server::card(redis, node)
+            .role(role(redis.map_or(node.disk.follows, |it| it.is_replica)));
+        if redis.is_some_and(|redis| redis.is_replica && redis.holder().is_none()) {
+            return card.bar(
+                Stamp::Open,
+                phrase!("replica: has no lock", "从节点：没有锁"),
+                role(true).into(),
+            );
+        }
+        card
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {

@@ -73,6 +73,22 @@ impl Replicate {
         Replicate { commands: effects.0.iter().map(dated).collect(), position }
     }
 
+    /// Names the first change, for the envelope.
+    fn label(&self) -> Text {
+        let request = self.commands.first().map(|(effect, _)| effect.request(0));
+        match request
+            .as_ref()
+            .and_then(|request| request.arguments().first())
+            .map(|name| name.to_ascii_uppercase())
+            .as_deref()
+        {
+            Some(b"SET") => Text::new("copy lock", "同步锁"),
+            Some(b"DEL") => Text::new("copy unlock", "同步解锁"),
+            Some(b"INCR") => Text::new("copy token", "同步令牌"),
+            _ => Text::new("copy this", "同步变更"),
+        }
+    }
+
     /// Returns the changes, with their expiry times relative to now.
     pub(super) fn effects(&self) -> Effects {
         let now = |(effect, left): &(Effect, Option<Countdown>)| match left {
@@ -152,7 +168,7 @@ impl Worded for Message {
     fn short(&self) -> Phrase {
         Phrase::from(match self {
             Message::MasterIs { master, .. } => return SERVERS[usize::from(*master % 2)].into(),
-            Message::Replicate(_) => Text::new("copy this", "同步变更"),
+            Message::Replicate(changes) => changes.label(),
             Message::GetAck(_) => Text::new("got it?", "收到了吗？"),
             Message::Ack(_) => Text::new("got it", "已收到"),
             Message::Psync(..) => Text::new("resync?", "请求同步"),

@@ -116,6 +116,11 @@ impl Redlock {
         Span::us(self.lease.as_us() / 100) + Span::ms(2)
     }
 
+    /// Returns how long a client can rely on a lease of which so much is `left` by its own clock.
+    fn validity(&self, left: Option<Span>) -> Span {
+        left.unwrap_or(Span::ZERO).minus(self.drift())
+    }
+
     /// Asks all masters for the lock, at once.
     fn ask_all(&self, client: &mut Client, job: Job, cx: &mut Cx<Self>) {
         let connection = client.connection.wrapping_add(1);
@@ -153,8 +158,7 @@ impl Redlock {
     /// Ends the round when all masters have answered or timed out. The client holds the lock if a
     /// majority granted it and the lease is still valid. Otherwise it releases the lock on every master.
     fn conclude(&self, client: &mut Client, job: Job, cx: &mut Cx<Self>) -> Progress {
-        let left = cx.remaining(Timer::SinceAsked).unwrap_or(Span::ZERO);
-        let validity = left.minus(self.drift());
+        let validity = self.validity(cx.remaining(Timer::SinceAsked));
         let is_majority = client.granted > self.masters / 2;
         if !is_majority || validity.is_zero() {
             self.release_all(client, job, cx);
@@ -222,6 +226,14 @@ impl Lock for Redlock {
         let row =
             client.is_asking.then(|| Row::new(WAITS_FOR_REDIS, Text::new("the lock", "锁的申请")));
         row.into_iter().collect()
+    }
+
+    fn lease_left(
+        &self,
+        client: &Client,
+        remaining: &dyn Fn(Timer) -> Option<Span>,
+    ) -> Option<Span> {
+        client.is_asking.then(|| self.validity(remaining(Timer::SinceAsked)))
     }
 
     fn items(&self, client: &Client, _: &[NodeId]) -> Vec<Item> {

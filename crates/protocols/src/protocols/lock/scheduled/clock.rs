@@ -3,6 +3,8 @@
 use std::fmt;
 
 use crate::kernel::{Countdown, Dated, Span};
+use crate::protocols::remark::Remark;
+use crate::protocols::wording::phrase;
 
 pub(super) const TICK: Time = Time(Span::s(10 * 3600));
 const START: Time = Time(Span::s(10 * 3600 - 10));
@@ -41,6 +43,11 @@ pub(super) struct Clocked<T> {
 impl<T> Clocked<T> {
     pub(super) fn new(behind: Span, data: T) -> Clocked<T> {
         Clocked { until_midnight: Countdown::of(MIDNIGHT.minus(START.0) + behind), data }
+    }
+
+    /// Remarks on the time that this clock shows.
+    pub(super) fn reading(&self) -> Remark {
+        Remark::passing(phrase!("its clock", "本机时钟"), self.now().into())
     }
 
     pub(super) fn now(&self) -> Time {

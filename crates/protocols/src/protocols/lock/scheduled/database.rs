@@ -10,6 +10,8 @@ use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::card::{Card, Item, Machine, Slip, Stamp};
 use crate::protocols::gateway::Submit;
 use crate::protocols::lock::{ORDER, PRICE, cards, event};
+use crate::protocols::remark::Remark;
+use crate::protocols::simulation::StepRecord;
 use crate::protocols::wording::{Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
@@ -86,6 +88,10 @@ impl Actor for Database {
             false => Row::new(phrase!("locked until", "锁定至"), lock_until.to_string()),
         });
         Glance::of([], order.into_iter().chain(lock))
+    }
+
+    fn remark(&self, node: &Seen<'_, Self>, step: &StepRecord) -> Option<Remark> {
+        (*step.events.first()?.verb == event::GRANTS).then(|| node.disk.reading())
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {

@@ -6,10 +6,12 @@ use super::{DATABASE, FIRES, SKIPS, TickGuard};
 use crate::kernel::{NodeId, Rule, Span};
 use crate::ledger::{Claim, Claimed, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item};
+use crate::protocols::card::{Card, Item, Stamp};
 use crate::protocols::lock::wire::{Reply, Request};
 use crate::protocols::lock::{JobId, ORDER, REPLY_TIMEOUT, cards, event};
-use crate::protocols::wording::{Timed, TimerWords, bank_timeout, reply_timeout};
+use crate::protocols::remark::Remark;
+use crate::protocols::simulation::StepRecord;
+use crate::protocols::wording::{Timed, TimerWords, bank_timeout, phrase, reply_timeout};
 use crate::protocols::{Glance, Role, Row};
 use crate::rule;
 use crate::text::Text;
@@ -144,9 +146,21 @@ impl Actor for Worker {
             .busy_with(doing)
     }
 
+    fn remark(&self, node: &Seen<'_, Self>, step: &StepRecord) -> Option<Remark> {
+        (*step.events.first()?.verb == FIRES).then(|| node.disk.reading())
+    }
+
     fn card(&self, node: &Seen<'_, Self>) -> Card {
         let clock = node.memory.map(|_| Item::fact(CLOCK, node.disk.now().to_string()));
-        Card::of(clock, []).vacant(cards::NO_LOCK)
+        let card = Card::of(clock, []).vacant(cards::NO_LOCK);
+        if node.memory.is_none_or(|phase| *phase == Phase::Idle) {
+            return card;
+        }
+        card.bar(
+            Stamp::Open,
+            phrase!("runs the 10:00 job", "执行 10:00 的任务"),
+            phrase!("10:00 job", "10:00 任务"),
+        )
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {

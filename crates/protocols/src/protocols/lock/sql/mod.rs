@@ -25,7 +25,7 @@ use super::{ARENA, IGNORED, Job, JobId, Lock, Progress, labels, released, remedi
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Law, PaymentId};
 use crate::protocols::actor::{self, Member};
-use crate::protocols::card::Machine;
+use crate::protocols::card::{Item, Machine};
 use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::simulation::Simulation;
@@ -344,6 +344,13 @@ impl Lock for DatabaseLock {
             DatabaseLock::Pessimistic(lock) => ran!(lock.begin(client, job, cx)),
             DatabaseLock::Optimistic(lock) => ran!(lock.read(client, job, cx)),
         }
+    }
+
+    fn items(&self, client: &Client, _: &[NodeId]) -> Vec<Item> {
+        let has_read = self.is_absent() && client.version > 0;
+        Vec::from_iter(
+            has_read.then(|| Item::fact(phrase!("version read", "读到的版本"), client.version)),
+        )
     }
 
     fn is_absent(&self) -> bool {

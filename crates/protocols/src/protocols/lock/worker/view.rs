@@ -1,13 +1,69 @@
 //! Displays a worker's memory, as items on its card and as rows of text.
 
-use super::{Activity, CurrentJob, Lock, Memory, Phase, Worker};
-use crate::kernel::NodeId;
-use crate::protocols::card::Item;
+use super::{Activity, CurrentJob, Lock, Memory, Phase, Timer, Worker};
+use crate::kernel::{NodeId, Span};
+use crate::protocols::actor::Seen;
+use crate::protocols::card::{Card, Item, Stamp};
+use crate::protocols::lock::{cards, event, worker_letter};
+use crate::protocols::remark::Remark;
+use crate::protocols::simulation::StepRecord;
+use crate::protocols::wording::{Phrase, phrase};
 use crate::protocols::{Glance, Row};
 use crate::text::Text;
 
+const LEASE_LEFT: Text = Text::new("lease left by its clock", "按本机时钟的剩余租约");
+
+/// Remarks on the look at the clock that ends a request, unless the request has failed for another reason.
+pub(super) fn clock_check(step: &StepRecord) -> Option<Remark> {
+    let row = step.changes.iter().find(|change| change.label == LEASE_LEFT.into())?;
+    let (&Some(Phrase::Time(left)), None) = (&row.before, &row.after) else { return None };
+    let (value, stamp) = if left.is_zero() {
+        (phrase!("lease over", "租约已过期"), Stamp::Refused)
+    } else if *step.events.first()?.verb == event::ACQUIRES {
+        (phrase!("{} left", "还剩 {}", Phrase::Time(left)), Stamp::Done)
+    } else {
+        return None;
+    };
+    Some(Remark::lasting(phrase!("clock check", "检查时钟"), value, stamp))
+}
+
+fn waiting_for(peer: NodeId, card: Card) -> Card {
+    let full = phrase!("waits for worker-{}", "等待 worker-{}", worker_letter(peer));
+    card.bar(Stamp::Tentative, full, phrase!("waits", "等待"))
+}
+
 impl<L: Lock> Worker<L> {
-    pub(super) fn items(&self, me: NodeId, memory: &Memory<L::Client>) -> Vec<Item> {
+    pub(super) fn card_of(&self, node: &Seen<'_, Self>) -> Card {
+        let memory = node.memory.map(|memory| self.items(node.id, memory));
+        let card = Card::of(memory.unwrap_or_default(), []).vacant(cards::NO_LOCK);
+        let card = Card { shows_claims: self.lock.is_absent(), ..card };
+        if let Some(Memory {
+            task: Some(CurrentJob { phase: Phase::Acquiring { .. }, .. }),
+            client,
+        }) = node.memory
+            && let Some(peer) = self.lock.awaited(client)
+        {
+            return waiting_for(peer, card);
+        }
+        card
+    }
+
+    pub(super) fn glance_at(&self, node: &Seen<'_, Self>) -> Glance {
+        let mut glance =
+            node.memory.map_or_else(Glance::default, |memory| self.glance_memory(memory));
+        if let Some(left) = self.lease_left(node) {
+            glance.memory.push(Row::new(LEASE_LEFT, Phrase::Time(left)));
+        }
+        glance.disk = vec![Row::new(Text::new("attempts begun", "已开始的尝试"), node.disk.jobs)];
+        glance.disk.extend(self.lock.glance_disk(&node.disk.kept));
+        glance
+    }
+
+    fn lease_left(&self, node: &Seen<'_, Self>) -> Option<Span> {
+        self.lock.lease_left(&node.memory?.client, &|timer| node.remaining(&Timer::Lock(timer)))
+    }
+
+    fn items(&self, me: NodeId, memory: &Memory<L::Client>) -> Vec<Item> {
         let peers: Vec<_> =
             (1..=self.workload.workers).map(NodeId).filter(|it| *it != me).collect();
         let mut items = self.lock.items(&memory.client, &peers);
@@ -24,7 +80,7 @@ impl<L: Lock> Worker<L> {
         items
     }
 
-    pub(super) fn glance_memory(&self, memory: &Memory<L::Client>) -> Glance {
+    fn glance_memory(&self, memory: &Memory<L::Client>) -> Glance {
         let Some(task) = memory.task else {
             let memory = self.lock.glance(&memory.client);
             let badge = Some(Text::new("idle", "空闲").into());

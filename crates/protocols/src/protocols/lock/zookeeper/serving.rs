@@ -6,7 +6,7 @@ use super::{Message, lock_path};
 use crate::kernel::{NodeId, Rule, Span};
 use crate::ledger::Score;
 use crate::protocols::actor::{self, Actor, Seen};
-use crate::protocols::card::{Card, RecordKind};
+use crate::protocols::card::{Card, RecordKind, Stamp, StateBar};
 use crate::protocols::connection::{self, Ticket};
 use crate::protocols::lock::{ORDER, cards, record, worker_of};
 use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
@@ -130,18 +130,44 @@ impl Actor for ZooKeeper {
             }
         }
         let left = nodes.first().and_then(|&(.., session)| node.remaining(&Expiry(session)));
-        let queue = nodes.iter().filter_map(|&(number, worker, _)| Some((number?.into(), worker)));
+        let (mut queue, mut bars) = (Vec::new(), Vec::new());
+        for (at, &(number, worker, session)) in nodes.iter().enumerate() {
+            let Some(number) = number else { continue };
+            // A client knows only the latest node of its session.
+            if nodes[at + 1..].iter().any(|&(.., later)| later == session) {
+                let orphan = phrase!("{}: orphan", "{}：孤儿", number);
+                let full = phrase!(
+                    "number {} is an orphan: its creator does not know it",
+                    "{} 号是孤儿节点：创建者不知道它是自己的",
+                    number
+                );
+                bars.push(StateBar {
+                    lane: None,
+                    stamp: Stamp::Wrong,
+                    texts: [full, orphan.clone()],
+                });
+                queue.push((orphan, worker));
+                continue;
+            }
+            queue.push((number.into(), worker));
+            if let Some((Some(ahead), ..)) = nodes[..at].last() {
+                let full = phrase!("number {}, behind {}", "{} 号，排在 {} 号之后", number, ahead);
+                let texts = [full, phrase!("number {}", "{} 号", number)];
+                bars.push(StateBar { lane: worker, stamp: Stamp::Tentative, texts });
+            }
+        }
         let watches = node.memory.into_iter().flat_map(Server::watches).map(|(by, path)| {
             (sequence(path).map_or(phrase!("all", "全部"), Phrase::from), Some(self::node(by)))
         });
         let mut items = vec![cards::lock(holder(state), left, None)];
-        items.extend(cards::queue(cards::QUEUE, queue.collect()));
+        items.extend(cards::queue(cards::QUEUE, queue));
         items.extend(cards::queue(cards::WATCHES, watches.collect()));
         let name = match nodes.first() {
             Some((Some(number), ..)) => format!("order-{ORDER}/lock-{number}"),
             _ => format!("/locks/order-{ORDER}"),
         };
-        cards::recorded(cards::server(node.memory.is_some(), items), RecordKind::Znode, name, None)
+        let card = Card { bars, ..cards::server(node.memory.is_some(), items) };
+        cards::recorded(card, RecordKind::Znode, name, None)
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {

@@ -1,0 +1,40 @@
+//! What a step has found or done that decides a run, and that no state records: a look at the clock, a yes that
+//! reserves nothing.
+//!
+//! A world keeps no history, so an actor derives a remark from the step's record, and the run's index stores it. Unlike
+//! an event, it means nothing to scripts and searches.
+
+use super::card::Stamp;
+use super::simulation::{Simulation, StepRecord};
+use super::wording::Phrase;
+
+/// A label and a value, which the timeline writes at their step.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Remark {
+    pub label: Phrase,
+    pub value: Phrase,
+    /// The stamp with which it stays on the node's card, until a crash or later remarks take it away. `None` if
+    /// the card shows as much already.
+    pub stamp: Option<Stamp>,
+}
+
+impl Remark {
+    /// Asks the actor that has taken a step. `world` is the one after it.
+    pub fn on(step: &StepRecord, world: &Simulation) -> Option<Remark> {
+        if step.rule.is_none() || step.crashed_saving() {
+            return None;
+        }
+        let (id, world) = (step.node?, world.world());
+        world.protocol().members[id.index()].actor.remark(id, world.node(id)?, step)
+    }
+
+    /// Creates a remark that only the timeline shows.
+    pub(crate) fn passing(label: Phrase, value: Phrase) -> Remark {
+        Remark { label, value, stamp: None }
+    }
+
+    /// Creates a remark that also stays on the stage.
+    pub(crate) fn lasting(label: Phrase, value: Phrase, stamp: Stamp) -> Remark {
+        Remark { label, value, stamp: Some(stamp) }
+    }
+}
