@@ -28,6 +28,15 @@ fn an_inserted_line_is_shown_with_its_neighbours() {
 }
 
 #[test]
+fn a_long_diff_marks_the_lines_that_its_rival_lacks() {
+    let setup = |job| Script::parse(&format!("run commit/xa\nset recovery {job}")).unwrap().setup;
+    let (old, rivals) = (setup("none"), ["ends-all", "skips-running"].map(setup));
+    let diff = diff(&old, &rivals[1]);
+    assert_eq!(diff.distinct_lines(&old, &rivals)[0].code.trim(), "left -= running");
+    assert!(diff.distinct_lines(&old, &rivals[1..]).is_empty());
+}
+
+#[test]
 fn any_other_protocol_is_named_and_only_sql_takes_more_than_ten_rows() {
     for old in sweep(catalog::all()) {
         for new in catalog::all().filter(|new| new.arena == old.arena) {
