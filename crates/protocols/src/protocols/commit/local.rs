@@ -89,7 +89,7 @@ impl Worded for Request {
             Request::Book(Key { undo: true, .. }, _) => phrase!("undo", "撤销"),
             // A later attempt has another key, so the bank takes it for another request.
             Request::Book(key, amount) if key.attempt > 1 => {
-                phrase!("{} {}", "{} {}", items::debit_or_credit(*amount), key)
+                phrase!("{} · key {}", "{} · 键 {}", items::debit_or_credit(*amount), key)
             }
             Request::Book(_, amount) => items::debit_or_credit(*amount),
             Request::Booked(Key { undo: true, .. }, true) => phrase!("undone", "已撤销"),

@@ -167,8 +167,8 @@ impl Actor for Server {
             return None;
         }
         let (value, stamp) = match node.memory?.redis.holder() {
-            Some(_) => (phrase!("with the lock", "当时有锁"), Stamp::Done),
-            None => (phrase!("with no lock", "当时没有锁"), Stamp::Open),
+            Some(_) => (phrase!("had the lock", "当时有锁"), Stamp::Done),
+            None => (phrase!("had no lock", "当时没有锁"), Stamp::Open),
         };
         Some(Remark::lasting(phrase!("promoted", "升为主节点"), value, stamp))
     }
