@@ -62,9 +62,9 @@ for (const [device, how] of [["a desktop", {}], ["a phone", PHONE]]) {
     await toEnd();
     await headlineIs(page, "Order 42 charged twice");
     await press(page.getByRole("group", { name: "Fencing tokens" }).getByRole("button", { name: "on" }));
-    await page.getByText("No harm in this run, thanks to the setting “Fencing tokens: on”. Without it: order charged twice.").waitFor();
+    await page.getByText(/refuses .*token 1.* With “Fencing tokens: off”: order charged twice\./).waitFor();
     await assertAccessible(page, "free play");
-    await press(button(page, "Run it without that"));
+    await press(button(page, "Run it that way"));
     await headlineIs(page, "Order 42 charged twice");
     await close();
   });

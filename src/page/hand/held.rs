@@ -9,7 +9,7 @@ use super::tray::{TRAY, with_length};
 use crate::engine::weak_spots::{
     Baseline, MOST_MAPPED, MOST_PLAYED, PlayOut, Reduction, Spot, SpotFault, SpotTarget,
 };
-use crate::engine::{RunFault, Timeline, interference};
+use crate::engine::{Lapse, RunFault, Timeline, interference};
 use crate::kernel::NodeId;
 use crate::lab::weak_spots::SpotMark;
 use crate::page::playground::last_decisive_step;
@@ -132,6 +132,8 @@ pub(crate) struct HeldFault {
     pub(super) marks: Vec<Rc<SpotMark>>,
     /// The places that were passed before they got their mark.
     passed: Vec<Spot>,
+    /// The places at which the fault turned out not to be possible.
+    refused: Vec<Spot>,
     trial: Rc<RefCell<Option<PlaceTrial>>>,
     /// The last run that was played for an aim, at its damage or its end.
     result: Option<(FaultAim, Run)>,
@@ -174,6 +176,7 @@ impl HeldFault {
             aim: FaultAim::Nothing,
             marks: Vec::new(),
             passed: Vec::new(),
+            refused: Vec::new(),
             trial: Rc::default(),
             result: None,
         };
@@ -256,7 +259,8 @@ impl HeldFault {
     /// Returns the place whose run is to be played next: the one under the hand comes first.
     pub(super) fn untried(&self) -> Option<Spot> {
         let aimed = if self.is_pending() { self.aim.spot() } else { None };
-        aimed.or_else(|| self.passed.iter().copied().rfind(|spot| self.mark(*spot).is_none()))
+        let is_new = |spot: &Spot| self.mark(*spot).is_none() && !self.refused.contains(spot);
+        aimed.or_else(|| self.passed.iter().copied().rfind(is_new))
     }
 
     pub(super) fn work(&mut self) {
@@ -269,24 +273,37 @@ impl HeldFault {
             self.trial.replace(Some(trial));
             return;
         }
-        let struck = trial.run.map(|(run, _)| run);
+        let Some((struck, _)) = trial.run else { return self.refused.push(spot) };
         if self.mark(spot).is_none() {
             self.marks.push(Rc::new(SpotMark::of_run(
                 &self.baseline,
                 self.fault,
                 spot,
-                struck.as_ref(),
+                Some(&struck),
                 self.lang,
             )));
         }
         if self.aim.spot() == Some(spot) {
-            self.show_result(struck.unwrap_or_else(|| self.baseline.run.clone()));
+            self.show_result(struck);
         }
     }
 
     fn show_result(&mut self, mut run: Timeline) {
         run.seek(run.telling_step());
-        self.result = Some((self.aim, Run::new(run)));
+        let lacks_a_fault = !self.lapses(&run).is_empty();
+        let mut run = Run::new(run);
+        run.lacks_a_fault = lacks_a_fault;
+        self.result = Some((self.aim, run));
+    }
+
+    /// Lists the user's other faults that no longer happen in `run`, the result of the aim.
+    pub(super) fn lapses(&self, run: &Timeline) -> Vec<Lapse> {
+        self.baseline.lapses(run, self.aim.spot().map(|spot| spot.after + 1))
+    }
+
+    /// Tells whether the fault cannot strike at the place under the hand.
+    pub(super) fn is_refused(&self) -> bool {
+        self.aim.spot().is_some_and(|spot| self.refused.contains(&spot))
     }
 
     pub(super) fn mark(&self, spot: Spot) -> Option<&SpotMark> {
@@ -299,13 +316,13 @@ impl HeldFault {
     }
 
     pub(crate) fn is_pending(&self) -> bool {
-        self.aim != FaultAim::Nothing && self.outcome().is_none()
+        self.aim != FaultAim::Nothing && self.outcome().is_none() && !self.is_refused()
     }
 
     /// Returns the run for the stage. Under the hand, the stage stands still. While an outcome is pending, it is veiled.
     pub(crate) fn staged(&self) -> &Run {
         match (self.aim, &self.result) {
-            (FaultAim::Timeline(_) | FaultAim::Out, Some((_, run))) => run,
+            (FaultAim::Timeline(_) | FaultAim::Out, Some((_, run))) if !self.is_refused() => run,
             _ => &self.run,
         }
     }

@@ -18,7 +18,7 @@ use super::layer::Layer;
 use super::notice::Notice;
 use super::playground::acts::seek_result;
 use super::state::{DisplayMode, State};
-use crate::engine::{By, Timeline};
+use crate::engine::{By, Lapse, Timeline};
 use crate::protocols::program::{self, Language};
 use crate::words::Text;
 pub(crate) use held::{FaultAim, FaultSource, HeldFault};
@@ -111,24 +111,24 @@ impl State {
         let Some((mut run, step)) = self.hand.as_ref().and_then(|held| held.dropped()) else {
             return self.put_fault_back();
         };
-        self.hand = None;
+        let lapses = self.hand.take().map(|held| held.lapses(&run)).unwrap_or_default();
         // A cluster is live again after the last fault, where the next one can follow without a branch.
         if self.is_endless() && !self.still {
             let last =
                 run.branch().log().iter().rposition(|entry| matches!(entry.by, By::Hand { .. }));
             run = run.until(last.map_or(step, |last| step.max(last + 1)));
         }
-        self.watch_from(run, step);
+        self.watch_from(run, step, lapses);
     }
 
     /// Shows another course of the run, and plays it from `step`. Where motion is unwanted, it goes to the result.
-    pub(super) fn watch_from(&mut self, mut run: Timeline, step: usize) {
+    pub(super) fn watch_from(&mut self, mut run: Timeline, step: usize, lapses: Vec<Lapse>) {
         if self.still {
             seek_result(&mut run);
         } else {
             run.seek(step);
         }
-        self.revise((run, Vec::new()));
+        self.revise((run, lapses));
         self.fit = true;
         self.to_beat = false;
         self.playback.is_paused = false;

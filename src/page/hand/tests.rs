@@ -123,6 +123,37 @@ fn a_fault_of_the_run_is_moved_or_dragged_out() {
 }
 
 #[test]
+fn a_move_that_keeps_a_later_fault_from_happening_says_so() {
+    let mut page = unfenced_lock();
+    for (source, name, after) in [(CRASH, "worker-b", 1), (PAUSE, "worker-a", 3)] {
+        take(&mut page, source);
+        aim(&mut page, name, after);
+        send(&mut page, HandMessage::Drop);
+        assert!(!page.run().lacks_a_fault);
+    }
+    take(&mut page, MY_FAULT);
+    for (name, is_lacking) in [("worker-b", false), ("worker-a", true)] {
+        aim(&mut page, name, 1);
+        assert_eq!(held(&page).outcome().unwrap().lacks_a_fault, is_lacking);
+    }
+    send(&mut page, HandMessage::Drop);
+    assert!(page.run().lacks_a_fault && matches!(page.notice, Some(Notice::Lapsed(_))));
+}
+
+#[test]
+fn a_fault_that_cannot_strike_shows_no_outcome() {
+    let mut page = unfenced_lock();
+    take(&mut page, CRASH);
+    aim(&mut page, "worker-a", 1);
+    send(&mut page, HandMessage::Drop);
+    take(&mut page, PAUSE);
+    aim(&mut page, "worker-a", 4);
+    assert!(held(&page).is_refused() && held(&page).outcome().is_none());
+    send(&mut page, HandMessage::Drop);
+    assert_eq!(RunFault::all(&page.run().look()).len(), 1);
+}
+
+#[test]
 fn a_crash_of_the_coordinator_is_named_by_the_steps_around_it() {
     let mut page = open("commit/two-phase", true);
     take(&mut page, CRASH);

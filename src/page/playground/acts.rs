@@ -132,7 +132,7 @@ impl State {
         if self.still {
             run.play_out();
         }
-        self.watch_from(run, start);
+        self.watch_from(run, start, Vec::new());
         self.runs[self.at].guide.task = Some(task.id());
         self.notice = (!is_complete).then_some(Notice::NoChance);
         self.selected = None;

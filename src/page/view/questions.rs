@@ -8,7 +8,6 @@ use super::laws::ask;
 use super::on_click;
 use crate::lab::Command;
 use crate::page::comparison;
-use crate::page::hand::view::pending_verdict;
 use crate::page::playground::view::faults::UNDO;
 use crate::page::route::Route;
 use crate::page::state::{Act, Dialog, PlayAct, State};
@@ -24,7 +23,7 @@ const ALL_SETTINGS: Text = Text::new("All settings", "全部设置");
 #[inline(never)]
 pub(super) fn run_head(state: &State, facts: &BoardProps) -> Html {
     let verdict = match &state.hand {
-        Some(held) if held.is_pending() => pending_verdict(state.lang),
+        Some(held) if let Some(open) = held.open_verdict() => open,
         Some(held) if let Some(run) = held.outcome().cloned() => {
             verdict(&BoardProps { run, lang: state.lang, act: Callback::noop() }, false)
         }

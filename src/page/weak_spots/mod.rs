@@ -235,7 +235,10 @@ impl State {
     /// Plays a run from `step` on. Undo returns to the map.
     fn watch_from_map(&mut self, shown: &ShownMap, row: usize, struck: Timeline, step: usize) {
         self.close_weak_spots();
-        self.watch_from(struck, step);
+        // The other rows have other setups, whose machines may have other numbers.
+        let lapses =
+            if row == 0 { shown.plan.baseline.lapses(&struck, Some(step)) } else { Vec::new() };
+        self.watch_from(struck, step, lapses);
         self.runs[self.at].guide.task = None;
         self.weak_spots.way_back = self.run().earlier.last().map(|entry| WayBack {
             entry: Rc::clone(entry),

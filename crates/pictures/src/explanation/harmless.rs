@@ -1,12 +1,152 @@
 //! Explains why a fault did no harm.
+//!
+//! A reason is read from the run, and counts only if a replay without it does harm. `guards` tries the protocol's
+//! settings, `timing` the fault's length and moment, and `recovery` what the machines did about the fault.
+
+mod guards;
+mod recovery;
+#[cfg(test)]
+mod tests;
+mod timing;
+mod wording;
 
 use super::Explanation;
-use crate::engine::Timeline;
+use super::facts::RunFacts;
+use crate::engine::cures::{self, Harm};
+use crate::engine::weak_spots::SpotOutcome;
+use crate::engine::{News, RunFault, Timeline};
+use crate::protocols::settings::Setting;
 use crate::words::Lang;
+
+/// A longer run is not played again.
+const MOST_STEPS: usize = 2_000;
+/// The steps after its last fault within which a replay must do harm.
+const MOST_REPLAYED: usize = 600;
+/// The number of faults that are tried, from the last one back.
+const MOST_FAULTS: usize = 3;
+
+type ReasonCheck = fn(&HarmlessInquiry, &RunFault) -> Option<HarmlessReason>;
+
+/// The reasons that are tried, the most telling first.
+const CHECKS: [ReasonCheck; 8] = [
+    guards::refusal,
+    timing::ended_in_time,
+    guards::setting,
+    recovery::retry,
+    recovery::time_out,
+    timing::missed_the_moment,
+    recovery::others_were_left,
+    recovery::came_back,
+];
+
+/// A reason why a fault did no harm, confirmed by a replay.
+#[derive(Clone, Debug, PartialEq)]
+pub struct HarmlessReason {
+    pub headline: String,
+    /// The sentence that says what the replay changed, and what harm that did.
+    pub proof: String,
+    /// The settings that the replay changed, if it changed nothing else.
+    pub mistakes: Vec<Setting>,
+    /// The steps that show the reason. The proof belongs to the first.
+    steps: Vec<usize>,
+    /// The sentence for the first step, if the usual one would miss the point.
+    sentence: Option<String>,
+}
+
+/// The search for a [`HarmlessReason`], a few replays at a time.
+pub struct HarmlessInquiry {
+    /// The run, played to its end.
+    run: Timeline,
+    lang: Lang,
+    faults: Vec<RunFault>,
+    untried_mistakes: Vec<Vec<Setting>>,
+    /// The most telling harm that a setting has prevented.
+    prevented: Option<Harm>,
+    checks_done: usize,
+    pub reason: Option<HarmlessReason>,
+}
+
+impl HarmlessInquiry {
+    /// Begins the search. Returns `None` unless the run has had a fault, and has ended well at its playhead.
+    #[inline(never)]
+    pub fn begin(shown: &Timeline, lang: Lang) -> Option<HarmlessInquiry> {
+        if shown.is_unsettled() || shown.has_unanswered_customer() {
+            return None;
+        }
+        let run = cures::unharmed_end(shown)?;
+        let is_to_come =
+            |(step, news): &(u32, News)| *step as usize > shown.position() && *news >= News::Fault;
+        if !run.is_quiet() || run.is_unsettled() || run.index().news().iter().any(is_to_come) {
+            return None;
+        }
+        let mut faults = RunFault::all(&run);
+        let is_short = faults.last()?.step <= MOST_STEPS;
+        faults.reverse();
+        faults.truncate(if is_short { MOST_FAULTS } else { 0 });
+        Some(HarmlessInquiry {
+            untried_mistakes: cures::avoided_mistakes(run.setup()),
+            run,
+            lang,
+            faults,
+            prevented: None,
+            checks_done: 0,
+            reason: None,
+        })
+    }
+
+    pub fn is_done(&self) -> bool {
+        self.reason.is_some() || self.checks_done == CHECKS.len() * self.faults.len()
+    }
+
+    /// Tries one more setting or reason.
+    #[inline(never)]
+    pub fn go_on(&mut self) {
+        if let Some(mistakes) = self.untried_mistakes.pop() {
+            let harms = cures::harm_prevented(&self.run, mistakes).into_iter();
+            self.prevented =
+                harms.chain(self.prevented.take()).min_by_key(|harm| harm.rank(self.run.setup()));
+        } else if !self.is_done() {
+            let (nth, count) = (self.checks_done, self.faults.len());
+            self.reason = CHECKS[nth / count](self, &self.faults[nth % count]);
+            self.checks_done += 1;
+        }
+    }
+}
+
+impl HarmlessReason {
+    fn new(headline: String, proof: String, steps: Vec<usize>) -> HarmlessReason {
+        HarmlessReason { headline, proof, mistakes: Vec::new(), steps, sentence: None }
+    }
+}
 
 impl Explanation {
     /// Explains why the faults up to the playhead did no harm. Returns `None` if there is no fault, or there is damage.
-    pub fn of_harmless(_run: &Timeline, _lang: Lang) -> Option<Explanation> {
-        None
+    #[inline(never)]
+    pub fn of_harmless(run: &Timeline, lang: Lang) -> Option<Explanation> {
+        let mut faults: Vec<_> = crate::faults::RunFault::up_to(run, run.position()).collect();
+        faults.retain(|fault| !fault.is_repair());
+        if faults.is_empty() || !run.broken().is_empty() {
+            return None;
+        }
+        let mut inquiry = HarmlessInquiry::begin(run, lang);
+        while let Some(open) = inquiry.as_mut().filter(|inquiry| !inquiry.is_done()) {
+            open.go_on();
+        }
+        Some(wording::explanation(&RunFacts::new(run, lang), &faults, inquiry))
     }
+}
+
+/// Tells whether a finished replay has done worse than keep somebody waiting.
+fn is_damaged(replay: &Timeline) -> bool {
+    matches!(SpotOutcome::harm_of(replay), Some((SpotOutcome::Harm, _)))
+        && replay.first_damage(replay.len()).is_some()
+}
+
+/// Finds the step that ends a fault: its repair, or the arrival of the message that it delays.
+fn end_of(run: &Timeline, fault: &RunFault) -> Option<usize> {
+    let Some(repair) = fault.made.instructions.last()?.inverse() else {
+        return Some(run.index().messages()[fault.message(run)? as usize].ended?.0 as usize);
+    };
+    let repair = repair.resolve(run.world()).ok()?;
+    (fault.strikes + 1..=run.len()).find(|step| run.branch().log()[step - 1].step.action == repair)
 }

@@ -12,6 +12,7 @@ use crate::engine::why::why;
 use crate::key_moments::KeyKind;
 use crate::ledger::Law;
 use crate::words::Lang;
+pub use harmless::{HarmlessInquiry, HarmlessReason};
 
 /// The explanation of how a run ended, in one language.
 #[derive(Clone, Debug, PartialEq)]

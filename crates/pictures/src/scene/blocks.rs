@@ -6,7 +6,7 @@ use super::repeats::Repeat;
 use crate::engine::By;
 use crate::engine::partition::Cut;
 use crate::faults::RunFault;
-use crate::kernel::{Action, Fate, NodeId};
+use crate::kernel::{Action, Fate, NodeId, Span};
 use crate::words::Text;
 use crate::words::text::{fill, labelled};
 
@@ -83,6 +83,14 @@ fn block(
     LaneBlock { kind, node, steps, area, label: None, name, texts }
 }
 
+/// Tells whether the run is drawn to its end, so that a fault that still holds has no length.
+fn has_ended(plan: &Plan<'_>) -> bool {
+    let run = plan.timeline;
+    plan.position == run.len()
+        && run.is_undisturbed_from_here()
+        && (!run.is_unsettled() || run.is_quiet())
+}
+
 fn of_fault(plan: &Plan<'_>, fault: &RunFault) -> Vec<LaneBlock> {
     let (run, lang) = (plan.timeline, plan.words.lang);
     let end = |link| fault.end(run, link).filter(|end| *end <= plan.position);
@@ -92,6 +100,8 @@ fn of_fault(plan: &Plan<'_>, fault: &RunFault) -> Vec<LaneBlock> {
         let (text, length) = match run.branch().log()[fault.step - 1].by {
             _ if end.is_some() => (FOR, passed),
             By::Hand { lasts: Some(lasts) } => (FOR, lasts),
+            // A paused machine may yet wake, and change the result.
+            _ if kind != BlockKind::Pause && has_ended(plan) => (FOR, Span::ZERO),
             _ => (SO_FAR, passed),
         };
         let timed = [full, word].map(|what| fill(text.say(lang), &[what, &plan.duration(length)]));

@@ -21,8 +21,8 @@ use crate::page::view::context::use_send;
 use crate::page::view::focus::focus_without_scrolling;
 use crate::page::weak_spots::view::legend;
 use crate::scene::duration;
+use crate::words::Text;
 use crate::words::text::{fill, labelled};
-use crate::words::{Lang, Text};
 use gestures::use_hand_gestures;
 use ground::GroundLayout;
 
@@ -35,6 +35,7 @@ const ONTO_ARROW: Text =
     Text::new("{}: choose an arrow, or an envelope", "{}：选一个箭头，或一个信封");
 const LET_GO: Text = Text::new("Let go to remove it", "松手即删除");
 const PENDING: Text = Text::new("Playing it out …", "正在推演……");
+const REFUSED: Text = Text::new("This fault cannot happen here", "这个故障无法在这里发生");
 const KEYS: Text = Text::new(
     "Left and right move it, up and down change the lane, Enter drops it, Escape cancels.",
     "左右键移动，上下键换泳道，回车放下，Esc 取消。",
@@ -67,12 +68,18 @@ pub(crate) fn tray(state: &State) -> Html {
     }
 }
 
-/// Draws the verdict's place while the outcome is not known.
-pub(crate) fn pending_verdict(lang: Lang) -> Html {
-    html! { <div class="panel board awaited"><p class="headline">{ PENDING.say(lang) }</p></div> }
-}
-
 impl HeldFault {
+    /// Draws the verdict's place if the place under the hand has no outcome, or none yet.
+    pub(crate) fn open_verdict(&self) -> Option<Html> {
+        (self.is_pending() || self.is_refused()).then(|| {
+            html! { <div class="panel board awaited"><p class="headline">{ self.why_no_outcome() }</p></div> }
+        })
+    }
+
+    fn why_no_outcome(&self) -> &'static str {
+        if self.is_refused() { REFUSED } else { PENDING }.say(self.lang)
+    }
+
     /// Names the fault with its length: `Pause 40 s`.
     fn label(&self) -> String {
         let name = tray::name(self.fault, &self.baseline.run).say(self.lang);
@@ -156,7 +163,7 @@ fn HeldView(HeldProps { held, gestures }: &HeldProps) -> Html {
     let (caption, spot) = (held.caption(), held.aim.spot());
     let spoken = match spot.map(|spot| held.mark(spot)) {
         Some(Some(mark)) => labelled(lang, &caption, &mark.ending),
-        Some(None) => labelled(lang, &caption, PENDING.say(lang)),
+        Some(None) => labelled(lang, &caption, held.why_no_outcome()),
         None => caption.clone(),
     };
     let sends = |message: HandMessage| send.reform(move |_: MouseEvent| message);
@@ -168,7 +175,7 @@ fn HeldView(HeldProps { held, gestures }: &HeldProps) -> Html {
                 <div>
                     <button type="button" aria-label={EARLIER.say(lang)} onclick={sends(HandMessage::Nudge { later: false })}>{ "‹" }</button>
                     <button type="button" aria-label={LATER.say(lang)} onclick={sends(HandMessage::Nudge { later: true })}>{ "›" }</button>
-                    <button type="button" class="primary" disabled={spot.is_none()} onclick={sends(HandMessage::Drop)}>{ DROP.say(lang) }</button>
+                    <button type="button" class="primary" disabled={spot.is_none() || held.is_refused()} onclick={sends(HandMessage::Drop)}>{ DROP.say(lang) }</button>
                     <button type="button" onclick={sends(HandMessage::Cancel)}>{ CANCEL.say(lang) }</button>
                 </div>
             </div>

@@ -1,12 +1,13 @@
-//! Says which cure has kept a run's faults from doing harm, and offers its switch. After a harmless delay, it offers a
+//! Says why a run's faults did no harm, as Why? does, and offers a cure's switch. After a harmless delay, it offers a
 //! slow wire if that does harm. If a machine is still paused, it offers to wake it instead.
 
 use yew::prelude::*;
 
 use super::story::{PlayProps, use_in_sight};
 use crate::engine::Timeline;
-use crate::engine::cures::{self, Harm, Slowed};
+use crate::engine::cures::{self, Slowed};
 use crate::engine::interference::{Interference, Source};
+use crate::explanation::HarmlessInquiry;
 use crate::page::message::Message;
 use crate::page::playground;
 use crate::page::run::Run;
@@ -14,25 +15,16 @@ use crate::page::state::{Act, PlayAct};
 use crate::page::view::busy;
 use crate::page::view::context::{use_act, use_lang, use_send};
 use crate::page::view::on_click;
-use crate::protocols::settings::Setting;
 use crate::words::text::fill;
-use crate::words::{Lang, Text, narrate};
+use crate::words::{Lang, Text, narrate, say};
 
-const SAVED: Text = Text::new(
-    "No harm in this run, thanks to the setting {}. Without it: {}.",
-    "这次运行没有造成损失，靠的是设置{}。否则：{}。",
-);
 const REPEATED: Text = Text::new(
     "No harm done, though a request comes twice: {}",
     "同一个请求来了两次，但没有造成损失：{}",
 );
-const NEEDED: Text = Text::new(
-    "This run depends on the setting {}. Without it: {}.",
-    "这次运行依赖于设置{}。否则：{}。",
-);
 const PAUSED: Text = Text::new("{}, so the result may change.", "{}，结果还可能改变。");
 const WAKE: Text = Text::new("Wake {}", "唤醒 {}");
-const RISK: Text = Text::new("Run it without that", "去掉它再运行");
+const RISK: Text = Text::new("Run it that way", "这样改后再运行");
 const SLOWER: Text = Text::new(
     "Only one message was late. If all from {} to {} take {} longer: {}.",
     "只有一条消息迟到了。如果 {} 发往 {} 的消息全都慢 {}：{}。",
@@ -67,54 +59,43 @@ fn wake_offer(run: &Run, lang: Lang, send: &Callback<Message>) -> Option<Html> {
 pub(crate) fn NoHarmNote(PlayProps { run }: &PlayProps) -> Html {
     let (lang, act, send) = (use_lang(), &use_act(), use_send());
     let course = playground::course(&run.look());
-    let asked = is_unharmed(&run.look(), &course.1).then_some(course);
-    // The course that is looked into, the mistakes that are still to be tried, and the most telling harm so far.
-    let search = use_mut_ref(|| (None, Vec::new(), None::<Harm>));
+    let result = playground::last_decisive_step(&run.look());
+    let asked = (run.look().position() >= result && is_unharmed(&run.look(), &course.1))
+        .then_some((course, result, lang));
+    // The run that is looked into, and the search for its reason.
+    let search = use_mut_ref(|| (None, None::<HarmlessInquiry>));
     let repeat = use_mut_ref(|| None);
     let slowed = use_mut_ref(|| None);
-    let redraw = use_force_update();
+    let tries = use_state(|| 0_usize);
     if asked.is_some() && search.borrow().0 != asked {
-        let end = cures::unharmed_end(&run.look());
-        *repeat.borrow_mut() = end.as_ref().and_then(cures::recognised_repeat);
-        let is_free = end.is_some() && run.lecture().is_none();
+        let inquiry = HarmlessInquiry::begin(&run.look(), lang);
+        *repeat.borrow_mut() = inquiry.as_ref().and(cures::recognised_repeat(&run.look()));
+        let is_free = inquiry.is_some() && run.lecture().is_none();
         *slowed.borrow_mut() = is_free.then(|| cures::harm_of_slow_wire(&run.look())).flatten();
-        // The repeat says why no harm was done, and the slow wire is the next move.
-        let is_explained = repeat.borrow().is_some() && slowed.borrow().is_some();
-        let mistakes = if end.is_some() && !is_explained {
-            cures::avoided_mistakes(run.look().setup())
-        } else {
-            Vec::new()
+        *search.borrow_mut() = (asked.clone(), inquiry);
+    }
+    let (is_due, reason) = match asked.as_ref().and(search.borrow().1.as_ref()) {
+        Some(inquiry) => (!inquiry.is_done(), inquiry.reason.clone()),
+        None => (false, None),
+    };
+    // One try a task, so that the page keeps answering.
+    use_effect_with((is_due, *tries), move |_| {
+        let next = move || {
+            search.borrow_mut().1.iter_mut().for_each(HarmlessInquiry::go_on);
+            tries.set(*tries + 1);
         };
-        *search.borrow_mut() = (asked.clone(), mistakes, None);
-    }
-    let left = asked.as_ref().map_or(0, |_| search.borrow().1.len());
-    {
-        // One mistake a task, so that the page keeps answering.
-        let (search, run) = (search.clone(), run.clone());
-        use_effect_with((asked.clone(), left), move |(_, left)| {
-            let next = move || {
-                let (run, (_, mistakes, best)) = (run.look(), &mut *search.borrow_mut());
-                let harm = mistakes.pop().and_then(|it| cures::harm_prevented(&run, it));
-                *best = harm.into_iter().chain(best.take()).min_by_key(|it| it.rank(run.setup()));
-            };
-            let then = move || {
-                next();
-                redraw.force_update();
-            };
-            let timer = (*left > 0).then(|| busy::draw_after(0, then));
-            move || drop(timer)
-        });
-    }
-    let harm = if asked.is_some() && left == 0 { search.borrow().2.clone() } else { None };
-    let repeat = asked.as_ref().and(repeat.borrow().as_ref()).map(|event| {
-        let recognised = narrate::event_sentence(lang, &run.look().world().names(), event);
-        html! { <p>{ fill(REPEATED.say(lang), &[recognised]) }</p> }
+        let timer = is_due.then(|| busy::draw_after(0, next));
+        move || drop(timer)
     });
-    let saved = if repeat.is_some() { NEEDED } else { SAVED };
+    let repeat = asked.as_ref().and(repeat.borrow().as_ref()).and_then(|event| {
+        let recognised = narrate::event_sentence(lang, &run.look().world().names(), event);
+        let is_news = reason.as_ref().is_none_or(|reason| reason.headline != recognised);
+        is_news.then(|| html! { <p>{ fill(REPEATED.say(lang), &[recognised]) }</p> })
+    });
+    let has_cure = reason.as_ref().is_some_and(|reason| !reason.mistakes.is_empty());
     let slowed = asked.as_ref().and(slowed.borrow().clone());
     let paused = wake_offer(run, lang, &send);
-    let place =
-        use_in_sight((paused.is_some() || harm.is_some() || slowed.is_some()).then_some(()));
+    let place = use_in_sight((paused.is_some() || has_cure || slowed.is_some()).then_some(()));
     let slower = slowed.map(|Slowed { wire, list, law }| {
         let names = run.look().world().names();
         let (from, to) = (names[wire.from.index()].as_str(), names[wire.to.index()].as_str());
@@ -130,24 +111,15 @@ pub(crate) fn NoHarmNote(PlayProps { run }: &PlayProps) -> Html {
             </>
         }
     });
-    let named = |settings: &[Setting]| {
-        let each: Vec<_> =
-            settings.iter().map(|it| format!("“{}”", narrate::setting(lang, it))).collect();
-        narrate::list(lang, &each)
-    };
-    let cure = harm.map(|Harm { mistakes, law }| {
-        let settings = run.look().setup().settings.clone();
-        let cures: Vec<_> = settings.iter().filter(|it| mistakes.iter().any(|other| other.name == it.name)).collect();
+    let reason = reason.map(|reason| {
         html! {
             <>
-                <p>{ fill(saved.say(lang), &[named(&cures).as_str(), law.breach.say(lang)]) }</p>
-                if run.lecture().is_none() {
-                    <button type="button" onclick={on_click(act, Act::Play(PlayAct::Risk(mistakes.clone())))}>
-                        { fill(RISK.say(lang), &[named(&mistakes)]) }
-                    </button>
+                <p>{ say(lang, "{} {}", "{}{}", &[&reason.headline, &reason.proof]) }</p>
+                if has_cure && run.lecture().is_none() {
+                    <button type="button" onclick={on_click(act, Act::Play(PlayAct::Risk(reason.mistakes)))}>{ RISK.say(lang) }</button>
                 }
             </>
         }
     });
-    html! { <div class="saviour" role="status" ref={place}>{ paused }{ repeat }{ cure }{ slower }</div> }
+    html! { <div class="saviour" role="status" ref={place}>{ paused }{ repeat }{ reason }{ slower }</div> }
 }

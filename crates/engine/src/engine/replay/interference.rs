@@ -210,7 +210,7 @@ pub(in crate::engine) fn resume(old: &Timeline, step: usize, new: &mut Timeline)
     }
 }
 
-pub(super) fn missing(step: usize) -> Lapse {
+pub(in crate::engine) fn missing(step: usize) -> Lapse {
     Lapse { step, why: Refusal::NoSuchNode(NodeId(u8::MAX)) }
 }
 

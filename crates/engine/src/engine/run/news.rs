@@ -6,7 +6,7 @@ use crate::protocols::cache::event::READS;
 use crate::protocols::commit::event::{FENCES, INSERTS, PUBLISHES, TAKES_OVER};
 use crate::protocols::lock::event::{DECLINES, GIVES_UP, KEEPS, REFUSES};
 use crate::protocols::queue::event::{RECOGNISES, RETURNS};
-use crate::protocols::simulation::StepRecord;
+use crate::protocols::simulation::{Event, StepRecord};
 
 /// The importance of a notable step, in ascending order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -46,6 +46,11 @@ impl News {
             (says(&REASONS) || !has_same_state(before, after)).then_some(News::State)
         }
     }
+}
+
+/// Tells whether a node turns something down in `event`.
+pub fn is_refusal(event: &Event) -> bool {
+    REFUSALS.contains(&event.verb.name)
 }
 
 /// Tells whether `action` begins or ends a fault: true of a crash or a cut, but also of a restart or a heal.

@@ -56,7 +56,7 @@ fn retries_leave_most_of_a_blocked_commit_to_its_cause() {
     assert!(
         repeats.len() == 3 && repeats.iter().all(|block| block.area.w < 0.4 * scene.frame.length())
     );
-    says(&scene, &["PREPARE", "YES", "crashed, 120 s so far", "in doubt"]);
+    says(&scene, &["PREPARE", "YES", "crashed", "in doubt"]);
     assert!(!lanes(&scene).contains(&"auditor"));
 }
 

@@ -8,7 +8,7 @@ use super::harm::is_harmed;
 use super::{Baseline, Reduction, Spot, SpotFault, SpotOutcome, SpotTarget};
 use crate::engine::interference::{self, Interference};
 use crate::engine::replay::fault::step_of;
-use crate::engine::{RunFault, Timeline};
+use crate::engine::{Instruction, Lapse, RunFault, Timeline};
 use crate::kernel::Action;
 
 /// The user's own fault, or second request, as a place on the map.
@@ -59,6 +59,29 @@ impl Baseline {
     pub fn without(whole: &Timeline, mine: &RunFault) -> Baseline {
         let rest = RunFault::list_without(whole, slice::from_ref(mine));
         Baseline::lacking(whole, mine, played(whole, &rest, whole.setup().clone()), whole.clone())
+    }
+
+    /// Lists the user's other faults that no longer happen in `struck`, which got a fault in the step `placed`.
+    pub fn lapses(&self, struck: &Timeline, placed: Option<usize>) -> Vec<Lapse> {
+        let mut happened = Vec::new();
+        for fault in RunFault::all(struck) {
+            let is_placed = placed == Some(fault.step);
+            happened.extend(fault.made.instructions.into_iter().skip(is_placed.into()));
+        }
+        let mut lapses = Vec::new();
+        for fault in RunFault::all(self.mine.as_ref().map_or(&self.run, |mine| &mine.run)) {
+            if self.taken_out == Some(fault.whole()) {
+                continue;
+            }
+            let is_same = |other: &Instruction| {
+                fault.made.instructions.contains(other) || other.is_met_by(fault.action)
+            };
+            match happened.iter().position(is_same) {
+                Some(nth) => drop(happened.remove(nth)),
+                None => lapses.push(interference::missing(fault.step)),
+            }
+        }
+        lapses
     }
 
     /// Makes a baseline of `run`, which is `struck` without the fault `mine` of `whole`.

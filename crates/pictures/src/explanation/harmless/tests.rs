@@ -1,0 +1,56 @@
+use crate::engine::Script;
+use crate::explanation::Explanation;
+use crate::words::{Lang, unspaced};
+
+const FENCED: &str = "run lock/redis\nat 0s submit order 42";
+const UNFENCED: &str = "run lock/redis\nset fencing off\nat 0s submit order 42";
+const REDLOCK: &str = "run lock/redlock\nat 0s submit order 42";
+const COMMIT: &str = "run commit/two-phase\nat 0s submit transfer 7";
+
+fn explain(start: &str, rest: &str, lang: Lang) -> Option<Explanation> {
+    let run = Script::parse(&format!("{start}\n{rest}")).unwrap().play().timeline;
+    Explanation::of_harmless(&run, lang)
+}
+
+#[test]
+fn each_reason_is_named_with_the_replay_that_confirms_it() {
+    for (start, after, fault, headline, proof) in [
+        (FENCED, 6, "pause worker-a 40s", "token 1", "With “Fencing tokens: off”"),
+        (UNFENCED, 4, "pause worker-a 27s", "woke 3 s before its lease", "instead of 27 s:"),
+        (FENCED, 4, "pause worker-a 27s", "woke 3 s before its lease", "and “Fencing tokens: off”"),
+        // The lease ends during the work, but nobody takes the lock.
+        (UNFENCED, 6, "pause worker-a 30s", "woke in time", "instead of 30 s:"),
+        (UNFENCED, 7, "pause worker-a 40s", "only after worker-a sends", "just before that"),
+        (UNFENCED, 1, "pause worker-a 40s", "too early", "just after worker-a sends"),
+        (REDLOCK, 1, "crash redis-1", "A majority was left: 4 of 5", "down as well"),
+        (COMMIT, 1, "drop gateway -> transfers", "A retry made up for it", "If nothing more"),
+        (COMMIT, 5, "drop bank-south -> transfers", "A time-out ends the wait", "did nothing"),
+        (COMMIT, 4, "crash transfers 5s", "came back after 5 s", "never came back"),
+    ] {
+        let rest = format!("play {after} steps\n{fault}\nplay until quiet");
+        let [told, chinese] = [Lang::En, Lang::Zh].map(|lang| explain(start, &rest, lang).unwrap());
+        assert!(told.has_cause && told.headline.contains(headline), "{rest}: {told:?}");
+        assert!(told.sentences.iter().any(|sentence| sentence.text.contains(proof)), "{told:?}");
+        assert!(told.sentences.len() <= 4 && told.steps == chinese.steps, "{told:?}");
+        assert_eq!(unspaced(&format!("{chinese:?}")), None);
+    }
+}
+
+#[test]
+fn a_run_without_a_fault_or_with_damage_is_not_explained() {
+    for rest in ["play until quiet", "play 6 steps\npause worker-a 40s\nplay until quiet"] {
+        assert_eq!(explain(UNFENCED, rest, Lang::En), None);
+    }
+}
+
+#[test]
+fn no_cause_is_claimed_for_an_open_run_or_a_fault_that_never_matters() {
+    for (rest, outcome) in [
+        ("play 6 steps\npause worker-a\nplay until quiet", "worker-a is still paused"),
+        ("play 6 steps\npause worker-a 40s\nplay 38s", "The run has not ended yet."),
+        ("play 10 steps\ndrop redis -> worker-a\nplay until quiet", "Order 42 charged once."),
+    ] {
+        let told = explain(UNFENCED, rest, Lang::En).unwrap();
+        assert!(!told.has_cause && told.headline.contains(outcome), "{told:?}");
+    }
+}

@@ -1,0 +1,117 @@
+//! Words a harmless run, and chooses the steps of its figure.
+
+use super::HarmlessInquiry;
+use crate::engine::weak_spots::SpotOutcome;
+use crate::engine::{News, Timeline};
+use crate::explanation::Explanation;
+use crate::explanation::facts::RunFacts;
+use crate::explanation::outline::Outline;
+use crate::faults::RunFault;
+use crate::kernel::NodeId;
+use crate::key_moments::{KeyKind, KeyMoment};
+use crate::protocols::settings::Setting;
+use crate::sorted;
+use crate::words::{Lang, narrate, say};
+
+const MOST_SENTENCES: usize = 4;
+
+/// Tells a run up to its playhead. It has an `inquiry` if it has ended well. Without a reason, the headline states only
+/// the fault and the outcome.
+pub(super) fn explanation(
+    facts: &RunFacts<'_>,
+    faults: &[RunFault],
+    inquiry: Option<HarmlessInquiry>,
+) -> Explanation {
+    let (run, mut outline) = (facts.run, Outline::new(facts));
+    let outcome = outcome(run, inquiry.is_some(), facts.lang);
+    let reason = inquiry.and_then(|inquiry| inquiry.reason);
+    let mut steps = reason.as_ref().map_or(Vec::new(), |reason| reason.steps.clone());
+    steps.extend(faults.iter().rev().take(MOST_SENTENCES - 1).map(|fault| fault.step));
+    steps.extend(context(run));
+    for (nth, step) in steps.into_iter().enumerate() {
+        if step > run.len() || outline.len() == MOST_SENTENCES {
+            continue;
+        }
+        let reason = if nth == 0 { reason.as_ref() } else { None };
+        if let Some(sentence) = reason.and_then(|reason| reason.sentence.as_ref()) {
+            outline.say(step, KeyKind::Decision, sentence);
+            facts.index.sent_between(step, step).for_each(|message| outline.draw_message(message));
+        }
+        outline.tell(step);
+        if let Some(reason) = reason {
+            outline.say(step, KeyKind::Premise, &reason.proof);
+        }
+    }
+    let headline = match (&reason, faults) {
+        (Some(reason), _) => reason.headline.clone(),
+        (None, [only]) => facts.say("{}. {}", "{}。{}", &[&facts.fault(only), &outcome]),
+        (None, _) => facts.say(
+            "There were {} faults. {}",
+            "发生了 {} 个故障。{}",
+            &[&faults.len().to_string(), &outcome],
+        ),
+    };
+    outline.finish(&headline, reason.is_some())
+}
+
+/// States how the run stands at its playhead.
+fn outcome(run: &Timeline, has_ended_well: bool, lang: Lang) -> String {
+    let (news, _) = narrate::news_of_run(lang, run, None);
+    if let Some(paused) = narrate::still_paused(lang, run) {
+        say(lang, "{}, so the result may change.", "{}，结果还可能改变。", &[&paused])
+    } else if has_ended_well || run.position() == run.len() && run.is_quiet() {
+        news
+    } else {
+        say(lang, "The run has not ended yet.", "运行还没有结束。", &[])
+    }
+}
+
+/// Lists the steps that tell the rest of the run, the most telling first.
+fn context(run: &Timeline) -> Vec<usize> {
+    let mut moments = KeyMoment::up_to(run, run.position());
+    sorted::sort_by_key(&mut moments, |moment| match moment.kind {
+        KeyKind::Money => 0_usize,
+        KeyKind::Decision => 1,
+        kind => 2 + kind as usize,
+    });
+    let is_result =
+        |(step, news): &&(u32, News)| *step as usize <= run.position() && *news == News::Money;
+    let result = run.index().news().iter().rfind(is_result).map(|(step, _)| *step as usize);
+    moments.iter().map(|moment| moment.step).chain(result).collect()
+}
+
+/// Names a step by the last message that it sends, or else by the one that it gets, as a clause.
+pub(super) fn deed(facts: &RunFacts<'_>, step: usize) -> Option<String> {
+    Some(match facts.index.sent_between(step, step).next_back() {
+        Some(message) => facts.about(message, "{1} sends {0}", "{1} 发出{0}", &[]),
+        None => {
+            facts.fate(facts.arrival(step).filter(|message| facts.handled(*message).is_some())?)
+        }
+    })
+}
+
+impl HarmlessInquiry {
+    pub(super) fn facts(&self) -> RunFacts<'_> {
+        RunFacts::new(&self.run, self.lang)
+    }
+
+    pub(super) fn name(&self, node: NodeId) -> String {
+        self.facts().name(node).into()
+    }
+
+    pub(super) fn settings(&self, settings: &[Setting]) -> String {
+        let quoted = |setting| format!("“{}”", narrate::setting(self.lang, setting));
+        narrate::list(self.lang, &settings.iter().map(quoted).collect::<Vec<_>>())
+    }
+
+    /// Names the harm that a replay does to a customer, if it does any.
+    pub(super) fn harm(&self, replay: &Timeline) -> Option<String> {
+        match SpotOutcome::harm_of(replay)? {
+            (_, Some(law)) => {
+                replay.first_damage(replay.len())?;
+                Some(replay.as_it_stands(law).breach.say(self.lang).into())
+            }
+            (_, None) => Some(say(self.lang, "work is left undone", "还有事没做完", &[])),
+        }
+    }
+}
