@@ -4,12 +4,16 @@ use super::Explanation;
 use super::facts::RunFacts;
 use super::outline::Outline;
 use super::patterns::PATTERNS;
-use crate::engine::Timeline;
+use crate::engine::replay::played_within;
+use crate::engine::rerun::patience;
 use crate::engine::why::causes::{Causes, Tie};
 use crate::engine::why::{Account, Part};
+use crate::engine::{self, Timeline};
 use crate::faults::RunFault;
 use crate::key_moments::{KeyKind, KeyMoment};
-use crate::ledger::Law;
+use crate::ledger::{Claimed, Law};
+use crate::protocols::card::Machine;
+use crate::protocols::commit::event::ACKNOWLEDGES;
 use crate::sorted;
 use crate::words::{Lang, narrate};
 
@@ -24,7 +28,7 @@ pub(super) struct Damage<'a> {
     pub(super) account: &'a Account,
     /// The step that breaks the law.
     pub(super) step: usize,
-    /// The steps that changed what the law checks. The last one is `step`.
+    /// The steps that changed what the law checks, with the last bookings if those say little.
     pub(super) decisive: Vec<usize>,
     /// The faults that are enough to break the law.
     pub(super) faults: Vec<RunFault>,
@@ -50,6 +54,9 @@ impl Explanation {
         for link in &account.links {
             outline.draw_step(link.step as usize);
         }
+        for step in damage.decisive.iter().filter_map(|step| damage.trigger(*step)) {
+            outline.draw_step(step);
+        }
         damage.complete(&mut outline);
         outline.finish(&damage.bare_headline(), false)
     }
@@ -59,6 +66,18 @@ impl<'a> Damage<'a> {
     fn new(facts: &'a RunFacts<'a>, account: &'a Account) -> Damage<'a> {
         let step = account.step as usize;
         let decisive = account.links.iter().filter(|link| link.part == Part::Decisive);
+        let mut decisive: Vec<usize> = decisive.map(|link| link.step as usize).collect();
+        // Some laws are judged only when the customer is answered, long after the bookings that break them.
+        let bookings =
+            facts.index.posting_changes()[1..].iter().map(|(booked, _)| *booked as usize);
+        if !account.law.is_of_the_end
+            && !facts.machines.contains(&Machine::Replica)
+            && (decisive.len() == 1 || !bookings.clone().any(|booked| booked == step))
+        {
+            decisive.extend(bookings.rev().filter(|booked| *booked < step).take(ENOUGH - 1));
+            sorted::sort(&mut decisive);
+            decisive.dedup();
+        }
         let is_linked = |fault: &RunFault| {
             let steps = fault.step + 1 - fault.links.len().max(1)..=fault.step;
             account.links.iter().any(|link| {
@@ -70,7 +89,7 @@ impl<'a> Damage<'a> {
             facts,
             account,
             step,
-            decisive: decisive.map(|link| link.step as usize).collect(),
+            decisive,
             faults: faults.filter(|fault| !fault.is_repair() && is_linked(fault)).collect(),
             causes: Causes::of(facts.run, step),
         }
@@ -87,6 +106,64 @@ impl<'a> Damage<'a> {
         std::iter::successors(Some(step), |step| self.trigger(*step)).collect()
     }
 
+    /// Plays the run to its end without one of its faults.
+    pub(super) fn without(&self, fault: &RunFault) -> Option<Timeline> {
+        let run = self.facts.run;
+        let made =
+            engine::RunFault::all(run).into_iter().rfind(|made| made.strikes <= fault.step)?;
+        let list = engine::RunFault::list_without(run, &[made]);
+        Some(played_within(run, &list, run.setup().clone(), patience(self.step)).0)
+    }
+
+    /// Tells whether a replay breaks the same law.
+    pub(super) fn is_in(&self, replay: &Timeline) -> bool {
+        replay.broken().iter().any(|(law, _)| *law == self.account.law)
+    }
+
+    /// Finds the last step that gave a lock a second worker who believes that it holds it.
+    pub(super) fn second_holder(&self) -> Option<usize> {
+        let RunFacts { run, index, .. } = *self.facts;
+        if run.world().dialect().unguarded.is_some() {
+            return None;
+        }
+        let holders = |step| Claimed::Believed.among(index.claims(step)).count();
+        (1..=self.step).rfind(|step| holders(step - 1) == 1 && holders(*step) == 2)
+    }
+
+    /// Finds the steps in which the first of [two holders](Damage::second_holder) got its lock, and a server lost it.
+    pub(super) fn lock_won_and_lost(&self) -> Option<(usize, usize)> {
+        let (index, second) = (self.facts.index, self.second_holder()?);
+        let holder = Claimed::Believed.among(index.claims(second - 1)).next()?.lane;
+        let has = |kind: Claimed, step| {
+            kind.among(index.claims(step)).filter(|claim| claim.whose == holder).count()
+        };
+        let won = (1..second).rfind(|step| has(Claimed::Believed, step - 1) == 0)?;
+        let lost = (self.trigger(won)?..second)
+            .rfind(|step| has(Claimed::OnRecord, *step) < has(Claimed::OnRecord, step - 1))?;
+        Some((won, lost))
+    }
+
+    /// Lists the decisive steps that change a node of the protocol.
+    pub(super) fn deeds(&self) -> Vec<usize> {
+        let is_deed = |step: &usize| {
+            self.facts.run.record(*step).is_some_and(|record| {
+                !record.changes.is_empty()
+                    && record.node.is_some_and(|node| !self.facts.is_outside(node))
+            })
+        };
+        self.decisive.iter().copied().filter(is_deed).collect()
+    }
+
+    /// Lists the messages that the [deeds](Damage::deeds) handle.
+    pub(super) fn requests(&self) -> Vec<usize> {
+        self.deeds().into_iter().filter_map(|step| self.facts.arrival(step)).collect()
+    }
+
+    /// Lists all faults before the damage, needed or not.
+    pub(super) fn all_faults(&self) -> Vec<RunFault> {
+        RunFault::up_to(self.facts.run, self.step).filter(|fault| !fault.is_repair()).collect()
+    }
+
     /// Adds what every explanation has: the faults, the damage, and the weightiest steps between them.
     fn complete(&self, outline: &mut Outline<'_>) {
         let facts = self.facts;
@@ -96,20 +173,43 @@ impl<'a> Damage<'a> {
                 outline.tell_fault(fault);
             }
         }
-        if !facts.index.events_between(self.step, self.step).is_empty() {
+        if let ([], [fault]) = (&self.faults[..], &self.all_faults()[..]) {
+            outline.tell_fault(fault);
+            if self.without(fault).is_some_and(|calm| self.is_in(&calm)) {
+                let text =
+                    facts.say("It goes wrong without this, too", "没有这个故障也会出错", &[]);
+                outline.say(fault.step, KeyKind::Fault, &text);
+            }
+        }
+        let is_inside = |step| facts.index.node(step).is_some_and(|node| !facts.is_outside(node));
+        if facts
+            .index
+            .events_between(self.step, self.step)
+            .iter()
+            .any(|(_, event)| *event.verb != ACKNOWLEDGES)
+        {
             outline.tell(self.step);
         }
         outline.say(self.step, KeyKind::Damage, &self.result());
         let mut others = Vec::new();
-        for link in &self.account.links {
-            let step = link.step as usize;
+        let linked = self.account.links.iter().map(|link| link.step as usize);
+        for step in linked.chain(self.decisive.iter().copied()) {
             let kind = KeyMoment::at(facts.run, step).map(|moment| moment.kind);
-            let is_inside = facts.index.node(step).is_some_and(|node| !facts.is_outside(node));
-            let is_telling = kind.is_some() || link.part != Part::Passage;
-            if is_inside && is_telling && RunFault::at(facts.run, step).is_none() {
+            let is_telling = kind.is_some() || self.decisive.contains(&step);
+            if is_inside(step) && is_telling && RunFault::at(facts.run, step).is_none() {
                 self.draw_with_votes(outline, step);
                 others.push((kind.unwrap_or(KeyKind::Premise), step));
             }
+        }
+        if let Some(second) = self.second_holder() {
+            self.draw_with_votes(outline, second);
+            others.push((KeyKind::Money, second));
+        }
+        if let Some((won, lost)) = self.lock_won_and_lost() {
+            self.draw_with_votes(outline, won);
+            outline.draw_step(lost);
+            others.retain(|(kind, _)| *kind != KeyKind::Expiry);
+            others.push((KeyKind::Expiry, lost));
         }
         sorted::sort(&mut others);
         for (kind, step) in others {
@@ -142,14 +242,13 @@ impl<'a> Damage<'a> {
     /// States the faults and the damage, and no cause.
     fn bare_headline(&self) -> String {
         let facts = self.facts;
-        let faults: Vec<_> =
-            RunFault::up_to(facts.run, self.step).filter(|fault| !fault.is_repair()).collect();
+        let faults = self.all_faults();
         let opening = match (&self.faults[..], &faults[..]) {
-            (_, []) => facts.say("No machine or wire fails", "机器和链路都没有故障", &[]),
+            (_, []) => facts.say("No fault comes before the damage", "出错之前没有任何故障", &[]),
             ([fault], _) | (_, [fault]) => facts.fault(fault),
             _ => facts.say(
-                "The run has {} faults",
-                "这次运行有 {} 个故障",
+                "{} faults come before the damage",
+                "出错之前有 {} 个故障",
                 &[&faults.len().to_string()],
             ),
         };

@@ -3,8 +3,10 @@
 use super::facts::RunFacts;
 use crate::faults::RunFault;
 use crate::kernel::{Action, NodeId, Span};
-use crate::key_moments::KeyMoment;
+use crate::key_moments::{KeyKind, KeyMoment};
+use crate::ledger::Account;
 use crate::protocols::card::Machine;
+use crate::protocols::simulation::Event;
 use crate::protocols::wording::Phrase;
 use crate::words::text::fill;
 use crate::words::{narrate, say};
@@ -107,6 +109,25 @@ impl RunFacts<'_> {
         {
             return self.say("{} is cut off", "{} 被网络隔离", &[self.name(alone)]);
         }
+        if let (Action::Cut(..), [(one, other), back]) = (fault.action, &fault.links[..])
+            && *back == (*other, *one)
+        {
+            return self.say(
+                "{} cannot reach each other",
+                "{} 互相连不上",
+                &[&self.list(&[*other, *one])],
+            );
+        }
+        if let Action::Cut(sender, _) = fault.action
+            && fault.links.iter().all(|(from, _)| *from == sender)
+        {
+            let peers: Vec<_> = fault.links.iter().rev().map(|(_, to)| *to).collect();
+            return self.say(
+                "{} cannot reach {}",
+                "{} 连不上 {}",
+                &[self.name(sender), &self.list(&peers)],
+            );
+        }
         let moment = KeyMoment::at(self.run, fault.step);
         let sentence = moment.and_then(|moment| Some(moment.fault(self.run, self.lang)?.1));
         sentence.unwrap_or_default().trim_end_matches(['.', '。']).to_owned()
@@ -114,31 +135,52 @@ impl RunFacts<'_> {
 
     /// Returns the clause for what happens in a step: its event, or else its message or its timer.
     pub(super) fn happening(&self, step: usize) -> Option<String> {
-        let arrival = self.arrival(step);
         let last_event = || Some(self.index.events_between(step, step).last()?.1.clone());
-        let key_event = KeyMoment::at(self.run, step).and_then(|moment| moment.event);
+        let key_event = match KeyMoment::at(self.run, step) {
+            Some(moment) if matches!(moment.kind, KeyKind::Holder | KeyKind::Leader) => {
+                return Some(moment.sentence(self.run, self.lang));
+            }
+            moment => moment.and_then(|moment| moment.event),
+        };
         if let Some(event) = key_event.or_else(last_event) {
-            let deed = narrate::event_sentence(self.lang, &self.names, &event);
-            let deed = deed.trim_end_matches(['.', '。']);
-            let client = arrival.map(|message| self.line(message).from).filter(|client| {
-                let kind = self.machines[client.index()];
-                kind == Machine::Worker
-                    && self.machines[event.node.index()] == Machine::Bank
-                    && !deed.contains(self.name(*client))
-            });
-            return Some(match client {
-                Some(client) => {
-                    self.say("Asked by {}, {}", "应 {} 的请求，{}", &[self.name(client), deed])
-                }
-                None => deed.to_owned(),
-            });
+            return Some(self.deed(step, &event));
         }
-        if let Some(message) = arrival {
+        if let Some(message) = self.arrival(step) {
             return Some(self.fate(message));
         }
         let (timer, node) = (self.run.record(step)?.fired.clone()?, self.index.node(step)?);
         let who = narrate::subject(self.lang, self.name(node));
         Some(fill(&timer.fired.say(self.lang).replace("{it}", &who), &[&timer.of]))
+    }
+
+    /// Words an event. A bank's names the worker that asked for it, and a database's the new balance.
+    fn deed(&self, step: usize, event: &Event) -> String {
+        let deed = narrate::event_sentence(self.lang, &self.names, event);
+        let deed = deed.trim_end_matches(['.', '。']);
+        let is_worker = |node: &NodeId| self.machines[node.index()] == Machine::Worker;
+        let has_rivals = self.machines.iter().filter(|kind| **kind == Machine::Worker).count() > 1;
+        let client = self.index.arrival(step).map(|line| line.from).filter(is_worker);
+        match (self.machines[event.node.index()], client) {
+            (Machine::Bank, Some(client)) if has_rivals && !deed.contains(self.name(client)) => {
+                self.say("Asked by {}, {}", "应 {} 的请求，{}", &[self.name(client), deed])
+            }
+            (Machine::Database, _) if narrate::has_balances(self.run) => {
+                let [old, new] =
+                    [step - 1, step].map(|step| self.run.branch().world(step).books().accounts);
+                let changed = new
+                    .iter()
+                    .find(|account| !old.contains(account) && account.owner != Account::CLEARING);
+                let Some(account) = changed else { return deed.to_owned() };
+                let owner =
+                    narrate::account_name(self.lang, self.run.setup().entry.arena, account.owner);
+                self.say(
+                    "{}: {} now has {}",
+                    "{}：{} 的余额变为 {}",
+                    &[deed, &owner, &account.balance.to_string()],
+                )
+            }
+            _ => deed.to_owned(),
+        }
     }
 
     /// Returns the clause for the arrival or the loss of a message.

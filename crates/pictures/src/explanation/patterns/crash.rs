@@ -44,22 +44,25 @@ pub(super) fn repeated_after_a_crash(
     outline: &mut Outline<'_>,
 ) -> Option<String> {
     let facts = damage.facts;
-    let again = facts.arrival(damage.step)?;
-    let deed = |step| {
-        facts
-            .index
-            .events_between(step, step)
-            .first()
-            .map(|(_, event)| (event.node, event.verb, event.numbers.first()))
+    let requests = damage.requests();
+    let deed = |request: usize| {
+        let step = facts.handled(request)?;
+        let (_, event) = facts.index.events_between(step, step).first()?;
+        Some((event.node, event.verb, event.numbers.first()))
     };
-    let first = damage.faults.iter().filter_map(crashed).find_map(|(crash, node)| {
-        let alike = damage.decisive.iter().filter(|step| deed(**step) == deed(damage.step));
-        alike.filter_map(|step| facts.arrival(*step)).find(|first| {
-            facts.line(*first).from == node
-                && (facts.sent(*first)..facts.sent(again)).contains(&crash)
+    let (first, again) = damage.faults.iter().filter_map(crashed).find_map(|(crash, node)| {
+        let mut earlier = requests
+            .iter()
+            .filter(|first| facts.line(**first).from == node && facts.sent(**first) <= crash);
+        earlier.find_map(|first| {
+            let done = deed(*first)?;
+            let again = requests
+                .iter()
+                .find(|again| facts.sent(**again) > crash && deed(**again) == Some(done))?;
+            Some((*first, *again))
         })
     })?;
-    deed(damage.step)?;
+    outline.tell(facts.handled(again)?);
     outline.tell(facts.handled(first)?);
     if let Some(reply) = facts.reply(first) {
         outline.draw_message(reply);

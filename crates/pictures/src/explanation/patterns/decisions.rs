@@ -1,6 +1,7 @@
 //! The parts of one transfer end differently.
 
 use super::{Damage, Outline};
+use crate::key_moments::KeyKind;
 use crate::ledger::Law;
 use crate::protocols::commit::event::{ABORTS, APPLIES, COMMITS, DECIDES_ALONE, DROPS, UNDOES};
 
@@ -39,33 +40,37 @@ pub(super) fn opposite_decisions(damage: &Damage<'_>, outline: &mut Outline<'_>)
     ))
 }
 
-/// Finds an undo that does the damage, after another transfer has used the same bank's money.
+/// Finds a bank that is to undo a credit which its customer has spent.
 pub(super) fn spent_before_the_undo(
     damage: &Damage<'_>,
     outline: &mut Outline<'_>,
 ) -> Option<String> {
     let facts = damage.facts;
-    let (undone, undo) = damage
-        .decisive
-        .iter()
-        .rev()
-        .find_map(|step| Some((*step, facts.event(*step, &[&UNDOES])?)))?;
-    let transfer = undo.number("transfer")?;
-    let booking = |step: usize| {
-        facts.event(step, &[&APPLIES]).filter(|event| event.node == undo.node)?.number("transfer")
-    };
-    let booked = (1..undone).rfind(|step| booking(*step) == Some(transfer))?;
-    let (spent, other) = (booked + 1..undone).find_map(|step| Some((step, booking(step)?)))?;
-    // Without the other transfer, the law must hold.
-    let is_needed = !damage.account.spare.contains(&(*damage.lineage(spent).last()? as u32));
-    for step in [booked, spent, undone] {
-        outline.tell(step);
+    let bank = facts.index.node(damage.step)?;
+    let undo = damage
+        .lineage(damage.step)
+        .into_iter()
+        .find_map(|step| facts.event(step, &[&UNDOES, &ABORTS]))?;
+    let credited = (1..damage.step).rfind(|step| {
+        let credit = facts.event(*step, &[&APPLIES]).filter(|credit| credit.node == bank);
+        credit.is_some_and(|credit| credit.number("transfer") == undo.number("transfer"))
+    })?;
+    // Money that is spent leaves the books.
+    let money = |step| facts.run.branch().world(step).books().opening;
+    if money(credited) >= money(credited - 1) {
+        return None;
     }
-    is_needed.then(|| {
-        facts.say(
-            "{} undid transfer {}, but transfer {} had used the account in between",
-            "{} 撤销转账 #{} 时，转账 #{} 已经动过这个账户",
-            &[facts.name(undo.node), &transfer.to_string(), &other.to_string()],
-        )
-    })
+    outline.tell(credited);
+    outline.say(
+        credited,
+        KeyKind::Money,
+        &facts.say("The money is spent at once", "这笔钱随即被花掉", &[]),
+    );
+    outline.tell(damage.trigger(damage.step)?);
+    outline.tell(damage.step);
+    Some(facts.say(
+        "{} had to undo a credit that had already been spent",
+        "{} 要撤销的那笔入账，已经被花掉了",
+        &[facts.name(bank)],
+    ))
 }

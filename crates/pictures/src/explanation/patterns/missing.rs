@@ -1,9 +1,7 @@
 //! A fault keeps a message from ever arriving.
 
 use super::{Damage, Outline};
-use crate::engine::replay::played_within;
 use crate::engine::rerun::patience;
-use crate::engine::{self, Timeline};
 use crate::explanation::facts::RunFacts;
 use crate::kernel::Action;
 use crate::key_moments::KeyKind;
@@ -17,7 +15,20 @@ pub(super) fn message_that_never_came(
     outline: &mut Outline<'_>,
 ) -> Option<String> {
     let (facts, fault) = (damage.facts, damage.faults.last()?);
-    let calm = without_fault(damage, fault.step)?;
+    let is_blocked = damage.account.law.is_of_the_end;
+    // Damage that a later deed does is not explained by what was left undone.
+    let is_later_deed = |step: &usize| {
+        damage.trigger(*step) > Some(fault.step)
+            && facts
+                .index
+                .events_between(*step, *step)
+                .iter()
+                .any(|(_, event)| !facts.is_outside(event.node))
+    };
+    if !is_blocked && is_later_deed(&damage.step) {
+        return None;
+    }
+    let calm = damage.without(fault).filter(|calm| !damage.is_in(calm))?;
     let calm = RunFacts::new(&calm, facts.lang);
     let mut whole = facts.run.until(facts.run.len());
     whole.play_out_within(patience(damage.step));
@@ -28,17 +39,20 @@ pub(super) fn message_that_never_came(
         messages.retain(|message| whole.line(*message).to == to && whole.label(*message) == label);
         messages
     };
+    let is_on_a_wire =
+        matches!(fault.action, Action::Drop(_) | Action::Cut(..) | Action::Delay(..));
     let first = calm.index.first_after(facts.index.time(fault.step)).min(fault.step);
     let arrivals = calm.index.arrivals_between(first, calm.run.len()).iter();
     let (wanted, attempts) = arrivals.take(MOST_COMPARED).find_map(|(step, wanted)| {
         let (wanted, attempts) = (*wanted as usize, like(*wanted as usize));
         let is_missed = calm.handled(wanted).is_some()
-            && (calm.index.is_news(*step as usize) || !attempts.is_empty())
-            && attempts.iter().all(|message| whole.handled(*message).is_none());
-        let is_to_the_victim =
-            matches!(fault.action, Action::Crash { node, .. } if node == calm.line(wanted).to);
-        (is_missed && (!is_to_the_victim || calm.index.is_news(*step as usize)))
-            .then_some((wanted, attempts))
+            && (is_on_a_wire && !attempts.is_empty()
+                || !calm.index.events_between(*step as usize, *step as usize).is_empty())
+            && (is_blocked || !facts.is_outside(calm.line(wanted).to))
+            && attempts.iter().all(|message| {
+                whole.handled(*message).is_none_or(|step| is_blocked && step > damage.step)
+            });
+        is_missed.then_some((wanted, attempts))
     })?;
     let Some(&lost) = attempts.first() else {
         let (Action::Crash { node, .. }, from) = (fault.action, calm.line(wanted).from) else {
@@ -56,14 +70,19 @@ pub(super) fn message_that_never_came(
             )
         });
     };
-    let ended = whole.line(lost).ended?.0 as usize;
-    if ended > damage.step {
+    if whole.sent(lost) > damage.step {
         return None;
     }
-    if ended != fault.step {
+    outline.draw_message(lost);
+    let ended = whole.line(lost).ended.map(|(step, _)| step as usize);
+    if let Some(ended) = ended.filter(|step| (fault.step + 1..=damage.step).contains(step)) {
         outline.say(ended, KeyKind::Fault, &facts.fate(lost));
     }
-    let (en, zh) = if attempts.len() == 1 {
+    let is_late =
+        |message: &usize| whole.line(*message).ended.is_none() || whole.handled(*message).is_some();
+    let (en, zh) = if attempts.iter().any(is_late) {
+        ("{2} did not get {0} from {1} in time", "{2} 没能及时收到 {1} 的{0}")
+    } else if attempts.len() == 1 {
         (
             "{0} from {1} never reached {2}, and nobody sent it again",
             "{1} 的{0}没有送达 {2}，也没有人重发",
@@ -72,13 +91,4 @@ pub(super) fn message_that_never_came(
         ("{0} never reached {2}, though it was sent again", "{0}虽然重发过，却始终没有送达 {2}")
     };
     Some(facts.about(lost, en, zh, &[]))
-}
-
-/// Plays the run without the fault of `step`. Returns it only if the law holds there.
-fn without_fault(damage: &Damage<'_>, step: usize) -> Option<Timeline> {
-    let run = damage.facts.run;
-    let fault = engine::RunFault::all(run).into_iter().rfind(|fault| fault.strikes <= step)?;
-    let list = engine::RunFault::list_without(run, &[fault]);
-    let (calm, _) = played_within(run, &list, run.setup().clone(), patience(damage.step));
-    calm.broken().iter().all(|(law, _)| *law != damage.account.law).then_some(calm)
 }

@@ -11,6 +11,9 @@ mod outdated;
 mod silence;
 mod waiting;
 
+#[cfg(test)]
+mod tests;
+
 use super::damage::Damage;
 use super::outline::Outline;
 
@@ -18,19 +21,21 @@ use super::outline::Outline;
 type Pattern = fn(&Damage<'_>, &mut Outline<'_>) -> Option<String>;
 
 /// The patterns, the most specific first.
-pub(super) const PATTERNS: [Pattern; 14] = [
+pub(super) const PATTERNS: [Pattern; 16] = [
     waiting::deadlock,
     waiting::for_a_machine_that_is_gone,
+    waiting::for_an_orphaned_lock,
     crash::lost_write,
     network::duplicate,
     decisions::opposite_decisions,
     decisions::spent_before_the_undo,
     outdated::old_answer,
     outdated::lost_lock,
+    outdated::old_leader,
     crash::repeated_after_a_crash,
     network::overtaken,
+    silence::slow_is_not_dead,
     silence::taken_for_failure,
     missing::message_that_never_came,
     crash::lost_memory,
-    network::race,
 ];

@@ -1,7 +1,7 @@
 //! Messages arrive twice, or in an unlucky order.
 
 use super::{Damage, Outline};
-use crate::engine::why::Part;
+use crate::engine::why::with_later_arrival;
 use crate::kernel::Action;
 use crate::key_moments::KeyKind;
 
@@ -25,54 +25,31 @@ pub(super) fn duplicate(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Optio
     ))
 }
 
-/// Finds a decisive message that a fault has held up until a later one of its sender had arrived.
+/// Finds a message that takes effect after a later one of its sender. In a replay with the two in order, the law holds.
 pub(super) fn overtaken(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Option<String> {
     let facts = damage.facts;
-    let (late, early) = damage.faults.iter().find_map(|fault| {
-        let Action::Delay(wire, _) = fault.action else { return None };
-        let mut messages = facts.heard(wire.to, fault.step, damage.step);
-        messages.retain(|message| facts.line(*message).from == wire.from);
-        let deed = |message: usize| {
-            let step = facts.handled(message)?;
-            facts.index.events_between(step, step).first().map(|(_, event)| event.verb)
-        };
-        let mut pairs = messages.windows(2).map(|pair| (pair[1], pair[0]));
-        pairs.find(|(late, early)| {
-            facts.sent(*late) < facts.sent(*early)
-                && deed(*late).is_some()
-                && deed(*late) != deed(*early)
-                && facts.label(*late) != facts.label(*early)
-        })
+    let deed = |step| facts.index.events_between(step, step).first().map(|(_, event)| event.verb);
+    let overtakings = (1..=damage.step).rev().filter_map(|step| {
+        let late = deed(step).and(facts.arrival(step))?;
+        let line = facts.line(late);
+        let early = facts.heard(line.to, facts.sent(late), step).into_iter().find(|early| {
+            facts.line(*early).from == line.from
+                && *early > late
+                && facts.label(*early) != facts.label(late)
+        })?;
+        (deed(facts.handled(early)?) != deed(step)).then_some((late, early))
+    });
+    let (late, early) = overtakings.take(2).find_map(|(late, early)| {
+        let [first, second] = [facts.handled(early)?, facts.handled(late)?];
+        with_later_arrival(facts.run, damage.account.law, first as u32, second as u32)?;
+        Some((late, early))
     })?;
     outline.say(facts.handled(early)?, KeyKind::Decision, &facts.fate(early));
     outline.tell(facts.handled(late)?);
     Some(facts.about(
         late,
-        "{0} reached {2} after {3}, which was sent later, and still took effect",
-        "先发出的{0}比{3}更晚到达 {2}，却仍然生效了",
+        "{0} reached {2} after {3}, although it was sent first",
+        "先发出的{0}比{3}更晚到达 {2}",
         &[&facts.label(early)],
-    ))
-}
-
-/// Finds two messages to one node that, as the account's replay has shown, do no harm in the other order.
-pub(super) fn race(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Option<String> {
-    let facts = damage.facts;
-    if damage.account.law.is_of_the_end || !damage.faults.is_empty() {
-        return None;
-    }
-    let (first, second) = damage.account.links.iter().find_map(|link| {
-        let Part::Before(other) = link.part else { return None };
-        Some((facts.arrival(link.step as usize)?, facts.arrival(other as usize)?))
-    })?;
-    outline.say(facts.handled(first)?, KeyKind::Premise, &facts.fate(first));
-    outline.tell(facts.handled(second)?);
-    if let Some(reply) = facts.reply(first) {
-        outline.draw_message(reply);
-    }
-    Some(facts.about(
-        first,
-        "{0} from {1} reached {2} too early: before {3} from {4}",
-        "{1} 的{0}抢在 {4} 的{3}之前到达了 {2}",
-        &[&facts.label(second), facts.name(facts.line(second).from)],
     ))
 }

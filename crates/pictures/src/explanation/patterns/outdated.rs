@@ -1,91 +1,162 @@
 //! A node acts on what was true once.
 
 use super::{Damage, Outline};
-use crate::engine::why::{Part, with_later_arrival};
+use crate::engine::why::with_later_arrival;
 use crate::explanation::facts::RunFacts;
 use crate::key_moments::KeyKind;
-use crate::ledger::{Claimed, Law};
+use crate::ledger::Claimed;
+use crate::protocols::card::Machine;
+
+/// The most questions of one node that are tried at a later time, and that may follow an answer that it acts on.
+const MOST_QUESTIONS: usize = 3;
 
 /// Finds an answer that another step made untrue, and a later decisive request of the node that got it.
 pub(super) fn old_answer(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Option<String> {
     let facts = damage.facts;
-    let (answer, change, act) = damage.account.links.iter().rev().find_map(|link| {
-        let Part::Before(change) = link.part else { return None };
-        let question = facts.arrival(link.step as usize)?;
-        let answer = facts.reply(question)?;
-        let (asker, heard) = (facts.line(answer).to, facts.handled(answer)?);
-        let later = damage.decisive.iter().filter(|step| **step > change as usize);
-        let act = later
-            .filter_map(|step| facts.arrival(*step))
-            .find(|act| facts.line(*act).from == asker && facts.sent(*act) >= heard)?;
-        // Asked after the change, the same question must get another answer.
-        let replay = with_later_arrival(facts.run, damage.account.law, link.step, change)?;
-        let replay = RunFacts::new(&replay, facts.lang);
-        let fresh = replay.reply(question).map(|fresh| replay.label(fresh));
-        (fresh? != facts.label(answer)).then_some((answer, change as usize, act))
-    })?;
-    let (given, server) = (facts.sent(answer), facts.line(answer).from);
-    let text = facts.about(answer, "{1} answers {2}: {0}", "{1} 回答 {2}：{0}", &[]);
-    outline.say(given, KeyKind::Premise, &text);
-    outline.draw_message(answer);
-    outline.tell(change);
-    for last in [facts.arrival(change), Some(act)].into_iter().flatten() {
-        draw_exchange(facts, outline, answer, last);
+    // A vote is no answer that becomes old.
+    if damage.account.law.is_of_the_end || facts.machines.contains(&Machine::Replica) {
+        return None;
     }
-    outline.draw_message(act);
-    Some(if facts.sent(act) > change && facts.line(act).to == server {
-        facts.about(
-            answer,
+    let act = damage.requests().pop()?;
+    let effect = facts.handled(act)?;
+    let mut changes = damage.decisive.iter().rev().filter(|step| **step < effect).take(2);
+    let (answer, change) =
+        changes.find_map(|change| Some((outdated_by(damage, *change, act)?, *change)))?;
+    outline.tell(change);
+    outline.tell(effect);
+    for last in [Some(act), facts.arrival(change)].into_iter().flatten() {
+        tell_exchange(damage, outline, answer, last);
+    }
+    let given = facts.sent(answer);
+    let (en, zh) = if given >= change {
+        (
+            "{2} acted on the answer {0}, which was out of date when {1} gave it",
+            "{2} 依据的是{0}，可 {1} 给出这个结果时，它就已经过时",
+        )
+    } else if facts.sent(act) > change
+        && facts.index.time(given) < facts.index.time(facts.sent(act))
+    {
+        (
             "{2} acted on the answer {0}, which was {3} old and no longer true",
             "{2} 依据的{0}是 {3}前的结果，已经过时",
-            &[&facts.time_between(given, facts.sent(act))],
         )
     } else {
-        facts.about(
-            answer,
-            "{2} acted on the answer {0}, which was no longer true when its {3} arrived",
-            "{2} 依据的是{0}，可它的{3}到达时，这个结果已经过时",
-            &[&facts.label(act)],
+        (
+            "{2} acted on the answer {0}, which was no longer true when its {4} arrived",
+            "{2} 依据的是{0}，可它的{4}到达时，这个结果已经过时",
         )
+    };
+    Some(facts.about(
+        answer,
+        en,
+        zh,
+        &[&facts.time_between(given, facts.sent(act)), &facts.label(act)],
+    ))
+}
+
+/// Finds an answer that the sender of `act` has got. In a replay in which that node asks only after the step `change`,
+/// the answer must be another one, the node must act differently, and the law must hold.
+fn outdated_by(damage: &Damage<'_>, change: usize, act: usize) -> Option<usize> {
+    let facts = damage.facts;
+    let (client, server) = (facts.line(act).from, facts.index.node(change)?);
+    // A change of a copy makes nothing untrue.
+    if facts.machines[server.index()] == Machine::Cache {
+        return None;
+    }
+    let questions = |facts: &RunFacts<'_>, first, last| {
+        let mut heard = facts.heard(server, first, last);
+        heard.retain(|message| facts.line(*message).from == client);
+        heard
+    };
+    let sent_by = |facts: &RunFacts<'_>, first, last| -> Vec<String> {
+        let own = facts
+            .index
+            .sent_between(first, last)
+            .filter(|message| facts.line(*message).from == client);
+        own.map(|message| facts.label(message)).collect()
+    };
+    questions(facts, 1, change - 1).into_iter().rev().take(MOST_QUESTIONS).find_map(|moved| {
+        let (asked, law) = (facts.handled(moved)?, damage.account.law);
+        let replay = with_later_arrival(facts.run, law, asked as u32, change as u32)?;
+        let replay = RunFacts::new(&replay, facts.lang);
+        let later = questions(&replay, replay.handled(moved)?, replay.run.len());
+        questions(facts, asked, facts.sent(act)).into_iter().zip(later).find_map(|(old, new)| {
+            let answer = facts.reply(old)?;
+            let is_outdated = facts.content(old)?.text == replay.content(new)?.text
+                && questions(facts, facts.sent(answer) + 1, facts.sent(act)).len()
+                    <= MOST_QUESTIONS
+                && facts.handled(answer)? <= facts.sent(act)
+                && facts.label(answer) != replay.label(replay.reply(new)?);
+            let heard = replay.handled(replay.reply(new)?)?;
+            let reaction = sent_by(facts, facts.handled(answer)?, facts.sent(act));
+            (is_outdated && !sent_by(&replay, heard, replay.run.len()).starts_with(&reaction))
+                .then_some(answer)
+        })
     })
 }
 
-/// Draws an answer like `answer` that the sender of `last` has got, and the last request that it sent in between.
-fn draw_exchange(facts: &RunFacts<'_>, outline: &mut Outline<'_>, answer: usize, last: usize) {
+/// Tells `answer`, or a like one, as the sender of `last` has got it. Also draws the last request in between.
+fn tell_exchange(damage: &Damage<'_>, outline: &mut Outline<'_>, answer: usize, last: usize) {
+    let facts = damage.facts;
     let (client, server) = (facts.line(last).from, facts.line(answer).from);
     let is_alike = |other: &usize| {
         facts.line(*other).from == server && facts.label(*other) == facts.label(answer)
     };
-    if let Some(own) = facts.heard(client, 1, facts.sent(last)).into_iter().rfind(is_alike) {
-        outline.draw_message(own);
-        let mut requests = facts.heard(server, facts.sent(own) + 1, facts.sent(last)).into_iter();
-        if let Some(request) = requests.rfind(|request| facts.line(*request).from == client) {
-            outline.draw_message(request);
-        }
+    let heard = facts.heard(client, 1, facts.sent(last));
+    let own =
+        if heard.contains(&answer) { Some(answer) } else { heard.into_iter().rfind(is_alike) };
+    let Some(own) = own else { return };
+    outline.draw_message(own);
+    if own == answer || damage.all_faults().is_empty() && damage.second_holder().is_none() {
+        let text = facts.about(own, "{1} answers {2}: {0}", "{1} 回答 {2}：{0}", &[]);
+        outline.say(facts.sent(own), KeyKind::Premise, &text);
+    }
+    let mut requests = facts.heard(server, facts.sent(own) + 1, facts.sent(last)).into_iter();
+    if let Some(request) = requests.rfind(|request| facts.line(*request).from == client) {
+        outline.draw_message(request);
     }
 }
 
 /// Finds a worker that goes on believing in a lock that its server has taken away.
 pub(super) fn lost_lock(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Option<String> {
     let (facts, index) = (damage.facts, damage.facts.index);
-    if damage.account.law != Law::AT_MOST_ONE_HOLDER {
+    let (second, (won, lost)) = (damage.second_holder()?, damage.lock_won_and_lost()?);
+    let (holder, rival) = (index.node(won)?, index.node(second)?);
+    if damage.account.law.is_of_the_end {
         return None;
     }
-    let acquired = damage.decisive[0];
-    let (holder, rival) = (index.node(acquired)?, index.node(damage.step)?);
-    let has = |kind: Claimed, step| {
-        kind.among(index.claims(step)).filter(|claim| claim.whose == holder).count()
-    };
-    let lost = (1..damage.step)
-        .rfind(|step| has(Claimed::OnRecord, *step) < has(Claimed::OnRecord, step - 1))?;
-    if holder == rival || has(Claimed::Believed, damage.step) == 0 {
-        return None;
-    }
-    outline.tell(acquired);
     outline.tell(lost);
+    outline.tell(second);
     Some(facts.say(
         "{} took itself for the holder, but its lock was gone from {}, and {} got it",
         "{} 以为自己持有锁，可它在 {} 上的锁已经没了，{} 拿到了锁",
         &[facts.name(holder), facts.name(index.node(lost)?), facts.name(rival)],
+    ))
+}
+
+/// Finds a step on the way to the damage that a leader takes although a later term has its leader.
+pub(super) fn old_leader(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Option<String> {
+    let (facts, index) = (damage.facts, damage.facts.index);
+    let leaders = |step: usize| {
+        index.claims(step).iter().filter_map(|claim| match claim.kind {
+            Claimed::Leads(term) if claim.lane == claim.whose => Some((term, claim.lane)),
+            _ => None,
+        })
+    };
+    let last_steps =
+        damage.decisive.iter().rev().flat_map(|step| [Some(*step), damage.trigger(*step)]);
+    let (step, old, new) = last_steps.flatten().find_map(|step| {
+        let old = leaders(step).find(|(_, node)| Some(*node) == index.node(step))?;
+        Some((step, old.1, leaders(step).max().filter(|new| new.0 > old.0)?))
+    })?;
+    if damage.account.law.is_of_the_end {
+        return None;
+    }
+    outline.tell((1..=step).rfind(|step| leaders(step - 1).all(|leader| leader != new))?);
+    outline.tell(step);
+    Some(facts.say(
+        "{} went on as if it were in charge, after {} had taken over",
+        "{1} 已经接手，{0} 却仍以为由自己做主",
+        &[facts.name(old), facts.name(new.1)],
     ))
 }

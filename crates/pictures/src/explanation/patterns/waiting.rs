@@ -2,10 +2,11 @@
 
 use super::{Damage, Outline};
 use crate::faults::RunFault;
-use crate::kernel::{Action, NodeId};
+use crate::kernel::{Action, NodeId, Span};
 use crate::key_moments::KeyKind;
 use crate::ledger::Claimed;
-use crate::protocols::card::{Item, LockState};
+use crate::protocols::card::{Item, LockState, Machine};
+use crate::protocols::lock::event::WAITS;
 use crate::words::Text;
 
 /// Lists who waits for a lock when the law breaks, each with the lock's holder and its server.
@@ -50,6 +51,11 @@ pub(super) fn deadlock(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Option
             );
             outline.say(facts.handled(request)?, KeyKind::Holder, &text);
         }
+        let mut requests = facts.heard(server, 1, damage.step).into_iter();
+        let grant = requests
+            .find(|request| facts.line(*request).from == holder)
+            .and_then(|request| facts.reply(request));
+        grant.into_iter().for_each(|grant| outline.draw_message(grant));
         if !waiters.contains(&waiter) {
             waiters.push(waiter);
         }
@@ -116,13 +122,7 @@ fn waiting_after(
     }
     let (servers, grants) = claiming(&[Claimed::OnRecord]);
     if let (Some(server), Some(grant)) = (servers.first(), grants.first()) {
-        outline.tell(*grant);
-        let later = facts.heard(*server, fault.step.max(*grant) + 1, damage.step);
-        if let Some(request) = later.into_iter().find(|request| facts.line(*request).from != gone) {
-            let refusal = facts.reply(request).filter(|reply| facts.handled(*reply).is_some());
-            outline.draw_message(request);
-            outline.tell(facts.handled(refusal.unwrap_or(request))?);
-        }
+        tell_held_lock(damage, outline, *server, gone, *grant);
         return Some(headline(
             "The lock at {} still belongs to {}, which {}",
             "{} 上的锁仍在 {} 名下，可它{}",
@@ -132,16 +132,30 @@ fn waiting_after(
     if is_back {
         return None;
     }
-    // A reply to the node is no sign that anybody waits for it.
+    let is_store = |node: NodeId| {
+        matches!(
+            facts.machines[node.index()],
+            Machine::Bank | Machine::Database | Machine::Server | Machine::Cache
+        )
+    };
+    // A reply to the node is no sign that anybody waits for it, and a store sends little else.
     let mut unheard: Vec<usize> = index.sent_between(1, damage.step).collect();
     unheard.retain(|message| {
         let line = facts.line(*message);
         line.to == gone
             && line.ended.is_none_or(|(step, _)| step as usize > fault.step)
-            && index.arrival(facts.sent(*message)).is_none_or(|request| request.from != gone)
+            && index.arrival(facts.sent(*message)).is_none_or(|request| {
+                request.from != gone || is_store(gone) && !is_store(line.from)
+            })
+            && (!is_store(line.from) || is_store(gone))
     });
-    let request =
-        *unheard.iter().min_by_key(|message| facts.is_outside(facts.line(**message).from))?;
+    let origin = |step| damage.lineage(step).pop();
+    let request = *unheard.iter().min_by_key(|message| {
+        (
+            origin(facts.sent(**message)) != origin(damage.step),
+            facts.is_outside(facts.line(**message).from),
+        )
+    })?;
     let text = facts.about(
         request,
         "{1} sends {0} to {2}, and gets no answer",
@@ -151,8 +165,60 @@ fn waiting_after(
     outline.say(facts.sent(request), KeyKind::Decision, &text);
     outline.draw_message(request);
     Some(headline(
-        "{} needs an answer from {}, which {}",
-        "{} 需要 {} 的响应，可它{}",
+        "{} gets no answer from {}, which {}",
+        "{} 等不到 {} 的响应：它{}",
         &[facts.line(request).from],
     ))
+}
+
+/// Finds a lock that has been on record for most of the run, for a running worker that does not believe that it holds it.
+pub(super) fn for_an_orphaned_lock(
+    damage: &Damage<'_>,
+    outline: &mut Outline<'_>,
+) -> Option<String> {
+    let (facts, index) = (damage.facts, damage.facts.index);
+    let claims = index.claims(damage.step);
+    let records: Vec<_> = Claimed::OnRecord.among(claims).collect();
+    let [record] = records[..] else { return None };
+    let is_orphan = |step| {
+        index.claims(step).contains(record)
+            && Claimed::Believed.among(index.claims(step)).next().is_none()
+    };
+    let halfway = index.first_after(Span::ms(index.time(damage.step).as_ms() / 2)).min(damage.step);
+    let have_ended = damage
+        .all_faults()
+        .iter()
+        .all(|fault| !fault.lasts() || facts.end_of(fault).is_some_and(|end| end < halfway));
+    if !damage.account.law.is_of_the_end || !have_ended || !(halfway..=damage.step).all(is_orphan) {
+        return None;
+    }
+    let grant = (1..=halfway).rfind(|step| !index.claims(step - 1).contains(record))?;
+    tell_held_lock(damage, outline, record.lane, record.whose, grant);
+    Some(facts.say(
+        "The lock at {} still belongs to {}, which does not know that",
+        "{} 上的锁仍在 {} 名下，它自己却不知道",
+        &[facts.name(record.lane), facts.name(record.whose)],
+    ))
+}
+
+/// Tells the `grant` of a lock, and how the next worker asks its server in vain.
+fn tell_held_lock(
+    damage: &Damage<'_>,
+    outline: &mut Outline<'_>,
+    server: NodeId,
+    holder: NodeId,
+    grant: usize,
+) {
+    let facts = damage.facts;
+    outline.tell(grant);
+    facts.index.sent_between(grant, grant).for_each(|answer| outline.draw_message(answer));
+    let refused = (grant..damage.step)
+        .find(|step| facts.event(*step, &[&WAITS]).is_some_and(|event| event.node != holder));
+    let mut requests = facts.heard(server, grant + 1, damage.step).into_iter();
+    if let Some(refused) = refused {
+        outline.tell(refused);
+        damage.trigger(refused).into_iter().for_each(|asked| outline.draw_step(asked));
+    } else if let Some(request) = requests.find(|request| facts.line(*request).from != holder) {
+        outline.draw_message(request);
+    }
 }

@@ -1,0 +1,122 @@
+//! Each pattern is found in the run that shows it, and none is guessed.
+
+use crate::engine::{Script, Timeline};
+use crate::explanation::Explanation;
+use crate::scripts::BUILT_IN;
+use crate::words::Lang;
+
+fn explained(run: &Timeline, lang: Lang) -> Explanation {
+    Explanation::of_law(run, run.broken()[0].0, lang).expect("a law is broken")
+}
+
+fn played(script: &str) -> Timeline {
+    Script::parse(script).expect("a script").play().timeline
+}
+
+fn built_in(id: &str) -> Timeline {
+    played(BUILT_IN.iter().find(|script| script.id == id).expect("a built-in script").text)
+}
+
+#[test]
+fn an_expired_lock_is_told_by_the_answer_that_became_old() {
+    let run = built_in("the-lock-that-expired");
+    let [english, chinese] = Lang::ALL.map(|lang| explained(&run, lang));
+    assert_eq!(
+        english.headline,
+        "worker-a acted on the answer “unpaid”, which was 42 s old and no longer true."
+    );
+    let sentences: Vec<_> = english.sentences.iter().map(|sentence| &sentence.text).collect();
+    assert_eq!(
+        sentences,
+        [
+            "worker-a is paused for 40 s.",
+            "bank answers worker-a: “unpaid”.",
+            "redis deletes the lock of order 42, which nobody has renewed.",
+            "Asked by worker-b, bank charges order 42.",
+            "Asked by worker-a, bank charges order 42 a second time. The result: order charged twice.",
+        ]
+    );
+    assert!(english.messages.len() <= 7, "{:?}", english.messages);
+    assert_eq!((english.steps, english.messages), (chinese.steps, chinese.messages));
+}
+
+#[test]
+fn each_pattern_names_its_cause() {
+    for (id, headline) in [
+        (
+            "did-the-charge-go-through",
+            "The transfer service took silence for failure, but bank-north had acted on its “charge 7-1”.",
+        ),
+        (
+            "the-event-nobody-published",
+            "The transfer service crashed before it sent “event 7” to bank-south, and nobody sent it later.",
+        ),
+        (
+            "a-stricter-level-a-new-overdraft",
+            "app-b acted on the answer “balance = 100”, which was out of date when database gave it.",
+        ),
+        ("slow-is-not-dead", "worker-b was given a task that worker-a still had, and both did it."),
+        (
+            "in-doubt-for-ever",
+            "bank-north and bank-south must wait for a decision from the coordinator, which is down.",
+        ),
+        (
+            "the-forgotten-promise",
+            "bank-south said “YES” before its write was on disk, and lost that write in a crash.",
+        ),
+        ("bob-has-spent-it", "bank-south had to undo a credit that had already been spent."),
+        (
+            "the-try-that-came-late",
+            "“Try” reached bank-north after “Cancel”, although it was sent first.",
+        ),
+        (
+            "three-phases-and-a-partition",
+            "Two decided differently: the coordinator committed, and bank-south aborted.",
+        ),
+        (
+            "the-balance-from-yesterday",
+            "replica-a went on as if it were in charge, after replica-b had taken over.",
+        ),
+        ("the-row-that-stayed", "The lock at database still belongs to worker-a, which is down."),
+        ("each-has-what-the-other-wants", "Deadlock: worker-a and worker-b wait for each other."),
+        (
+            "the-clock-that-jumped",
+            "worker-a took itself for the holder, but its lock was gone from redis-3, and worker-b got it.",
+        ),
+        (
+            "half-a-transfer",
+            "The transfer service crashed after sending “debit”, and did the same work again after its restart.",
+        ),
+        ("review-transactions", "bank-north got the same “Confirm” twice, and acted on both."),
+        (
+            "the-money-nobody-recorded",
+            "replica-a forgot a payment in its crash: it was not on disk.",
+        ),
+        (
+            "the-orphan-in-the-queue",
+            "The lock at zookeeper still belongs to worker-a, which does not know that.",
+        ),
+    ] {
+        assert_eq!(explained(&built_in(id), Lang::En).headline, headline, "{id}");
+    }
+}
+
+#[test]
+fn without_a_pattern_the_headline_states_only_fault_and_damage() {
+    let explanation = explained(&built_in("where-was-i"), Lang::En);
+    assert!(!explanation.has_cause);
+    assert_eq!(
+        explanation.headline,
+        "replica-a crashes, and restarts 1 s later. The result: acknowledged deposit lost."
+    );
+}
+
+#[test]
+fn a_fault_that_was_not_needed_is_not_blamed() {
+    let run = played(
+        "run wallet/check-then-debit\nat 0s submit payment 1\nat 200ms submit payment 2\nat 1s pause app-b 100ms\nplay until quiet\n",
+    );
+    let sentences = explained(&run, Lang::En).sentences;
+    let excused = "app-b is paused for 100 ms. It goes wrong without this, too.";
+    assert!(sentences.iter().any(|sentence| sentence.text == excused), "{sentences:?}");
+}
