@@ -143,11 +143,13 @@ impl<'a> Damage<'a> {
         Some((won, lost))
     }
 
-    /// Lists the decisive steps that change a node of the protocol.
+    /// Lists the decisive steps that change a store, or another node of the protocol with an event.
     pub(super) fn deeds(&self) -> Vec<usize> {
         let is_deed = |step: &usize| {
             self.facts.run.record(*step).is_some_and(|record| {
                 !record.changes.is_empty()
+                    && (!record.events.is_empty()
+                        || record.node.is_some_and(|node| self.facts.is_store(node)))
                     && record.node.is_some_and(|node| !self.facts.is_outside(node))
             })
         };

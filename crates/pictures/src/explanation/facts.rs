@@ -87,6 +87,14 @@ impl<'a> RunFacts<'a> {
         events.find(|event| verbs.contains(&event.verb))
     }
 
+    /// Tells whether a node keeps data, and mostly answers requests.
+    pub(super) fn is_store(&self, node: NodeId) -> bool {
+        matches!(
+            self.machines[node.index()],
+            Machine::Bank | Machine::Database | Machine::Server | Machine::Cache
+        )
+    }
+
     /// Tells whether a node only sends requests or observes.
     pub(super) fn is_outside(&self, node: NodeId) -> bool {
         self.machines[node.index()].is_outside()

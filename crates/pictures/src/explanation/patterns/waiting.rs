@@ -5,7 +5,7 @@ use crate::faults::RunFault;
 use crate::kernel::{Action, NodeId, Span};
 use crate::key_moments::KeyKind;
 use crate::ledger::Claimed;
-use crate::protocols::card::{Item, LockState, Machine};
+use crate::protocols::card::{Item, LockState};
 use crate::protocols::lock::event::WAITS;
 use crate::words::Text;
 
@@ -132,12 +132,6 @@ fn waiting_after(
     if is_back {
         return None;
     }
-    let is_store = |node: NodeId| {
-        matches!(
-            facts.machines[node.index()],
-            Machine::Bank | Machine::Database | Machine::Server | Machine::Cache
-        )
-    };
     // A reply to the node is no sign that anybody waits for it, and a store sends little else.
     let mut unheard: Vec<usize> = index.sent_between(1, damage.step).collect();
     unheard.retain(|message| {
@@ -145,9 +139,9 @@ fn waiting_after(
         line.to == gone
             && line.ended.is_none_or(|(step, _)| step as usize > fault.step)
             && index.arrival(facts.sent(*message)).is_none_or(|request| {
-                request.from != gone || is_store(gone) && !is_store(line.from)
+                request.from != gone || facts.is_store(gone) && !facts.is_store(line.from)
             })
-            && (!is_store(line.from) || is_store(gone))
+            && (!facts.is_store(line.from) || facts.is_store(gone))
     });
     let origin = |step| damage.lineage(step).pop();
     let request = *unheard.iter().min_by_key(|message| {
