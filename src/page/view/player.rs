@@ -98,7 +98,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
                 .unwrap_or_default(),
         ),
     });
-    let causes = state.why.as_ref().map(|why| why.explanation.steps.clone()).unwrap_or_default();
+    let causes = state.why.as_ref().map(|why| why.numbered_steps()).unwrap_or_default();
     let code = match &panes.code {
         CodeExtent::Hidden => Html::default(),
         CodeExtent::Excerpt(text) => {
@@ -158,7 +158,8 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
                 <section class="stage" aria-label={Ui::of(lang).stage}>
                     { challenge(state, &act) }
                     { run_label(state) }
-                    { state.why.as_ref().map(why::view::headline) }
+                    // An `Option` would shift its neighbours, and Yew would replace the places that are measured.
+                    { state.why.as_ref().map(why::view::headline).unwrap_or_default() }
                     { ending }
                     if has_maps { <LessonMaps run={run.clone()} /> }
                     if is_cluster { <ClusterBar run={run.clone()} /> }
@@ -167,7 +168,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
                     { tray(state) }
                     <Divider />
                     { timeline_place(state, &act, &place, size) }
-                    { state.asked_why().map(|why| why::view::sentences(state, why)) }
+                    { state.asked_why().map(|why| why::view::sentences(state, why)).unwrap_or_default() }
                 </section>
                 if has_head { { run_head(state, &facts) } } else { { board(&facts) } }
             </div>

@@ -23,12 +23,12 @@ impl OpenWhy {
         next.unwrap_or(if onward { here } else { 0 })
     }
 
-    fn numbered_steps(&self) -> Vec<usize> {
+    pub(crate) fn numbered_steps(&self) -> Vec<usize> {
         self.explanation.sentences.iter().map(|sentence| sentence.step).collect()
     }
 
     /// Finds the step of the next sentence, or of the one before.
-    pub(crate) fn sentence_beside(&self, here: usize, onward: bool) -> Option<usize> {
+    fn sentence_beside(&self, here: usize, onward: bool) -> Option<usize> {
         beside(&self.numbered_steps(), here.min(self.last_drawn()), onward)
     }
 
