@@ -4,5 +4,6 @@ mod accuracy;
 mod figures;
 mod layout;
 mod legibility;
+mod remarks;
 mod states;
 mod wording;

@@ -110,3 +110,9 @@ fn the_herd_watches_the_whole_queue() {
     let queues = story("the-herd", "zookeeper", queue);
     assert!(queues.iter().any(|it| *it == ["queue 0 1 2 3 4 5", "watches all all all all all"]));
 }
+
+#[test]
+fn a_clock_check_stays_on_the_card_of_a_paused_worker() {
+    super::Show::lesson("a-majority-asleep")
+        .plays(&[&["clock check", "lease over"], &["29.69 s left", "but worker-b has it"]]);
+}
