@@ -225,7 +225,10 @@ impl WhyAnswer {
         }
         if self.accounts.is_empty() && self.tried.no_verdict.is_none() {
             writeln!(out, "{}", words::why::nothing_to_say(self.lang, self.law))?;
-            self.write_harmless(out)?;
+            if let Some(harmless) = Explanation::of_harmless(&self.timeline, self.lang) {
+                writeln!(out)?;
+                self.write_explanation(out, &harmless)?;
+            }
         }
         for (nth, account) in self.accounts.iter().enumerate() {
             if nth > 0 {
@@ -235,15 +238,6 @@ impl WhyAnswer {
         }
         self.tried.notes.iter().try_for_each(|note| writeln!(out, "{note}"))?;
         columns.map_or(Ok(()), |columns| writeln!(out, "\n{columns}"))
-    }
-
-    fn write_harmless(&self, out: &mut impl Write) -> io::Result<()> {
-        let Some(harmless) = Explanation::of_harmless(&self.timeline, self.lang) else {
-            return Ok(());
-        };
-        writeln!(out, "\n{}\n", harmless.headline)?;
-        let mut sentences = (1..).zip(&harmless.sentences);
-        sentences.try_for_each(|(nth, sentence)| writeln!(out, "{nth}. {}", sentence.text))
     }
 
     fn transcript(&self) -> Option<TranscriptReport> {

@@ -155,6 +155,7 @@ fn why_says_so_when_no_law_is_broken() {
     let output = run(&["why", "the-lock-that-expired", "--set", "fencing=on"]);
     assert_eq!(output.status.code(), Some(0), "{}", stderr(&output));
     assert!(String::from_utf8_lossy(&output.stdout).contains("No law is broken."));
+    assert!(stdout(&output).contains("With “Fencing tokens: off”: order charged twice."));
     let law = ["--law", "money_is_conserved", "--lang", "zh"];
     let output = run(&[&["why", "slow-work"], &law[..]].concat());
     assert_eq!(output.status.code(), Some(0), "{}", stderr(&output));

@@ -28,7 +28,7 @@ const MOST_FAULTS: usize = 3;
 type ReasonCheck = fn(&HarmlessInquiry, &RunFault) -> Option<HarmlessReason>;
 
 /// The reasons that are tried, the most telling first.
-const CHECKS: [ReasonCheck; 8] = [
+const CHECKS: [ReasonCheck; 9] = [
     guards::refusal,
     timing::ended_in_time,
     guards::setting,
@@ -37,6 +37,7 @@ const CHECKS: [ReasonCheck; 8] = [
     timing::missed_the_moment,
     recovery::others_were_left,
     recovery::came_back,
+    recovery::asked_again,
 ];
 
 /// A reason why a fault did no harm, confirmed by a replay.
@@ -107,7 +108,9 @@ impl HarmlessInquiry {
                 harms.chain(self.prevented.take()).min_by_key(|harm| harm.rank(self.run.setup()));
         } else if !self.is_done() {
             let (nth, count) = (self.checks_done, self.faults.len());
-            self.reason = CHECKS[nth / count](self, &self.faults[nth % count]);
+            self.reason = CHECKS[nth / count](self, &self.faults[nth % count]).map(|reason| {
+                HarmlessReason { headline: self.facts().as_sentence(&reason.headline), ..reason }
+            });
             self.checks_done += 1;
         }
     }

@@ -18,7 +18,7 @@ pub(super) fn refusal(inquiry: &HarmlessInquiry, fault: &RunFault) -> Option<Har
     let mut later = run.index().events_between(fault.strikes, run.len()).iter();
     let (step, event) = later.find(|(_, event)| is_guard(event))?;
     let facts = inquiry.facts();
-    reason.headline = facts.as_sentence(&narrate::event_sentence(facts.lang, &facts.names, event));
+    reason.headline = narrate::event_sentence(facts.lang, &facts.names, event);
     reason.steps = vec![*step as usize];
     Some(reason)
 }

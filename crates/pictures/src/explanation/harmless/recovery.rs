@@ -11,6 +11,9 @@ use crate::protocols::card::Machine;
 use crate::protocols::simulation::Health;
 use crate::words::{narrate, say};
 
+/// A replay counts as stuck if its customer still waits so long after the end of the real run.
+const OVERDUE: Span = Span::s(10);
+
 /// Finds the repeat of a lost or late message, or of the request that it answers, and cuts that wire.
 pub(super) fn retry(inquiry: &HarmlessInquiry, fault: &RunFault) -> Option<HarmlessReason> {
     let facts = inquiry.facts();
@@ -30,16 +33,68 @@ pub(super) fn retry(inquiry: &HarmlessInquiry, fault: &RunFault) -> Option<Harml
         Some((first, facts.index.sent_between(facts.sent(missed) + 1, deadline).find(is_repeat)?))
     })?;
     let (sent, (from, to)) = (facts.sent(repeat), wire(repeat));
-    let harm = inquiry.harm(&with_faults(facts.run, sent, &[Action::Cut(from, to)])?)?;
+    // A message that is only late must still arrive.
+    let lasts =
+        facts.handled(missed).map(|step| facts.index.time(step).minus(facts.index.time(sent)));
+    let harm = inquiry.harm(&with_faults(facts.run, sent, &[Action::Cut(from, to)], lasts)?)?;
     let wait = facts.time_between(facts.sent(first), sent);
     let say = |en, zh| facts.about(repeat, en, zh, &[&wait, &harm]);
     let reason = HarmlessReason::new(
         say("A retry made up for it: {1} sent {0} again.", "重试弥补了故障：{1} 重发了{0}。"),
-        say("If nothing more from {1} reached {2}: {4}.", "如果 {2} 再也收不到 {1} 的消息：{4}。"),
+        match lasts {
+            Some(_) => say(
+                "With that wire cut until the delay ends: {4}.",
+                "如果这条链路断开到延迟结束：{4}。",
+            ),
+            None => say(
+                "If nothing more from {1} reached {2}: {4}.",
+                "如果 {2} 再也收不到 {1} 的消息：{4}。",
+            ),
+        },
         vec![sent, facts.handled(repeat)?],
     );
     Some(HarmlessReason {
         sentence: Some(say("{1} repeats {0} after {3}", "{1} 在 {3}后重发{0}")),
+        ..reason
+    })
+}
+
+/// Finds a repeat of the run's first request, which may go to another machine, and cuts all wires from its sender.
+pub(super) fn asked_again(inquiry: &HarmlessInquiry, fault: &RunFault) -> Option<HarmlessReason> {
+    let facts = inquiry.facts();
+    let asker = facts.index.messages().first()?.from;
+    let request = facts.content(0)?.text;
+    let repeat_in = |facts: &RunFacts<'_>| {
+        facts
+            .index
+            .sent_between(fault.strikes + 1, facts.run.len())
+            .skip_while(|later| *later == 0)
+            .find(|later| {
+                facts.line(*later).from == asker
+                    && facts.content(*later).is_some_and(|sent| sent.text == request)
+            })
+    };
+    let repeat = repeat_in(&facts)?;
+    let faultless = Baseline::without(facts.run, fault).run;
+    if !facts.is_outside(asker) || repeat_in(&RunFacts::new(&faultless, facts.lang)).is_some() {
+        return None;
+    }
+    let cuts: Vec<_> =
+        facts.run.world().world().node_ids().map(|to| Action::Cut(asker, to)).collect();
+    let sent = facts.sent(repeat);
+    // The cuts must not lose a request that is only late.
+    if facts.handled(0).is_some_and(|step| step > sent) {
+        return None;
+    }
+    let harm = inquiry.harm(&with_faults(facts.run, sent, &cuts, None)?)?;
+    let say = |en, zh| facts.about(repeat, en, zh, &[&harm]);
+    let reason = HarmlessReason::new(
+        say("A retry made up for it: {1} sent {0} again.", "重试弥补了故障：{1} 重发了{0}。"),
+        say("If nothing more from {1} arrived: {3}.", "如果 {1} 此后的消息都送不到：{3}。"),
+        vec![sent],
+    );
+    Some(HarmlessReason {
+        sentence: Some(say("{1} sends {0} again, to {2}", "{1} 把{0}重发给 {2}")),
         ..reason
     })
 }
@@ -70,10 +125,10 @@ pub(super) fn time_out(inquiry: &HarmlessInquiry, fault: &RunFault) -> Option<Ha
         return None;
     }
     let (step, who) = (*step as usize, inquiry.name(event.node));
-    let harm = inquiry.harm(&with_faults(run, step - 1, &[Action::Pause(event.node)])?)?;
+    let harm = inquiry.harm(&with_faults(run, step - 1, &[Action::Pause(event.node)], None)?)?;
     let decision = inquiry.facts().happening(step)?;
     Some(HarmlessReason::new(
-        say(lang, "A time-out ends the wait: {}.", "超时结束了等待：{}。", &[&decision]),
+        say(lang, "{}, after a time-out.", "等待超时后，{}。", &[&decision]),
         say(lang, "If {} did nothing: {}.", "如果 {} 什么都不做：{}。", &[&who, &harm]),
         vec![step],
     ))
@@ -104,12 +159,18 @@ pub(super) fn others_were_left(
     let crashes: Vec<_> =
         others.iter().map(|node| Action::Crash { node: *node, keep: 0 }).collect();
     let struck = fault.strikes + fault.made.instructions.len() - 1;
-    let (count, harm) = (1..=others.len()).find_map(|count| {
-        Some((count, inquiry.harm(&with_faults(run, struck, &crashes[..count])?)?))
-    })?;
-    let faultless = Baseline::without(run, fault).run;
-    let control = with_faults(&faultless, faultless.len().min(fault.step - 1), &crashes[..count])?;
-    if inquiry.harm(&control).is_some() {
+    // Machines that lack a quorum may try for ever, so that the replay has no end.
+    let harm_with = |count: usize, run: &Timeline, after: usize| {
+        let replay = with_faults(run, after.min(run.len()), &crashes[..count], None)?;
+        let time = narrate::span(lang, Span::s(replay.now().as_ms() / 1_000));
+        let is_overdue = replay.has_unanswered_customer() && replay.now() > run.now() + OVERDUE;
+        let overdue =
+            is_overdue.then(|| say(lang, "no answer even after {}", "{}后仍没有答复", &[&time]));
+        inquiry.harm(&replay).or(overdue)
+    };
+    let (count, harm) =
+        (1..=others.len()).find_map(|count| Some((count, harm_with(count, run, struck)?)))?;
+    if harm_with(count, &Baseline::without(run, fault).run, fault.step - 1).is_some() {
         return None;
     }
     let names: Vec<_> = others.iter().map(|node| inquiry.name(*node)).collect();
@@ -182,11 +243,16 @@ fn saved_decision(run: &Timeline, node: NodeId, crash: usize) -> Option<usize> {
     (record.forced && is_decision(run, step)).then_some(step)
 }
 
-/// Plays `run` again with further faults, which follow the step `after` and never end.
-fn with_faults(run: &Timeline, after: usize, actions: &[Action]) -> Option<Timeline> {
+/// Plays `run` again with further faults, which follow the step `after`.
+fn with_faults(
+    run: &Timeline,
+    after: usize,
+    actions: &[Action],
+    lasts: Option<Span>,
+) -> Option<Timeline> {
     let instructions = actions.iter().copied().map(Instruction::Do).collect();
     let added =
-        Interference { source: Source::Hand(after..after, Span::ZERO), instructions, lasts: None };
+        Interference { source: Source::Hand(after..after, Span::ZERO), instructions, lasts };
     let baseline =
         Baseline { taken_out: Some(added), ..Baseline::new(run.clone(), Reduction::Nothing) };
     let (mut replay, mut rest) =

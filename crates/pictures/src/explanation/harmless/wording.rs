@@ -11,7 +11,7 @@ use crate::kernel::NodeId;
 use crate::key_moments::{KeyKind, KeyMoment};
 use crate::protocols::settings::Setting;
 use crate::sorted;
-use crate::words::{Lang, narrate, say};
+use crate::words::{Lang, Text, narrate, say};
 
 const MOST_SENTENCES: usize = 4;
 
@@ -106,12 +106,17 @@ impl HarmlessInquiry {
 
     /// Names the harm that a replay does to a customer, if it does any.
     pub(super) fn harm(&self, replay: &Timeline) -> Option<String> {
-        match SpotOutcome::harm_of(replay)? {
-            (_, Some(law)) => {
+        let harm = match SpotOutcome::harm_of(replay) {
+            Some((_, Some(law))) => {
                 replay.first_damage(replay.len())?;
-                Some(replay.as_it_stands(law).breach.say(self.lang).into())
+                replay.as_it_stands(law).breach
             }
-            (_, None) => Some(say(self.lang, "work is left undone", "还有事没做完", &[])),
-        }
+            Some((_, None)) => Text::new("work is left undone", "还有事没做完"),
+            None if replay.has_unanswered_customer() && !replay.is_unsettled() => {
+                Text::new("a request is given up", "有请求被放弃")
+            }
+            None => return None,
+        };
+        Some(harm.say(self.lang).into())
     }
 }
