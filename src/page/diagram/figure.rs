@@ -266,6 +266,8 @@ impl FigureProps {
             .arrows
             .iter()
             .any(|arrow| arrow.step == mark.step && arrow.fate == Fate::Dropped);
+        let mut on_bars = self.scene.bars.iter().filter_map(|bar| bar.label.as_ref());
+        let is_on_text = on_bars.any(|label| label.room.overlaps(&Rect::around(mark.at, 1.0, 1.0)));
         let glyph = match mark.kind {
             _ if is_lost => "M-3.2-3.2l6.4 6.4m0-6.4l-6.4 6.4",
             MarkKind::Crash => "M0-4.6V-.4M-2.7-2.7a3.9 3.9 0 1 0 5.4 0",
@@ -281,7 +283,7 @@ impl FigureProps {
                 { plate("diagram-said", &mark.label) }
                 if has_sign {
                     <g transform={shift(mark.at.0, mark.at.1)}><g class="diagram-sign"><circle r="8" /><path d={glyph} /></g></g>
-                } else {
+                } else if !is_on_text {
                     { disc("diagram-dot", mark.at, 2.2) }
                 }
             </>

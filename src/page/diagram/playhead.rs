@@ -161,7 +161,7 @@ fn head(lane: &Lane, frame: &Frame, props: &TimelineProps) -> Html {
     html! {
         <g key={node.0}>
             { if is_open { TimelineTarget::Name(node).button(class, &spoken, head) } else { name(lane, frame) } }
-            if props.is_live {
+            if props.is_live && props.explained.as_ref().is_none_or(|explained| explained.shows_all) {
                 { TimelineTarget::Hinge(node).button(classes!("diagram-hinge"), &fill(if is_open { FOLD } else { UNFOLD }.say(props.lang), &[&lane.name]), hinge) }
             }
         </g>

@@ -93,12 +93,19 @@ fn write_titles(plan: &Plan<'_>, badges: &mut [KeyBadge]) {
         if nth == 0 || badges[nth - 1].at.0 + 2.0 * DISC + w < x {
             rooms.push((title, room(x - DISC / 2.0 - w, 0, w)));
         }
-        let below =
-            if kind == KeyKind::Damage { title.clone() } else { format!("{number} {title}") };
-        if kind == KeyKind::Damage || decides(kind) && plan.frame.lane >= 20.0 {
-            let w = width(&below, Face::Strong) + 4.0;
-            for start in [x - 6.0, x - w / 2.0, x - w + 6.0, x - w - DISC] {
-                rooms.push((&below, room(start.max(plan.left()).min(plan.right() - w), 1, w)));
+        // The last damage needs no number: it chooses first, and stands right below it.
+        let is_outcome =
+            kind == KeyKind::Damage && badges[nth + 1..].iter().all(|later| later.kind != kind);
+        let below = if is_outcome { title.clone() } else { format!("{number} {title}") };
+        let headroom = plan.frame.lanes().next().map_or(0.0, |node| plan.frame.height_of(node));
+        if is_outcome || decides(kind) && headroom >= 20.0 {
+            let (w, edge) = (
+                width(&below, Face::Strong) + 4.0,
+                if headroom < 34.0 { plan.left() } else { left },
+            );
+            for nudge in 0..(w as u32 + 96) / 8 {
+                let start = x - 6.0 - 8.0 * f64::from(nudge);
+                rooms.push((&below, room(start.max(edge).min(plan.right() - w), 1, w)));
             }
         }
         let free = rooms.into_iter().find(|(_, room)| {

@@ -3,11 +3,12 @@
 use super::digits::decimal;
 use super::labels::{Face, Rect, shorten, width};
 use super::{BlockKind, LaneBlock, Plan};
+use crate::engine::Timeline;
 use crate::kernel::{NodeId, Rate};
 use crate::protocols::card::Machine;
 use crate::protocols::simulation::Health;
-use crate::words::Text;
-use crate::words::diagram::fill;
+use crate::words::diagram::{diagram, fill};
+use crate::words::{Lang, Text};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Lane {
@@ -98,18 +99,24 @@ fn lane(plan: &Plan<'_>, node: NodeId) -> Option<Lane> {
     })
 }
 
-/// Names a role that lasts for the whole run, if the node's name does not, and there is room.
-fn role(plan: &Plan<'_>, node: NodeId, room: f64) -> Option<String> {
-    let is_told = match plan.machines[node.index()] {
-        Machine::Coordinator => true,
-        Machine::Worker | Machine::Database => plan.causes.is_some(),
-        _ => false,
+/// Names a node's role, if its name does not, and it lasts for the whole run.
+pub(super) fn lasting_role(run: &Timeline, node: NodeId, lang: Lang) -> Option<String> {
+    let (Machine::Coordinator | Machine::Worker | Machine::Database) =
+        run.world().machines()[node.index()]
+    else {
+        return None;
     };
+    Some(diagram(lang).phrase(&run.branch().world(0).card(node)?.role?))
+}
+
+/// Chooses the words below a lane's name, if they have room. A whole timeline names only coordinators.
+fn role(plan: &Plan<'_>, node: NodeId, room: f64) -> Option<String> {
+    let is_told = plan.causes.is_some() || plan.machines[node.index()] == Machine::Coordinator;
     if !is_told || !plan.frame.has(node) || plan.frame.is_strip || plan.frame.note().is_none() {
         return None;
     }
-    let role = plan.words.phrase(&plan.timeline.branch().world(0).card(node)?.role?);
-    shorten(&role, Face::Sans, room + super::frame::MARGIN)
+    lasting_role(plan.timeline, node, plan.words.lang)
+        .filter(|role| width(role, Face::Sans) <= room + super::frame::MARGIN)
 }
 
 const ONE_CUT: Text = Text::new("1 cut", "1 处断开");

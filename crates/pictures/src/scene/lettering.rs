@@ -3,7 +3,9 @@
 
 use super::labels::{Face, Rect};
 use super::space::Space;
-use super::{Arrow, Bar, BarKind, BlockKind, Flight, KeyBadge, LaneBlock, Mark, Plan, TimerTick};
+use super::{
+    Arrow, Bar, BarKind, BlockKind, Flight, KeyBadge, LaneBlock, Mark, MarkKind, Plan, TimerTick,
+};
 use crate::key_moments::KeyKind;
 use crate::sorted;
 
@@ -101,7 +103,10 @@ pub(super) fn label_faults(space: &mut Space<'_>, items: &mut Items, covers: &mu
         covers.push(area);
     }
     for mark in items.marks.iter_mut().rev().filter(|mark| mark.is_bold()) {
-        mark.label = space.tag(mark.at, &mark.texts, false);
+        // The block of a crash names it.
+        if mark.kind != MarkKind::Crash {
+            mark.label = space.tag(mark.at, &mark.texts, false);
+        }
     }
 }
 

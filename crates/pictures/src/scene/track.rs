@@ -241,7 +241,7 @@ impl Ahead {
 }
 
 /// To two significant digits.
-fn rounded(us: f64) -> Span {
+pub(super) fn rounded(us: f64) -> Span {
     if us < 1.0 {
         return Span::ZERO;
     }

@@ -1,7 +1,9 @@
 //! Places the texts of the figure. Unlike on a whole timeline, every arrow has one, and numbers stand on the lanes.
 
 use super::Causes;
+use crate::engine::MessageLine;
 use crate::kernel::NodeId;
+use crate::key_moments::{KeyKind, KeyMoment};
 use crate::scene::labels::{Face, Placer, Rect, width};
 use crate::scene::lettering::{label_bars, label_faults};
 use crate::scene::space::Space;
@@ -45,7 +47,7 @@ impl Causes<'_> {
             flight.label = space.near(&flight.route, &self.counted(flight.at.from, &flight.short));
         }
         label_bars(&mut space, &mut items.bars, &mut covers);
-        for mark in items.marks.iter_mut().rev().filter(|mark| !mark.is_bold()) {
+        for mark in items.marks.iter_mut().rev().filter(|mark| mark.label.is_none()) {
             mark.label = space.remark(mark.at, &self.deed(plan, mark));
         }
         (numbers, flags(plan))
@@ -61,16 +63,30 @@ impl Causes<'_> {
 
     /// Words what a step does, unless an arrow or a block tells it.
     fn deed(&self, plan: &Plan<'_>, mark: &Mark) -> Vec<String> {
-        if let Some(record) = plan.record(mark.step)
-            && let Some(unsent) = record.unsent.first()
+        let Some(record) = plan.record(mark.step) else { return Vec::new() };
+        let mut texts = mark.texts.clone();
+        if let Some(unsent) = record.unsent.first() {
+            let not_sent = fill(NOT_SENT.say(plan.words.lang), &[plan.name(unsent.to)]);
+            let done = record
+                .events
+                .last()
+                .map(|event| format!("{} · {not_sent}", event.label().say(plan.words.lang)));
+            return done.into_iter().chain([not_sent]).collect();
+        }
+        let kind = KeyMoment::at(self.run, mark.step).map(|moment| moment.kind);
+        if let Some(timer) = &record.fired
+            && (kind == Some(KeyKind::Decision) || is_retry(plan, mark.step))
         {
-            return vec![fill(NOT_SENT.say(plan.words.lang), &[plan.name(unsent.to)])];
+            let title = plan.words.phrase(&timer.title());
+            if !record.events.is_empty() {
+                texts.splice(..0, mark.texts.iter().map(|text| format!("{title} · {text}")));
+            }
+            return texts;
         }
         let has_arrow = self.messages.iter().any(|number| self.ends(*number).contains(&mark.step));
-        let is_key = plan.key_moments.iter().any(|moment| moment.step == mark.step);
-        let is_told =
-            has_arrow && mark.kind == MarkKind::Handled && !is_key && !self.is_numbered(mark.step);
-        if is_told || mark.kind.is_fault() { Vec::new() } else { mark.texts.clone() }
+        let adds_to_arrow =
+            !record.events.is_empty() && (kind.is_some() || self.is_numbered(mark.step));
+        if mark.kind.is_fault() || has_arrow && !adds_to_arrow { Vec::new() } else { texts }
     }
 
     /// Says at the end of a lane what is wrong there, unless the step that breaks the law does.
@@ -102,6 +118,20 @@ impl Causes<'_> {
             });
         }
     }
+}
+
+/// Tells whether a step sends again what its node has sent last.
+fn is_retry(plan: &Plan<'_>, step: usize) -> bool {
+    let lines = plan.index.messages();
+    let wire = |line: &MessageLine| {
+        Some(plan.record(line.sent as usize)?.sent.get(usize::from(line.nth_send?))?.text.clone())
+    };
+    plan.index.sent_between(step, step).next().is_some_and(|number| {
+        lines[..number]
+            .iter()
+            .rfind(|line| line.from == lines[number].from)
+            .is_some_and(|earlier| wire(earlier) == wire(&lines[number]))
+    })
 }
 
 /// Names the broken laws above their steps, the latest first.

@@ -9,12 +9,13 @@ mod spacing;
 use std::rc::Rc;
 
 use super::frame::Rows;
-use super::{Bar, BarKind, Frame, Plan, Scene, Sight, Viewport, order};
+use super::{Bar, BarKind, Frame, Plan, Scene, Sight, Viewport, lanes, order};
 use crate::engine::Timeline;
 use crate::explanation::Explanation;
 use crate::faults::RunFault;
 use crate::kernel::{Action, NodeId};
-use crate::key_moments::KeyKind;
+use crate::key_moments::{KeyKind, KeyMoment};
+use crate::protocols::card::Machine;
 use crate::protocols::damage;
 use crate::sorted;
 use crate::words::Lang;
@@ -48,9 +49,10 @@ impl Scene {
         let causes = Causes::of(run, explanation);
         let least_width = (140.0 + 44.0 * causes.steps.len() as f64).clamp(760.0, 960.0);
         let least_height = 62.0 + 50.0 * causes.lanes.len() as f64;
-        let by_height = if height > 0.0 { height / least_height } else { f64::MAX };
+        let height =
+            if height > 0.0 { height } else { 1.2 * least_height * (width / least_width).max(1.0) };
         let usual = Viewport::enlarged((width, height), lang).1;
-        let factor = (width / least_width).min(by_height).max(usual);
+        let factor = (width / least_width).min(height / least_height).max(usual);
         let [width, height] = [width, height].map(|length| (length / factor).floor());
         let sight = Sight::up_to(causes.last, Viewport { width, height, lang, fit: true });
         (Scene::in_sight(run, &Sight { causes: Some(Rc::clone(explanation)), ..sight }), factor)
@@ -62,7 +64,12 @@ impl Scene {
 pub(super) fn scene(run: &Timeline, explanation: &Explanation, viewport: Viewport) -> Scene {
     let (causes, names) = (Causes::of(run, explanation), run.world().names());
     let heads: Vec<_> = causes.lanes.iter().map(|nodes| nodes[0]).collect();
-    let titles: Vec<_> = causes.lanes.iter().map(|nodes| alike::name(&names, nodes).0).collect();
+    let mut titles: Vec<_> =
+        causes.lanes.iter().map(|nodes| alike::name(&names, nodes).0).collect();
+    if viewport.width >= Frame::NARROW {
+        titles
+            .extend(heads.iter().filter_map(|node| lanes::lasting_role(run, *node, viewport.lang)));
+    }
     let mut frame = Frame::of(&viewport, run, &Rows::even(heads), &titles);
     causes.lanes.iter().for_each(|nodes| frame.share_lane(nodes));
     let sight = Sight::up_to(causes.last, viewport);
@@ -93,6 +100,7 @@ impl<'a> Causes<'a> {
         };
         causes.messages.retain(|number| *number < run.index().messages().len());
         causes.add_damage();
+        causes.add_money();
         causes.add_faults();
         causes.steps.retain(|step| (1..=causes.last).contains(step));
         sorted::sort(&mut causes.steps);
@@ -115,6 +123,22 @@ impl<'a> Causes<'a> {
         let mut then = self.run.clone();
         then.seek(self.last);
         self.damage = crate::stage::damage::marks(&then);
+    }
+
+    /// Adds the bookings on the lanes, if the run has only a few: a bar would otherwise change for no visible reason.
+    fn add_money(&mut self) {
+        const MOST: usize = 4;
+        let (index, involved) = (self.run.index(), self.involved());
+        let mut bookings = KeyMoment::up_to(self.run, self.last);
+        bookings.retain(|moment| matches!(moment.kind, KeyKind::Money | KeyKind::Damage));
+        if bookings.len() > MOST {
+            return;
+        }
+        for step in bookings.into_iter().map(|moment| moment.step) {
+            if index.node(step).is_some_and(|node| involved.contains(&node)) {
+                self.steps.push(step);
+            }
+        }
     }
 
     /// Completes the faults among the steps: with both ends of each outage, and with each message that is hit.
@@ -193,7 +217,16 @@ impl<'a> Causes<'a> {
             let holds = |step: &usize| (bar.x..bar.x + bar.w + 2.1).contains(&plan.track.x(*step));
             // A right belief only repeats the record.
             let is_repeated = has_record && bar.kind == BarKind::Belief;
-            !is_repeated && bar.w > 3.0 && self.steps.iter().chain([&self.last]).any(holds)
+            let is_routine = bar.payment.is_some()
+                && bar.kind == BarKind::Promised
+                && matches!(
+                    plan.machines[bar.lane.index()],
+                    Machine::Worker | Machine::Coordinator
+                );
+            !is_repeated
+                && !is_routine
+                && bar.w > 3.0
+                && self.steps.iter().chain([&self.last]).any(holds)
         });
     }
 }

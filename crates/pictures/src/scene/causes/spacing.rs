@@ -4,7 +4,7 @@ use super::Causes;
 use crate::kernel::Span;
 use crate::scene::labels::{Face, LINE, Placer, Rect, width};
 use crate::scene::plan::short_phrase;
-use crate::scene::track::LONG;
+use crate::scene::track::{LONG, rounded};
 use crate::scene::{Break, Plan, Track};
 use crate::words::Lang;
 use crate::words::diagram::diagram;
@@ -28,6 +28,12 @@ impl Causes<'_> {
         steps
     }
 
+    /// Returns the least wait that is measured. Beside the longest one, a much shorter one says nothing.
+    fn long_wait(&self) -> Span {
+        let waits = self.steps.windows(2).map(|pair| self.time_between(pair[0], pair[1]).as_us());
+        Span::us(waits.max().unwrap_or(0) / 10).clamp(LONG, Span::s(5))
+    }
+
     /// Spreads the steps over `length` pixels. Those that are not drawn stand between the others by their time.
     pub(super) fn track(&self, length: f64, lang: Lang) -> Track {
         let (mut spans, stations) = (Vec::new(), self.stations());
@@ -47,7 +53,13 @@ impl Causes<'_> {
             let ((before, from), step) = (places[pair[0]], pair[1]);
             let waited = self.time_between(before, step);
             let ended = spans.iter().filter(|([first, last], _)| *first <= before && *last == step);
-            let least = if before > 0 && waited >= LONG { WAIT } else { STEP };
+            let least = if before == 0 {
+                STEP / 2.0
+            } else if waited >= self.long_wait() {
+                WAIT
+            } else {
+                STEP
+            };
             let room =
                 ended.map(|([first, _], w)| places[*first].1 + w - from).fold(least, f64::max);
             for between in before + 1..=step {
@@ -72,9 +84,13 @@ impl Causes<'_> {
             let (before, step) = (pair[0], pair[1]);
             let (from, to) = (plan.track.x(before), plan.track.x(step));
             let (waited, x) = (self.time_between(before, step), from.midpoint(to));
-            let text = plan.duration(waited);
+            let text = plan.duration(if waited < Span::s(10) {
+                rounded(waited.as_us() as f64)
+            } else {
+                waited
+            });
             let room = Rect::around((x, plan.frame.axis + 15.0), width(&text, Face::Sans), LINE);
-            if waited >= LONG && placer.is_free(&room) {
+            if waited >= self.long_wait() && placer.is_free(&room) {
                 let (label, hidden) = (Some(placer.write(&text, room)), step - before - 1);
                 waits.push(Break {
                     step,
