@@ -6,11 +6,11 @@ use crate::key_moments::{KeyMoment, first_difference};
 use crate::scene::*;
 use crate::words::Lang;
 
-const EXPIRY: &str = "run lock/redis\nset fencing off\nat 0s submit order 42\nwhen worker-a acquires pause worker-a 40s";
+pub(super) const EXPIRY: &str = "run lock/redis\nset fencing off\nat 0s submit order 42\nwhen worker-a acquires pause worker-a 40s";
 const BLOCKED: &str =
     "run commit/two-phase\nat 0s submit transfer 7\nwhen bank-south promises crash transfers";
 
-fn played(script: &str) -> Timeline {
+pub(super) fn played(script: &str) -> Timeline {
     Script::parse(&format!("{script}\nplay until quiet")).unwrap().play().timeline
 }
 
@@ -25,15 +25,13 @@ fn figure(script: &str) -> Scene {
 }
 
 #[track_caller]
-fn says(scene: &Scene, wanted: &[&str]) {
+pub(super) fn says(scene: &Scene, wanted: &[&str]) {
     let texts: Vec<_> = legibility::texts(scene).into_iter().map(|(text, _)| text).collect();
     assert!(wanted.iter().all(|text| texts.contains(text)), "{texts:?}");
 }
 
-fn lanes(scene: &Scene) -> Vec<&str> {
-    let mut lanes: Vec<_> = scene.lanes.iter().filter(|lane| scene.frame.has(lane.node)).collect();
-    lanes.sort_by_key(|lane| lane.line as i32);
-    lanes.iter().map(|lane| lane.name.as_str()).collect()
+pub(super) fn lanes(scene: &Scene) -> Vec<&str> {
+    scene.frame.lanes().map(|node| scene.lanes[node.index()].name.as_str()).collect()
 }
 
 #[test]
@@ -121,4 +119,38 @@ fn a_comparison_keeps_my_order_of_lanes_and_numbers_over_their_lines() {
         assert_eq!(lanes(&scene), lanes(&figure(BLOCKED)));
         assert!(scene.badges.iter().all(|badge| (badge.at.0 - badge.target.0).abs() < 22.0));
     }
+}
+
+#[test]
+fn lanes_have_one_order_however_far_a_run_gets_and_name_the_coordinator() {
+    let run = played(BLOCKED);
+    for run in [run.until(2), run] {
+        let scene = Scene::in_sight(&run, &sight(&run));
+        assert_eq!(lanes(&scene), ["gateway", "bank-north", "transfers", "bank-south"]);
+        assert_eq!(scene.lanes[1].role, "coordinator");
+    }
+}
+
+#[test]
+fn a_bank_that_nothing_reaches_has_a_lane() {
+    let scene = figure(
+        "run commit/debit-credit\nat 0s submit transfer 7\nwhen bank-north applies crash transfers",
+    );
+    assert!(lanes(&scene).contains(&"bank-south"));
+}
+
+#[test]
+fn a_phone_keeps_the_deciding_titles_and_each_number_on_its_line() {
+    let (run, (phone, _)) = (played(EXPIRY), Viewport::enlarged((390.0, 340.0), Lang::En));
+    let scene = Scene::in_sight(&run, &Sight::up_to(run.len(), phone));
+    says(&scene, &["4 Two holders", "Order charged twice"]);
+    assert!(scene.badges.iter().all(|badge| (badge.at.0 - badge.target.0).abs() < 9.5));
+}
+
+#[test]
+fn quiet_clients_leave_their_height_to_the_replicas() {
+    let script = crate::scripts::find("committed-almost").unwrap().text;
+    let run = Script::parse(script).unwrap().play().timeline;
+    let frame = Scene::in_sight(&run, &sight(&run)).frame;
+    assert!(frame.height_of(NodeId(0)) < frame.lane / 2.0);
 }

@@ -1,6 +1,7 @@
 //! Tests of the timeline's layout.
 
 mod accuracy;
+mod causes;
 mod figures;
 mod layout;
 mod legibility;

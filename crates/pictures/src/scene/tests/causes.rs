@@ -1,0 +1,58 @@
+//! The figure of Why? has only the causes, and can be read on a projector and a phone.
+
+use faultline_tiers::sweep;
+
+use super::figures::{EXPIRY, lanes, played, says};
+use crate::engine::Script;
+use crate::scene::*;
+use crate::scripts::BUILT_IN;
+use crate::words::Lang;
+
+const PROJECTOR: (f64, f64) = (1280.0, 420.0);
+const PHONE: (f64, f64) = (390.0, 300.0);
+
+/// Explains the most serious law that a run breaks.
+fn explained(run: &Timeline) -> Option<Rc<Explanation>> {
+    Explanation::of_law(run, run.broken().first()?.0, Lang::En).map(Rc::new)
+}
+
+fn figure(script: &str) -> (Scene, f64) {
+    let run = played(script);
+    Scene::of_causes(&run, &explained(&run).unwrap(), PROJECTOR, Lang::En)
+}
+
+#[test]
+fn an_expired_lock_has_four_lanes_and_large_type() {
+    let (scene, factor) = figure(EXPIRY);
+    assert_eq!(lanes(&scene), ["redis", "worker-a", "worker-b", "bank"]);
+    says(&scene, &["paused for 40 s", "unpaid", "charge", "alice −100.00"]);
+    assert!(scene.arrows.len() <= 8 && labels::TEXT * factor >= 17.0);
+    assert!(scene.flags.iter().any(|flag| flag.label.is_some()) && !scene.waits.is_empty());
+}
+
+#[test]
+fn the_servers_of_redlock_share_a_lane() {
+    let (scene, _) = figure(
+        "run lock/redlock\nat 0s submit order 42\nwhen worker-a acquires pause worker-a 40s",
+    );
+    assert_eq!(lanes(&scene), ["redis ×5", "worker-a", "worker-b", "bank"]);
+    assert!(scene.arrows.len() <= 8);
+}
+
+#[test]
+fn every_figure_labels_its_arrows_and_numbers_its_steps() {
+    for script in sweep(BUILT_IN) {
+        let (id, run) = (script.id, Script::parse(script.text).unwrap().play().timeline);
+        let Some(explanation) = explained(&run) else { continue };
+        for size in [PROJECTOR, PHONE] {
+            let (scene, _) = Scene::of_causes(&run, &explanation, size, Lang::En);
+            let is_labelled = |arrow: &Rc<Arrow>| arrow.label.is_some() || arrow.is_tagged;
+            let is_crowded = size == PHONE && scene.arrows.len() > 8;
+            assert!(is_crowded || scene.arrows.iter().all(is_labelled), "{id}, {size:?}");
+            assert_eq!(scene.badges.len(), explanation.sentences.len(), "{id}");
+            for &step in &explanation.steps {
+                assert_eq!(scene.step_at(scene.x(step)).round() as usize, step, "{id}");
+            }
+        }
+    }
+}
