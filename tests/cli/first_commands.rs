@@ -99,3 +99,12 @@ fn a_search_from_a_finished_run_says_that_nothing_is_left() {
         assert_eq!(stderr(&output).contains("end the script earlier"), warns, "{end}");
     }
 }
+
+#[test]
+fn why_draws_its_headline_figure_and_sentences() {
+    let svg = stdout(&run(&["why", "the-lock-that-expired", "--svg"]));
+    assert!(svg.starts_with("<svg") && !svg.contains("var("));
+    for part in ["diagram-headline", ">paused for 40 s<", "diagram-sentence"] {
+        assert!(svg.contains(part), "{part}");
+    }
+}

@@ -27,7 +27,10 @@ pub(crate) fn poster(run: &Timeline, explanation: &Rc<Explanation>, lang: Lang) 
     let (frame, mut parts, mut y) = (scene.frame, Vec::new(), MARGIN);
     let room = frame.width - 2.0 * MARGIN;
     let write = |class, line, x, y| text(class, &Some(Label::at(line, Face::Sans, x, y)));
-    for line in wrapped(&explanation.headline, Face::Strong, room * TEXT / HEADLINE) {
+    // Lines of about equal length leave no word alone.
+    let (whole, most) = (width(&explanation.headline, Face::Strong), room * TEXT / HEADLINE);
+    let even = whole / (whole / most).ceil() + 4.0 * TEXT;
+    for line in wrapped(&explanation.headline, Face::Strong, even.min(most)) {
         parts.push(write("diagram-headline", line, frame.width / 2.0, y + 12.0));
         y += 24.0;
     }
@@ -35,7 +38,7 @@ pub(crate) fn poster(run: &Timeline, explanation: &Rc<Explanation>, lang: Lang) 
     parts.push(html! { <g transform={shift(0.0, y + 4.0)}>{ layers }</g> });
     y += frame.height + MARGIN;
     let count = explanation.sentences.len();
-    let (columns, mut top) = (if count > 4 { 3 } else { count }, y);
+    let (columns, mut top) = (if count == 4 { 2 } else { count.min(3) }, y);
     for (nth, sentence) in explanation.sentences.iter().enumerate() {
         if nth % columns == 0 {
             top = y + LINE / 2.0;

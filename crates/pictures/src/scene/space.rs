@@ -157,15 +157,18 @@ impl<'a> Space<'a> {
         })
     }
 
-    /// Takes the room for a number next to a point, and returns its middle.
+    /// Takes the room for a number next to a point or else on it, and returns its middle.
     pub(super) fn disc(&mut self, (x, y): Point) -> Point {
         let (rise, mut rooms) = (self.plan.frame.bar_height() / 2.0 + 11.0, Vec::new());
+        let on = Rect::around((x, y), 19.0, 19.0);
         for aside in [0.0, -13.0, 13.0, -22.0, 22.0] {
             rooms.extend([-rise, rise].map(|down| Rect::around((x + aside, y + down), 19.0, 19.0)));
         }
         let room = self
-            .best(&rooms, &[Space::is_clear, Space::is_free, Space::has_room])
-            .unwrap_or(rooms[0]);
+            .best(&rooms, &[Space::is_clear])
+            .or_else(|| self.best(&[on], &[Space::has_room]))
+            .or_else(|| self.best(&rooms, &[Space::is_free, Space::has_room]))
+            .unwrap_or(on);
         self.texts.take(room.grown(APART));
         room.centre()
     }

@@ -19,21 +19,33 @@ impl Causes<'_> {
         items.timers.clear();
         self.mark_damage(plan, &mut items.marks);
         let (mut space, mut covers) = Space::among(plan, items);
+        items
+            .arrows
+            .iter()
+            .for_each(|arrow| space.shapes.take(Rect::around(arrow.route.end, 8.0, 8.0)));
+        // On a phone, an amount does without its owner's name.
+        for mark in items.marks.iter_mut().filter(|mark| mark.is_money && plan.frame.is_narrow()) {
+            mark.texts.reverse();
+        }
+        label_faults(&mut space, items, &mut covers);
         let mut numbers = Vec::new();
         for (number, sentence) in (1..).zip(&self.explanation.sentences) {
             let target = badges::target(plan, items, sentence.step);
+            let replaces_sign =
+                items.marks.iter().any(|mark| mark.at == target && mark.has_sign && mark.is_wrong);
+            let at = if replaces_sign { target } else { space.disc(target) };
+            covers.push(Rect::around(at, 19.0, 19.0));
             numbers.push(KeyBadge {
                 number,
                 step: sentence.step,
                 kind: sentence.kind,
-                at: space.disc(target),
+                at,
                 target,
                 title: String::new(),
                 label: None,
                 sentence: sentence.text.clone(),
             });
         }
-        label_faults(&mut space, items, &mut covers);
         for arrow in &mut items.arrows {
             let names_it = |mark: &Mark| {
                 let text = mark.label.as_ref().map(|label| &label.text);
@@ -74,19 +86,26 @@ impl Causes<'_> {
             return done.into_iter().chain([not_sent]).collect();
         }
         let kind = KeyMoment::at(self.run, mark.step).map(|moment| moment.kind);
-        if let Some(timer) = &record.fired
-            && (kind == Some(KeyKind::Decision) || is_retry(plan, mark.step))
-        {
+        if let Some(timer) = &record.fired {
             let title = plan.words.phrase(&timer.title());
-            if !record.events.is_empty() {
+            let is_time_out = self
+                .explanation
+                .sentences
+                .iter()
+                .any(|sentence| (sentence.step, sentence.kind) == (mark.step, KeyKind::Expiry));
+            if kind == Some(KeyKind::Decision) {
                 texts.splice(..0, mark.texts.iter().map(|text| format!("{title} · {text}")));
+            } else if kind.is_none() && (is_time_out || is_retry(plan, mark.step)) {
+                return vec![title];
             }
-            return texts;
         }
-        let has_arrow = self.messages.iter().any(|number| self.ends(*number).contains(&mark.step));
         let adds_to_arrow =
             !record.events.is_empty() && (kind.is_some() || self.is_numbered(mark.step));
-        if mark.kind.is_fault() || has_arrow && !adds_to_arrow { Vec::new() } else { texts }
+        if mark.kind.is_fault() || self.has_arrow(mark.step) && !adds_to_arrow {
+            Vec::new()
+        } else {
+            texts
+        }
     }
 
     /// Says at the end of a lane what is wrong there, unless the step that breaks the law does.

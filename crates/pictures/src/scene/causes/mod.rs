@@ -14,7 +14,7 @@ use crate::engine::Timeline;
 use crate::explanation::Explanation;
 use crate::faults::RunFault;
 use crate::kernel::{Action, NodeId};
-use crate::key_moments::{KeyKind, KeyMoment};
+use crate::key_moments::KeyKind;
 use crate::protocols::card::Machine;
 use crate::protocols::damage;
 use crate::sorted;
@@ -50,7 +50,7 @@ impl Scene {
         let least_width = (140.0 + 44.0 * causes.steps.len() as f64).clamp(760.0, 960.0);
         let least_height = 62.0 + 50.0 * causes.lanes.len() as f64;
         let height =
-            if height > 0.0 { height } else { 1.2 * least_height * (width / least_width).max(1.0) };
+            if height > 0.0 { height } else { 1.3 * least_height * (width / least_width).max(1.0) };
         let usual = Viewport::enlarged((width, height), lang).1;
         let factor = (width / least_width).min(height / least_height).max(usual);
         let [width, height] = [width, height].map(|length| (length / factor).floor());
@@ -91,7 +91,7 @@ impl<'a> Causes<'a> {
         let mut causes = Causes {
             run,
             explanation,
-            steps: explanation.steps.clone(),
+            steps: Vec::new(),
             messages: explanation.messages.clone(),
             outages: Vec::new(),
             lanes: Vec::new(),
@@ -99,8 +99,14 @@ impl<'a> Causes<'a> {
             last: explanation.steps.last().map_or(0, |last| run.len().min(*last)),
         };
         causes.messages.retain(|number| *number < run.index().messages().len());
+        causes.steps = explanation
+            .steps
+            .iter()
+            .copied()
+            .filter(|step| !causes.is_mere_request(*step))
+            .collect();
         causes.add_damage();
-        causes.add_money();
+        causes.add_breaches();
         causes.add_faults();
         causes.steps.retain(|step| (1..=causes.last).contains(step));
         sorted::sort(&mut causes.steps);
@@ -125,20 +131,39 @@ impl<'a> Causes<'a> {
         self.damage = crate::stage::damage::marks(&then);
     }
 
-    /// Adds the bookings on the lanes, if the run has only a few: a bar would otherwise change for no visible reason.
-    fn add_money(&mut self) {
-        const MOST: usize = 4;
+    /// Adds the steps on the lanes that break other laws, such as a second debit: their names stand above the figure.
+    fn add_breaches(&mut self) {
         let (index, involved) = (self.run.index(), self.involved());
-        let mut bookings = KeyMoment::up_to(self.run, self.last);
-        bookings.retain(|moment| matches!(moment.kind, KeyKind::Money | KeyKind::Damage));
-        if bookings.len() > MOST {
-            return;
-        }
-        for step in bookings.into_iter().map(|moment| moment.step) {
-            if index.node(step).is_some_and(|node| involved.contains(&node)) {
-                self.steps.push(step);
+        for step in index.standing_breaks(self.last).map(|(_, step)| *step as usize) {
+            if self.steps.contains(&step)
+                || !index.node(step).is_some_and(|node| involved.contains(&node))
+            {
+                continue;
+            }
+            self.steps.push(step);
+            for number in
+                index.arrivals_between(step, step).iter().map(|(_, number)| *number as usize)
+            {
+                if involved.contains(&index.messages()[number].from) {
+                    self.messages.push(number);
+                    self.steps.extend(self.ends(number));
+                }
             }
         }
+    }
+
+    /// Tells whether a step only hands a request to a customer's machine, which then needs no lane.
+    fn is_mere_request(&self, step: usize) -> bool {
+        let is_outside = |node: NodeId| self.run.world().machines()[node.index()].is_outside();
+        self.run
+            .record(step)
+            .is_some_and(|record| record.submitted.is_some() && record.node.is_some_and(is_outside))
+            && !self.is_numbered(step)
+            && !self.has_arrow(step)
+    }
+
+    fn has_arrow(&self, step: usize) -> bool {
+        self.messages.iter().any(|number| self.ends(*number).contains(&step))
     }
 
     /// Completes the faults among the steps: with both ends of each outage, and with each message that is hit.

@@ -34,6 +34,14 @@ impl Causes<'_> {
         Span::us(waits.max().unwrap_or(0) / 10).clamp(LONG, Span::s(5))
     }
 
+    /// Tells whether a step ends a claim of its node, whose bar needs room for its text.
+    fn ends_claim(&self, step: usize) -> bool {
+        let index = self.run.index();
+        let has_claim =
+            |at| index.claims(at).iter().any(|claim| Some(claim.lane) == index.node(step));
+        has_claim(step - 1) && !has_claim(step)
+    }
+
     /// Spreads the steps over `length` pixels. Those that are not drawn stand between the others by their time.
     pub(super) fn track(&self, length: f64, lang: Lang) -> Track {
         let (mut spans, stations) = (Vec::new(), self.stations());
@@ -55,7 +63,7 @@ impl Causes<'_> {
             let ended = spans.iter().filter(|([first, last], _)| *first <= before && *last == step);
             let least = if before == 0 {
                 STEP / 2.0
-            } else if waited >= self.long_wait() {
+            } else if waited >= self.long_wait() || self.ends_claim(step) {
                 WAIT
             } else {
                 STEP
