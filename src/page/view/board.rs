@@ -124,12 +124,9 @@ pub(super) fn verdict(props: &BoardProps, has_why: bool) -> Html {
         props.run.lacks_a_fault || props.run.lecture().is_none() && !run.left_paused().is_empty();
     let (class, drawing) = if bad {
         ("panel board bad", Icon::Bad)
-    } else if is_unsettled
-        || is_inconclusive
-        || !untested.is_empty()
-        || lacks_logic
-        || waste.is_some()
-    {
+    } else if waste.is_some() {
+        ("panel board costly", Icon::Open)
+    } else if is_unsettled || is_inconclusive || !untested.is_empty() || lacks_logic {
         ("panel board unsettled", Icon::Open)
     } else {
         ("panel board", Icon::Good)

@@ -11,6 +11,8 @@ use crate::sorted;
 
 /// Lanes are close if they have less height than this.
 const CLOSE: f64 = 42.0;
+/// A request with a longer label may shrink to its name in capitals, such as `SELECT`.
+const LONG_LABEL: usize = 12;
 /// Among more arrows than these, neither bows nor their labels find room.
 pub(super) const MOST_LABELLED: usize = 300;
 
@@ -157,7 +159,19 @@ fn label_arrows(
             || shares
             || is_new
             || !arrow.is_reply && arrow.rank <= if is_roomy { Rank::Other } else { Rank::News };
-        arrows[nth].label = space.along(&arrow.route, &text, insists);
+        // On a phone, one long request would crowd out its neighbours.
+        let Plan { frame, track, causes, .. } = space.plan;
+        let is_tight = frame.is_narrow() && !track.is_zoomed && causes.is_none();
+        let mut texts = vec![text.as_str()];
+        if let Some((name, _)) = text.split_once(' ')
+            && text.chars().count() > LONG_LABEL
+            && !arrow.is_reply
+            && name.len() > 1
+            && name.bytes().all(|letter| letter.is_ascii_uppercase())
+        {
+            texts = if is_tight { vec![name] } else { vec![&text, name] };
+        }
+        arrows[nth].label = texts.iter().find_map(|text| space.along(&arrow.route, text, insists));
     }
 }
 
