@@ -106,8 +106,9 @@ pub(super) fn memory(
     let hides_code = wait.is_some() && !(*shows_sql && readings.is_empty());
     let mut pieces = readings;
     let items = card.memory.iter().filter(|item| !(hides_code && matches!(item, Item::Code(_))));
-    pieces.extend(wait.map_or_else(|| own.collect(), |wait| vec![wait]));
-    pieces.dedup();
+    let mut beliefs: Vec<Piece> = wait.map_or_else(|| own.collect(), |wait| vec![wait]);
+    beliefs.dedup();
+    pieces.append(&mut beliefs);
     pieces.extend(items.map(|item| sized(card, item)));
     // It may hold one of several locks.
     if pieces.is_empty() && !holders.contains(&node) {

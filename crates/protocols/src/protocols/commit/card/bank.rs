@@ -193,7 +193,7 @@ impl Actor for Bank {
         (step.rule == Some("on_charge") && !step.sent.is_empty()).then(|| {
             Remark::lasting(
                 phrase!("known key", "键已存在"),
-                phrase!("no charge", "不再扣款"),
+                phrase!("no new charge", "不再扣款"),
                 Stamp::Done,
             )
         })
