@@ -14,6 +14,7 @@ use crate::key_moments::{KeyKind, KeyMoment};
 use crate::ledger::{Claimed, Law};
 use crate::protocols::card::Machine;
 use crate::protocols::commit::event::ACKNOWLEDGES;
+use crate::protocols::lock::event::GRANTS;
 use crate::sorted;
 use crate::words::{Lang, narrate};
 
@@ -54,7 +55,8 @@ impl Explanation {
         for link in &account.links {
             outline.draw_step(link.step as usize);
         }
-        for step in damage.decisive.iter().filter_map(|step| damage.trigger(*step)) {
+        let triggers = damage.decisive.iter().filter_map(|step| damage.trigger(*step));
+        for step in triggers.chain(damage.lineage(damage.step).into_iter().take(3)) {
             outline.draw_step(step);
         }
         damage.complete(&mut outline);
@@ -140,7 +142,10 @@ impl<'a> Damage<'a> {
         let won = (1..second).rfind(|step| has(Claimed::Believed, step - 1) == 0)?;
         let lost = (self.trigger(won)?..second)
             .rfind(|step| has(Claimed::OnRecord, *step) < has(Claimed::OnRecord, step - 1))?;
-        Some((won, lost))
+        // A second grant may hide the first record without removing it.
+        let is_only_a_grant =
+            matches!(index.events_between(lost, lost), [(_, event)] if *event.verb == GRANTS);
+        (!is_only_a_grant).then_some((won, lost))
     }
 
     /// Lists the decisive steps that change a store, or another node of the protocol with an event.
