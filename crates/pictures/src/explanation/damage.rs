@@ -22,6 +22,8 @@ use crate::words::{Lang, narrate};
 const ENOUGH: usize = 4;
 /// The most faults that get a sentence. Further ones are only drawn.
 const MOST_FAULTS: usize = 3;
+/// The most steps that are drawn only for what a protocol remarks on them, such as a check of the clock.
+const MOST_REMARKS: usize = 3;
 
 /// A broken law, with what the replays of its [`Account`] have shown.
 pub(super) struct Damage<'a> {
@@ -198,6 +200,9 @@ impl<'a> Damage<'a> {
             outline.tell(self.step);
         }
         outline.say(self.step, KeyKind::Damage, &self.result());
+        for (step, _) in facts.index.remarks_between(1, self.step).iter().rev().take(MOST_REMARKS) {
+            outline.draw_step(*step as usize);
+        }
         let mut others = Vec::new();
         let linked = self.account.links.iter().map(|link| link.step as usize);
         for step in linked.chain(self.decisive.iter().copied()) {
