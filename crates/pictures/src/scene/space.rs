@@ -142,12 +142,12 @@ impl<'a> Space<'a> {
         Some(self.texts.write(text, room))
     }
 
-    /// Writes along a route, or else wherever a text can touch it, over lines and bars if need be.
+    /// Writes along a route, or else wherever there is room close to it, over lines and bars if need be.
     pub(super) fn near(&mut self, route: &Route, text: &str) -> Option<Label> {
         self.along(route, text, true).or_else(|| {
             let (w, mut rooms) = (width(text, Face::Sans) + 4.0, Vec::new());
-            for aside in [0.0, -0.25, 0.25, -0.5, 0.5, -0.7, 0.7] {
-                for part in [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9, 0.0, 1.0] {
+            for aside in [0.0, -0.25, 0.25, -0.5, 0.5, -0.7, 0.7, -0.9, 0.9] {
+                for part in [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9, 0.0, 1.0, -0.2, 1.2] {
                     let (x, y) = route.at(part);
                     rooms.push(Rect::around((x + aside * w, y), w, LINE - 3.0));
                 }
