@@ -50,7 +50,7 @@ impl<'a> Outline<'a> {
             && let Some(text) = self.facts.happening(step)
         {
             let kind = KeyMoment::at(self.facts.run, step).map(|moment| moment.kind);
-            self.say(step, kind.unwrap_or(KeyKind::Premise).max(KeyKind::Expiry), &text);
+            self.say(step, kind.unwrap_or(KeyKind::Premise), &text);
         }
     }
 
