@@ -230,8 +230,7 @@ impl FigureProps {
 
     fn of_arrow(&self, arrow: &Arrow, drawn: Html) -> Html {
         let weight = match arrow.rank {
-            _ if arrow.is_tagged => Some("diagram-fault diagram-bold"),
-            _ if arrow.is_late => Some("diagram-fault"),
+            _ if arrow.is_tagged || arrow.is_late => Some("diagram-fault diagram-bold"),
             _ if self.scene.is_figure => None,
             Rank::Key if !arrow.is_reply => Some("diagram-bold"),
             Rank::Background => Some("diagram-minor diagram-routine"),

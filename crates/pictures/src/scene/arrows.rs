@@ -49,6 +49,8 @@ pub struct Arrow {
     /// Whether its arrival breaks a law. The last of several votes does not by itself.
     #[doc(hidden)]
     pub does_harm: bool,
+    /// Whether it is a ping, or the like, that changes nothing. It gets no label.
+    pub(super) is_idle: bool,
     /// The step that sent it, or the request that it answers.
     pub(super) round: usize,
     pub(super) short: String,
@@ -121,6 +123,7 @@ fn arrow(plan: &Plan<'_>, number: u32, step: usize) -> Option<Arrow> {
         rank: plan.rank(step),
         is_reply: request.is_some(),
         is_tagged: false,
+        is_idle: false,
         is_late,
         does_harm: breaks && plan.index.causes(step).len() == 1,
         round: request.map_or(sent, |request| request.sent as usize),

@@ -142,6 +142,7 @@ fn label_arrows(
             && round().all(|other| other.label.is_none());
         if is_orphan
             || arrow.is_tagged
+            || arrow.is_idle
             || shares && alike.clone().any(|other| other.label.is_some())
         {
             continue;

@@ -14,6 +14,7 @@ mod blocks;
 mod causes;
 pub(crate) mod claims;
 pub mod digits;
+mod emphasis;
 mod frame;
 pub mod labels;
 mod lanes;
@@ -344,6 +345,9 @@ fn items(plan: &mut Plan<'_>) -> Items {
         bars.iter().filter(|bar| bar.h == plan.frame.bar_height()).map(Bar::area).collect();
     let blocks = blocks::blocks(plan);
     let mut arrows = if has_lanes { arrows::ended(plan) } else { Vec::new() };
+    if has_lanes {
+        emphasis::weigh(plan, &mut arrows);
+    }
     let (mut flights, timers) = ahead::ahead(plan);
     flights.retain(|flight| plan.draws_message(flight.number));
     if has_lanes && arrows.len() <= lettering::MOST_LABELLED {

@@ -49,7 +49,10 @@ fn stretch_cell(
     let x = plan.track.x(*since);
     let says_more = |claim: &Claim| claim.lane == lane && claim.kind != Claimed::Held;
     let is_covered = !plan.frame.two_rows && plan.index.claims(*since).iter().any(says_more);
-    if is_covered || !plan.frame.has_postings() {
+    // Every entry of a log is pending at first. That is worth a second bar only if the replica has not booked it since.
+    let is_overview = plan.frame.two_rows && !plan.track.is_zoomed && plan.causes.is_none();
+    let is_passing = is_overview && postings.iter().all(|posting| is_booked_since(plan, posting));
+    if is_covered || is_passing || !plan.frame.has_postings() {
         return None;
     }
     let most_booked = postings.iter().max_by_key(|posting| posting.times)?;
@@ -90,11 +93,21 @@ const WAS_PENDING: Text = Text::new("{}: was pending", "{}：当时处理中");
 const PENDING_HERE: Text = Text::new("{}: still pending here", "{}：此处仍在处理");
 const SEVERAL_BOOKED: Text = Text::new("booked {}", "已记账 {}");
 
+/// Lists the postings at the last step that is drawn.
+fn latest<'a>(plan: &Plan<'a>) -> &'a [Posting] {
+    let changes = plan.index.posting_changes();
+    &changes[changes.partition_point(|(step, _)| *step as usize <= plan.position) - 1].1
+}
+
+/// Tells whether a posting was pending, and its node has booked it by the last step that is drawn.
+fn is_booked_since(plan: &Plan<'_>, posting: &Posting) -> bool {
+    let mut booked = latest(plan).iter().filter(|now| now.times > 0);
+    posting.times == 0 && booked.any(|now| (now.at, now.payment) == (posting.at, posting.payment))
+}
+
 /// Chooses the words for a pending payment by what is known at the last step that is drawn, so that they agree with the ledger.
 fn pending(plan: &Plan<'_>, posting: &Posting) -> &'static str {
-    let changes = plan.index.posting_changes();
-    let (_, now) =
-        &changes[changes.partition_point(|(step, _)| *step as usize <= plan.position) - 1];
+    let now = latest(plan);
     if !now.contains(posting) {
         WAS_PENDING.say(plan.words.lang)
     } else if now.iter().any(|other| other.payment == posting.payment && other.times > 0) {

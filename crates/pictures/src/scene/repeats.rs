@@ -92,7 +92,7 @@ impl Repeats {
 }
 
 /// Tells whether a step has no event, and all that follows from it arrives promptly and ends within `hops` messages.
-fn is_smooth(index: &Index, step: usize, hops: u8) -> bool {
+pub(super) fn is_smooth(index: &Index, step: usize, hops: u8) -> bool {
     index.events_between(step, step).is_empty()
         && index.messages()[index.sent_between(step, step)].iter().all(|line| {
             let Some((end, Fate::Handled)) = line.ended else { return false };

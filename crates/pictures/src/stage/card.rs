@@ -316,7 +316,7 @@ impl Painter<'_> {
         }
     }
 
-    /// Spells out the card's most serious mark, or its waste.
+    /// Spells out the card's most serious mark, or its warning.
     fn damage(&mut self) {
         let CardAreas { node, card, memory, disk, is_round, .. } = *self.place;
         let Some((text, colour)) = self.moment.label(node) else { return };

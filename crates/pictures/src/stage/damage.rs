@@ -6,16 +6,21 @@ use super::Icon;
 use super::pen::{Pen, bold};
 use crate::engine::Timeline;
 use crate::kernel::{Action, NodeId};
-use crate::ledger::{Fact, Law, PaymentId, Score};
+use crate::ledger::{Claimed, Fact, Law, PaymentId, Score};
+use crate::protocols::card::Machine;
 use crate::protocols::damage::{self, Mark, Subject};
+use crate::protocols::wording::Phrase;
 use crate::scene::labels::Rect;
-use crate::words::stage as words;
+use crate::words::{Text, stage as words};
+
+const OLD_LEADER: Text = Text::new("answered as old leader", "旧领导者曾应答");
 
 /// A label of one line hangs at most so far below its card.
 pub(super) const OVERHANG: f64 = 15.0;
 
 /// Lists the marks at a run's current step, those of the most serious law first. There are some exactly when the ledger is red.
-pub(crate) fn marks(run: &Timeline) -> Vec<Mark> {
+/// A further law is left out if more than `most_nodes` would then be marked.
+pub(crate) fn marks(run: &Timeline, most_nodes: usize) -> Vec<Mark> {
     // Judging a run takes long.
     if run.index().standing_breaks(run.position()).next().is_none() {
         return Vec::new();
@@ -24,7 +29,11 @@ pub(crate) fn marks(run: &Timeline) -> Vec<Mark> {
     let mut marks = Vec::new();
     for &(law, step) in &broken {
         let own = damage::marks(run.world(), law, is_over, &forgotten);
+        let (before, most) = (marks.len(), most_nodes.max(marked_nodes(&marks)));
         marks.extend(if own.is_empty() { unrepaired(run, law, step) } else { own });
+        if before > 0 && marked_nodes(&marks) > most {
+            marks.truncate(before);
+        }
     }
     if let (Some(&(law, step)), []) = (broken.first(), &marks[..]) {
         // A law stays broken when its facts have passed, as when one of two holders has released the lock.
@@ -40,6 +49,28 @@ pub(crate) fn marks(run: &Timeline) -> Vec<Mark> {
         }
     }
     marks
+}
+
+fn marked_nodes(marks: &[Mark]) -> usize {
+    (0..marks.len())
+        .filter(|nth| marks[..*nth].iter().all(|mark| mark.node != marks[*nth].node))
+        .count()
+}
+
+/// Finds the replaced leader whose answer to a client broke a law, and labels it. By now it may look like any follower.
+#[inline(never)]
+pub(super) fn cause(run: &Timeline, machines: &[Machine]) -> Option<(NodeId, Phrase)> {
+    let index = run.index();
+    index.standing_breaks(run.position()).find_map(|&(_, step)| {
+        let answer = index.arrival(step as usize)?;
+        let claims = index.claims(answer.sent as usize);
+        let own = claims.iter().find(|claim| [claim.lane, claim.whose] == [answer.from; 2])?;
+        let Claimed::Leads(term) = own.kind else { return None };
+        let was_replaced =
+            claims.iter().any(|claim| matches!(claim.kind, Claimed::Leads(later) if later > term));
+        (was_replaced && machines[answer.to.index()] != Machine::Replica)
+            .then(|| (answer.from, OLD_LEADER.into()))
+    })
 }
 
 /// Lists the marks of the last step without a message under way, if only such a message keeps the law from seeing them now.

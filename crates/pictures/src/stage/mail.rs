@@ -6,6 +6,7 @@ use super::pen::{FAULT, Font, Pen, Point, Shape, around, bold, countdown, plain,
 use super::{Icon, Layout, StageNeeds, StageState};
 use crate::engine::Timeline;
 use crate::kernel::{Fate, InFlight, Span};
+use crate::protocols::card::Machine;
 use crate::protocols::simulation::Health;
 use crate::protocols::wording::Phrase;
 use crate::scene::GREY;
@@ -61,6 +62,8 @@ pub struct Envelope {
     is_solid: bool,
     /// Whether there is room only for its name, in smaller letters.
     is_small: bool,
+    /// Whether it is only a dot: a crowd of messages among replicas would hide the damage.
+    is_minor: bool,
     /// The way from its place on the wire to where it rests, if there is no room on the wire.
     pub aside: Point,
     /// Whether a viewer has seen its like before, as with a heartbeat.
@@ -68,7 +71,7 @@ pub struct Envelope {
 }
 
 /// Lists the envelopes after the run's current step.
-pub(super) fn envelopes(run: &Timeline, survey: &StageNeeds) -> Vec<Envelope> {
+pub(super) fn envelopes(run: &Timeline, survey: &StageNeeds, has_damage: bool) -> Vec<Envelope> {
     let (world, step) = (run.world(), run.position());
     let (numbers, cuts) = (run.under_way(step), world.cuts());
     let envelope = |number: u32, at: InFlight, delivery, short: &Phrase, wire| {
@@ -89,6 +92,7 @@ pub(super) fn envelopes(run: &Timeline, survey: &StageNeeds) -> Vec<Envelope> {
             remaining,
             is_solid,
             is_small: false,
+            is_minor: false,
             aside: (0.0, 0.0),
             is_routine: sent.is_some_and(|line| run.index().repeats(line.sent as usize) > 0),
         }
@@ -116,6 +120,12 @@ pub(super) fn envelopes(run: &Timeline, survey: &StageNeeds) -> Vec<Envelope> {
                 fifo,
                 ..envelope(number, at, delivery, &flight.short, flight.text)
             }),
+        }
+    }
+    if has_damage && is_crowded {
+        for envelope in all.iter_mut().filter(|envelope| envelope.is_quick()) {
+            let ends = [envelope.at.from, envelope.at.to];
+            envelope.is_minor = ends.iter().all(|node| survey.cast.kind(*node) == Machine::Replica);
         }
     }
     let arrived = run.branch().cached_record(step).and_then(|record| record.arrived.clone());
@@ -228,6 +238,9 @@ impl Envelope {
 
     /// Measures the room that it needs around the origin, with its value and its remark.
     fn room(&self, is_small: bool) -> Rect {
+        if self.is_minor {
+            return around((0.0, 0.0), SMALL, SMALL);
+        }
         let remark =
             self.remark(Lang::En).map_or((0.0, 0.0), |remark| (plain(11.5).width(&remark), REMARK));
         let (w, h) = self.size(is_small);
@@ -302,6 +315,9 @@ impl Envelope {
 
     /// Draws the envelope around the origin, with a remark below it.
     pub fn shapes(&self, remark: Option<&str>) -> Vec<Shape> {
+        if self.is_minor && remark.is_none() {
+            return self.dot();
+        }
         let mut pen = Pen { colour: self.colour, ..Pen::default() };
         let (ground, ink, icon) = match self.delivery {
             Delivery::Read => ("s-soft", "s-own", Icon::OPENED),

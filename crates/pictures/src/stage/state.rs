@@ -15,10 +15,12 @@ use crate::kernel::{Action, Jump, NodeId, Rate, Span};
 use crate::protocols::card::{Card, Item, Machine};
 use crate::protocols::damage::Mark;
 use crate::protocols::simulation::{Health, TimerView};
-use crate::protocols::waste::Waste;
 use crate::protocols::wording::Phrase;
 use crate::scene::claims::ClaimStatus;
 use crate::scene::labels::Rect;
+
+/// Among more red cards than these, none stands out.
+const MOST_MARKED: usize = 3;
 
 pub struct StageState {
     pub step: usize,
@@ -31,7 +33,8 @@ pub struct StageState {
     pub(super) waits: Vec<Wait>,
     pub(super) mail: Vec<Envelope>,
     marks: Vec<Mark>,
-    waste: Option<Waste>,
+    /// The amber label of one card: the cause of the damage, or else the waste.
+    warning: Option<(NodeId, Phrase)>,
     pub(super) majorities: Vec<Majority>,
     pub past: Past,
 }
@@ -69,11 +72,11 @@ impl StageState {
         self.marks.iter().filter(move |mark| mark.node == node)
     }
 
-    /// Returns the text and the colour of a card's label: its most serious mark, or else its waste.
+    /// Returns the text and the colour of a card's label: its most serious mark, or else its warning.
     pub(super) fn label(&self, node: NodeId) -> Option<(&Phrase, &'static str)> {
-        let waste = self.waste.iter().find(|waste| waste.node == node);
+        let warning = self.warning.iter().find(|(own, _)| *own == node);
         let worst = self.marks(node).next().map(|mark| (&mark.text, WRONG));
-        worst.or(waste.map(|waste| (&waste.text, DANGER)))
+        worst.or(warning.map(|(_, text)| (text, DANGER)))
     }
 
     /// Tells whether nothing about a node draws the eye: it runs, breaks no law, and has no message coming or going.
@@ -182,7 +185,8 @@ impl StageState {
             NodeState { health, since, role, status, timer, crown, clock, memory, disk, row }
         };
         let nodes = (0..).map(NodeId).zip(cards).map(state).collect();
-        let mail = mail::envelopes(run, survey);
+        let marks = damage::marks(run, MOST_MARKED);
+        let mail = mail::envelopes(run, survey, !marks.is_empty());
         for envelope in &mail {
             survey.cast.connect(envelope.at.from, envelope.at.to);
         }
@@ -197,8 +201,9 @@ impl StageState {
             waits: locking.waits,
             mail,
             majorities,
-            marks: damage::marks(run),
-            waste: run.waste(step),
+            marks,
+            warning: damage::cause(run, &survey.cast.machines)
+                .or_else(|| run.waste(step).map(|waste| (waste.node, waste.text))),
             past: Past::of(run, &survey.cast.machines),
         }
     }

@@ -84,3 +84,26 @@ fn heartbeats_that_change_nothing_are_only_counted() {
     assert!(texts.iter().any(|text| text.starts_with("heartbeat ×")), "{texts:?}");
     assert!(!texts.contains(&"heartbeat".to_owned()), "{texts:?}");
 }
+
+#[test]
+fn only_the_ping_that_finds_nobody_has_a_label() {
+    let texts = drawn(
+        "run lock/redis-failover\nset wait off\nset work 20s\nat 0s submit order 42\nat 500ms submit order 42\n\
+        at 1ms cut redis-1 -> redis-2 20s\nwhen redis-1 grants crash redis-1 30s\nplay until quiet",
+    );
+    let count = |wanted| texts.iter().filter(|text| *text == wanted).count();
+    assert_eq!(["PING", "PONG", "copy lock +20 s"].map(count), [1, 0, 1], "{texts:?}");
+}
+
+#[test]
+fn an_entry_has_a_pending_bar_only_until_it_is_booked() {
+    let script = |end| format!("run agree/raft\nat 0s submit deposit 1\nplay until {end}");
+    draws(&script("replica-b appends"), &["not yet certain"]);
+    assert!(drawn(&script("quiet")).iter().all(|text| !text.contains("pending")));
+}
+
+#[test]
+fn the_misses_after_a_join_have_labels() {
+    let texts = drawn(built_in("one-node-more"));
+    assert!(texts.iter().filter(|text| *text == "miss + lease").count() >= 3, "{texts:?}");
+}

@@ -171,3 +171,29 @@ fn a_cause_that_breaks_no_law_is_named_on_its_card() {
     Show::lesson("the-stampede").plays(&[&["reads at once"]]);
     Show::lesson("the-batch-that-took-too-long").plays(&[&["30 s limit, missed"]]);
 }
+
+#[test]
+fn an_old_leader_is_named_beside_its_old_balance() {
+    let script = "run agree/raft\nset reads leader-alone\nat 0s submit deposit 1\n\
+        when replica-a appends pause replica-a 600ms\nplay until quiet";
+    let mut show = Show::of(script, Lang::En, DESKTOP);
+    let broke_at = show.run.index().breaks()[0].1 as usize;
+    for step in broke_at - 1..=show.run.len() {
+        show.run.seek(step);
+        let named =
+            show.now().into_iter().find(|card| card.spoken.contains("answered as old leader"));
+        assert_eq!(
+            named.is_some_and(|card| card.spoken.starts_with("replica-a")),
+            step >= broke_at
+        );
+    }
+}
+
+#[test]
+fn two_chosen_values_are_not_buried_in_labels_and_envelopes() {
+    let mut show = Show::lesson("the-acceptor-that-forgot");
+    let moment = show.at(show.run.index().breaks()[1].1 as usize);
+    assert_eq!(show.damage(), ["replica-a: deposit 2 missing", "replica-b: deposit 1 missing"]);
+    let dots = moment.mail.iter().filter(|envelope| envelope.shapes(None) == envelope.dot());
+    assert_eq!(dots.count(), 3);
+}
