@@ -8,6 +8,7 @@ use crate::explanation::facts::RunFacts;
 use crate::kernel::{Action, NodeId, Span};
 use crate::key_moments::{KeyKind, KeyMoment};
 use crate::protocols::card::Machine;
+use crate::protocols::commit::event::{ABORTS, COMMITS};
 use crate::protocols::simulation::Health;
 use crate::words::{narrate, say};
 
@@ -240,7 +241,9 @@ fn saved_decision(run: &Timeline, node: NodeId, crash: usize) -> Option<usize> {
     let mut records = own.filter_map(|step| Some((step, run.record(step)?)));
     let (step, record) =
         records.find(|(_, record)| record.changes.iter().any(|row| row.on_disk))?;
-    (record.forced && is_decision(run, step)).then_some(step)
+    let decides = run.world().machines()[node.index()] == Machine::Coordinator
+        && record.events.iter().any(|event| [&COMMITS, &ABORTS].contains(&event.verb));
+    (record.forced && decides).then_some(step)
 }
 
 /// Plays `run` again with further faults, which follow the step `after`.

@@ -26,6 +26,7 @@ fn each_reason_is_named_with_the_replay_that_confirms_it() {
         (REDLOCK, 1, "crash redis-1", "A majority was left: 4 of 5", "down as well"),
         (COMMIT, 1, "drop gateway -> transfers", "A retry made up for it", "If nothing more"),
         (COMMIT, 5, "drop bank-south -> transfers", "after a time-out", "did nothing"),
+        (COMMIT, 5, "crash transfers sending 0 5s", "decision on its disk", "never came back"),
         (COMMIT, 4, "crash transfers 5s", "came back after 5 s", "never came back"),
     ] {
         let rest = format!("play {after} steps\n{fault}\nplay until quiet");
