@@ -1,5 +1,7 @@
 //! Blocks: a fault for as long as it lasts, or a repeat with its count.
 
+use std::borrow::Cow;
+
 use super::Plan;
 use super::labels::{Label, Rect};
 use super::repeats::Repeat;
@@ -85,10 +87,14 @@ fn block(
 
 /// Tells whether the run is drawn to its end, so that a fault that still holds has no length.
 fn has_ended(plan: &Plan<'_>) -> bool {
-    let run = plan.timeline;
-    plan.position == run.len()
-        && run.is_undisturbed_from_here()
-        && (!run.is_unsettled() || run.is_quiet())
+    if plan.position < plan.timeline.len() {
+        return false;
+    }
+    let mut run = Cow::Borrowed(plan.timeline);
+    if run.position() < plan.position {
+        run.to_mut().seek(plan.position);
+    }
+    run.is_undisturbed_from_here() && (!run.is_unsettled() || run.is_quiet())
 }
 
 fn of_fault(plan: &Plan<'_>, fault: &RunFault) -> Vec<LaneBlock> {
