@@ -94,9 +94,9 @@ test("Why? says why a fault did no harm", async () => {
 
 test("a screen reader gets the steps with their senders, and the difference of two runs", async () => {
   const { page, close } = await explained();
-  await expect(page.getByRole("list", { name: "Steps in the timeline" })).toContainText(/bank (→|to) worker-a/);
+  await expect(page.getByRole("list", { name: "Steps in the timeline" })).toContainText("bank → worker-a");
   await button(page, "Compare with…").click();
-  await page.locator(".rival:enabled", { hasText: /Fencing tokens: on/ }).first().click();
+  await page.locator(".rival:enabled", { hasText: /charged once/ }).first().click();
   await expect(page.getByText(/^The runs first differ here\. Upper run: .+ Lower run: .+/)).toHaveCount(1);
   await close();
 });
