@@ -41,11 +41,12 @@ const LAYERS: &[(&str, &[Layer])] = &[
     (
         "crates/pictures/src",
         &[
+            ("breaches", &[]),
             ("faults", &[]),
             ("key_moments", &["faults"]),
             ("explanation", &["faults", "key_moments"]),
-            ("scene", &["explanation", "faults", "key_moments"]),
-            ("stage", &["scene"]),
+            ("scene", &["breaches", "explanation", "faults", "key_moments"]),
+            ("stage", &["breaches", "scene"]),
         ],
     ),
     // The app's `lab` is left out: it keeps an old path to what the page draws.

@@ -12,6 +12,7 @@ use faultline_lessons::listings;
 use faultline_lessons::{lessons, scripts};
 use faultline_protocols::{ledger, protocols};
 
+mod breaches;
 #[doc(hidden)]
 pub mod explanation;
 mod faults;

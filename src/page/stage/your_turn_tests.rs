@@ -78,7 +78,8 @@ fn scripted_gesture(page: &State, size: (i32, i32)) -> Option<Act> {
         }
         Target::Wall(_) => return None,
     };
-    let how = gesture::how(Lang::En, &survey.names, page.run().lecture()?.solution()?);
+    let names = crate::words::narrate::spoken_names(Lang::En, page.run().look().world());
+    let how = gesture::how(Lang::En, &names, page.run().lecture()?.solution()?);
     let button = how.as_ref().map_or(Some("Res"), |how| how.split(['“', '”']).nth(1))?;
     Some(choices.into_iter().find(|choice| choice.text.starts_with(button))?.act)
 }

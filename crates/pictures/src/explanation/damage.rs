@@ -119,6 +119,10 @@ impl<'a> Damage<'a> {
         Some(played_within(run, &list, run.setup().clone(), patience(self.step)).0)
     }
 
+    fn happens_without(&self, fault: &RunFault) -> bool {
+        self.without(fault).is_some_and(|calm| self.is_in(&calm))
+    }
+
     /// Tells whether a replay breaks the same law.
     pub(super) fn is_in(&self, replay: &Timeline) -> bool {
         replay.broken().iter().any(|(law, _)| *law == self.account.law)
@@ -127,7 +131,7 @@ impl<'a> Damage<'a> {
     /// Finds the last step that gave a lock a second worker who believes that it holds it.
     pub(super) fn second_holder(&self) -> Option<usize> {
         let RunFacts { run, index, .. } = *self.facts;
-        if run.world().dialect().unguarded.is_some() {
+        if run.world().dialect().unguarded.is_some() || self.account.law.is_of_the_end {
             return None;
         }
         let holders = |step| Claimed::Believed.among(index.claims(step)).count();
@@ -184,7 +188,7 @@ impl<'a> Damage<'a> {
         }
         if let ([], [fault]) = (&self.faults[..], &self.all_faults()[..]) {
             outline.tell_fault(fault);
-            if self.without(fault).is_some_and(|calm| self.is_in(&calm)) {
+            if self.happens_without(fault) {
                 let text =
                     facts.say("It goes wrong without this, too", "没有这个故障也会出错", &[]);
                 outline.say(fault.step, KeyKind::Fault, &text);
@@ -257,6 +261,9 @@ impl<'a> Damage<'a> {
         let faults = self.all_faults();
         let opening = match (&self.faults[..], &faults[..]) {
             (_, []) => facts.say("No fault comes before the damage", "出错之前没有任何故障", &[]),
+            ([], [fault]) if self.happens_without(fault) => {
+                facts.say("It goes wrong without the fault, too", "没有这个故障也会出错", &[])
+            }
             ([fault], _) | (_, [fault]) => facts.fault(fault),
             _ => facts.say(
                 "{} faults come before the damage",

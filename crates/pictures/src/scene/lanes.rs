@@ -109,9 +109,11 @@ pub(super) fn lasting_role(run: &Timeline, node: NodeId, lang: Lang) -> Option<S
     Some(diagram(lang).phrase(&run.branch().world(0).card(node)?.role?))
 }
 
-/// Chooses the words below a lane's name, if they have room. A whole timeline names only coordinators.
+/// Chooses the words below a lane's name, if they have room. A whole timeline names only coordinators, and a user's calls.
 fn role(plan: &Plan<'_>, node: NodeId, room: f64) -> Option<String> {
-    let is_told = plan.causes.is_some() || plan.machines[node.index()] == Machine::Coordinator;
+    let is_told = plan.causes.is_some()
+        || !plan.world.calls().is_empty()
+        || plan.machines[node.index()] == Machine::Coordinator;
     if !is_told || !plan.frame.has(node) || plan.frame.is_strip || plan.frame.note().is_none() {
         return None;
     }

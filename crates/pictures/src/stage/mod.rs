@@ -9,7 +9,7 @@
 mod card;
 mod close_up;
 mod content;
-pub(crate) mod damage;
+mod damage;
 mod grid;
 mod icon;
 mod items;

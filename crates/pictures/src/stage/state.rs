@@ -185,7 +185,7 @@ impl StageState {
             NodeState { health, since, role, status, timer, crown, clock, memory, disk, row }
         };
         let nodes = (0..).map(NodeId).zip(cards).map(state).collect();
-        let marks = damage::marks(run, MOST_MARKED);
+        let marks = crate::breaches::marks(run, MOST_MARKED);
         let mail = mail::envelopes(run, survey, !marks.is_empty());
         for envelope in &mail {
             survey.cast.connect(envelope.at.from, envelope.at.to);

@@ -146,7 +146,11 @@ fn Slider(SliderProps { label, slider }: &SliderProps) -> Html {
 }
 
 fn how(state: &State, lecture: &LessonState) -> Option<String> {
-    gesture::how(state.lang, &lecture.timeline().world().names(), lecture.wanted_action()?)
+    gesture::how(
+        state.lang,
+        &narrate::spoken_names(state.lang, lecture.timeline().world()),
+        lecture.wanted_action()?,
+    )
 }
 
 /// Draws the result of the learner's own try. It takes the place of the part's text, which tells of another run.

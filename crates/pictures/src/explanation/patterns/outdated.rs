@@ -27,15 +27,13 @@ pub(super) fn old_answer(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Opti
     for last in [Some(act), facts.arrival(change)].into_iter().flatten() {
         tell_exchange(damage, outline, answer, last);
     }
-    let given = facts.sent(answer);
+    let (given, acted) = (facts.sent(answer), facts.sent(first_request(facts, answer, act)?));
     let (en, zh) = if given >= change {
         (
             "{2} acted on the answer {0}, which was out of date when {1} gave it",
             "{2} 依据的是{0}，可 {1} 给出这个结果时，它就已经过时",
         )
-    } else if facts.sent(act) > change
-        && facts.index.time(given) < facts.index.time(facts.sent(act))
-    {
+    } else if acted > change && facts.index.time(given) < facts.index.time(acted) {
         (
             "{2} acted on the answer {0}, which was {3} old and no longer true",
             "{2} 依据的{0}是 {3}前的结果，已经过时",
@@ -46,12 +44,7 @@ pub(super) fn old_answer(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Opti
             "{2} 依据的是{0}，可它的{4}到达时，这个结果已经过时",
         )
     };
-    Some(facts.about(
-        answer,
-        en,
-        zh,
-        &[&facts.time_between(given, facts.sent(act)), &facts.label(act)],
-    ))
+    Some(facts.about(answer, en, zh, &[&facts.time_between(given, acted), &facts.label(act)]))
 }
 
 /// Finds an answer that the sender of `act` has got. In a replay in which that node asks only after the step `change`,
@@ -85,7 +78,7 @@ fn outdated_by(damage: &Damage<'_>, change: usize, act: usize) -> Option<usize> 
             let is_outdated = facts.content(old)?.text == replay.content(new)?.text
                 && questions(facts, facts.sent(answer) + 1, facts.sent(act)).len()
                     <= MOST_QUESTIONS
-                && facts.handled(answer)? <= facts.sent(act)
+                && last_like(facts, answer, act) == Some(answer)
                 && facts.label(answer) != replay.label(replay.reply(new)?);
             let heard = replay.handled(replay.reply(new)?)?;
             let reaction = sent_by(facts, facts.handled(answer)?, facts.sent(act));
@@ -95,26 +88,37 @@ fn outdated_by(damage: &Damage<'_>, change: usize, act: usize) -> Option<usize> 
     })
 }
 
-/// Tells `answer`, or a like one, as the sender of `last` has got it. Also draws the last request in between.
+/// Finds the last answer like `answer` that the sender of `request` has got before it.
+fn last_like(facts: &RunFacts<'_>, answer: usize, request: usize) -> Option<usize> {
+    let mut heard = facts.heard(facts.line(request).from, 1, facts.sent(request)).into_iter();
+    heard.rfind(|other| {
+        facts.line(*other).from == facts.line(answer).from
+            && facts.label(*other) == facts.label(answer)
+    })
+}
+
+/// Finds the first message that follows `answer` on the wire of `last`. With it, a node begins to act on the answer.
+fn first_request(facts: &RunFacts<'_>, answer: usize, last: usize) -> Option<usize> {
+    let wire = |message| (facts.line(message).from, facts.line(message).to);
+    let mut later = facts.index.sent_between(facts.handled(answer)?, facts.sent(last));
+    later.find(|message| wire(*message) == wire(last))
+}
+
+/// Tells `answer`, or a like one, as the sender of `last` has got it. Also draws how that node begins to act on it,
+/// and what it last tells another server before `last`, such as an early unlock.
 fn tell_exchange(damage: &Damage<'_>, outline: &mut Outline<'_>, answer: usize, last: usize) {
     let facts = damage.facts;
-    let (client, server) = (facts.line(last).from, facts.line(answer).from);
-    let is_alike = |other: &usize| {
-        facts.line(*other).from == server && facts.label(*other) == facts.label(answer)
-    };
-    let heard = facts.heard(client, 1, facts.sent(last));
-    let own =
-        if heard.contains(&answer) { Some(answer) } else { heard.into_iter().rfind(is_alike) };
-    let Some(own) = own else { return };
-    outline.draw_message(own);
+    let Some(own) = last_like(facts, answer, last) else { return };
     if own == answer || damage.all_faults().is_empty() && damage.second_holder().is_none() {
         let text = facts.about(own, "{1} answers {2}: {0}", "{1} 回答 {2}：{0}", &[]);
         outline.say(facts.sent(own), KeyKind::Premise, &text);
     }
-    let mut requests = facts.heard(server, facts.sent(own) + 1, facts.sent(last)).into_iter();
-    if let Some(request) = requests.rfind(|request| facts.line(*request).from == client) {
-        outline.draw_message(request);
-    }
+    let first = first_request(facts, own, last).unwrap_or(last);
+    let aside = (first..last).rfind(|message| {
+        let (line, main) = (facts.line(*message), facts.line(last));
+        own != answer && line.from == main.from && line.to != main.to
+    });
+    [own, first].into_iter().chain(aside).for_each(|message| outline.draw_message(message));
 }
 
 /// Finds a worker that goes on believing in a lock that its server has taken away.
@@ -122,9 +126,6 @@ pub(super) fn lost_lock(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Optio
     let (facts, index) = (damage.facts, damage.facts.index);
     let (second, (won, lost)) = (damage.second_holder()?, damage.lock_won_and_lost()?);
     let (holder, rival) = (index.node(won)?, index.node(second)?);
-    if damage.account.law.is_of_the_end {
-        return None;
-    }
     outline.tell(lost);
     outline.tell(second);
     Some(facts.say(

@@ -60,7 +60,7 @@ pub(super) fn taken_for_failure(damage: &Damage<'_>, outline: &mut Outline<'_>) 
     let (en, zh) = if effect < timeout {
         (
             "{1} took silence for failure, but {2} had acted on its {0}",
-            "{1} 把没有响应当成了失败，其实 {2} 已经处理了它的{0}",
+            "{1} 把没有响应当成了失败，其实 {2} 收到了它的{0}，也已着手执行",
         )
     } else {
         (

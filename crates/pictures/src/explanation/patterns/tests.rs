@@ -120,3 +120,23 @@ fn a_fault_that_was_not_needed_is_not_blamed() {
     let excused = "app-b is paused for 100 ms. It goes wrong without this, too.";
     assert!(sentences.iter().any(|sentence| sentence.text == excused), "{sentences:?}");
 }
+
+#[test]
+fn an_answer_has_no_age_if_it_was_true_when_the_node_began_to_act() {
+    let run = played(
+        "run wallet/unlock-before-commit\nseed 563\nat 0s submit payment 1\nat 900ms submit payment 2\nplay 16 steps\npause app-a 10s\nplay until quiet",
+    );
+    assert_eq!(
+        explained(&run, Lang::En).headline,
+        "app-b acted on the answer “balance = 100”, which was no longer true when its “COMMIT” arrived."
+    );
+}
+
+#[test]
+fn an_answer_that_was_given_again_is_not_old() {
+    let run = played(
+        "run queue/jobs-table\nseed 292\nset effect outside-transaction\nset slower 2\nat 0s submit top-ups\nplay 26 steps\ncut bank <-> worker-b 10s\nplay until quiet",
+    );
+    let headline = explained(&run, Lang::En).headline;
+    assert!(!headline.contains("acted on the answer"), "{headline}");
+}

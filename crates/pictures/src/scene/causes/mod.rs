@@ -128,7 +128,7 @@ impl<'a> Causes<'a> {
         }
         let mut then = self.run.clone();
         then.seek(self.last);
-        self.damage = crate::stage::damage::marks(&then, usize::MAX);
+        self.damage = crate::breaches::marks(&then, usize::MAX);
     }
 
     /// Adds the steps on the lanes that break other laws, such as a second debit: their names stand above the figure.
