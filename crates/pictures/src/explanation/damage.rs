@@ -72,8 +72,10 @@ impl<'a> Damage<'a> {
         let decisive = account.links.iter().filter(|link| link.part == Part::Decisive);
         let mut decisive: Vec<usize> = decisive.map(|link| link.step as usize).collect();
         // Some laws are judged only when the customer is answered, long after the bookings that break them.
-        let bookings =
-            facts.index.posting_changes()[1..].iter().map(|(booked, _)| *booked as usize);
+        let bookings = facts.index.posting_changes()[1..]
+            .iter()
+            .map(|(booked, _)| *booked as usize)
+            .filter(|booked| !facts.index.events_between(*booked, *booked).is_empty());
         if !account.law.is_of_the_end
             && !facts.machines.contains(&Machine::Replica)
             && (decisive.len() == 1 || !bookings.clone().any(|booked| booked == step))

@@ -45,7 +45,7 @@ pub(super) fn taken_for_failure(damage: &Damage<'_>, outline: &mut Outline<'_>) 
     );
     outline.say(timeout, KeyKind::Expiry, &text);
     outline.tell(effect);
-    let consequence = lineages.iter().rfind(|lineage| lineage.contains(&timeout))?;
+    let consequence = lineages.iter().find(|lineage| lineage.contains(&timeout))?;
     outline.tell(consequence[0]);
     // The answer may come from a later step than the one that handles the request.
     let line = facts.line(request);
