@@ -164,12 +164,7 @@ fn label_arrows(
         let Plan { frame, track, causes, .. } = space.plan;
         let is_tight = frame.is_narrow() && !track.is_zoomed && causes.is_none();
         let mut texts = vec![text.as_str()];
-        if let Some((name, _)) = text.split_once(' ')
-            && text.chars().count() > LONG_LABEL
-            && !arrow.is_reply
-            && name.len() > 1
-            && name.bytes().all(|letter| letter.is_ascii_uppercase())
-        {
+        if let Some(name) = request_name(arrow) {
             texts = if is_tight { vec![name] } else { vec![&text, name] };
         }
         arrows[nth].label = texts.iter().find_map(|text| space.along(&arrow.route, text, insists));
@@ -200,4 +195,11 @@ fn label_marks(space: &mut Space<'_>, marks: &mut [Mark], only_decisions: bool) 
             mark.label = space.beside(mark.at, &mark.texts);
         }
     }
+}
+
+/// Returns the name in capitals with which a request's long label begins.
+pub(super) fn request_name(arrow: &Arrow) -> Option<&str> {
+    let (name, _) = arrow.short.split_once(' ')?;
+    let is_name = name.len() > 1 && name.bytes().all(|letter| letter.is_ascii_uppercase());
+    (is_name && !arrow.is_reply && arrow.short.chars().count() > LONG_LABEL).then_some(name)
 }

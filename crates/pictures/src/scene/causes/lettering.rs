@@ -5,7 +5,7 @@ use crate::engine::MessageLine;
 use crate::kernel::NodeId;
 use crate::key_moments::{KeyKind, KeyMoment};
 use crate::scene::labels::{Face, Placer, Rect, width};
-use crate::scene::lettering::{label_bars, label_faults};
+use crate::scene::lettering::{label_bars, label_faults, request_name};
 use crate::scene::space::Space;
 use crate::scene::{Flag, Items, KeyBadge, Mark, MarkKind, Plan, Rank, axis, badges};
 use crate::words::Text;
@@ -46,13 +46,17 @@ impl Causes<'_> {
                 sentence: sentence.text.clone(),
             });
         }
+        let is_crowded = plan.frame.is_narrow() && items.arrows.len() > 7;
         for arrow in &mut items.arrows {
             let names_it = |mark: &Mark| {
                 let text = mark.label.as_ref().map(|label| &label.text);
                 mark.message == Some(arrow.number) && text == mark.texts.first()
             };
             if !items.marks.iter().any(names_it) {
-                arrow.label = space.near(&arrow.route, &self.counted(arrow.from, &arrow.short));
+                let text = self.counted(arrow.from, &arrow.short);
+                // In a crowd, a request does with its name.
+                let name = if is_crowded { request_name(arrow) } else { None };
+                arrow.label = space.near(&arrow.route, name.unwrap_or(&text));
             }
         }
         for flight in &mut items.flights {
