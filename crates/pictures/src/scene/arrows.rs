@@ -62,6 +62,7 @@ const LOST_AT: f64 = 0.62;
 const LATE: Span = Span::s(2);
 
 /// Lays out the messages that end in the drawn steps, or pass out of sight, without labels yet.
+#[inline(never)]
 pub(super) fn ended(plan: &Plan<'_>) -> Vec<Arrow> {
     let (index, last) = (plan.index, plan.track.last_drawn());
     let drawn = plan.track.steps().skip(1).filter(|(_, step)| plan.track.has(*step));

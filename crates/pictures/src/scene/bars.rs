@@ -111,6 +111,7 @@ impl ClaimStatus {
     }
 }
 
+#[inline(never)]
 pub(super) fn bars(plan: &Plan<'_>) -> Vec<Bar> {
     let seen = plan.track.changes(plan.index.claim_changes());
     let mut open: Vec<(Content, usize)> = Vec::new();

@@ -38,6 +38,7 @@ pub(super) struct Items {
     pub(super) marks: Vec<Mark>,
 }
 
+#[inline(never)]
 pub(super) fn label(plan: &Plan<'_>, items: &mut Items, badges: &[KeyBadge]) {
     let (mut space, mut covers) = Space::among(plan, items);
     for title in badges.iter().filter_map(|badge| badge.label.as_ref()) {

@@ -207,6 +207,7 @@ impl Scene {
 
     /// Lays out a run, and all of an earlier one on the same axis. Returns the earlier one first.
     #[doc(hidden)]
+    #[inline(never)]
     pub fn compared(earlier: &Timeline, timeline: &Timeline, sight: &Sight) -> [Scene; 2] {
         let names = [earlier, timeline].map(|run| run.world().names());
         let order = order::shared_lanes(timeline, earlier);

@@ -34,6 +34,7 @@ pub(super) fn of_setup(world: &Simulation) -> Vec<NodeId> {
 }
 
 /// Lists the nodes that take part in a run, and the `wanted` ones. A bank always does: money may be missing there.
+#[inline(never)]
 pub(super) fn lanes(run: &Timeline, wanted: &[NodeId]) -> Vec<NodeId> {
     let mut order = of_setup(run.world());
     order.retain(|node| {
@@ -46,6 +47,7 @@ pub(super) fn lanes(run: &Timeline, wanted: &[NodeId]) -> Vec<NodeId> {
 }
 
 /// Gives less height to customers and watchers with little traffic, if there are several of them.
+#[inline(never)]
 pub(super) fn by_traffic(run: &Timeline, lanes: Vec<NodeId>, folded: Vec<NodeId>) -> Rows {
     let traffic = |node: &NodeId| {
         let lines = run.index().messages().iter().take(FIRST_MESSAGES);

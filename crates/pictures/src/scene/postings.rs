@@ -16,6 +16,7 @@ const GAP: f64 = 2.0;
 /// The most payments that a cell names.
 const MOST_LISTED: usize = 3;
 
+#[inline(never)]
 pub(super) fn postings(plan: &Plan<'_>) -> Vec<Bar> {
     let seen = plan.track.changes(plan.index.posting_changes());
     let mut bars = Vec::new();

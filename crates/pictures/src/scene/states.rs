@@ -102,6 +102,7 @@ impl LaneStates {
     }
 
     /// Lists all bars of a drawing. A lane's declared bars move aside together if one of them meets a claim or a lock.
+    #[inline(never)]
     pub(super) fn among(
         &self,
         plan: &Plan<'_>,

@@ -383,6 +383,7 @@ impl<'a> Column<'a> {
         (widths.iter().map(place).collect(), y + LINE)
     }
 
+    #[inline(never)]
     fn queue(&mut self, label: &Phrase, tickets: &[(Phrase, Option<NodeId>)]) -> f64 {
         let label = self.said(label);
         if tickets.is_empty() {
@@ -413,6 +414,7 @@ impl<'a> Column<'a> {
         h
     }
 
+    #[inline(never)]
     fn tally(&mut self, tally: &Tally) -> f64 {
         let (word, count) = (self.said(&tally.label), count(tally));
         let label = format!("{word} {count}");

@@ -35,6 +35,7 @@ impl Column<'_> {
     }
 
     /// Draws the lock of a row that the run is about: its name, its holder, and who waits.
+    #[inline(never)]
     pub(super) fn row_lock(&mut self, lock: &LockState) -> f64 {
         let (survey, radius) = (self.survey, (self.w / 10.0).min(20.0));
         let x = self.x + 2.0 * radius + 11.0;
@@ -59,6 +60,7 @@ impl Column<'_> {
     }
 
     /// Draws a lock as a file, a znode or a key with its owner, tied to the time after which it ends.
+    #[inline(never)]
     pub(super) fn lock_record(&mut self, lock: &LockState, record: &LockRecord) -> f64 {
         let (icon, absent, ends) = match record.kind {
             RecordKind::File => (

@@ -15,6 +15,7 @@ const TERMS: [&str; 4] = ["s-term-0", "s-term-1", "s-term-2", "s-term-3"];
 
 impl Column<'_> {
     /// Draws a log, across a wide card and down a narrow one. Returns its height.
+    #[inline(never)]
     pub(super) fn log(&mut self, cells: &[Cell]) -> f64 {
         let shown = &cells[cells.len().saturating_sub(MOST_CELLS)..];
         let is_across = self.w > 250.0;

@@ -46,6 +46,7 @@ impl Column<'_> {
     }
 
     /// Draws a balance in large digits above its coins. Coins that are owed have a minus sign.
+    #[inline(never)]
     pub(super) fn wallet(&mut self, label: &Phrase, amount: Cents) -> f64 {
         let (value, y) = (amount.to_string(), self.y + 14.0);
         let font = bold((self.w / 8.0).min(22.0) + if amount.0 < 0 { 5.0 } else { 0.0 }).right();

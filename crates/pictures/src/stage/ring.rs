@@ -206,6 +206,7 @@ fn arranged(cast: &Cast, shape: usize, width: usize, aspect: f64) -> Block {
 
 impl Layout {
     /// Lays a cluster out in a window, in the shape that it has `kept` or else in the best.
+    #[inline(never)]
     pub(super) fn of_ring(cast: &Cast, room: Point, kept: Option<usize>) -> Layout {
         let mut best = (0.0, 0.0, 0, Block::line(false, []));
         for shape in kept.map_or(0..SHAPES, |shape| shape..shape + 1) {

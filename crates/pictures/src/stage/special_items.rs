@@ -22,6 +22,7 @@ const STAMPS: [(Stamp, Icon, Text); 3] = [
 
 impl Column<'_> {
     /// Draws a row for each step, with its compensation beside it, or below it on a narrow card.
+    #[inline(never)]
     pub(super) fn plan(&mut self, steps: &[PlanStep]) -> f64 {
         let (is_wide, mut y) = (self.w > 150.0, self.y);
         for (number, PlanStep { action, compensation }) in (1..).zip(steps) {
@@ -60,6 +61,7 @@ impl Column<'_> {
     }
 
     /// Draws a page in a browser: its title, and its button or result.
+    #[inline(never)]
     pub(super) fn page(&mut self, Slip { label, value, stamp, .. }: &Slip) -> f64 {
         let (area, button) = (
             self.area(46.0),
@@ -88,6 +90,7 @@ impl Column<'_> {
     }
 
     /// Draws so many people below their label and their number. They stand closer as they get more.
+    #[inline(never)]
     pub(super) fn crowd(&mut self, label: &Phrase, count: usize) -> f64 {
         const MOST: usize = 20;
         let h = self.pair("s-ink", (0.0, 0.0), &self.said(label), &count.to_string());
@@ -104,6 +107,7 @@ impl Column<'_> {
     }
 
     /// Draws the keys at their hashes, each with its node's letter. Where the place decides, each arc has its node's colour.
+    #[inline(never)]
     pub(super) fn hash_ring(&mut self, ring: &HashRing) -> f64 {
         let radius = (self.w / 2.0 - 10.0).min(38.0);
         let centre = (self.x + self.w / 2.0, self.y + radius + 8.0);

@@ -79,6 +79,7 @@ impl Column<'_> {
     }
 
     /// Draws how far a call has come. While the server can go on, its button covers this.
+    #[inline(never)]
     pub(super) fn statement(&mut self, Code { progress, sql }: &Code) -> f64 {
         let above = if self.survey.shows_sql && sql.contains(' ') { self.sql(sql) } else { 0.0 };
         let (area, quiet) = (self.foot(), ("s-quiet", plain(14.0)));

@@ -14,6 +14,7 @@ const WIDE: f64 = 200.0;
 
 impl Column<'_> {
     /// Draws a table. Of many rows it shows those that somebody has locked or sees otherwise, and the first ones.
+    #[inline(never)]
     pub(super) fn table(&mut self, Table { name, columns, rows }: &Table) -> f64 {
         let is_plain = |row: &TableRow| row.note.is_none() && row.holders.is_empty();
         let mut spare = MOST_ROWS.saturating_sub(rows.iter().filter(|it| !is_plain(it)).count());

@@ -232,6 +232,7 @@ impl<'a> Causes<'a> {
     }
 
     /// Keeps the bars that hold at a drawn step. A state that the last step brings about gets the room after it.
+    #[inline(never)]
     pub(super) fn trim(&self, plan: &Plan<'_>, bars: &mut Vec<Bar>) {
         let has_record = plan.is_served && bars.iter().any(|bar| bar.kind == BarKind::Record);
         bars.retain_mut(|bar| {
