@@ -74,7 +74,7 @@ test("a point of a lane takes the playhead there, and no notice covers a picture
   const [pictures, block] = [await page.locator(".stage").boundingBox(), await pause(page)];
   await page.keyboard.press("ArrowRight");
   const notice = await page.locator(".toast").boundingBox();
-  await page.mouse.click(block.x + 4, block.y + 3);
+  await page.mouse.click(block.x + 1, block.y + block.height / 2);
   await stepIs(page, 5);
   await page.locator(".fault-menu").getByRole("button", { name: "Resume" }).waitFor();
   assert(notice.x + notice.width <= pictures.x);

@@ -100,3 +100,11 @@ test("a screen reader gets the steps with their senders, and the difference of t
   await expect(page.getByText(/^The runs first differ here\. Upper run: .+ Lower run: .+/)).toHaveCount(1);
   await close();
 });
+
+test("a program's diagnosis and cure stand below the sentences", async () => {
+  const { page, close } = await open("#playground/lock/python");
+  await page.locator(".story").getByRole("button", { name: /pause/i }).first().click();
+  await button(page, "Why?").click();
+  await expect(page.locator(".why-advice")).toContainText(/It takes .+ Cure: /);
+  await close();
+});

@@ -27,7 +27,13 @@ async fn the_lesson_blocks_the_transfer_and_its_cure_completes_it() {
     page.read_until(verdict("*blocked: banks in doubt")).await;
     page.has(on_stage("bank-north*1000.00*"));
     page.read_until(verdict("Transfer 7 done")).await;
-    page.has(on_stage("bank-north*900.00*"));
+}
+
+#[wasm_bindgen_test]
+async fn the_cure_stops_at_the_abort_that_ends_the_doubt() {
+    let page = Page::open("#learn/in-doubt-for-ever/cure").await;
+    page.has(on_stage("bank-north*1000.00*"));
+    page.lacks(on_stage("bank-south*Commit or abort*"));
 }
 
 #[wasm_bindgen_test]

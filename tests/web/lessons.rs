@@ -96,7 +96,7 @@ async fn the_question_about_the_cure_stands_over_the_cured_run_also_after_a_relo
     let page = Page::open("#learn/one-transaction/damage").await;
     page.has(verdict("*credited twice*"));
     page.press(button("Next")).await;
-    page.says("The whole run, from cause to damage.");
+    page.says("worker-b crashes, and restarts 1 s later.");
     page.press(button("Next")).await;
     for _ in 0..2 {
         page.says("Again worker-b crashes");

@@ -12,6 +12,7 @@
 //! | `tracks` | the coloured tracks of a run's sliders | each track when it is finished |
 //! | `rivals` | the runs to compare with | their outcomes, one by one |
 //! | `mermaid` | a run as a Mermaid diagram | the diagram, as plain text |
+//! | `advice` | the diagnosis and the cure of a user's program | plain text |
 //!
 //! An [`Answer`] holds a whole [`Sheet`](sheet::Sheet), with fields and buttons for the next ask. So the
 //! page draws sheets, and needs no code for any one such job.
@@ -40,14 +41,14 @@ pub mod history;
 #[doc(hidden)]
 pub mod json;
 #[doc(hidden)]
-pub mod mermaid;
-#[doc(hidden)]
 pub mod message;
 mod my_faults;
 mod occupancy;
 pub mod operations;
 #[doc(hidden)]
 pub mod rivals;
+#[doc(hidden)]
+pub mod run_text;
 pub mod runner;
 #[doc(hidden)]
 pub mod rush;

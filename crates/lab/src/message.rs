@@ -1,5 +1,5 @@
 //! The messages between the page and its worker. Each is a JSON object with a [`Topic`], except for a
-//! Mermaid diagram, which is plain text.
+//! Mermaid diagram and advice, which are plain text.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,8 +7,8 @@ use crate::ask::{Ask, Report};
 use crate::designs::DesignsAsk;
 use crate::fix::{FixAsk, FixReport};
 use crate::json;
-use crate::mermaid::MermaidAsk;
 use crate::rivals::{RivalReport, RivalsAsk};
+use crate::run_text::RunTextAsk;
 use crate::rush::{RushAsk, RushReport};
 use crate::tracks::{TrackReport, TracksAsk};
 use crate::weak_spots::{SpotsAsk, SpotsReport};
@@ -29,6 +29,8 @@ pub enum Topic {
     Designs,
     /// A request for a Mermaid diagram. It is answered at once, and disturbs no job.
     Mermaid,
+    /// A request for the diagnosis and the cure of a user's program. It is answered in the same way.
+    Advice,
 }
 
 impl Topic {
@@ -51,7 +53,7 @@ pub(crate) enum ToWorker {
     Spots(SpotsAsk),
     Rivals(RivalsAsk),
     Designs(DesignsAsk),
-    Mermaid(MermaidAsk),
+    RunText(RunTextAsk),
 }
 
 impl ToWorker {
@@ -59,8 +61,8 @@ impl ToWorker {
         match Topic::of(text)? {
             Topic::Sheet => {
                 let ask = Ask::read(text)?;
-                Some(match MermaidAsk::from_experiment(&ask) {
-                    Some(mermaid) => ToWorker::Mermaid(mermaid),
+                Some(match RunTextAsk::from_experiment(&ask) {
+                    Some(mermaid) => ToWorker::RunText(mermaid),
                     None => ToWorker::Sheet(ask),
                 })
             }
@@ -70,7 +72,7 @@ impl ToWorker {
             Topic::Spots => json::read(text).map(ToWorker::Spots),
             Topic::Rivals => json::read(text).map(ToWorker::Rivals),
             Topic::Designs => json::read(text).map(ToWorker::Designs),
-            Topic::Mermaid => json::read(text).map(ToWorker::Mermaid),
+            Topic::Mermaid | Topic::Advice => json::read(text).map(ToWorker::RunText),
         }
     }
 }
@@ -94,7 +96,7 @@ impl FromWorker {
             Topic::Rush => json::read(text).map(FromWorker::Rush),
             Topic::Spots => json::read(text).map(FromWorker::Spots),
             Topic::Rivals => json::read(text).map(FromWorker::Rival),
-            Topic::Designs | Topic::Mermaid => None,
+            Topic::Designs | Topic::Mermaid | Topic::Advice => None,
         }
     }
 }

@@ -84,7 +84,7 @@ impl Runner {
     /// Takes an ask. Returns an answer if there is one at once.
     pub fn ask(&mut self, text: &str) -> Option<String> {
         match ToWorker::read(text)? {
-            ToWorker::Mermaid(ask) => Some(ask.diagram()),
+            ToWorker::RunText(ask) => Some(ask.text()),
             message => self.tasks.iter_mut().find_map(|task| task.receive(&message)),
         }
     }

@@ -4,16 +4,31 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use js_sys::Promise;
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, Event, HtmlElement, MessageEvent, Worker};
 use yew::prelude::*;
 
 use super::busy::{Activity, Busy};
+use crate::lab::run_text::RunTextAsk;
 use crate::page::state::{Act, Lab, LabAct};
 
 /// Starts the laboratory.
 pub(super) const STARTER: &str = "static/lab.js";
+
+/// Asks a new worker for a text, so that a search in the page's worker goes on.
+pub(crate) async fn text_of(ask: &RunTextAsk) -> Option<String> {
+    let worker = Worker::new(STARTER).ok()?;
+    worker.post_message(&ask.write().into()).ok()?;
+    let answer = Promise::new(&mut |done, fail| {
+        worker.set_onmessage(Some(&done));
+        worker.set_onerror(Some(&fail));
+    })
+    .await;
+    worker.terminate();
+    answer.ok()?.unchecked_into::<MessageEvent>().data().as_string()
+}
 
 pub(crate) struct WorkerConnection {
     worker: Worker,

@@ -19,7 +19,6 @@ use super::view::board::headline_law;
 use crate::catalog::Setup;
 use crate::engine::{BranchId, News, Timeline};
 use crate::explanation::Explanation;
-use crate::judge;
 use crate::ledger::Law;
 use crate::lessons::Interlude;
 use crate::words::{Lang, narrate};
@@ -44,8 +43,6 @@ pub(crate) enum WhyMessage {
 #[derive(Clone, PartialEq)]
 pub(crate) struct OpenWhy {
     pub(crate) explanation: Rc<Explanation>,
-    /// The diagnosis and the cure of a user's program.
-    advice: Vec<String>,
     lang: Lang,
     /// `None` if no harm was done.
     law: Option<Law>,
@@ -102,10 +99,10 @@ pub(crate) fn can_explain(run: &Timeline) -> bool {
 }
 
 /// Explains a broken law, or else why no harm was done. If no cause is found, the headline only repeats the verdict.
-fn explain(run: &Timeline, law: Option<Law>, lang: Lang) -> (Rc<Explanation>, Vec<String>) {
-    let (explanation, advice) = match law {
-        Some(law) => (Explanation::of_law(run, law, lang), judge::advice(lang, run, law)),
-        None => (Explanation::of_harmless(run, lang), Vec::new()),
+fn explain(run: &Timeline, law: Option<Law>, lang: Lang) -> Rc<Explanation> {
+    let explanation = match law {
+        Some(law) => Explanation::of_law(run, law, lang),
+        None => Explanation::of_harmless(run, lang),
     };
     let verdict = || Explanation {
         headline: narrate::news_of_run(lang, run, law).0,
@@ -114,7 +111,7 @@ fn explain(run: &Timeline, law: Option<Law>, lang: Lang) -> (Rc<Explanation>, Ve
         steps: Vec::new(),
         messages: Vec::new(),
     };
-    (Rc::new(explanation.unwrap_or_else(verdict)), advice)
+    Rc::new(explanation.unwrap_or_else(verdict))
 }
 
 impl State {
@@ -176,7 +173,7 @@ impl State {
     }
 
     fn open_why(&mut self, run: Timeline, law: Option<Law>, is_recap: bool) {
-        let (explanation, advice) = explain(&run, law, self.lang);
+        let explanation = explain(&run, law, self.lang);
         let last_told = explanation.steps.last().map_or(0, |last| *last).max(run.position());
         if last_told > self.run().look().position() {
             self.change(|run| run::go_to(run, last_told));
@@ -186,7 +183,6 @@ impl State {
         let mut why = OpenWhy {
             shows_all: explanation.steps.is_empty(),
             explanation,
-            advice,
             lang: self.lang,
             law,
             asked: Run::new(run),
@@ -251,7 +247,7 @@ impl State {
         }
         if why.lang != self.lang {
             let why = Rc::make_mut(&mut why);
-            (why.explanation, why.advice) = explain(&why.asked.look(), why.law, self.lang);
+            why.explanation = explain(&why.asked.look(), why.law, self.lang);
             why.lang = self.lang;
         }
         self.why = Some(why);

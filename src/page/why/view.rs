@@ -9,14 +9,19 @@ use yew::prelude::*;
 
 use super::{OpenWhy, WhyMessage};
 use crate::explanation::NumberedSentence;
+use crate::lab::Shown;
+use crate::lab::run_text::RunTextAsk;
 use crate::page::diagram::tone;
 use crate::page::message::Message;
+use crate::page::scripts;
 use crate::page::state::{Act, State};
 use crate::page::view::context::use_send;
 use crate::page::view::focus::focus_without_scrolling;
 use crate::page::view::icons::{Icon, icon};
 use crate::page::view::named::coloured;
 use crate::page::view::prose::prose;
+use crate::page::view::{busy, worker};
+use crate::protocols::program::Language;
 use crate::words::text::fill;
 use crate::words::{Text, Ui};
 
@@ -72,8 +77,34 @@ fn WhyHeadline(WhyProps { why, .. }: &WhyProps) -> Html {
     }
 }
 
+/// Returns the diagnosis and the cure of a user's Python, once a worker has written them.
+#[hook]
+fn use_advice(why: &Rc<OpenWhy>) -> String {
+    let (answer, why) = (use_state(|| None), Rc::clone(why));
+    let (keep, explanation) = (answer.setter(), Rc::clone(&why.explanation));
+    use_effect_with(Rc::clone(&explanation), move |explanation| {
+        let (run, explanation) = (why.asked.look(), Rc::clone(explanation));
+        if why.law.is_some() && run.setup().settings.program_in(Language::Python).is_some() {
+            let shown = Shown {
+                title: String::new(),
+                script: scripts::whole(&run),
+                step: run.position() as u32,
+            };
+            let ask = RunTextAsk::advice(why.lang, shown, why.law_name());
+            busy::spawn(async move {
+                keep.set(worker::text_of(&ask).await.map(|text| (explanation, text)));
+            });
+        }
+    });
+    match &*answer {
+        Some((about, text)) if *about == explanation => text.clone(),
+        _ => String::new(),
+    }
+}
+
 #[component]
 fn WhySentences(WhyProps { why, position }: &WhyProps) -> Html {
+    let advice = use_advice(why);
     let (send, run, all) = (use_send(), why.asked.look(), &why.explanation.sentences);
     let sends = |message: Message| send.reform(move |_: MouseEvent| message.clone());
     let current = all.iter().map(|sentence| sentence.step).rfind(|step| step <= position);
@@ -91,7 +122,7 @@ fn WhySentences(WhyProps { why, position }: &WhyProps) -> Html {
     html! {
         <div class={classes!("why-words", why.is_recap.then_some("recap"))}>
             <ol>{ for (1..).zip(all).map(item) }</ol>
-            if !why.advice.is_empty() { <p class="why-advice">{ prose(&why.advice.join(" ")) }</p> }
+            if !advice.is_empty() { <p class="why-advice">{ prose(&advice) }</p> }
             if !why.explanation.steps.is_empty() {
                 <button type="button" class="link" onclick={sends(Message::Why(WhyMessage::ToggleAll))}>
                     { fill(other.say(why.lang), &[why.last_step.to_string()]) }

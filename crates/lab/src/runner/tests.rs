@@ -7,7 +7,7 @@ use crate::designs::DesignsAsk;
 use crate::engine::rush::RushHour;
 use crate::engine::weak_spots::SpotPlan;
 use crate::fix::FixAsk;
-use crate::mermaid::MermaidAsk;
+use crate::run_text::RunTextAsk;
 use crate::rush::RushAsk;
 use crate::sheet::Block;
 use crate::weak_spots::SpotsAsk;
@@ -63,7 +63,7 @@ fn what_cannot_be_played_or_is_not_known_is_said() {
 const ONE_ORDER: &str = "run lock/none\nat 0s submit order 42\nplay until quiet\n";
 
 fn mermaid_ask(script: &str) -> String {
-    MermaidAsk::new(Lang::Zh, Shown { script: script.into(), ..Shown::default() }).write()
+    RunTextAsk::mermaid(Lang::Zh, Shown { script: script.into(), ..Shown::default() }).write()
 }
 
 #[test]

@@ -12,7 +12,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::busy;
-use crate::lab::mermaid::MermaidAsk;
+use crate::lab::run_text::RunTextAsk;
 use crate::lessons::plan::Plan;
 use crate::page::run::Run;
 use crate::page::teach::view::deck::slides;
@@ -42,7 +42,7 @@ pub(crate) enum Export {
     Picture(Format, &'static str, Html),
     /// A run up to its current step, and its title.
     Film(Run, String),
-    Mermaid(MermaidAsk),
+    Mermaid(RunTextAsk),
     /// The code that embeds this link, with this query.
     Embed(String, String),
     Handout(Html),

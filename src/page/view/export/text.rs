@@ -1,13 +1,12 @@
 //! Exports to paste elsewhere: Mermaid, and the code that embeds a run.
 
-use js_sys::Promise;
-use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{HtmlTextAreaElement, MessageEvent, Worker};
+use wasm_bindgen::JsValue;
+use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use crate::lab::mermaid::MermaidAsk;
+use crate::lab::run_text::RunTextAsk;
 use crate::page::view::browser;
-use crate::page::view::worker::STARTER;
+use crate::page::view::worker;
 use crate::words::{Lang, Text};
 
 pub(super) const ON_MERMAID: Text = Text::new(
@@ -21,17 +20,8 @@ pub(super) const ON_EMBEDDING: Text = Text::new(
 const COPIED: Text = Text::new("Copied. ", "已复制。");
 const COPY_IT: Text = Text::new("Copy this text. ", "请复制下面的文本。");
 
-/// Asks a new worker for the diagram, so that a search in the page's worker goes on.
-pub(super) async fn mermaid(ask: &MermaidAsk) -> Result<String, JsValue> {
-    let worker = Worker::new(STARTER)?;
-    worker.post_message(&ask.write().into())?;
-    let answer = Promise::new(&mut |done, fail| {
-        worker.set_onmessage(Some(&done));
-        worker.set_onerror(Some(&fail));
-    })
-    .await;
-    worker.terminate();
-    let text = answer?.unchecked_into::<MessageEvent>().data().as_string();
+pub(super) async fn mermaid(ask: &RunTextAsk) -> Result<String, JsValue> {
+    let text = worker::text_of(ask).await;
     text.filter(|text| text.starts_with("sequenceDiagram")).ok_or_else(|| "no diagram".into())
 }
 

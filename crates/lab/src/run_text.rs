@@ -1,4 +1,4 @@
-//! Writes a run as Mermaid for the page's export, so that the page need not carry the code.
+//! Writes a run as Mermaid, or the advice on its program, so that the page need not carry the code.
 
 use serde::{Deserialize, Serialize};
 
@@ -9,9 +9,9 @@ use crate::protocols::program::Language;
 use crate::runner::replay;
 use crate::words::{Lang, narrate};
 
-/// A request for the diagram of a run.
+/// A request for a text about a run.
 #[derive(Serialize, Deserialize)]
-pub struct MermaidAsk {
+pub struct RunTextAsk {
     topic: Topic,
     /// Whether static/lab.js has to load the Python interpreter first.
     needs_python: bool,
@@ -19,34 +19,46 @@ pub struct MermaidAsk {
     needs_sql: bool,
     lang: Lang,
     run: Shown,
+    /// The name of the broken law that advice is about.
+    #[serde(default)]
+    law: String,
 }
 
-impl MermaidAsk {
-    pub fn new(lang: Lang, run: Shown) -> MermaidAsk {
+impl RunTextAsk {
+    pub fn mermaid(lang: Lang, run: Shown) -> RunTextAsk {
         let language = run.program_language();
-        MermaidAsk {
+        RunTextAsk {
             topic: Topic::Mermaid,
             needs_python: language == Some(Language::Python),
             needs_sql: language == Some(Language::Sql),
             lang,
             run,
+            law: String::new(),
         }
     }
 
+    pub fn advice(lang: Lang, run: Shown, law: &str) -> RunTextAsk {
+        RunTextAsk { topic: Topic::Advice, law: law.into(), ..RunTextAsk::mermaid(lang, run) }
+    }
+
     /// Converts the request of an older page, which asks for an experiment named `mermaid`.
-    pub(crate) fn from_experiment(ask: &Ask) -> Option<MermaidAsk> {
+    pub(crate) fn from_experiment(ask: &Ask) -> Option<RunTextAsk> {
         matches!(&ask.command, Command::Experiment(name) if name == "mermaid")
-            .then(|| MermaidAsk::new(ask.lang, ask.runs.first().cloned().unwrap_or_default()))
+            .then(|| RunTextAsk::mermaid(ask.lang, ask.runs.first().cloned().unwrap_or_default()))
     }
 
     pub fn write(&self) -> String {
         json::write(self)
     }
 
-    /// Returns the diagram, or an empty text if the run cannot be replayed.
-    pub(crate) fn diagram(&self) -> String {
+    /// Returns the text, which is empty if the run cannot be replayed.
+    pub(crate) fn text(&self) -> String {
         let Some(mut run) = replay(&self.run.script) else { return String::new() };
         run.seek(self.run.step as usize);
-        narrate::mermaid(self.lang, &run, &self.run.title)
+        if self.topic == Topic::Mermaid {
+            return narrate::mermaid(self.lang, &run, &self.run.title);
+        }
+        let law = run.world().law(&self.law);
+        law.map(|law| crate::judge::advice(self.lang, &run, law).join(" ")).unwrap_or_default()
     }
 }
