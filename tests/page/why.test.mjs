@@ -103,7 +103,7 @@ test("a screen reader gets the steps with their senders, and the difference of t
 
 test("a program's diagnosis and cure stand below the sentences", async () => {
   const { page, close } = await open("#playground/lock/python");
-  await page.locator(".story").getByRole("button", { name: /pause/i }).first().click();
+  await page.locator(".story").getByRole("button", { name: /pause .+ Alice/i }).first().click();
   await button(page, "Why?").click();
   await expect(page.locator(".why-advice")).toContainText(/It takes .+ Cure: /);
   await close();
