@@ -102,8 +102,8 @@ test("a screen reader gets the steps with their senders, and the difference of t
 });
 
 test("a program's diagnosis and cure stand below the sentences", async () => {
-  const { page, close } = await open("#playground/lock/python");
-  await page.locator(".story").getByRole("button", { name: /pause .+ Alice/i }).first().click();
+  const { page, close } = await open("#code/python");
+  await button(page, /^Find a way to break it/).click();
   await button(page, "Why?").click();
   await expect(page.locator(".why-advice")).toContainText(/It takes .+ Cure: /);
   await close();
