@@ -19,7 +19,7 @@ use crate::protocols::wording::Phrase;
 use crate::scene::claims::ClaimStatus;
 use crate::scene::labels::Rect;
 
-/// Among more red cards than these, none stands out.
+/// The number of red cards above which a further law gets no marks, as none would stand out.
 const MOST_MARKED: usize = 3;
 
 pub struct StageState {

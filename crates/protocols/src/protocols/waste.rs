@@ -11,7 +11,7 @@ use crate::kernel::{NodeId, Span};
 pub struct Waste {
     /// The node at which it shows.
     pub node: NodeId,
-    /// Its first and its last step.
+    /// The first and the last step of the waste.
     pub steps: (u32, u32),
     /// A description in a few words, such as `idle for 27 s`.
     pub text: Phrase,
