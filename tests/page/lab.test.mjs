@@ -243,8 +243,9 @@ for (const { width, height, touch } of sizes) {
     await charged(page);
     await showLanes(page);
     await button(page, "Why?: An order is charged once").click();
-    for (const sentence of [sentences(page).first(), sentences(page).last()]) {
+    for (const [sentence, step] of [[sentences(page).filter({ hasText: /pause/ }).first(), 5], [sentences(page).last(), 27]]) {
       await sentence.click();
+      await stepIs(page, step);
       await expect(sentence).toHaveAttribute("aria-current", "step");
       await page.waitForFunction(() => {
         const lane = [...document.querySelectorAll(".diagram-drawing .diagram-head")];

@@ -34,6 +34,7 @@ async fn the_cure_stops_at_the_abort_that_ends_the_doubt() {
     let page = Page::open("#learn/in-doubt-for-ever/cure").await;
     page.has(on_stage("bank-north*1000.00*"));
     page.lacks(on_stage("bank-south*Commit or abort*"));
+    page.step_until(on_stage("bank-north*900.00*")).await;
 }
 
 #[wasm_bindgen_test]

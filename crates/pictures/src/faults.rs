@@ -46,6 +46,16 @@ impl RunFault {
         news.iter().filter_map(|(step, _)| RunFault::at(run, *step as usize))
     }
 
+    /// Finds the index of the one message that the fault loses, delays or duplicates.
+    pub(crate) fn message(&self, run: &Timeline) -> Option<usize> {
+        match self.action {
+            Action::Drop(at) | Action::Delay(at, _) | Action::Duplicate(at) if !at.is_every() => {
+                Some(run.under_way(self.step - 1).number(at)? as usize)
+            }
+            _ => None,
+        }
+    }
+
     pub(crate) fn is_repair(&self) -> bool {
         match self.action {
             Action::Delay(at, by) => at.is_every() && by.is_zero(),

@@ -2,7 +2,7 @@
 
 use crate::engine::{Index, MessageLine, Timeline};
 use crate::faults::RunFault;
-use crate::kernel::{Action, Fate, NodeId};
+use crate::kernel::{Fate, NodeId};
 use crate::protocols::card::Machine;
 use crate::protocols::event::Verb;
 use crate::protocols::simulation::{Event, Sent};
@@ -64,16 +64,8 @@ impl<'a> RunFacts<'a> {
         let step = self.sent(message);
         match self.line(message).nth_send {
             Some(nth) => self.run.record(step)?.sent.get(usize::from(nth)).cloned(),
-            None => self.content(self.message_hit(&RunFault::at(self.run, step)?)?),
+            None => self.content(RunFault::at(self.run, step)?.message(self.run)?),
         }
-    }
-
-    /// Finds the message that a fault loses, delays or duplicates.
-    pub(super) fn message_hit(&self, fault: &RunFault) -> Option<usize> {
-        let (Action::Drop(at) | Action::Duplicate(at) | Action::Delay(at, _)) = fault.action else {
-            return None;
-        };
-        Some(self.run.under_way(fault.step - 1).number(at)? as usize)
     }
 
     /// Finds the step that ends a lasting fault.
@@ -89,10 +81,7 @@ impl<'a> RunFacts<'a> {
 
     /// Tells whether a node keeps data, and mostly answers requests.
     pub(super) fn is_store(&self, node: NodeId) -> bool {
-        matches!(
-            self.machines[node.index()],
-            Machine::Bank | Machine::Database | Machine::Server | Machine::Cache
-        )
+        self.machines[node.index()].is_store()
     }
 
     /// Tells whether a node only sends requests or observes.

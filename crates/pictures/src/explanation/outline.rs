@@ -58,7 +58,7 @@ impl<'a> Outline<'a> {
     pub(super) fn tell_fault(&mut self, fault: &RunFault) {
         let kind = if fault.is_repair() { KeyKind::Repair } else { KeyKind::Fault };
         self.say(fault.step, kind, &self.facts.fault(fault));
-        if let Some(message) = self.facts.message_hit(fault) {
+        if let Some(message) = fault.message(self.facts.run) {
             self.draw_message(message);
         }
     }

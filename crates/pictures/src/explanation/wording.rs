@@ -60,7 +60,7 @@ impl RunFacts<'_> {
 
     /// Returns the clause for a fault or a repair, with its victim and its length.
     pub(super) fn fault(&self, fault: &RunFault) -> String {
-        if let Some(message) = self.message_hit(fault) {
+        if let Some(message) = fault.message(self.run) {
             let (en, zh, by) = match fault.action {
                 // A delivery by hand cuts a delay short.
                 Action::Delay(_, by) if self.takes(message).is_none_or(|time| time >= by) => {

@@ -46,6 +46,12 @@ impl Machine {
         matches!(self, Machine::Phone | Machine::Shop | Machine::Watcher)
     }
 
+    /// Tells whether the machine keeps data for others, and answers their requests.
+    #[doc(hidden)]
+    pub fn is_store(self) -> bool {
+        matches!(self, Machine::Bank | Machine::Database | Machine::Server | Machine::Cache)
+    }
+
     /// Tells whether machines of this kind compete with each other, so that each gets its own colour.
     #[doc(hidden)]
     pub fn competes(self) -> bool {

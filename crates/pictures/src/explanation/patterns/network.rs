@@ -10,7 +10,7 @@ pub(super) fn duplicate(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Optio
     let facts = damage.facts;
     let fault = damage.faults.iter().find(|fault| matches!(fault.action, Action::Duplicate(_)))?;
     let copy = facts.index.sent_between(fault.step, fault.step).next()?;
-    for message in [facts.message_hit(fault)?, copy] {
+    for message in [fault.message(facts.run)?, copy] {
         let handled = facts.handled(message)?;
         let effect =
             damage.decisive.iter().find(|step| damage.lineage(**step).contains(&handled))?;

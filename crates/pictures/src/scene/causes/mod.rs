@@ -13,7 +13,7 @@ use super::{Bar, BarKind, Frame, Plan, Scene, Sight, Viewport, lanes, order};
 use crate::engine::Timeline;
 use crate::explanation::Explanation;
 use crate::faults::RunFault;
-use crate::kernel::{Action, NodeId};
+use crate::kernel::NodeId;
 use crate::key_moments::KeyKind;
 use crate::protocols::card::Machine;
 use crate::protocols::damage;
@@ -171,14 +171,7 @@ impl<'a> Causes<'a> {
         let (run, told) = (self.run, self.steps.clone());
         self.steps.extend(told.iter().filter_map(|step| run.strikes_at(*step)));
         for fault in RunFault::up_to(run, self.last) {
-            let hit = match fault.action {
-                Action::Drop(at) | Action::Delay(at, _) | Action::Duplicate(at)
-                    if !at.is_every() =>
-                {
-                    run.under_way(fault.step - 1).number(at).map(|number| number as usize)
-                }
-                _ => None,
-            };
+            let hit = fault.message(run);
             let own = fault.step + 1 - fault.links.len().max(1)..=fault.step;
             let end = fault.end(run, fault.links.first().copied());
             let is_told = self.steps.iter().any(|step| own.contains(step) || end == Some(*step));

@@ -25,10 +25,7 @@ impl CaptionedStep<'_> {
 
     /// Tells whether a node mostly answers requests.
     pub(super) fn serves(&self, node: NodeId) -> bool {
-        matches!(
-            self.machine(node),
-            Machine::Server | Machine::Cache | Machine::Database | Machine::Bank
-        )
+        self.machine(node).is_store()
     }
 
     pub(super) fn label(&self, from: NodeId, short: &Phrase, wire: &str) -> Label {
