@@ -62,8 +62,7 @@
       isLoaded = loadAtOnce();
       if (!isLoaded && !confirm(failed() + say("and press OK to try again.", "然后点“确定”重试。"))) stop();
     }
-    const table = Object.values(wasm).findLast((value) => value instanceof WebAssembly.Table); // wasm-split has added it
-    return table.get(slot)(...values);
+    return wasm.__indirect_function_table.get(slot)(...values);
   };
 
   const importsOfGlue = __wbg_get_imports;

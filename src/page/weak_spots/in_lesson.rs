@@ -26,7 +26,7 @@ pub(crate) fn LessonMaps(PlayProps { run }: &PlayProps) -> Html {
     let maps = use_memo((screen, lang), |_| {
         let plans = run.lecture().map_or(Vec::new(), |lecture| lecture.maps().to_vec()).into_iter();
         let painted = plans.map(|plan| {
-            let mut map = SpotPainter::new(plan.clone(), lang).finish();
+            let mut map = SpotPainter::new(plan.clone(), lang).without_fixes();
             if let Some(goal) = run.lecture().as_ref().and_then(|lecture| lecture.goal()) {
                 map.rows[0].marks.retain(|mark| !mark.outcome.hurts() || goal.is_won_at(mark.spot));
             }

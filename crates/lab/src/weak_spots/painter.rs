@@ -52,6 +52,20 @@ impl SpotPainter {
         self.map
     }
 
+    /// Paints the first row alone. Nothing here leads to the search, so the page's program does without that code.
+    pub fn without_fixes(mut self) -> SpotMap {
+        while let Some(spot) = self.left.next() {
+            self.mark(0, spot);
+        }
+        SpotMap { victim: self.victim(), is_painted: true, is_done: true, ..self.map }
+    }
+
+    fn mark(&mut self, row: usize, spot: Spot) {
+        let marks = SpotMark::up_to_next_step(&self.baseline, self.fault, spot, self.lang);
+        self.map.rows[row].planned += marks.len() - 1;
+        self.map.rows[row].marks.extend(marks);
+    }
+
     /// Works on the map until it is done, or `goes_on` returns false.
     pub fn paint_while(&mut self, goes_on: impl Fn(&SpotMap) -> bool) -> &SpotMap {
         while !self.is_done() && goes_on(&self.map) {
@@ -88,9 +102,7 @@ impl SpotPainter {
     fn go_on(&mut self) {
         let last = self.map.rows.len() - 1;
         if let Some(spot) = self.left.next() {
-            let marks = SpotMark::up_to_next_step(&self.baseline, self.fault, spot, self.lang);
-            self.map.rows[last].planned += marks.len() - 1;
-            self.map.rows[last].marks.extend(marks);
+            self.mark(last, spot);
         } else if !self.map.is_painted {
             self.end_row(last);
             self.begin_fix(last);
