@@ -99,7 +99,8 @@ impl Actor for Service {
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
-        if node.memory.is_some_and(|under_way| *under_way > 0) {
+        // The service never retries, so an attempt whose message is lost will not go on.
+        if score.under_way && node.memory.is_some_and(|under_way| *under_way > 0) {
             let rest = Booking { at: node.id, amount: Cents(0), state: Booked::Pending };
             score.books.payment(self.transfer, AMOUNT).bookings.push(rest);
         }

@@ -92,7 +92,8 @@ impl Actor for Service {
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
-        if node.memory.is_some_and(|updating| *updating > 0) {
+        // The service never retries, so an update that is lost will not happen.
+        if score.under_way && node.memory.is_some_and(|updating| *updating > 0) {
             let rest = Booking { at: node.id, amount: Cents(0), state: Booked::Pending };
             score.books.payment(self.transfer, AMOUNT).bookings.push(rest);
         }
