@@ -19,7 +19,7 @@ const MOST: usize = 8;
 const RECENT: usize = 96;
 
 static EXPIRIES: [&Verb; 2] = [&lock::event::EXPIRES, &queue::event::RETURNS];
-static DECISIONS: [&Verb; 14] = [
+static DECISIONS: [&Verb; 15] = [
     &agree::event::CHECKPOINTS,
     &cache::event::JOINS,
     &wallet::event::FAILS,
@@ -28,6 +28,7 @@ static DECISIONS: [&Verb; 14] = [
     &commit::event::DECIDES_ALONE,
     &commit::event::UNDOES,
     &commit::event::FENCES,
+    &commit::event::TAKES_OVER,
     &lock::event::REFUSES,
     &lock::event::DECLINES,
     &lock::event::GIVES_UP,
@@ -35,8 +36,7 @@ static DECISIONS: [&Verb; 14] = [
     &wallet::event::CONFLICTS,
     &wallet::event::DEADLOCKS,
 ];
-static PREMISES: [&Verb; 3] =
-    [&cache::event::READS, &commit::event::PROMISES, &commit::event::TAKES_OVER];
+static PREMISES: [&Verb; 2] = [&cache::event::READS, &commit::event::PROMISES];
 
 /// The reason why a step is a key moment, the weightiest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

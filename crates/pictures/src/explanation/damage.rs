@@ -15,6 +15,7 @@ use crate::ledger::{Claimed, Law};
 use crate::protocols::card::Machine;
 use crate::protocols::commit::event::ACKNOWLEDGES;
 use crate::protocols::lock::event::GRANTS;
+use crate::protocols::wallet;
 use crate::sorted;
 use crate::words::{Lang, narrate};
 
@@ -188,6 +189,14 @@ impl<'a> Damage<'a> {
                 outline.tell_fault(fault);
             }
         }
+        // The search for causes may keep a schedule that only a fault has brought about.
+        if let [_, .., last] = &self.all_faults()[..]
+            && self.faults.len() < MOST_FAULTS
+            && !self.faults.contains(last)
+            && !self.happens_without(last)
+        {
+            outline.tell_fault(last);
+        }
         if let ([], [fault]) = (&self.faults[..], &self.all_faults()[..]) {
             outline.tell_fault(fault);
             if self.happens_without(fault) {
@@ -228,6 +237,12 @@ impl<'a> Damage<'a> {
             outline.draw_step(lost);
             others.retain(|(kind, _)| *kind != KeyKind::Expiry);
             others.push((KeyKind::Expiry, lost));
+        } else if facts.run.world().interleaves()
+            && let Some(expiry) = (1..self.step)
+                .rfind(|step| facts.event(*step, &[&wallet::event::EXPIRES]).is_some())
+        {
+            // A lock around transactions has no holders among the claims.
+            outline.tell(expiry);
         }
         sorted::sort(&mut others);
         for (kind, step) in others {

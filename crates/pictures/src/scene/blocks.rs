@@ -116,7 +116,12 @@ fn of_fault(plan: &Plan<'_>, fault: &RunFault) -> Vec<LaneBlock> {
         texts
             .extend((!length.is_zero()).then(|| format!("{word} {}{more}", plan.duration(length))));
         texts.push(word.to_owned());
-        block(plan, kind, node, (fault.step, last), texts)
+        let mut block = block(plan, kind, node, (fault.step, last), texts);
+        // The bars of a figure go on past its last step, and so does a fault that has not ended.
+        if end.is_none() && plan.causes.is_some() {
+            block.area.w = block.area.w.max(plan.right() - block.area.x);
+        }
+        block
     };
     let of_node = |kind, node, word: Text| {
         vec![lasting(kind, node, end(None), word.say(lang), word.say(lang))]
@@ -139,13 +144,11 @@ fn of_fault(plan: &Plan<'_>, fault: &RunFault) -> Vec<LaneBlock> {
         let node = if count(to) > count(from) { to } else { from };
         let own: Vec<_> =
             links.extract_if(.., |link| is_of(node, link)).map(|(link, _)| link).collect();
-        blocks.push(lasting(
-            BlockKind::Link,
-            node,
-            end,
-            &format!("{word} {}", peers(plan, node, &own)),
-            &word,
-        ));
+        let is_isolated =
+            own.len() == 2 * (plan.machines.len() - 1) && fault.partition(run).is_some();
+        let full =
+            if is_isolated { word.clone() } else { format!("{word} {}", peers(plan, node, &own)) };
+        blocks.push(lasting(BlockKind::Link, node, end, &full, &word));
     }
     blocks
 }

@@ -11,6 +11,8 @@ use crate::text::Text;
 const UNANSWERED: Text = Text::new("the customer got no answer", "用户没有得到答复");
 /// The wording for a transfer of which one part was done twice, where “half done” would be untrue.
 const UNEVEN: Text = Text::new("credit ≠ debit", "扣款与入账不一致");
+/// The wording for a transfer that the banks have not all repeated.
+const BOOKED_TWICE: Text = Text::new("booked twice by a bank", "有银行重复记账");
 
 impl Timeline {
     /// Returns `law` with its breach text adjusted to what is still wrong at the current step.
@@ -18,10 +20,17 @@ impl Timeline {
     pub fn as_it_stands(&self, law: Law) -> Law {
         let is_repeated =
             || self.world().books().payments.iter().any(|payment| payment.times() > 1);
+        let is_uneven = |payment: &Payment| {
+            payment.booked(Booked::Done).map(|booking| booking.amount.0).sum::<i64>() != 0
+        };
         if self.lacks_only_answers(law) {
             Law { breach: UNANSWERED, ..law }
         } else if law == Law::A_TRANSFER_IS_ATOMIC && is_repeated() {
             Law { breach: UNEVEN, ..law }
+        } else if law == Law::A_TRANSFER_HAPPENS_ONCE
+            && self.world().books().payments.iter().any(is_uneven)
+        {
+            Law { breach: BOOKED_TWICE, ..law }
         } else {
             law
         }

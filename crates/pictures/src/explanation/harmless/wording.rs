@@ -69,14 +69,18 @@ fn outcome(run: &Timeline, has_ended_well: bool, lang: Lang) -> String {
 /// Lists the steps that tell the rest of the run, the most telling first.
 fn context(run: &Timeline) -> Vec<usize> {
     let mut moments = KeyMoment::up_to(run, run.position());
-    sorted::sort_by_key(&mut moments, |moment| match moment.kind {
-        KeyKind::Money => 0_usize,
-        KeyKind::Decision => 1,
-        kind => 2 + kind as usize,
-    });
     let is_result =
         |(step, news): &&(u32, News)| *step as usize <= run.position() && *news == News::Money;
     let result = run.index().news().iter().rfind(is_result).map(|(step, _)| *step as usize);
+    // Told without the release before it, a later holder would read like a second one.
+    moments.retain(|moment| {
+        moment.kind != KeyKind::Holder || result.is_none_or(|paid| moment.step < paid)
+    });
+    sorted::sort_by_key(&mut moments, |moment| match moment.kind {
+        KeyKind::Money if Some(moment.step) == result => 0_usize,
+        KeyKind::Decision => 1,
+        kind => 2 + kind as usize,
+    });
     moments.iter().map(|moment| moment.step).chain(result).collect()
 }
 

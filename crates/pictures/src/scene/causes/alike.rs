@@ -93,6 +93,19 @@ impl Causes<'_> {
             && short_phrase(self.run, one) == short_phrase(self.run, other)
     }
 
+    /// Labels a reply from a shared lane with the number of its like that have arrived by then: `3× OK`.
+    pub(super) fn counted(&self, number: usize, text: &str) -> String {
+        let lines = self.run.index().messages();
+        let is_earlier_twin = |twin: &usize| {
+            self.ends(*twin)[1] <= self.ends(number)[1]
+                && self.are_parallel(number, *twin, self.lane_of(lines[number].from))
+        };
+        match (0..lines.len()).filter(is_earlier_twin).count() {
+            0 => text.to_owned(),
+            twins => format!("{}× {text}", twins + 1),
+        }
+    }
+
     /// Keeps the last of some parallel messages, and one of the steps that a lane's servers all take.
     pub(super) fn drop_parallels(&mut self) {
         let (index, all) = (self.run.index(), std::mem::take(&mut self.messages));

@@ -2,7 +2,6 @@
 
 use super::Causes;
 use crate::engine::MessageLine;
-use crate::kernel::NodeId;
 use crate::key_moments::{KeyKind, KeyMoment};
 use crate::scene::labels::{Face, Placer, Rect, width};
 use crate::scene::lettering::{label_bars, label_faults, request_name};
@@ -53,28 +52,21 @@ impl Causes<'_> {
                 mark.message == Some(arrow.number) && text == mark.texts.first()
             };
             if !items.marks.iter().any(names_it) {
-                let text = self.counted(arrow.from, &arrow.short);
+                let text = self.counted(arrow.number as usize, &arrow.short);
                 // In a crowd, a request does with its name.
                 let name = if is_crowded { request_name(arrow) } else { None };
                 arrow.label = space.near(&arrow.route, name.unwrap_or(&text));
             }
         }
         for flight in &mut items.flights {
-            flight.label = space.near(&flight.route, &self.counted(flight.at.from, &flight.short));
+            flight.label =
+                space.near(&flight.route, &self.counted(flight.number as usize, &flight.short));
         }
         label_bars(&mut space, &mut items.bars, &mut covers);
         for mark in items.marks.iter_mut().rev().filter(|mark| mark.label.is_none()) {
             mark.label = space.remark(mark.at, &self.deed(plan, mark));
         }
         (numbers, flags(plan))
-    }
-
-    /// Counts the senders of a message from a shared lane: `5× OK`.
-    fn counted(&self, from: NodeId, text: &str) -> String {
-        match self.lane_of(from).len() {
-            count @ 2.. => format!("{count}× {text}"),
-            _ => text.to_owned(),
-        }
     }
 
     /// Words what a step does, unless an arrow or a block tells it.
