@@ -154,7 +154,7 @@ fn joined_link(mine: &str, kind: RivalKind, rival: &str) -> String {
 impl State {
     /// Tells whether a changed setting, a fault or a fix has left a run behind.
     pub(crate) fn has_left_a_run(&self) -> bool {
-        self.run().can_undo() || self.is_at_fix() && self.run().tryout_number().is_some()
+        self.run().can_undo() || self.attempts().is_some_and(|attempts| attempts.chosen.is_some())
     }
 
     #[inline(never)]

@@ -82,11 +82,8 @@ pub(crate) fn StageView(props: &StageViewProps) -> Html {
         touch.forget_unless_at(props.run.look().position(), props.is_playing);
     }
     let send = use_send();
-    let mut frame = motion.borrow_mut().frame(props.held_at, redraw);
+    let frame = motion.borrow_mut().frame(props.held_at, redraw);
     let viewpoint = props.run.lecture().and_then(|lecture| lecture.viewpoint());
-    if let Some(own) = viewpoint {
-        frame.envelopes.retain(|moving| veil::is_known(&moving.envelope, own));
-    }
     let hold = if props.is_playing { touch.hold(&frame) } else { None };
     use_effect_with((hold, send.clone()), |(hold, send)| {
         let held = hold.map(|_| send.clone());

@@ -34,7 +34,7 @@ for (const [name, screen] of Object.entries({ "a small laptop": LAPTOP, "a phone
     const press = (target) => (screen.touch ? target.tap() : target.click());
     const back = button(page, "Back to the fixes");
     await press(button(page, "Show me"));
-    await page.locator(".solution").waitFor();
+    await page.getByText("One solution.").waitFor();
     await button(page, "Next").press("Enter");
     await comesIntoSight(page.locator("#fix-goal"));
     assert(page.url().endsWith(`${LESSON}/fix`));
@@ -109,4 +109,37 @@ test("with motion, a broken fix plays on into its attack, and its verdict waits 
   await expect(page.locator(".fix-run")).toContainText("attack");
   await page.locator(".board .headline", { hasText: TWICE }).waitFor();
   await close();
+});
+
+test("a winner's order meets each fix first, the cards stay in place, and the ending has the winner's fix", async () => {
+  const { page, close } = await open("#learn/double-spend/first-read/goal", { width: 1440, height: 900 });
+  const cards = () => page.locator(".stage-drawing .s-card .s-ground").evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())));
+  const go = (part) => page.evaluate((hash) => (location.hash = hash), `learn/double-spend/${part}`);
+  const turns = page.locator(".s-turn");
+  await turns.first().waitFor();
+  const usual = await cards();
+  for (let nth = 0; !(await page.locator(".goal.won, .goal.missed").count()); nth++) await turns.nth(-(nth % 2)).press("Enter");
+  await go("fix");
+  await expect(page.locator(".fix-run")).toHaveText("Without a fix: your attack");
+  await expect.poll(cards).toEqual(usual);
+  for (const [fix, grade, result] of [["mutex", "fails", "still does damage"], ["version column", "holds", "without damage"]]) {
+    await title(page, fix).click();
+    await answerIs(page, fix, grade);
+    await expect(page.locator(".fix-attack")).toContainText(result);
+  }
+  await button(page, "Next").click();
+  await page.getByText("Your fix works. Here is another way.").waitFor();
+  await expect.poll(cards).toEqual(usual);
+  await go("advice");
+  await expect(page.locator(".comparison")).toHaveText(/Your attack.*With your fix.*version column.*Another way/s);
+  await close();
+});
+
+test("a small phone has all fixes in sight", async () => {
+  for (const lesson of ["the-lock-that-expired", "double-spend", "the-transaction-nobody-ended"]) {
+    const { page, close } = await open(`#learn/${lesson}/fix`, { ...PHONE, height: 664 });
+    await page.locator(".fixes").waitFor();
+    for (const fix of await page.locator(".fix").all()) await comesIntoSight(fix);
+    await close();
+  }
 });

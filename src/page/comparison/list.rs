@@ -8,7 +8,6 @@ use crate::engine::weak_spots::SpotPlan;
 use crate::engine::{BranchId, Timeline};
 use crate::lab::rivals::{RivalReport, RivalScript, RivalsAsk, RunOutcome, protocols_beside};
 use crate::lab::weak_spots::words;
-use crate::lessons::Side;
 use crate::page::route::Route;
 use crate::page::run::{Run, branch_name};
 use crate::page::state::State;
@@ -160,7 +159,7 @@ impl State {
                 RivalScript::Begun(saved.branches.get(saved.current)?.script.clone()),
             ));
         };
-        let unfixed = scripts::whole(lecture.rehearsed(Side::Mistake));
+        let unfixed = scripts::whole(lecture.unfixed_run());
         let is_shown = lecture.is_on_its_way() && unfixed == scripts::whole(lecture.scripted_run());
         (!is_shown).then_some((UNFIXED, RivalScript::Finished(unfixed)))
     }

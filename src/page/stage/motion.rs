@@ -6,7 +6,7 @@ use std::rc::Rc;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use yew::UseForceUpdateHandle;
 
-use super::{StageViewProps, plan};
+use super::{StageViewProps, plan, veil};
 use crate::catalog::Setup;
 use crate::kernel::Span;
 use crate::page::flow::{Leg, NOTICED};
@@ -100,8 +100,17 @@ fn lay_out(cast: &Cast, props: &StageViewProps, before: Option<&Motion>) -> Layo
     let room = |(width, height): (i32, i32)| (width.into(), height.into());
     let is_near = |width: i32| 3 * width.min(props.size.0) > 2 * width.max(props.size.0) - 60;
     match (before, props.usual_size) {
-        (Some(Motion { layout, planned: (_, size), .. }), _) if is_near(size.0) => {
-            layout.rearranged(cast, room(props.size))
+        (Some(Motion { layout, planned: (_, size), tryout, .. }), _) if is_near(size.0) => {
+            // A lesson's cards take their usual shapes again after a smaller stage, or a run with other needs.
+            let has_grown = props.size.0 > size.0 || props.size.1 > size.1;
+            let is_back = tryout.is_some() && props.run.tryout_number().is_none();
+            match props.run.lecture() {
+                Some(_) if has_grown || is_back => layout.reshaped(cast, room(props.size)),
+                Some(lecture) if lecture.is_at_fix() && *size == props.size => {
+                    layout.rearranged_briefly(cast, room(props.size))
+                }
+                _ => layout.rearranged(cast, room(props.size)),
+            }
         }
         (_, Some(usual)) if is_near(usual.0) => {
             Layout::of(cast, room(usual)).rearranged(cast, room(props.size))
@@ -125,7 +134,7 @@ impl Motion {
         {
             survey.cast.include(&before.survey.cast);
         }
-        let moment = StageState::of(&run, &mut survey);
+        let moment = veil::moment(&props.run, &mut survey);
         let layout = lay_out(&survey.cast, props, before);
         Motion {
             shown: moment.step,
@@ -169,7 +178,7 @@ impl Motion {
             } else {
                 self.survey.follow(&run)
             }
-            let moment = StageState::of(&run, &mut self.survey);
+            let moment = veil::moment(&props.run, &mut self.survey);
             if self.planned.0 != self.survey.cast || self.planned.1 != props.size {
                 let before = std::mem::replace(&mut self.is_measured, true).then_some(&*self);
                 self.layout = lay_out(&self.survey.cast, props, before);

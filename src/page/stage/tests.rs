@@ -77,3 +77,26 @@ fn no_card_moves_at_a_deposit_or_a_crash() {
         }
     }
 }
+
+#[test]
+fn cards_take_their_shapes_again_after_a_smaller_stage() {
+    for lesson in sweep(with_recipes()) {
+        let run = Run::of_lesson(LessonState::new(lesson.clone()).unwrap());
+        let mut motion = Motion::new(&props(&run, DESKTOP));
+        let first = cards(&motion);
+        for size in [(DESKTOP.0, 240), DESKTOP] {
+            motion.follow(&props(&run, size));
+        }
+        assert_eq!(cards(&motion), first, "{}", lesson.id);
+    }
+}
+
+#[test]
+fn a_veil_hides_the_promises_that_are_on_their_way() {
+    let mut state = State::new(Lang::En, true);
+    state.act(Act::Follow("learn/how-paxos-works/proposer".into()));
+    let own = state.run().lecture().unwrap().viewpoint().unwrap();
+    let motion = Motion::new(&props(state.run(), DESKTOP));
+    let incoming = motion.now.envelopes.iter().filter(|envelope| envelope.at.to == own);
+    assert_eq!(Vec::from_iter(incoming.map(|envelope| envelope.delivery)), [Delivery::Unread]);
+}

@@ -4,14 +4,21 @@ use yew::prelude::*;
 
 use crate::kernel::NodeId;
 use crate::page::diagram::shapes::{px, rectangle};
-use crate::stage::{Envelope, Layout, StageNeeds};
+use crate::page::run::Run;
+use crate::stage::{Layout, StageNeeds, StageState};
 use crate::words::Text;
 
 const UNKNOWN: Text = Text::new("unknown", "状态未知");
 
-/// Tells whether an envelope is one that a machine has sent, or is about to answer.
-pub(super) fn is_known(envelope: &Envelope, own: NodeId) -> bool {
-    envelope.at.to == own || envelope.at.from == own && envelope.is_under_way()
+/// Reads a run's moment, without what its lesson veils.
+pub(super) fn moment(run: &Run, survey: &mut StageNeeds) -> StageState {
+    let mut moment = StageState::of(&run.look(), survey);
+    if let Some(lecture) = run.lecture()
+        && let Some(own) = lecture.viewpoint()
+    {
+        moment.veil(own, lecture.scripted_run());
+    }
+    moment
 }
 
 /// Draws another machine with nothing but its name.

@@ -10,6 +10,9 @@ use crate::ledger::{Account, Books, Cents, Law, Verdict};
 use crate::words::narrate::{self, account_name, news_of_run};
 use crate::words::{Lang, Text, say};
 
+const OWN_ATTACK: Text = Text::new("Your attack", "你的攻击");
+const OWN_CODE: Text = Text::new("Your own code", "你写的代码");
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outcome {
     /// `Fencing tokens: off`
@@ -111,6 +114,9 @@ impl LessonState {
     /// Describes, for each outcome of [`LessonState::before_and_after`], the first thing that its run lacks.
     #[doc(hidden)]
     pub fn ending_omissions(&self, lang: Lang) -> Vec<Option<String>> {
+        if let Some(fixed) = self.own_fix_run() {
+            return vec![None, narrate::missing_faults(lang, self.unfixed_run(), fixed)];
+        }
         let first = self.rehearsals[0].timeline();
         let mut all = vec![None, self.omissions(lang).into_iter().next().map(|(_, text)| text)];
         all.extend(self.lesson().script.with_other_cures().map(|script| {
@@ -120,11 +126,28 @@ impl LessonState {
         all
     }
 
-    /// Lists, at the ending, how the mistake ends and then each cure.
+    /// Lists, at the ending, how the mistake ends and then each cure. The learner's own comes first.
     #[doc(hidden)]
     pub fn before_and_after(&self, lang: Lang) -> Option<Vec<Outcome>> {
-        self.is_at_ending()
-            .then(|| [self.first_and_last(lang).into(), self.other_outcomes(lang)].concat())
+        if !self.is_at_ending() {
+            return None;
+        }
+        let mut all = [self.first_and_last(lang).into(), self.other_outcomes(lang)].concat();
+        if let Some((fixed, name)) = self.own_fix_run().zip(self.working_fix.as_ref()) {
+            let outcome = |run: &Timeline, label: &str| {
+                let mut run = run.clone();
+                run.seek(run.len());
+                Outcome { label: label.into(), ..Outcome::of(lang, &self.lesson().script, &run) }
+            };
+            let title =
+                self.offered_fix(name).map_or(OWN_CODE.say(lang), |fix| fix.title.say(lang));
+            all[0] = outcome(
+                self.unfixed_run(),
+                if self.replays_attack { OWN_ATTACK.say(lang) } else { "" },
+            );
+            all.insert(1, outcome(fixed, title));
+        }
+        Some(all)
     }
 
     /// Returns the first run at its damage, and the last where the story leaves it, if the books are final there.
@@ -141,14 +164,22 @@ impl LessonState {
         for (run, step) in [(&mut before, cover), (&mut after, last_stop)] {
             run.seek(step.filter(|step| is_final(run, *step)).unwrap_or(run.len()));
         }
-        [before, after]
+        match self.own_fix_run() {
+            Some(fixed) if self.replays_attack => [self.unfixed_run().clone(), fixed.clone()],
+            Some(fixed) => [before, fixed.clone()],
+            None => [before, after],
+        }
     }
 
-    /// Plays the lesson's other cures, and returns how they end.
+    /// Plays the lesson's other cures, except the learner's own, and returns how they end.
     #[doc(hidden)]
     pub fn other_outcomes(&self, lang: Lang) -> Vec<Outcome> {
-        let outcome =
-            |script: Script| Some(Outcome::of(lang, &script, &script.play_cure()?.timeline));
+        let own = self.working_fix.as_ref().and_then(|name| self.offered_fix(name));
+        let outcome = |script: Script| {
+            let run = script.play_cure()?.timeline;
+            let is_own = own.is_some_and(|fix| fix.setup(&script.setup) == *run.setup());
+            (!is_own).then(|| Outcome::of(lang, &script, &run))
+        };
         self.lesson().script.with_other_cures().filter_map(outcome).collect()
     }
 }

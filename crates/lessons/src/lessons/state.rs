@@ -17,6 +17,7 @@ mod holding;
 mod interlude;
 mod marks;
 mod order;
+mod own_fix;
 mod own_try;
 mod pages;
 mod panes;
@@ -36,7 +37,7 @@ pub use asking::Asked;
 pub use dragging::LeaseSlider;
 pub use fixing::FIX_IT;
 use fixing::Tryout;
-pub use goal::FaultGoal;
+pub use goal::{FaultGoal, GoalHint, GoalRecord, GoalTry};
 pub use interlude::Interlude;
 use interlude::OpenInterlude;
 use own_try::OwnTry;
@@ -67,8 +68,8 @@ pub struct LessonState {
     is_at_question: bool,
     is_holding: bool,
     interlude: Option<OpenInterlude>,
-    /// The page to which a goal that was won has led.
-    resumed_at: Option<usize>,
+    #[doc(hidden)]
+    pub goal_record: GoalRecord,
     /// The number of runs that have stood in for the lesson's.
     tryouts: usize,
     /// By language, found when they are first drawn.
@@ -76,6 +77,12 @@ pub struct LessonState {
     fix_it: Option<FixIt>,
     is_at_fix: bool,
     tryout: Option<Tryout>,
+    /// Whether `tryout` has the learner's attack.
+    #[doc(hidden)]
+    pub replays_attack: bool,
+    /// After Fix it, the name of the learner's fix that works. `tryout` has its run.
+    #[doc(hidden)]
+    pub working_fix: Option<String>,
     #[doc(hidden)]
     pub review: Option<review::Review>,
     own_try: Option<OwnTry>,
@@ -120,10 +127,12 @@ impl LessonState {
             is_at_question: false,
             is_holding: false,
             interlude: None,
-            resumed_at: None,
+            goal_record: GoalRecord::default(),
             tryouts: 0,
             is_at_fix: false,
             tryout: None,
+            replays_attack: false,
+            working_fix: None,
             review: None,
             own_try: None,
             changed_tries: Vec::new(),
@@ -221,10 +230,10 @@ impl LessonState {
 
     /// Returns the run that is shown, and the way that it should go.
     fn shown_mut(&mut self) -> (&mut Timeline, &Rehearsal) {
-        let run = self.shown_run();
+        let (run, shows_fix) = (self.shown_run(), self.shows_fix());
         let own = self.own_try.as_mut().map(|own| &mut own.tryout);
         let between = self.interlude.as_mut().and_then(|open| open.tryout.as_mut());
-        match if self.is_at_fix { self.tryout.as_mut() } else { own.or(between) } {
+        match if shows_fix { self.tryout.as_mut() } else { own.or(between) } {
             Some(tryout) => (&mut tryout.stage, &tryout.rehearsal),
             None => (&mut self.stages[run], &self.rehearsals[run]),
         }

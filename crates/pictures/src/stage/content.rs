@@ -3,7 +3,7 @@
 use super::{Icon, StageNeeds};
 use crate::kernel::NodeId;
 use crate::ledger::{Cents, PaymentId};
-use crate::protocols::card::{Card, Item, LockRecord, LockState};
+use crate::protocols::card::{Backing, Card, Item, LockRecord, LockState};
 use crate::protocols::wording::Phrase;
 use crate::scene::claims::{ClaimStatus, Content, Contradiction};
 use crate::words::Text;
@@ -19,6 +19,8 @@ pub(super) enum Piece {
     Large(Item),
     /// A lock, as the thing that it is.
     Record(Item, LockRecord),
+    /// A number that has the colour of the node that has proposed it.
+    Ballot(Item, NodeId),
     /// An item on disk that a crash could lose.
     Unsynced(Item),
     Belief {
@@ -131,6 +133,12 @@ pub(super) fn disk(card: &Card, durable: Option<&Card>) -> Vec<Piece> {
 fn sized(card: &Card, item: &Item) -> Piece {
     if let (Item::Lock(_), Some(record)) = (item, &card.lock_record) {
         return Piece::Record(item.clone(), record.clone());
+    }
+    if let Item::Token(_, number) = item {
+        let names_it = |backing: &&Backing| matches!(&backing.label, Phrase::Words(_, values) if values.contains(number));
+        if let Some(backing) = card.backs.iter().flatten().find(names_it) {
+            return Piece::Ballot(item.clone(), backing.of);
+        }
     }
     let is_large = item.label().is_some_and(|label| card.large.contains(label));
     if is_large { Piece::Large(item.clone()) } else { Piece::Item(item.clone()) }

@@ -94,6 +94,10 @@ impl<'a> Column<'a> {
                 self.judged(item, &|column| column.lock_record(lock, record))
             }
             Piece::Item(item) | Piece::Record(item, _) => self.item(item, false),
+            Piece::Ballot(item, proposer) => {
+                self.pen.colour = self.survey.colour(*proposer);
+                self.item(item, false)
+            }
             Piece::Unsynced(item) => {
                 let h = self.item(item, false);
                 self.pen.colour = FAULT;

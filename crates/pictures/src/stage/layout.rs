@@ -28,6 +28,8 @@ const BROAD_ROW: f64 = 640.0;
 const HEAD: f64 = 42.0;
 /// Cards change their shapes only if that reads better by this factor.
 const WORTH_RESHAPING: f64 = 1.15;
+/// The same for a run that is shown only for a moment, such as that of a fix.
+const WORTH_RESHAPING_BRIEFLY: f64 = 1.5;
 
 /// The areas of a card.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -329,6 +331,20 @@ impl Layout {
 
     /// Lays the machines out again, for other cards or another height, in the same direction and order.
     pub fn rearranged(&self, cast: &Cast, room: Point) -> Layout {
+        self.reshaped_if_better_by(WORTH_RESHAPING, cast, room)
+    }
+
+    /// Rearranges for a passing run. Cards rather shrink than change their shapes.
+    pub fn rearranged_briefly(&self, cast: &Cast, room: Point) -> Layout {
+        self.reshaped_if_better_by(WORTH_RESHAPING_BRIEFLY, cast, room)
+    }
+
+    /// Rearranges with the shapes that suit the room best, whatever they were.
+    pub fn reshaped(&self, cast: &Cast, room: Point) -> Layout {
+        self.reshaped_if_better_by(1.0, cast, room)
+    }
+
+    fn reshaped_if_better_by(&self, factor: f64, cast: &Cast, room: Point) -> Layout {
         match cast.ring().len() {
             members if members != self.ring.len() => return Layout::of(cast, room),
             1.. => return Layout::of_ring(cast, room, Some(self.shape)),
@@ -340,7 +356,7 @@ impl Layout {
         for arrangement in &mut all {
             let cards = arrangement.tiers.iter().flat_map(|tier| &tier.cards);
             if cards.map(shape).eq(self.places.iter().map(shape)) {
-                arrangement.merit *= WORTH_RESHAPING;
+                arrangement.merit *= factor;
             }
         }
         Layout::best(cast, &all, room)

@@ -1,7 +1,7 @@
 //! Majorities: an outline around the voters that back the same thing, once they are more than half.
 
 use super::content;
-use super::pen::{Pen, Shape, around, bold};
+use super::pen::{Pen, Point, Shape, around, bold};
 use super::{Layout, StageNeeds};
 use crate::engine::Timeline;
 use crate::kernel::NodeId;
@@ -15,6 +15,7 @@ use crate::words::Text;
 use crate::words::narrate::phrase;
 
 const LABEL: Text = Text::new("majority {}/{}: {}", "多数派 {}/{}：{}");
+const UNHEARD: Text = Text::new("{} ({} on the way)", "{}（{} 个答复在途）");
 const ELECTED: Text = Text::new("majority {}/{}", "多数派 {}/{}");
 
 pub(super) struct Majority {
@@ -51,8 +52,12 @@ impl Majority {
                 .map(|(node, _)| *node)
                 .collect();
             if 2 * members.len() > voters.len() && !winners.contains(&backing.of) {
-                let label =
+                let mut label =
                     LABEL.with([members.len().into(), voters.len().into(), backing.label.clone()]);
+                let unheard = unheard(run, &cards[backing.of.index()], backing.of, &members);
+                if unheard > 0 {
+                    label = UNHEARD.with([label, unheard.into()]);
+                }
                 all.push(Majority::of(members, &label, backing.of, survey));
                 winners.push(backing.of);
             }
@@ -94,6 +99,25 @@ impl Majority {
     }
 }
 
+/// Counts the members whose answers are on their way to a winner that is itself a voter, and keeps a tally.
+fn unheard(run: &Timeline, card: &Card, winner: NodeId, members: &[NodeId]) -> usize {
+    if !Count::all_on(card).iter().any(|count| count.voters.contains(&winner)) {
+        return 0;
+    }
+    let flights = run.world().flights();
+    let answers = |member: &&NodeId| {
+        flights.iter().any(|flight| (flight.at.from, flight.at.to) == (**member, winner))
+    };
+    members.iter().filter(answers).count()
+}
+
+/// Cuts an outline back, so that it stays `margin` away from the window's edges.
+fn within(outline: Rect, (width, height): Point, margin: f64) -> Rect {
+    let (x, y) = (outline.x.max(margin), outline.y.max(margin));
+    let (right, bottom) = (outline.x + outline.w, outline.y + outline.h);
+    Rect { x, y, w: right.min(width - margin) - x, h: bottom.min(height - margin) - y }
+}
+
 /// The outlines, which lie below the cards, and their labels with the room that they take.
 #[derive(Default)]
 pub struct MajorityDrawing {
@@ -105,17 +129,24 @@ pub struct MajorityDrawing {
 impl MajorityDrawing {
     pub(super) fn of(all: &[Majority], layout: &Layout, covered: &[Rect]) -> MajorityDrawing {
         let (mut outlines, mut labels, mut areas) = (Pen::default(), Pen::default(), Vec::new());
+        // The wires between a ring's neighbours are short, and their envelopes need them.
+        let neighbours = layout.ring.iter().zip(layout.ring.iter().cycle().skip(1));
+        let middles =
+            neighbours.filter_map(|(one, next)| Some(layout.wire(*one, *next)?.at(*one, 0.5)));
+        let wires = Vec::from_iter(middles.map(|middle| around(middle, 90.0, 40.0)));
         for (nth, Majority { members, label, colour }) in all.iter().enumerate().rev() {
             let places: Vec<_> = members.iter().filter_map(|node| layout.place(*node)).collect();
             let by = 5.0 + 5.0 * nth as f64;
             outlines.colour = colour;
             labels.colour = colour;
             // The second pass covers the edges between neighbours.
-            for (paint, by) in [("s-own", by + 1.5), ("s-soft", by)] {
+            for (paint, inset) in [("s-own", 0.0), ("s-soft", 1.5)] {
+                let (by, margin) =
+                    (by + 1.5 - inset, 0.5 + 2.5 * (all.len() - 1 - nth) as f64 + inset);
                 places.iter().for_each(|place| {
                     outlines.rect(
                         paint,
-                        place.card.grown(by),
+                        within(place.card.grown(by), layout.size, margin),
                         if place.is_round { 36.0 } else { 13.0 + by },
                     )
                 });
@@ -142,6 +173,7 @@ impl MajorityDrawing {
                 covered
                     .iter()
                     .chain(&areas)
+                    .chain(&wires)
                     .map(|other| super::pen::shared(room, other))
                     .sum::<f64>() as u32
             };

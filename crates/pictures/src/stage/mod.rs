@@ -29,6 +29,7 @@ mod state;
 mod statements;
 mod table;
 mod tiers;
+mod veil;
 mod wall;
 mod wire;
 

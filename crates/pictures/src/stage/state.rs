@@ -32,9 +32,9 @@ pub struct StageState {
     pub(super) actor: Option<NodeId>,
     pub(super) waits: Vec<Wait>,
     pub(super) mail: Vec<Envelope>,
-    marks: Vec<Mark>,
+    pub(super) marks: Vec<Mark>,
     /// The amber label of one card: the cause of the damage, or else the waste.
-    warning: Option<(NodeId, Phrase)>,
+    pub(super) warning: Option<(NodeId, Phrase)>,
     pub(super) majorities: Vec<Majority>,
     pub past: Past,
 }

@@ -4,9 +4,9 @@ use serde::{Deserialize, Serialize};
 use xxhash_rust::xxh3::{xxh3_64, xxh3_64_with_seed};
 
 use super::class::Ballot;
+use super::staging::AttackResult;
 use crate::catalog::Setup;
-use crate::engine::fix::{Grade, same_run_up_to};
-use crate::engine::{Script, Timeline};
+use crate::engine::fix::Grade;
 use crate::lab::fix::FixAnswer;
 use crate::lessons::{Lesson, LessonState, released};
 use crate::listings::twin::twin;
@@ -58,6 +58,9 @@ pub(crate) struct Attempts {
     /// The script of the watched run, while the chosen fix is judged again.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     earlier_attack: Option<String>,
+    /// The result of the learner's attack under the chosen fix.
+    #[serde(skip)]
+    pub(super) own_attack: Option<AttackResult>,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -120,6 +123,7 @@ impl AttemptsByLesson {
                 new: Vec::new(),
                 retired: Vec::new(),
                 earlier_attack: None,
+                own_attack: None,
             },
         };
         if attempts.subject != subject {
@@ -240,32 +244,8 @@ impl Attempts {
         is_outdated
     }
 
-    fn watched_run(&self) -> Option<&str> {
+    pub(super) fn watched_run(&self) -> Option<&str> {
         self.on_stage()?.breaking_run(self.watched?).or(self.earlier_attack.as_deref())
-    }
-
-    /// Plays the run that belongs on the stage, up to its damage or else to its end.
-    pub(super) fn play(&self, lecture: &LessonState) -> Option<Timeline> {
-        let attempt = self.on_stage()?;
-        if self.watched.is_some() {
-            return Some(Script::parse(self.watched_run()?).ok()?.play().timeline);
-        }
-        let (lesson, fix_it) = (&lecture.lesson().script, lecture.fix_it()?);
-        let offered = fix_it.fixes.iter().find(|fix| fix.name == attempt.name);
-        let terms = offered.map(|fix| fix.terms(lesson, fix_it).0);
-        Some(same_run_up_to(
-            fix_it.goal.law,
-            terms.as_ref().unwrap_or(lesson),
-            &attempt.setup(lecture)?,
-        ))
-    }
-
-    /// Finds the round whose breaking run has to follow the chosen fix's `same` run.
-    pub(super) fn attack_to_come(&self, same: &Timeline) -> Option<usize> {
-        let rounds = &self.on_stage()?.rounds;
-        let last = rounds.last()?.as_ref()?;
-        let is_to_come = last.run.is_some() && last.grade.needs_attack(same);
-        (is_to_come && self.watched != Some(rounds.len() - 1)).then(|| rounds.len() - 1)
     }
 }
 
@@ -295,12 +275,13 @@ impl Attempt {
 
     /// Applies the fix to the lesson's setup, if the lesson offers it.
     pub(super) fn setup(&self, lecture: &LessonState) -> Option<Setup> {
-        let setup = &lecture.lesson().script.setup;
+        self.applied_to(&lecture.lesson().script.setup, lecture)
+    }
+
+    pub(super) fn applied_to(&self, setup: &Setup, lecture: &LessonState) -> Option<Setup> {
         match &self.program {
             Some(program) => Some(with_program(twin(setup, Lang::En)?, program)),
-            None => {
-                Some(lecture.fix_it()?.fixes.iter().find(|fix| fix.name == self.name)?.setup(setup))
-            }
+            None => Some(lecture.offered_fix(&self.name)?.setup(setup)),
         }
     }
 }

@@ -1,5 +1,5 @@
-//! Fix it: the learner chooses a fix, the stage plays it under the lesson's faults, and the search attacks it.
-//! If the search wins, its run follows on the stage, so the last picture is always that of the verdict.
+//! Fix it: the learner chooses a fix, the stage plays it under their attack or else the lesson's, and the search attacks it.
+//! A run that breaks the fix follows on the stage, so the last picture is always that of the verdict.
 //!
 //! The [`Attempts`] are all that is stored. The run on the stage and the request to the worker follow from them, so a
 //! reload goes on with a search that it has interrupted.
@@ -8,11 +8,14 @@ mod attempts;
 mod class;
 mod judging;
 #[cfg(test)]
+mod own_run_tests;
+mod staging;
+#[cfg(test)]
 mod tests;
 pub(crate) mod view;
 
 use crate::engine::Timeline;
-use crate::lessons::{Lesson, LessonState};
+use crate::lessons::{Lesson, LessonState, Side};
 use crate::listings::twin::twin;
 use crate::page::place::{Editor, Place};
 use crate::page::run::Run;
@@ -65,12 +68,36 @@ impl State {
         self.attempts().is_some_and(|attempts| attempts.watched.is_some())
     }
 
-    /// Goes on from a fix's run that has ended well into the run that breaks the fix.
-    pub(crate) fn go_on_to_attack(&mut self) {
+    /// Names the fix with which a built-in lesson goes on after Fix it. A class has tried them all.
+    fn working_fix(&self, at: usize) -> Option<String> {
+        let (place, lecture) = (self.runs[at].place, self.runs[at].lecture()?);
+        let is_told = !lecture.lesson().is_own() && lecture.review.is_none();
+        if place != Place::Learn || !is_told || lecture.side() != Side::Cure {
+            return None;
+        }
+        Some(self.learn.fixes.get(&Subject::new(place, lecture.lesson()))?.working()?.name.clone())
+    }
+
+    /// Stages the run that the answers call for: after Fix it that of a working fix, and in it that of the verdict.
+    #[inline(never)]
+    pub(crate) fn follow_fix_answers(&mut self) {
+        let working = self.working_fix(self.at);
+        if self.run().lecture().is_some_and(|lecture| lecture.working_fix != working) {
+            let changed = self.stage_attempt(self.at);
+            self.runs.extend(changed.map(Run::new));
+        }
         if self.playing {
             return;
         }
         let Some(attempts) = self.attempts() else { return };
+        if attempts.is_attack_out_of_bounds()
+            && self
+                .run()
+                .lecture()
+                .is_some_and(|lecture| lecture.replays_attack && lecture.arrived())
+        {
+            return self.show_attempt(true);
+        }
         let round = self.run().lecture().filter(|lecture| lecture.arrived());
         let Some(round) = round.and_then(|lecture| attempts.attack_to_come(lecture.timeline()))
         else {
@@ -177,9 +204,12 @@ impl State {
 
     /// Gives a lesson the run of its chosen fix. Returns the run before, if the learner has changed it.
     fn stage_attempt(&mut self, at: usize) -> Option<Timeline> {
+        let working = self.working_fix(at);
         let (place, notebook) = (self.runs[at].place, &mut self.learn.fixes);
-        self.runs[at]
-            .teach(|lecture| lecture.try_out(notebook.open(place, lecture).play(lecture)))?
+        self.runs[at].teach(|lecture| {
+            lecture.working_fix = working;
+            notebook.open(place, lecture).stage(lecture)
+        })?
     }
 
     /// Gives a lesson the run of its chosen fix again, also while the learner is elsewhere.

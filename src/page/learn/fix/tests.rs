@@ -38,10 +38,10 @@ with set fencing on
 const LEASE: FixMessage = Choose(0);
 const WATCHDOG: FixMessage = Choose(1);
 const FENCING: FixMessage = Choose(2);
-const NEXT: Act = Act::Lesson { onward: true };
+pub(super) const NEXT: Act = Act::Lesson { onward: true };
 const PREVIOUS: Act = Act::Lesson { onward: false };
 
-fn at(address: &str) -> State {
+pub(super) fn at(address: &str) -> State {
     let mut page = State::new(Lang::En, true);
     page.act(Act::Follow(address.into()));
     page
@@ -51,7 +51,7 @@ fn at_fix() -> State {
     at(&format!("learn/{}/fix", own::adopt(LESSON).unwrap().id))
 }
 
-fn reloaded(page: &State) -> State {
+pub(super) fn reloaded(page: &State) -> State {
     restore(&save(page), State::new(Lang::En, true)).unwrap()
 }
 
@@ -65,20 +65,20 @@ fn report(page: &State, worker: &mut Runner) -> Act {
 }
 
 impl State {
-    fn fix(&mut self, message: FixMessage) {
+    pub(super) fn fix(&mut self, message: FixMessage) {
         self.update(Message::Fix(message));
     }
 
-    fn await_answer(&mut self) {
+    pub(super) fn await_answer(&mut self) {
         self.act(report(self, &mut Runner::default()));
     }
 
-    fn grades(&self) -> Vec<Option<Grade>> {
+    pub(super) fn grades(&self) -> Vec<Option<Grade>> {
         let rounds = self.attempts().unwrap().tried.iter().flat_map(|attempt| &attempt.rounds);
         rounds.map(|answer| Some(answer.as_ref()?.grade)).collect()
     }
 
-    fn charges_twice(&self) -> bool {
+    pub(super) fn charges_twice(&self) -> bool {
         self.run().look().broken().iter().any(|(law, _)| *law == Law::AN_ORDER_IS_CHARGED_ONCE)
     }
 }

@@ -21,6 +21,8 @@ use crate::words::{Lang, Text, Ui, rush};
 
 const SIDES: [Text; 2] = [Text::new("Before", "之前"), Text::new("After", "之后")];
 const SAME_FAULT: Text = Text::new("After, same fault", "之后，故障相同");
+const OWN_FIX: Text = Text::new("With your fix", "用你的方案");
+const ANOTHER_WAY: Text = Text::new("Another way", "另一种做法");
 const DIFFERENT_RUNS: Text = Text::new("The cure, in a different run", "修复后，运行条件不同");
 const BOTH: Text = Text::new("Both timelines", "对比时间线");
 const MESSAGES: Text = Text::new("messages", "消息");
@@ -34,12 +36,20 @@ pub(crate) fn use_before_and_after(state: &State, is_calm: bool) -> Option<Html>
     let shown = lecture
         .as_ref()
         .map(|lecture| (lecture.lesson().source.clone(), state.run().untested(lang).is_empty()));
-    let drawn = use_memo((shown, lang, is_calm), |(shown, ..)| {
+    let own_fix = lecture.as_ref().and_then(|lecture| lecture.working_fix.clone());
+    let drawn = use_memo((shown, lang, is_calm, own_fix), |(shown, ..)| {
         let (lecture, (_, is_tested)) = lecture.as_ref().zip(shown.as_ref())?;
         let close_ups = is_calm.then(|| CloseUp::before_and_after(&lecture.ending_stills(), lang));
-        let heads = [0, 1].map(|nth| html! {
-            <><b>{ if nth == 1 && lecture.ends_under_faults() { SAME_FAULT } else { SIDES[nth] }.say(lang) }</b>{ close_ups.as_ref().map(|both| drawing(&both[nth])) }</>
-        });
+        let after = match lecture.working_fix {
+            Some(_) => OWN_FIX,
+            None if lecture.ends_under_faults() => SAME_FAULT,
+            None => SIDES[1],
+        };
+        let titles =
+            [SIDES[0], after].into_iter().chain(lecture.ends_with_own_fix().then_some(ANOTHER_WAY));
+        let heads = Vec::from_iter(titles.enumerate().map(|(nth, title)| html! {
+            <><b>{ title.say(lang) }</b>{ close_ups.as_ref().and_then(|both| both.get(nth)).map(drawing) }</>
+        }));
         let arena = lecture.timeline().setup().entry.arena;
         Some(comparison(
             lang,

@@ -102,9 +102,13 @@ impl LessonState {
         self.shown_tryout().map(|tryout| tryout.number)
     }
 
+    pub(super) fn shows_fix(&self) -> bool {
+        self.is_at_fix || self.own_try.is_none() && self.ends_with_own_fix()
+    }
+
     pub(super) fn shown_tryout(&self) -> Option<&Tryout> {
         let own = self.own_try.as_ref().map(|own| &own.tryout);
-        if self.is_at_fix {
+        if self.shows_fix() {
             self.tryout.as_ref()
         } else {
             own.or_else(|| self.interlude.as_ref()?.tryout.as_ref())

@@ -15,6 +15,9 @@ const AGAIN: Text =
 const FAULTLESS: Text = Text::new("Once more, now with the cure.", "修复后再来一遍。");
 const COMES_BACK: Text =
     Text::new("The same crash, but now the machine comes back.", "同样的崩溃，但这次机器会恢复。");
+const YOURS: Text = Text::new("Your fix, step by step.", "一步步看你的方案。");
+const ANOTHER_WAY: Text =
+    Text::new("Your fix works. Here is another way.", "你的方案可行。再看另一种做法。");
 const ANEW: Text = Text::new("A new run begins.", "重新演示。");
 const OWN: Text = Text::new("Again, with one change ({}).", "再来一遍，只改一处（{}）。");
 const DIFFERENT: Text = Text::new("A different run ({}). {}", "这次运行的条件不同（{}）。{}");
@@ -90,7 +93,7 @@ impl LessonState {
     /// For whoever speaks.
     pub fn notes(&self, lang: Lang) -> Vec<&str> {
         if self.goal().is_some() {
-            return Vec::from_iter(self.goal_premise_and_reason(lang).map(|[_, reason]| reason));
+            return Vec::from_iter(self.goal_texts().map(|goal| goal.reason.say(lang)));
         }
         if self.prologue || self.interlude.is_some() {
             return Vec::new();
@@ -133,6 +136,10 @@ impl LessonState {
             ANEW
         } else if self.lesson.is_own() {
             OWN
+        } else if self.own_fix_run().is_some() {
+            ANOTHER_WAY
+        } else if self.working_fix.is_some() {
+            YOURS
         } else if matches!(cure, Some(Change::Restart(_))) {
             COMES_BACK
         } else if self.rehearsals[self.narrated_run()]

@@ -60,7 +60,7 @@ fn a_server_shows_its_statement_with_the_guard_on_a_line_of_its_own() {
 fn a_majority_is_outlined_from_the_vote_that_makes_it() {
     for (lines, first) in [
         ("lock/redlock\nat 0s submit order 42", "majority 3/5: worker-a"),
-        ("agree/paxos\nat 0s submit deposit 1", "majority 2/3"),
+        ("agree/paxos\nat 0s submit deposit 1", "majority 2/3: promised 1a (1 on the way)"),
         ("commit/paxos-commit\nat 0s submit transfer 7", "majority 2/3"),
     ] {
         let moments = shown(lines).moments();

@@ -6,6 +6,7 @@ use super::{Attempt, CardContext, FixMessage, OWN};
 use crate::engine::fix::Grade;
 use crate::lab::fix::FixAnswer;
 use crate::lessons;
+use crate::page::learn::fix::staging::AttackResult;
 use crate::page::route::Route;
 use crate::page::view::context::Link;
 use crate::page::view::icons::{Icon, icon};
@@ -14,6 +15,7 @@ use crate::words::{Text, fix as words};
 const ATTACKING: Text = Text::new("Trying to break it…", "正在注入故障来检验……");
 const NO_WORKER: Text = Text::new("The search could not start.", "搜索无法启动。");
 const HARDER_ROUND: Text = Text::new("With one more fault, of any kind", "再加一个故障，类型不限");
+const FAILS_ON_LESSON: Text = Text::new("Fails on the lesson’s run.", "重放本课仍然出错。");
 const STOP: Text = Text::new("Stop", "停止");
 const AGAIN: Text = Text::new("Attack again", "重新攻击");
 const HARDER: Text = Text::new("Attack harder", "加大攻击");
@@ -32,10 +34,14 @@ impl CardContext<'_> {
             None
         };
         let draw = |(round, answer): (usize, &Option<FixAnswer>)| {
-            let is_broken = |answer: &&FixAnswer| answer.grade == Grade::Broken;
+            let is_broken =
+                |answer: &&FixAnswer| answer.grade == Grade::Broken || self.fails_on_lesson(answer);
             let answer =
                 answer.as_ref().filter(|answer| to_come != Some(round) || !is_broken(answer));
             let (sign, headline) = match answer {
+                Some(answer) if self.fails_on_lesson(answer) => {
+                    (Icon::Close, FAILS_ON_LESSON.say(self.lang))
+                }
                 Some(answer) => (sign(answer.grade), answer.headline(self.lang)),
                 None if self.props.states.is_none() => (Icon::Help, NO_WORKER.say(self.lang)),
                 None => (Icon::Open, ATTACKING.say(self.lang)),
@@ -51,12 +57,43 @@ impl CardContext<'_> {
             html! {
                 <div class="fix-answer" data-grade={answer.map(|answer| answer.grade.name())}>
                     if round > 0 { <small>{ HARDER_ROUND.say(self.lang) }</small> }
-                    <p class="fix-verdict">{ icon(sign) }{ headline }</p>
+                    if round == 0 && is_chosen { { self.own_attack(attempt) } }
+                    <p class="fix-verdict">{ icon(sign) }<span>{ headline }</span></p>
                     { details }
                 </div>
             }
         };
         attempt.rounds.iter().enumerate().map(draw).collect()
+    }
+
+    /// Tells whether an answer speaks of "the same run", which a winner would take for their own.
+    fn fails_on_lesson(&self, answer: &FixAnswer) -> bool {
+        answer.grade == Grade::Fails && answer.run.is_some() && self.has_own_attack()
+    }
+
+    /// Tells the result of the learner's attack, once the stage has shown it.
+    fn own_attack(&self, attempt: &Attempt) -> Option<Html> {
+        let lecture = self.props.run.lecture()?;
+        let text = match self.props.attempts.own_attack? {
+            _ if lecture.replays_attack && lecture.position() < lecture.target() => {
+                Text::new("Your attack comes first…", "先重放你的攻击……")
+            }
+            AttackResult::Stopped => {
+                Text::new("Your attack now ends without damage.", "你的攻击最终没能得手。")
+            }
+            AttackResult::Harms { .. } if attempt.works() => Text::new(
+                "Your attack still does damage, which this verdict does not cover.",
+                "你的攻击仍能造成损失，下面的结论不包括这种情况。",
+            ),
+            AttackResult::Harms { .. } => {
+                Text::new("Your attack still does damage.", "你的攻击仍能得手。")
+            }
+            AttackResult::Misses => Text::new(
+                "Your fault finds no target with this fix.",
+                "在这个方案下，你的故障找不到注入点。",
+            ),
+        };
+        Some(html! { <p class="fix-attack">{ text.say(self.lang) }</p> })
     }
 
     fn progress(&self) -> Html {
@@ -86,7 +123,7 @@ impl CardContext<'_> {
         html! {
             <>
                 if has_reason { <p class="fix-because">{ self.explained(because) }</p> }
-                if !is_small_print { <p>{ answer.sentence(lang) }</p> }
+                if !is_small_print && !self.fails_on_lesson(answer) { <p class="fix-sentence">{ answer.sentence(lang) }</p> }
                 if let Some(law) = beside_goal { <p>{ words::remains(lang, law.breach.say(lang)) }</p> }
                 if let Some(lesson) = answer.lesson.as_deref().and_then(lessons::find) {
                     <p>

@@ -29,6 +29,10 @@ const CHOOSE: Text = Text::new(
     "Pick a fix. Faultline then tries to break it.",
     "选一个方案，系统会自动注入故障来检验。",
 );
+const CHOOSE_AFTER_WIN: Text = Text::new(
+    "Pick a fix. It meets your attack first, then Faultline’s.",
+    "选一个方案：先用你的攻击检验，再由系统注入故障。",
+);
 const FIRST: Text = Text::new("first pick", "最先选的");
 const NEW: Text = Text::new("new", "新方案");
 const RETIRED: Text = Text::new(
@@ -56,6 +60,10 @@ pub(crate) fn run_label(state: &State) -> Option<Html> {
     let (attempts, lecture) = (state.attempts()?, state.run().lecture()?);
     let label = if !lecture.is_on_its_way() {
         Text::new("A run that you have changed", "你改动过的运行")
+    } else if lecture.replays_attack && attempts.chosen.is_some() {
+        Text::new("With the fix: your attack again", "修改后：重放你的攻击")
+    } else if lecture.replays_attack {
+        Text::new("Without a fix: your attack", "修改前：你的攻击")
     } else if attempts.watched.is_some() && !attempts.on_stage().is_some_and(Attempt::fails) {
         Text::new("With the fix: the search’s attack", "修改后：搜索找到的攻击")
     } else if attempts.chosen.is_some() {
@@ -132,6 +140,7 @@ fn Fixes(props: &FixesProps) -> Html {
         rivals: Vec::new(),
     });
     let has_chosen = attempts.chosen.is_some();
+    let choose = if screen.has_own_attack() { CHOOSE_AFTER_WIN } else { CHOOSE };
     let titles: Vec<&str> = fix_it.fixes.iter().map(|fix| fix.title.say(lang)).collect();
     // The list takes the focus as a whole, so that one Enter too many picks nothing.
     html! {
@@ -141,7 +150,7 @@ fn Fixes(props: &FixesProps) -> Html {
             <div class="fix-head">
                 <h2 id="lesson-title">{ TITLE.say(lang) }</h2>
                 <p id="fix-goal">{ GOAL.say(lang) }<b>{ screen.explained(&words::goal(lang, fix_it)) }</b></p>
-                <details class="gloss"><summary>{ CHOOSE.say(lang) }</summary>{ words::attack(lang, fix_it, false) }</details>
+                <details class="gloss"><summary>{ choose.say(lang) }</summary>{ words::attack(lang, fix_it, false) }</details>
                 if !attempts.retired.is_empty() { <p class="gloss changed">{ RETIRED.say(lang) }</p> }
             </div>
             <button type="button" class="fix-back" onclick={screen.sends(FixMessage::Back)}>
@@ -166,6 +175,10 @@ impl CardContext<'_> {
                 send.emit(Message::Fix(message.clone()));
             }
         })
+    }
+
+    fn has_own_attack(&self) -> bool {
+        self.props.run.lecture().is_some_and(|lecture| lecture.own_attack().is_some())
     }
 
     fn explained(&self, text: &str) -> Html {
@@ -194,7 +207,7 @@ impl CardContext<'_> {
                     <CodeDiff change={card.change} besides={card.besides} rivals={card.rivals} />
                 </div>
                 { self.votes(nth, card.title) }
-                <div aria-live="polite">{ attempt.map(|attempt| self.answers(attempt, card.because, is_chosen)) }</div>
+                <div class="fix-answers" aria-live="polite">{ attempt.map(|attempt| self.answers(attempt, card.because, is_chosen)) }</div>
             </li>
         }
     }
@@ -215,6 +228,10 @@ fn show_chosen() -> Option<()> {
     };
     let verdict = rect_of(&card, ".fix-answer:last-child .fix-verdict");
     let covered = rect_of(&list, ".fix-back").map_or(0.0, |back| back.height());
+    // In a band, the answers scroll by themselves.
+    let (answers, last) = (card.last_element_child()?, rect_of(&card, ".fix-answer + .fix-answer"));
+    let below = last.map_or(0.0, |last| last.top() - answers.get_bounding_client_rect().top());
+    answers.set_scroll_top(answers.scroll_top() + below as i32);
     let [room, card] = [&story, &card].map(Element::get_bounding_client_rect);
     let down =
         (card.top() - room.top() - MARGIN).min(0.0).max(card.bottom() - room.bottom() + MARGIN);

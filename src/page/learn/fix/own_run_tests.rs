@@ -1,0 +1,113 @@
+//! Fix it and the ending, for a learner who has won the goal.
+
+use faultline_tiers::sweep;
+
+use super::FixMessage::{Back, Choose};
+use super::staging::AttackResult::{Harms, Stopped};
+use super::tests::{NEXT, at, reloaded};
+use crate::engine::fix::Grade;
+use crate::engine::script::fix_it::Expected;
+use crate::lessons::LESSONS;
+use crate::page::scripts;
+use crate::page::state::{Act, State};
+use crate::words::Lang;
+
+const LOCK: &str = "the-lock-that-expired";
+/// Its goal cuts a machine off for good, which no fix outlasts.
+const CUT_FOR_GOOD: &str = "found-the-next-morning";
+
+/// Wins a lesson's goal at the first place of its hint, and opens Fix it. `None`: the goal hands out no fault.
+fn winner(id: &str) -> Option<State> {
+    let mut page = at(&format!("learn/{id}/fix"));
+    page.runs[page.at].teach(|lecture| {
+        lecture.turn_to(1);
+        lecture.open_named_screen("/goal");
+        lecture.show_hint(true);
+        while lecture.goal_record.win.is_none() {
+            let spot = lecture.paint_hint()?;
+            lecture.place_fault(spot);
+        }
+        Some(())
+    })??;
+    page.open_fix();
+    Some(page)
+}
+
+fn pick(page: &mut State, name: &str) {
+    let fixes = page.run().lecture().unwrap().fix_it().unwrap().fixes.clone();
+    page.fix(Choose(fixes.iter().position(|fix| fix.name == name).unwrap()));
+}
+
+fn replays_attack(page: &State) -> bool {
+    page.run().lecture().unwrap().replays_attack
+}
+
+#[test]
+fn no_right_fix_falls_to_a_winning_attack() {
+    let mut fallen = Vec::new();
+    for lesson in sweep(
+        LESSONS.iter().filter(|lesson| lesson.fix_it().is_some() && lesson.id != CUT_FOR_GOOD),
+    ) {
+        let Some(mut page) = winner(lesson.id) else { continue };
+        for fix in lesson.fix_it().unwrap().fixes {
+            pick(&mut page, &fix.name);
+            let result = page.attempts().unwrap().own_attack;
+            if fix.expected == Some(Expected::Holds) && matches!(result, Some(Harms { .. })) {
+                fallen.push((lesson.id, fix.name));
+            }
+        }
+    }
+    assert_eq!(fallen, []);
+}
+
+#[test]
+fn a_fix_that_stops_only_the_learners_attack_goes_on_to_fail_on_the_lessons_run() {
+    let mut page = winner(LOCK).unwrap();
+    let win = page.run().lecture().unwrap().goal_record.win.as_ref().unwrap().fingerprint();
+    assert_eq!(page.run().look().fingerprint(), win);
+    pick(&mut page, "watchdog");
+    assert!(replays_attack(&page) && !page.charges_twice());
+    page.await_answer();
+
+    let mut page = reloaded(&page);
+    assert_eq!(page.grades(), [Some(Grade::Fails)]);
+    assert_eq!(page.attempts().unwrap().own_attack, Some(Stopped));
+    assert!(!replays_attack(&page) && page.charges_twice());
+    page.fix(Back);
+    assert_eq!(page.run().look().fingerprint(), win);
+}
+
+#[test]
+fn the_ending_has_the_learners_fix_only_if_it_works_and_is_not_the_cure() {
+    for (fix, told, is_own) in [
+        ("key", "another way", true),
+        ("fencing", "Your fix", false),
+        ("watchdog", "the cure", false),
+    ] {
+        let mut page = winner(LOCK).unwrap();
+        pick(&mut page, fix);
+        page.await_answer();
+        let tried = scripts::whole(&page.run().look());
+        page.act(NEXT);
+        assert!(page.run().lecture().unwrap().change(Lang::En).unwrap().contains(told), "{fix}");
+        page.act(Act::Follow(format!("learn/{LOCK}/advice")));
+
+        for page in [reloaded(&page), page] {
+            assert!(page.is_at_end(), "{fix}");
+            assert_eq!(scripts::whole(&page.run().look()) == tried, is_own, "{fix}");
+            let sides = page.run().lecture().unwrap().before_and_after(Lang::En).unwrap();
+            assert!(sides[0].is_bad && !sides[1].is_bad, "{fix}");
+            assert!(sides[1 + usize::from(is_own)].label.contains("Fencing"), "{fix}");
+        }
+    }
+}
+
+#[test]
+fn a_good_verdict_stands_beside_the_lessons_run_if_the_attack_is_out_of_its_bounds() {
+    let mut page = winner(CUT_FOR_GOOD).unwrap();
+    pick(&mut page, "reconcile");
+    assert!(replays_attack(&page));
+    page.await_answer();
+    assert!(page.attempts().unwrap().is_attack_out_of_bounds());
+    assert!(!replays_attack(&page) && page.run().look().broken().is_empty());
+}
