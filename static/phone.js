@@ -16,6 +16,7 @@ const says = {
   wrong: say("Not quite. The answer:", "答错了。正确答案："),
   answer: say("The answer:", "正确答案："),
   drill: say("Do it in the simulator", "在模拟器里做练习"),
+  goal: say("Make your move", "动手试试"),
   run: say("Try this run yourself", "自己试试这次运行"),
   course: say("Open the whole course", "打开整套课程"),
   or: say(", or: ", "，或："),
@@ -92,8 +93,10 @@ function draw() {
     return item;
   };
   const parts = title[lang] ? [element("h1", title[lang])] : [];
+  const isGoal = phase === "reading" && asks[lang];
+  if (isGoal) parts.push(element("h2", asks[lang], { className: "goal" }));
   if (phase !== "answered") parts.push(...paragraphs(text[lang]));
-  if (question) {
+  if (question && !isGoal) {
     const list = document.createElement("ul");
     list.append(...choices.map(choice));
     parts.push(element("h2", asks[lang].trim()), list);
@@ -108,7 +111,7 @@ function draw() {
   }
   if (drill?.open) {
     if (outcome()) parts.push(element("p", outcome(), { className: drill.solved ? "right" : "" }));
-    parts.push(element("a", says.drill, { href: `../?class#learn/${drill.id}`, className: drill.solved ? "" : "begin" }));
+    parts.push(element("a", isGoal ? says.goal : says.drill, { href: `../?class#learn/${drill.id}`, className: drill.solved || drill.closed ? "" : "begin" }));
   } else if (["reading", "answered"].includes(phase)) {
     for (const [fragment, label, site] of [[link, says.run], [course, says.course, seen.takeHome]].filter(([fragment]) => fragment)) {
       parts.push(element("p", ""));

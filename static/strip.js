@@ -1,11 +1,12 @@
 // On the whole page of somebody in a class: hands in an exercise, says what the class does, and leads back.
-import { hear, offer, outcome } from "./drill.js";
+import { hear, isGoal, offer, outcome } from "./drill.js";
 import { follow, redraw, say } from "./room.js";
 
 const says = {
   votes: say("The class is voting: take part", "全班正在投票，点此返回"),
   set: say("The class has an exercise: take part", "全班正在做练习，点此参加"),
   works: say("Solve it, and it is handed in.", "完成后会自动提交。"),
+  tries: say("Each try is handed in.", "每次尝试都会自动提交。"),
   over: say("The class has moved on.", "全班已继续上课。"),
   back: say("Back to the class", "返回课堂"),
 };
@@ -24,13 +25,14 @@ function draw() {
     parts = [says.votes];
   } else if (isAtDrill) {
     const back = Object.assign(document.createElement("u"), { textContent: says.back });
-    parts = [outcome() || (drill.open ? says.works : says.over), " ", back];
-  } else if (drill?.open && !drill.solved) {
+    parts = [outcome() || (!drill.open ? says.over : isGoal() ? says.tries : says.works), " ", back];
+  } else if (drill?.open && !drill.solved && !drill.closed) {
     parts = [says.set];
   }
   redraw(strip, parts);
   strip.hidden = parts.length === 0;
-  document.body.classList.toggle("in-exercise", isAtDrill);
+  // A goal is on a lesson's path, so its Next comes back when the class has moved on.
+  document.body.classList.toggle("in-exercise", isAtDrill && (drill.open || !isGoal()));
 }
 
 function handIn() {

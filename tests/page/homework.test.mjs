@@ -16,6 +16,16 @@ async function saved(page, name) {
   return readFileSync(await file.path());
 }
 
+test("on a phone, each exercise begins with its premise", async () => {
+  for (const [name, premise, task] of [[/fix it/i, /^Alice withdraws.*debited twice/, ".fixes"], [/break it/i, /^Alice withdraws/, ".review-task"]]) {
+    const { page, close } = await device("#learn/homework/balance-fix.balance-break", { width: 390, height: 664 });
+    await page.getByRole("link", { name }).click();
+    await expect(page.getByText(premise)).toBeInViewport({ ratio: 1 });
+    assert((await page.getByText(premise).boundingBox()).y < (await page.locator(task).boundingBox()).y);
+    await close();
+  }
+});
+
 test("three students hand in by mail, by file and by chat, and a code that was cut off costs them nothing", async () => {
   const trainer = await device("#teach");
   await trainer.page.locator(".marking li", { hasText: /lock/i }).getByRole("checkbox").first().check();

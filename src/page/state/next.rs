@@ -2,6 +2,7 @@
 
 use super::{Notice, State};
 use crate::page::layer::Layer;
+use crate::page::teach::goal::GoalSlide;
 use crate::page::teach::turning::SlidePosition;
 
 /// The control behind a Next or a Previous.
@@ -21,7 +22,13 @@ impl State {
                 Layer::WeakSpots => self.turn_on_map(onward),
                 Layer::Why => self.turn_in_why(onward),
                 Layer::RunFromMap => self.turn_in_run_from_map(onward),
-                Layer::Lesson => self.turn_in_lesson(onward, by, was_warned),
+                Layer::Lesson => {
+                    let was_at_goal = self.class_goal().is_some();
+                    self.turn_in_lesson(onward, by, was_warned);
+                    if !onward && !was_at_goal && self.class_goal().is_some() {
+                        self.show_goal_slide(GoalSlide::WinningRun, false);
+                    }
+                }
                 Layer::Player if !self.screen.is_home => self.go_to_key_moment(onward),
                 _ => continue,
             }
@@ -31,7 +38,7 @@ impl State {
 
     /// Goes through a lesson's screens: an exercise, the course's slides, interludes, Fix it, the votes and the parts.
     fn turn_in_lesson(&mut self, onward: bool, by: PressedBy, was_warned: bool) {
-        if self.turn_from_attempt(onward) {
+        if self.turn_at_class_goal(onward) || self.turn_from_attempt(onward) {
             return;
         }
         self.end_own_try();

@@ -5,6 +5,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::exercise::SolutionCounts;
+use super::goal::GoalSlide;
 use crate::words::Lang;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -88,12 +89,14 @@ pub struct Shown {
     /// The same for the whole course; empty if there is none.
     #[serde(default)]
     pub(crate) course: String,
-    /// The id of the exercise whose slide is shown, or empty.
+    /// The id of the exercise or goal whose slide is shown, or empty.
     #[serde(rename = "drill", default)]
     pub(crate) exercise: String,
     /// The number that tells this class's exercises from those of an earlier class.
     #[serde(default)]
     pub(crate) round: u32,
+    #[serde(default, skip_serializing_if = "GoalSlide::is_open")]
+    pub(crate) goal_slide: GoalSlide,
     pub(crate) title: Bilingual,
     pub(crate) text: Bilingual,
     pub(crate) asks: Bilingual,

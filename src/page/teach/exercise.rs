@@ -9,6 +9,7 @@ mod tests;
 use serde::{Deserialize, Serialize};
 
 use super::class::Bilingual;
+use super::goal::{GoalCounts, PresentedGoal};
 use super::results::Tally;
 use super::turning::SlidePosition;
 use crate::engine::script::Variation;
@@ -23,7 +24,7 @@ use crate::words::{Lang, Text};
 const COUNT: Text = Text::new("{} begun · {} solved", "{} 人已开始 · {} 人已完成");
 const SOLUTION: Text = Text::new("From the class: {}. {}", "学员的解法：{}。{}");
 
-/// The server's count of the latest exercise.
+/// The server's count of the latest exercise or goal.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct SolutionCounts {
     /// The [`Exercises::round`] in which it was set.
@@ -35,6 +36,7 @@ pub(crate) struct SolutionCounts {
     /// The first picks among the fixes, or the numbers of hints that were taken.
     #[serde(default)]
     pub(crate) effort: Tally,
+    pub(crate) goal: Option<GoalCounts>,
 }
 
 impl SolutionCounts {
@@ -73,6 +75,7 @@ pub(crate) struct Exercises {
     pub(super) named: Option<Exercise>,
     standing: Option<SolutionCounts>,
     pub(crate) watched: Option<ProjectedRun>,
+    pub(super) goal: PresentedGoal,
 }
 
 impl Exercises {
@@ -105,10 +108,10 @@ impl State {
         if let Slide::Exercise(exercise) = self.slide()? { Some(exercise) } else { None }
     }
 
-    /// Returns the count of the exercise whose slide is shown.
+    /// Returns the count of the exercise or goal whose slide is shown.
     pub(super) fn standing(&self) -> Option<&SolutionCounts> {
-        let (id, Exercises { standing, round, .. }) =
-            (self.exercise()?.id(), &self.teach.exercises);
+        let id = self.exercise().map(Exercise::id).or_else(|| self.class_goal())?;
+        let Exercises { standing, round, .. } = &self.teach.exercises;
         standing.as_ref().filter(|known| known.round == *round && known.tally.question == id)
     }
 
@@ -257,13 +260,14 @@ impl State {
         self.teach.exercises.unplanned = None;
     }
 
-    /// Closes them if presenting has ended, or another run is shown.
+    /// Closes them if presenting has ended, or another run is shown, and leaves the slides of a hidden goal.
     pub(crate) fn leave_hidden_exercise(&mut self) {
         let has_left = self.guise != DisplayMode::Presented && !self.shows_variation();
         let watched = self.teach.exercises.watched.as_ref();
         if has_left || watched.is_some_and(|watched| !watched.run.is(self.run())) {
             self.leave_exercise();
         }
+        self.follow_class_goal();
     }
 
     /// Returns the work that the screen shows, if it is at one of a review's exercises.

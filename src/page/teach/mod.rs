@@ -4,6 +4,7 @@ pub mod class;
 pub(crate) mod countdown;
 pub(crate) mod course;
 pub(crate) mod exercise;
+pub(crate) mod goal;
 pub(crate) mod homework;
 pub(crate) mod judge;
 pub(crate) mod results;

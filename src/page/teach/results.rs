@@ -62,7 +62,7 @@ pub(crate) const HEADS: [Text; 5] = [
     Text::new("Right, in %", "正确率（%）"),
 ];
 
-pub(super) const GROUP: Text = Text::new("{} × {}", "{} 人：{}");
+pub(crate) const GROUP: Text = Text::new("{} × {}", "{} 人：{}");
 
 /// Stands between right choices, of which a voter picks one.
 const OR: Text = Text::new(", or: ", "，或：");

@@ -6,6 +6,7 @@ use crate::page::learn::fix::FixSlide;
 use crate::page::learn::fix::view::TITLE as FIX_IT;
 use crate::page::state::State;
 use crate::page::teach::class::Phase;
+use crate::page::teach::goal::GoalSlide;
 use crate::words::text::{fill, labelled};
 use crate::words::{Text, Ui, fix as words};
 
@@ -96,6 +97,10 @@ pub fn prompt(state: &State) -> Vec<String> {
         return texts;
     }
     add(ON_PROJECTOR.say(lang), variation.clone().unwrap_or_default());
+    if let Some((status, goal)) = state.goal_status(lang).zip(lecture.goal_texts()) {
+        add(CLASS.say(lang), status);
+        add(SOLUTION.say(lang), goal.reason.say(lang).into());
+    }
     add(SO_FAR.say(lang), votes(state, &lecture));
     if let Some(answer) = lecture.answer(lang)
         && (!state.shows_question() || lecture.question(lang).is_none())
@@ -163,6 +168,9 @@ fn votes(state: &State, lecture: &LessonState) -> String {
 fn next(state: &State, lecture: &LessonState) -> String {
     let lang = state.lang;
     let text = match state.fix_slide(true) {
+        _ if let Some(next) = state.goal_slide().and_then(GoalSlide::next_in_words) => {
+            next.say(lang)
+        }
         _ if state.names_solutions() == Some(false) => SOLUTIONS.say(lang),
         _ if state.names_solutions().is_some() && state.teach.exercises.watched.is_none() => {
             COMMONEST.say(lang)

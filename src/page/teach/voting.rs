@@ -59,6 +59,9 @@ impl State {
             return Some(attempts.phase());
         }
         let run = self.run();
+        if self.leads() && run.lecture()?.goal().is_some() {
+            return Some(Phase::Reading);
+        }
         let lecture = run.lecture().filter(|lecture| self.leads() && lecture.arrived())?;
         Some(match self.stage {
             Stage::Begun if lecture.answer(self.lang).is_some() => Phase::Answered,
@@ -107,8 +110,11 @@ impl State {
             self.meet_server(server);
         }
         self.teach.take_home = take_home;
-        self.class = Some(Class { phones, students, closed });
+        let is_first_report = self.class.replace(Class { phones, students, closed }).is_none();
         self.receive_solution_counts(standing);
+        if is_first_report && let Some(counts) = self.goal_counts() {
+            self.show_goal_slide(counts.slide, false);
+        }
         // The last votes may arrive when the run is answering them. A server that has just begun knows none.
         let page = self.run().lecture().and_then(|it| {
             (1..=it.count()).find(|page| it.question_id(*page).as_ref() == Some(&asked))
@@ -243,6 +249,7 @@ impl State {
         }
         match phase {
             _ if lecture.is_at_fix() => return self.shown_fixes(shown),
+            _ if lecture.goal().is_some() => return self.shown_goal(&lecture, shown),
             Phase::Reading => return Some(shown),
             Phase::Open | Phase::Counted => {
                 if lecture.asks_apart() {

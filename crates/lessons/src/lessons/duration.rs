@@ -9,6 +9,8 @@ struct Pace {
     part: usize,
     question: usize,
     your_turn: usize,
+    /// Trying a goal. Its solution takes the place of a `try`, or of the recap.
+    goal: usize,
     fix: usize,
     /// Choosing among the fixes together.
     vote: usize,
@@ -17,11 +19,28 @@ struct Pace {
     variation: usize,
 }
 
-const ALONE: Pace =
-    Pace { part: 10, question: 45, your_turn: 30, fix: 40, vote: 0, note: 0, variation: 0 };
-/// A class votes on each question, and discusses the answer. Its trainer knows each move.
-const IN_CLASS: Pace =
-    Pace { part: 20, question: 120, your_turn: 20, fix: 60, vote: 120, note: 90, variation: 60 };
+const ALONE: Pace = Pace {
+    part: 10,
+    question: 45,
+    your_turn: 30,
+    goal: 60,
+    fix: 40,
+    vote: 0,
+    note: 0,
+    variation: 0,
+};
+/// A class votes on each question, and discusses the answer. Its trainer knows each move. At a goal, the phones
+/// have a minute before the tries are shown.
+const IN_CLASS: Pace = Pace {
+    part: 20,
+    question: 120,
+    your_turn: 20,
+    goal: 90,
+    fix: 60,
+    vote: 120,
+    note: 90,
+    variation: 60,
+};
 /// The speed of a speaker, and of a reader who thinks along.
 const WORDS_A_SECOND: usize = 2;
 /// The seconds for a review's own tasks: marking the line, and breaking the system.
@@ -44,7 +63,9 @@ impl Lesson {
         let mut seconds = fixes * pace.fix
             + fixes.min(1) * pace.vote
             + (lines("\nvary") - lines("\nvary[")) * pace.variation;
-        seconds += lines("\nvary[") * pace.part + lines("\ntry[goal]") * pace.your_turn;
+        // Of the cases that are for particular answers, only one is played.
+        let cases = lines("\nvary[").saturating_sub(lines("\nfor ").saturating_sub(1));
+        seconds += cases * pace.part + lines("\ntry[goal]") * (pace.goal - pace.your_turn);
         seconds += usize::from(self.is_review()) * REVIEW;
         // The recap.
         seconds += usize::from(self.has_cover() && !self.is_own()) * pace.part;

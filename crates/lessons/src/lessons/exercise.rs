@@ -46,8 +46,8 @@ impl ExerciseKind {
 
     pub(super) const fn minutes(self) -> usize {
         match self {
-            ExerciseKind::Break => 9,
-            ExerciseKind::Fix => 5,
+            ExerciseKind::Break => 7,
+            ExerciseKind::Fix => 4,
         }
     }
 
@@ -157,6 +157,14 @@ impl Exercise {
         }
         let damage = find(self.review).and_then(|review| review.script.task.parts.get(2));
         damage.map_or("", |part| super::state::slide(part, lang)).into()
+    }
+
+    /// Describes the system and its damage briefly, for a student who begins at Fix it.
+    pub fn premise(self, lang: Lang) -> String {
+        let parts = find(self.review).map_or(&[][..], |review| &review.script.task.parts);
+        let slides =
+            [0, 2].map(|nth| parts.get(nth).map_or("", |part| super::state::slide(part, lang)));
+        slides.join(Text::new(" ", "").say(lang))
     }
 
     /// Describes the system, and on the last line the task.

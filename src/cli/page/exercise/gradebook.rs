@@ -1,23 +1,25 @@
-//! The exercises of a room: who has begun each, and with which solution.
+//! The exercises and goals of a room: who has begun each, and with which solution.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use super::goal::{ClassTries, JudgedTry, lesson_of_goal};
 use crate::cli::page::room::MOST_PHONES;
 use crate::lessons;
 use crate::lessons::exercise::{Exercise, ExerciseKind};
 use crate::page::class::{Bilingual, Shown};
 use crate::page::teach::exercise::{SolutionCounts, Work};
+use crate::page::teach::goal::GoalSlide;
 use crate::page::teach::judge::{Solution, is_known_to_work};
 use crate::page::teach::results::Tally;
 use crate::words::Text;
 
 /// The groups that a slide has room for. Smaller ones are counted together.
 const MOST_GROUPS: usize = 5;
-/// The exercises that a room remembers. A class can have 14 different ones.
-const MOST_EXERCISES: usize = 16;
+/// The exercises and goals that a room remembers. All lessons together have fewer.
+const MOST_EXERCISES: usize = 64;
 
 const FIRST_PICKS: Text = Text::new("Exercise: first picks", "练习：最先选的方案");
 const HINTS: Text = Text::new("Exercise: hints taken", "练习：用了几次提示");
@@ -47,6 +49,9 @@ struct ExerciseRecord {
     /// For each device, the place of its first pick among the fixes, or the hints that it has taken.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     efforts: BTreeMap<String, usize>,
+    /// The tries, if it is a lesson's goal. That has no groups and efforts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    goal: Option<ClassTries>,
 }
 
 /// A device's view of the latest exercise.
@@ -57,28 +62,45 @@ pub(in crate::cli::page) struct DeviceProgress<'b> {
     open: bool,
     begun: bool,
     solved: bool,
+    /// Whether it is a goal that takes no more tries.
+    closed: bool,
 }
 
 impl Gradebook {
     /// Makes the exercise that the trainer shows the latest, if there is one.
-    pub(in crate::cli::page) fn follow(&mut self, Shown { exercise, round, .. }: &Shown) {
-        if Exercise::with_id(exercise).is_none() {
-            return;
+    pub(in crate::cli::page) fn follow(&mut self, shown: &Shown) {
+        let goal = lesson_of_goal(&shown.exercise).map(|_| ClassTries::of(shown));
+        if goal.is_some() || Exercise::with_id(&shown.exercise).is_some() {
+            self.make_latest(shown, goal);
         }
+        if let Some(ExerciseRecord { id, goal: Some(goal), .. }) = self.0.last_mut() {
+            goal.slide = (*id == shown.exercise).then_some(shown.goal_slide);
+        }
+    }
+
+    fn make_latest(&mut self, Shown { exercise, round, .. }: &Shown, goal: Option<ClassTries>) {
         let known =
             self.0.extract_if(.., |sheet| (&sheet.id, sheet.round) == (exercise, *round)).next();
-        let new =
-            || ExerciseRecord { id: exercise.clone(), round: *round, ..ExerciseRecord::default() };
+        let new = || ExerciseRecord {
+            id: exercise.clone(),
+            round: *round,
+            goal,
+            ..ExerciseRecord::default()
+        };
         self.0.push(known.unwrap_or_else(new));
         self.0.drain(..self.0.len().saturating_sub(MOST_EXERCISES));
     }
 
     /// Notes a device's work, and tells whether it has solved the exercise. `None`: the exercise is over, or full.
     pub(super) fn begin(&mut self, work: &Work, device: &str) -> Option<bool> {
-        let ExerciseRecord { devices, efforts, .. } =
+        let ExerciseRecord { devices, efforts, goal, .. } =
             self.0.last_mut().filter(|sheet| sheet.id == work.exercise)?;
         if devices.len() >= MOST_PHONES && !devices.contains_key(device) {
             return None;
+        }
+        if let Some(goal) = goal {
+            devices.entry(device.into()).or_default();
+            return goal.slide?.is_open().then(|| goal.has_won(device));
         }
         let (exercise, has_solved) = (
             Exercise::with_id(&work.exercise)?,
@@ -109,23 +131,43 @@ impl Gradebook {
         }
     }
 
+    /// Counts a try that has arrived while its goal was open.
+    pub(super) fn add_try(&mut self, id: &str, device: &str, tried: JudgedTry) {
+        if let Some(ExerciseRecord { goal: Some(goal), .. }) =
+            self.0.iter_mut().rfind(|sheet| sheet.id == id)
+        {
+            goal.add(device, tried);
+        }
+    }
+
     pub(in crate::cli::page) fn progress(
         &self,
         device: &str,
         shown: &Shown,
     ) -> Option<DeviceProgress<'_>> {
-        let ExerciseRecord { id, devices, .. } = self.0.last()?;
+        let ExerciseRecord { id, devices, goal, .. } = self.0.last()?;
         let (open, own) = (shown.exercise == *id, devices.get(device));
         Some(DeviceProgress {
             id,
             open,
             begun: own.is_some(),
-            solved: matches!(own, Some(Some(_))),
+            solved: matches!(own, Some(Some(_)))
+                || goal.as_ref().is_some_and(|goal| goal.has_won(device)),
+            closed: goal.as_ref().is_some_and(|goal| goal.slide != Some(GoalSlide::Open)),
         })
     }
 
     pub(in crate::cli::page) fn standing(&self) -> Option<SolutionCounts> {
-        let ExerciseRecord { id, round, devices, groups, efforts } = self.0.last()?;
+        let ExerciseRecord { id, round, devices, groups, efforts, goal } = self.0.last()?;
+        if let Some(goal) = goal {
+            let (tally, goal) = (goal.tally(id), Some(goal.counts()));
+            return Some(SolutionCounts {
+                round: *round,
+                tally,
+                goal,
+                ..SolutionCounts::default()
+            });
+        }
         let exercise = Exercise::with_id(id)?;
         let review = lessons::find(exercise.review)?;
         let both = |text: Text| Bilingual::of(|lang| text.say(lang).into());
@@ -163,6 +205,6 @@ impl Gradebook {
             .map(|nth| efforts.values().filter(|own| **own == nth).count() as u32);
         let (question, votes) = (format!("{id}#effort"), votes.collect());
         let effort = Tally { question, asks: both(asks), choices, truth, votes, ..tally.clone() };
-        Some(SolutionCounts { round: *round, tally, runs, effort })
+        Some(SolutionCounts { round: *round, tally, runs, effort, goal: None })
     }
 }

@@ -1,8 +1,10 @@
-//! `POST /class/solution`: a student begins an exercise, or hands in a solution.
+//! `POST /class/solution`: a student begins an exercise, or hands in a solution or a try at a goal. A try that
+//! misses is answered with 200, and all else that counts with 204.
 //!
 //! Solutions are judged in turn, off the thread that answers requests. A device has one place in that queue, and each
 //! replay is bounded, so no student can hold up the others.
 
+mod goal;
 mod gradebook;
 #[cfg(test)]
 mod tests;
@@ -20,6 +22,7 @@ use crate::engine::fix::Trial;
 use crate::lessons::{self, exercise::Exercise};
 use crate::page::teach::exercise::Work;
 use crate::page::teach::judge::{MOST_BYTES, Solution, judge};
+use goal::{judge_try, lesson_of_goal};
 pub(super) use gradebook::{DeviceProgress, Gradebook};
 
 /// The answers of the search by review and fix, so that each is searched once.
@@ -27,6 +30,23 @@ pub(super) use gradebook::{DeviceProgress, Gradebook};
 struct Judge(HashMap<(&'static str, String), bool>);
 
 impl Judge {
+    /// Judges a solution or a try, and enters it in the gradebook. `None`: it does not count.
+    fn grade(
+        &mut self,
+        class: &ClassServer,
+        HandIn { device, work }: &HandIn,
+    ) -> Option<StatusCode> {
+        if let Some(exercise) = Exercise::with_id(&work.exercise) {
+            let solution = self.judge(exercise, &work.solution)?;
+            class.room().exercises_mut().solve(&work.exercise, device, solution);
+            return Some(StatusCode::NO_CONTENT);
+        }
+        let tried = judge_try(&work.exercise, &work.solution)?;
+        let status = if tried.is_won { StatusCode::NO_CONTENT } else { StatusCode::OK };
+        class.room().exercises_mut().add_try(&work.exercise, device, tried);
+        Some(status)
+    }
+
     fn judge(&mut self, exercise: Exercise, text: &str) -> Option<Solution> {
         let (review, fix_it) = (&lessons::find(exercise.review)?.script, exercise.fix_it()?);
         judge(exercise, text, |fix| {
@@ -66,9 +86,11 @@ pub(super) async fn hand_in(
     if !is_device(&sent.device) {
         return StatusCode::BAD_REQUEST;
     }
-    let Some(exercise) = Exercise::with_id(&sent.work.exercise) else {
+    if Exercise::with_id(&sent.work.exercise).is_none()
+        && lesson_of_goal(&sent.work.exercise).is_none()
+    {
         return StatusCode::BAD_REQUEST;
-    };
+    }
     if sent.work.solution.len() > MOST_BYTES {
         return StatusCode::PAYLOAD_TOO_LARGE;
     }
@@ -85,17 +107,13 @@ pub(super) async fn hand_in(
         return StatusCode::TOO_MANY_REQUESTS;
     }
     // A task of its own goes on when the student's connection breaks.
-    tokio::spawn(take_turn(class, exercise, sent))
-        .await
-        .unwrap_or(StatusCode::INTERNAL_SERVER_ERROR)
+    tokio::spawn(take_turn(class, sent)).await.unwrap_or(StatusCode::INTERNAL_SERVER_ERROR)
 }
 
-async fn take_turn(class: Arc<ClassServer>, exercise: Exercise, sent: HandIn) -> StatusCode {
+async fn take_turn(class: Arc<ClassServer>, sent: HandIn) -> StatusCode {
     let mut judge = Arc::clone(&class.queue.judge).lock_owned().await;
-    let solution = sent.work.solution;
-    let judged = tokio::task::spawn_blocking(move || judge.judge(exercise, &solution)).await;
-    class.queue.waiting().remove(&sent.device);
-    let Ok(Some(solution)) = judged else { return StatusCode::UNPROCESSABLE_ENTITY };
-    class.room().exercises_mut().solve(&sent.work.exercise, &sent.device, solution);
-    StatusCode::NO_CONTENT
+    let (server, device) = (Arc::clone(&class), sent.device.clone());
+    let judged = tokio::task::spawn_blocking(move || judge.grade(&server, &sent)).await;
+    class.queue.waiting().remove(&device);
+    judged.ok().flatten().unwrap_or(StatusCode::UNPROCESSABLE_ENTITY)
 }

@@ -2,14 +2,18 @@
 
 use serde_json::json;
 
+use super::goal::judge_try;
 use super::{Judge, MOST_BYTES};
 use crate::cli::page::tests::{Served, status};
+use crate::engine::weak_spots::{Spot, SpotTarget};
 use crate::kernel::Span;
 use crate::lessons::chapters::CHAPTERS;
 use crate::lessons::exercise::Exercise;
 use crate::lessons::{self, LessonState};
-use crate::page::class::{ClassReport, Shown};
-use crate::page::teach::exercise::SolutionCounts;
+use crate::page::class::{Class, ClassReport, Shown};
+use crate::page::state::{Act, State};
+use crate::page::teach::exercise::{SolutionCounts, Work};
+use crate::page::teach::goal::{GoalMove, GoalSlide};
 use crate::words::Lang;
 
 const BREAK: &str = "review-locks/break";
@@ -146,4 +150,60 @@ fn first_picks_and_hints_are_counted_beside_the_solutions() {
         tell(student, BREAK, "", hints);
     }
     assert_eq!(class.standing().effort.votes, [1, 0, 1, 0, 1]);
+}
+
+/// Presents a lesson's goal up to its winning run, and returns what a student's page would hand in for that run.
+fn winning_work(lesson: &str) -> Work {
+    let mut page = State::new(Lang::En, true);
+    let part = lessons::find(lesson).unwrap().part_name(1);
+    page.act(Act::Follow(format!("teach/{lesson}/{part}/goal")));
+    page.class = Some(Class::default());
+    page.show_goal_slide(GoalSlide::WinningRun, false);
+    assert!(page.run().lecture().unwrap().has_won(), "{lesson}");
+    page.goal_work().unwrap()
+}
+
+#[test]
+fn a_win_on_the_page_is_a_win_on_the_server_at_every_goal() {
+    for lesson in lessons::with_recipes().filter(|lesson| lesson.source.contains("\ntry[goal]")) {
+        let Work { exercise, solution, .. } = winning_work(lesson.id);
+        assert!(
+            judge_try(&exercise, &solution).is_some_and(|tried| tried.is_won),
+            "{exercise}: {solution}"
+        );
+    }
+}
+
+#[test]
+fn a_try_counts_once_while_its_goal_is_open_and_an_impossible_one_never() {
+    let Work { exercise: goal, solution: win, .. } = winning_work("in-doubt-for-ever");
+    let Some(GoalMove::Fault(spot)) = crate::json::read(&win) else { panic!("{win}") };
+    let at =
+        |after, node| json!(GoalMove::Fault(Spot::new(after, node, SpotTarget::Lane))).to_string();
+    let (class, miss) = (Classroom::with(&goal), at(8, spot.node));
+    for (student, sent, answer) in [
+        (0, &miss, "200"),
+        (0, &miss, "200"),
+        (0, &win, "204"),
+        (1, &win, "204"),
+        (2, &miss, "200"),
+    ] {
+        assert_eq!(class.hand_in(student, &goal, sent), answer);
+    }
+    for bad in [&at(usize::MAX, spot.node), &at(2, 200), r#"{"order":[1]}"#, "Look at me"] {
+        assert_eq!(class.hand_in(3, &goal, bad), "422", "{bad}");
+    }
+    class.show("", 0);
+    assert_eq!(class.hand_in(2, &goal, &win), "409");
+    let SolutionCounts { tally, goal: counts, .. } = class.standing();
+    assert_eq!((tally.votes, counts.unwrap().tries), (vec![1, 1, 1], 4));
+}
+
+#[test]
+fn an_order_that_is_unfinished_or_impossible_is_no_try() {
+    let Work { exercise, solution, .. } = winning_work("double-spend");
+    let Some(GoalMove::Order(won)) = crate::json::read(&solution) else { panic!("{solution}") };
+    for bad in [Vec::new(), vec![200], won[..1].into(), won.repeat(2)] {
+        assert_eq!(judge_try(&exercise, &json!(GoalMove::Order(bad)).to_string()), None);
+    }
 }

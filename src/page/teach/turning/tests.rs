@@ -31,7 +31,7 @@ fn screen(page: &State) -> String {
     let votes =
         lecture.question(Lang::En).filter(|_| page.shows_question()).map(|_| lecture.votes());
     let fix = page.attempts().map(|attempts| (attempts.phase(), &attempts.chosen));
-    let slide = (page.route(), page.slide_position, page.slide(), page.phase());
+    let slide = (page.route(), page.slide_position, page.slide(), page.phase(), page.goal_slide());
     let run = (lecture.shown_run(), lecture.position(), lecture.interlude());
     format!("{slide:?} {run:?} {votes:?} {fix:?} {:?}", lecture.answer(Lang::En))
 }

@@ -9,6 +9,7 @@ use yew::prelude::*;
 use crate::json;
 use crate::page::state::{Act, Dialog, State};
 use crate::page::teach::class::{Class, Phase, site_at};
+use crate::page::teach::goal::GoalSlide;
 use crate::page::view::context::{use_act, use_lang};
 use crate::page::view::share::qr;
 use crate::page::view::{browser, on_click};
@@ -63,7 +64,22 @@ fn address(host: &str) -> String {
     site_at(host) + "class"
 }
 
-/// For whoever comes late.
+/// Draws the count of a class's tries at a goal. Orders of statements have no lanes, so they are listed.
+fn goal_progress(state: &State) -> Option<Html> {
+    let (lang, slide) = (state.lang, state.goal_slide()?);
+    let orders = match state.goal_counts() {
+        Some(counts) if slide == GoalSlide::FirstTries => &counts.orders[..],
+        _ => &[],
+    };
+    Some(html! {
+        <div class={classes!("class-goal", (!slide.is_open()).then_some("closed"))} role="status">
+            <b>{ state.goal_status(lang) }</b>
+            for order in orders { <p>{ order.say(lang) }</p> }
+        </div>
+    })
+}
+
+/// Draws the class's address for whoever comes late, and at a goal its tries.
 pub(crate) fn class_here(state: &State, act: &Callback<Act>) -> Html {
     let Some(class) = &state.class else { return Html::default() };
     let said = match class.students.first() {
@@ -71,9 +87,12 @@ pub(crate) fn class_here(state: &State, act: &Callback<Act>) -> Html {
         None => GONE.say(state.lang).to_owned(),
     };
     html! {
-        <p class="class-here">
-            <button type="button" class="link" onclick={on_click(act, Act::Dialog(Some(Dialog::Class)))}>{ said }</button>
-        </p>
+        <>
+            { goal_progress(state) }
+            <p class="class-here">
+                <button type="button" class="link" onclick={on_click(act, Act::Dialog(Some(Dialog::Class)))}>{ said }</button>
+            </p>
+        </>
     }
 }
 
@@ -140,12 +159,13 @@ pub(crate) fn use_class(state: &State) {
             let _ = field.focus();
         }
     });
-    use_effect_with(state.exercise_work().unwrap_or_default(), |work| {
-        announce_work(&json::write(work))
-    });
+    use_effect_with(
+        state.exercise_work().or_else(|| state.goal_work()).unwrap_or_default(),
+        |work| announce_work(&json::write(work)),
+    );
 }
 
-/// Tells `static/strip.js` how far the student is with an exercise.
+/// Tells `static/strip.js` how far the student is with an exercise or a goal.
 fn announce_work(work: &str) {
     let about = CustomEventInit::new();
     about.set_detail(&JsValue::from_str(work));

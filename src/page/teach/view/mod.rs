@@ -53,7 +53,7 @@ pub(crate) fn home(state: &State, act: &Callback<Act>) -> Html {
         (
             OWN_LESSONS,
             own_lessons::TITLE,
-            html! { <OwnLessons ids={teach.own.clone()} has_new={teach.has_new_lesson} /> },
+            html! { <OwnLessons ids={teach.own.clone()} has_new={teach.has_new_lesson} run={state.playground_run()} /> },
         ),
         ("homework", homework::TITLE, html! { <Trainer marking={teach.marking.clone()} /> }),
         ("results", Text::new("Results", "答题结果"), results::of_all_classes(state, act)),

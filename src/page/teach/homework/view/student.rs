@@ -13,6 +13,7 @@ use crate::page::teach::homework::{Homework, HomeworkMessage, LONGEST_NAME};
 use crate::page::view::context::{Link, use_lang, use_send};
 use crate::page::view::crumb::{ALL_LESSONS, way_back};
 use crate::page::view::download::download;
+use crate::page::view::prose::prose;
 use crate::page::view::share::Copied;
 use crate::words::Text;
 use crate::words::text::{fill, labelled};
@@ -52,11 +53,15 @@ pub(crate) fn reminder(state: &State) -> Option<Html> {
     Some(html! { <p class="homework-link"><Link {to}>{ text }</Link></p> })
 }
 
-/// Says in a review that its solution counts, and leads back.
+/// Says in a review that its solution counts, and leads back. Above the list of fixes, it tells the story
+/// that the homework has led past.
 pub(crate) fn receipt(state: &State) -> Option<Html> {
     let to = state.back_to_homework()?;
     if !state.has_solved_homework() {
-        return None;
+        let exercise = Exercise::with_id(&state.exercise_work()?.exercise)?;
+        return state.attempts()?.chosen.is_none().then(|| {
+            html! { <p class="homework-premise">{ prose(&exercise.premise(state.lang)) }</p> }
+        });
     }
     Some(
         html! { <p class="homework-link"><Link {to}>{ "✓ " }{ COUNTS.say(state.lang) }</Link></p> },

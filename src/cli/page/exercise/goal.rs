@@ -1,0 +1,171 @@
+//! A class's tries at a lesson's goal: the replay of each, and their count.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use crate::engine::script::{Variation, VariationUse};
+use crate::engine::turns::has_turn;
+use crate::engine::weak_spots::MOST_PLAYED;
+use crate::lessons::{self, FaultGoal, GoalTry, Lesson};
+use crate::page::class::{Bilingual, Shown};
+use crate::page::teach::goal::{GoalCounts, GoalMove, GoalSlide, take_turns};
+use crate::page::teach::results::{GROUP, Tally};
+use crate::words::Text;
+use crate::words::text::fill;
+
+/// The misses that are counted for a device. A win counts after them, too.
+const MOST_MISSES: usize = 20;
+/// Several times the statements of any goal.
+const MOST_TURNS: usize = 100;
+/// The orders that a slide has room for.
+const MOST_ORDERS: usize = 3;
+
+const OTHER_ORDERS: Text = Text::new("other orders", "其他顺序");
+const RESULTS: [Text; 3] = [
+    Text::new("won at the first try", "一次成功"),
+    Text::new("won later", "多次尝试后成功"),
+    Text::new("tried, not won", "尝试过，未成功"),
+];
+
+/// A try that the server has replayed.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(super) struct JudgedTry {
+    made: GoalMove,
+    pub(super) is_won: bool,
+    /// An order in words, with each node's statements in a row: `app-a → app-b (3) → app-a (2)`.
+    order: Option<String>,
+}
+
+/// Finds the lesson of a goal's id, such as `in-doubt-for-ever/votes/goal`.
+pub(super) fn lesson_of_goal(id: &str) -> Option<&'static Lesson> {
+    let (lesson, _) = id.strip_suffix("/goal")?.split_once('/')?;
+    Some(lessons::find(lesson)?)
+}
+
+/// Replays a [`GoalMove`] in JSON. `None`: the goal does not allow it.
+pub(super) fn judge_try(id: &str, text: &str) -> Option<JudgedTry> {
+    let made: GoalMove = serde_json::from_str(text).ok()?;
+    let variations = Variation::of_script(&lesson_of_goal(id)?.source);
+    let goal = FaultGoal::of(variations.iter().find(|lines| lines.usage == VariationUse::Goal)?)?;
+    let (run, order) = match &made {
+        GoalMove::Fault(spot) if !goal.is_order() => (goal.run_at(*spot)?, None),
+        GoalMove::Order(nodes) if goal.is_order() && (1..=MOST_TURNS).contains(&nodes.len()) => {
+            let mut run = goal.opening();
+            let order = name_order(nodes, &run.world().names())?;
+            take_turns(&mut run, nodes).ok()?;
+            run.seek(run.len());
+            if run.world().world().node_ids().any(|node| has_turn(run.world(), node)) {
+                return None;
+            }
+            run.play_out_within(MOST_PLAYED);
+            (run, Some(order))
+        }
+        _ => return None,
+    };
+    Some(JudgedTry { is_won: goal.is_met_by(&run), made, order })
+}
+
+/// Writes [`JudgedTry::order`]. `None`: one of the nodes does not exist.
+fn name_order(nodes: &[u8], names: &[String]) -> Option<String> {
+    let stretches = nodes.chunk_by(u8::eq).map(|turns| {
+        let name = names.get(usize::from(turns[0]))?;
+        Some(if turns.len() == 1 { name.clone() } else { format!("{name} ({})", turns.len()) })
+    });
+    Some(stretches.collect::<Option<Vec<_>>>()?.join(" → "))
+}
+
+/// One goal in one class.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub(super) struct ClassTries {
+    title: Bilingual,
+    task: Bilingual,
+    /// The goal's slide on the projector. `None`: the class is elsewhere.
+    pub(super) slide: Option<GoalSlide>,
+    /// Each device's different tries, up to its first win.
+    tries: BTreeMap<String, Vec<JudgedTry>>,
+}
+
+impl ClassTries {
+    pub(super) fn of(shown: &Shown) -> ClassTries {
+        ClassTries { title: shown.title.clone(), task: shown.asks.clone(), ..ClassTries::default() }
+    }
+
+    pub(super) fn has_won(&self, device: &str) -> bool {
+        self.tries.get(device).is_some_and(|own| own.iter().any(|tried| tried.is_won))
+    }
+
+    /// Counts a try once, however often it is sent.
+    pub(super) fn add(&mut self, device: &str, tried: JudgedTry) {
+        let has_won = self.has_won(device);
+        let own = self.tries.entry(device.into()).or_default();
+        if !has_won && !own.contains(&tried) && (tried.is_won || own.len() < MOST_MISSES) {
+            own.push(tried);
+        }
+    }
+
+    /// Returns the goal's row in the results.
+    pub(super) fn tally(&self, id: &str) -> Tally {
+        let mut votes = vec![0; RESULTS.len()];
+        for own in self.tries.values() {
+            votes[own.iter().position(|tried| tried.is_won).map_or(2, |misses| misses.min(1))] += 1;
+        }
+        Tally {
+            question: id.into(),
+            title: self.title.clone(),
+            asks: self.task.clone(),
+            choices: RESULTS.map(|text| Bilingual::of(|lang| text.say(lang).into())).into(),
+            truth: vec![0, 1],
+            votes,
+            ..Tally::default()
+        }
+    }
+
+    pub(super) fn counts(&self) -> GoalCounts {
+        let all = || self.tries.values().flatten();
+        let first = || self.tries.values().filter_map(|own| own.first());
+        let mark = |tried: &JudgedTry| GoalTry {
+            spot: if let GoalMove::Fault(spot) = tried.made { Some(spot) } else { None },
+            is_won: tried.is_won,
+        };
+        let wins = commonest_first(all().filter(|tried| tried.is_won).map(|tried| &tried.made));
+        GoalCounts {
+            slide: self.slide.unwrap_or_default(),
+            tries: all().count(),
+            first_tries: first().map(mark).collect(),
+            orders: list_orders(first()),
+            winner: wins.first().map(|&(made, _)| made.clone()),
+        }
+    }
+}
+
+/// Writes a line for each of the commonest orders, and one for all others.
+fn list_orders<'t>(tries: impl Iterator<Item = &'t JudgedTry>) -> Vec<Bilingual> {
+    let groups =
+        commonest_first(tries.filter_map(|tried| Some((tried.order.as_ref()?, tried.is_won))));
+    let line = |lang, count: usize, name: &str| fill(GROUP.say(lang), &[&count.to_string(), name]);
+    let others: usize = groups.iter().skip(MOST_ORDERS).map(|(_, count)| count).sum();
+    let named = groups.iter().take(MOST_ORDERS).map(|&((order, is_won), count)| {
+        Bilingual::of(|lang| {
+            format!("{} {}", if is_won { '✓' } else { '✗' }, line(lang, count, order))
+        })
+    });
+    named
+        .chain(
+            (others > 0).then(|| Bilingual::of(|lang| line(lang, others, OTHER_ORDERS.say(lang)))),
+        )
+        .collect()
+}
+
+fn commonest_first<T: PartialEq>(items: impl Iterator<Item = T>) -> Vec<(T, usize)> {
+    let mut groups: Vec<(T, usize)> = Vec::new();
+    for item in items {
+        match groups.iter_mut().find(|(known, _)| *known == item) {
+            Some((_, count)) => *count += 1,
+            None => groups.push((item, 1)),
+        }
+    }
+    groups.sort_by_key(|(_, count)| Reverse(*count));
+    groups
+}

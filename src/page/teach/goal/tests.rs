@@ -1,0 +1,83 @@
+//! A goal as its trainer leads it.
+
+use super::*;
+use crate::engine::weak_spots::SpotTarget;
+use crate::page::saved::{restore, save};
+use crate::page::state::Act;
+use crate::page::teach::class::ClassReport;
+use crate::page::teach::exercise::SolutionCounts;
+use crate::page::teach::results::Tally;
+use crate::page::teach::speaker::prompt;
+
+const BLOCKED: &str = "in-doubt-for-ever/votes/goal";
+const ON: Act = Act::Clicker { onward: true };
+const BACK: Act = Act::Clicker { onward: false };
+
+fn presenting(goal: &str) -> State {
+    let mut page = State::new(Lang::En, true);
+    page.act(Act::Follow(format!("teach/{goal}")));
+    page.act(Act::Present);
+    page
+}
+
+fn hear(page: &mut State, counts: GoalCounts) {
+    let tally = Tally { question: page.goal_work().unwrap().exercise, ..Tally::default() };
+    let standing = Some(SolutionCounts { tally, goal: Some(counts), ..SolutionCounts::default() });
+    page.act(Act::Class(json::write(&ClassReport { standing, ..ClassReport::default() })));
+}
+
+/// Tells whether the projector has the first tries, the window, and a winning run.
+fn revealed(page: &State) -> [bool; 3] {
+    let lecture = page.run().lecture().unwrap();
+    [
+        !lecture.goal_record.of_class.is_empty(),
+        lecture.goal().unwrap().hint.is_some(),
+        lecture.has_won(),
+    ]
+}
+
+#[test]
+fn each_press_reveals_one_thing_which_a_reload_keeps_and_previous_takes_back() {
+    let mut page = presenting(BLOCKED);
+    let spot = Spot::new(2, page.run().look().index().node(2).unwrap().0, SpotTarget::Lane);
+    let (first_tries, winner) =
+        (vec![GoalTry { spot: Some(spot), is_won: true }], GoalMove::Fault(spot));
+    let counts = GoalCounts { first_tries, winner: Some(winner.clone()), ..GoalCounts::default() };
+    hear(&mut page, counts.clone());
+    assert!(prompt(&page).last().unwrap().contains("the first tries show"));
+    let slides = [[false; 3], [true, false, false], [true, true, false], [true; 3]];
+    for expected in slides {
+        let mut reloaded = restore(&save(&page), State::new(Lang::En, true)).unwrap();
+        hear(
+            &mut reloaded,
+            GoalCounts { slide: page.shown().unwrap().goal_slide, ..counts.clone() },
+        );
+        assert_eq!([revealed(&page), revealed(&reloaded)], [expected; 2]);
+        assert_eq!(page.goal_work().unwrap().solution == json::write(&winner), expected[2]);
+        page.act(ON);
+    }
+    assert_eq!(page.route().to_string(), "teach/in-doubt-for-ever/votes");
+    for expected in slides.into_iter().rev() {
+        page.act(BACK);
+        assert_eq!(revealed(&page), expected);
+    }
+}
+
+#[test]
+fn a_class_without_a_winner_sees_the_scripts_run() {
+    for goal in [BLOCKED, "double-spend/first-read/goal"] {
+        let mut page = presenting(goal);
+        hear(&mut page, GoalCounts::default());
+        [ON; 3].into_iter().for_each(|press| page.act(press));
+        assert_eq!(revealed(&page), [false, true, true], "{goal}");
+        assert_eq!(page.goal_status(Lang::En).unwrap(), OF_SCRIPT.say(Lang::En));
+    }
+}
+
+#[test]
+fn without_phones_one_press_leaves_a_goal() {
+    let mut page = presenting(BLOCKED);
+    page.act(Act::CountHands);
+    page.act(ON);
+    assert_eq!(page.route().to_string(), "teach/in-doubt-for-ever/votes");
+}
