@@ -32,6 +32,8 @@ pub(crate) enum Message {
     Act(Act),
     Go(Route),
     Learn(LearnMessage),
+    /// Open the challenge of the lesson with this id.
+    TakeChallenge(&'static str),
     Fix(FixMessage),
     Review(ReviewMessage),
     Code(CodeMessage),
@@ -142,6 +144,7 @@ impl State {
             Message::DepositAt(replica) => self.request(0, Some(replica)),
             Message::Wake(node) => self.wake(node),
             Message::Learn(message) => self.update_learn(message),
+            Message::TakeChallenge(lesson) => self.take_challenge(lesson),
             Message::Fix(message) => self.update_fix(message),
             Message::Review(message) => self.update_review(message),
             Message::Arrive(guise, fragment) => {
@@ -181,7 +184,7 @@ impl State {
         self.end_stale_comparison();
         self.renew_rival_list();
         if self.comparison.is_none() && self.rivals.list.is_none() && self.asked_why().is_none() {
-            self.go_on_to_attack();
+            self.follow_fix_answers();
         }
         self.renew_weak_spots();
         self.renew_why();

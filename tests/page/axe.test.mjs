@@ -106,7 +106,7 @@ const views = {
   "a challenge": async (page) => {
     await goTo(page, "learn");
     await page.locator(".map-challenge").first().click();
-    await page.locator(".challenge").waitFor();
+    await page.locator(".tries .par").waitFor();
   },
   "a notice": async (page) => {
     await page.evaluate(() => (location.hash = "run-nonsense"));
@@ -123,8 +123,9 @@ const views = {
   },
   "a goal with its hint": async (page) => {
     await page.evaluate(() => (location.hash = "learn/in-doubt-for-ever/votes/goal"));
+    for (const y of [10, 100]) await page.locator(".hand-ground").click({ position: { x: 5, y } });
     await page.locator("[name=hint]").click();
-    await page.locator(".lesson-maps").waitFor();
+    await page.locator(".hand .spot-pattern").first().waitFor({ state: "attached" });
   },
   "the end of the lesson": async (page) => {
     await page.evaluate(() => (location.hash = "learn/the-lock-that-expired/advice"));

@@ -143,6 +143,20 @@ test("snippets are inserted below the cursor, one after the other", async () => 
   await close();
 });
 
+test("a title goes to the top, and a text to the step that is shown", async () => {
+  const { home, editor, close } = await openScript();
+  await editor.fill(`${SCRIPT}play 6 steps`);
+  await button(home, "Run this script").click();
+  await home.getByRole("slider").press("ArrowLeft");
+  await home.locator(".snippets summary").click();
+  for (const line of ["say What happens at this step.", "title Our incident"]) {
+    await button(home, line).click();
+    await editor.content.getByText(line).waitFor();
+  }
+  await expect.poll(() => editor.text()).toBe(`title Our incident\n${SCRIPT}play 5 steps\nsay What happens at this step.\nplay 1 step`);
+  await close();
+});
+
 test("an editor that arrives late takes over the text, the cursor and the focus", async () => {
   const { prepare, release } = holdEditor();
   const { page, home, editor, close } = await openScript({ prepare, ignores: ["loading"] });

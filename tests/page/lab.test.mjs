@@ -308,11 +308,11 @@ test("the challenge is won by keyboard, with as few faults as can be", async () 
     await page.keyboard.press("Enter");
   };
   await press(page.getByRole("link", { name: "Learn", exact: true }));
-  await press(page.getByRole("button", { name: /take the challenge: The lock that expired/ }));
-  const strip = page.getByRole("region", { name: "Challenge" });
-  await strip.getByText("Your goal: order charged twice").waitFor();
+  await press(page.getByRole("button", { name: /take the challenge: Whose lock did you delete/ }));
+  const strip = page.getByRole("region", { name: "Try this" });
+  await strip.getByText("Make Alice pay twice all the same.").waitFor();
   await strip.getByText("Faults: 0 · possible with: 1").waitFor();
-  for (let step = 1; step <= 4; step++) {
+  for (let step = 2; step <= 4; step++) {
     await page.keyboard.press("ArrowRight");
     await stepIs(page, step);
   }
@@ -326,9 +326,10 @@ test("the challenge is won by keyboard, with as few faults as can be", async () 
   await press(page.locator(".diagram-head", { hasText: "worker-a" }));
   await press(tools.getByRole("button", { name: "Resume", exact: true }));
   await page.keyboard.press("End");
-  await strip.getByText("Won with 1 fault: nobody can do it with fewer.").waitFor();
+  await strip.getByText("Challenge solved.").waitFor();
+  await strip.getByText("Faults: 1 · possible with: 1").waitFor();
   await assertAccessible(page, "a challenge that was won");
-  await press(strip.getByRole("button", { name: "Why?" }));
+  await press(button(page, "Why?"));
   await sentences(page).first().waitFor();
   await page.keyboard.press("Escape");
   await strip.waitFor();
@@ -342,12 +343,15 @@ test("the challenge is won by keyboard, with as few faults as can be", async () 
 test("a reload comes back to the challenge", async () => {
   const { page, close } = await site.open(still);
   await goTo(page, "learn");
-  await page.getByRole("button", { name: /take the challenge: Whose lock did you delete/ }).click();
+  // This lesson has no closing challenge, so the search finds its par.
+  const challenge = page.locator('.map-challenge[aria-label$="The job and the money in one transaction"]');
+  await page.locator("details", { has: challenge }).locator("summary").click();
+  await challenge.click();
   const strip = page.getByRole("region", { name: "Challenge" });
   await strip.getByText(/possible with: \d/).waitFor();
   const said = await strip.innerText();
   // Of the challenge is kept which it is, in which run, and with how many faults it can be won.
-  await page.waitForFunction(() => /"lesson":"whose-lock[^"]*","run":\d+,"par":\d+/.test(localStorage.getItem("faultline")));
+  await page.waitForFunction(() => /"lesson":"one-transaction","run":\d+,"par":\d+/.test(localStorage.getItem("faultline")));
   await page.reload();
   await strip.getByText(/possible with: \d/).waitFor();
   await expect(strip).toHaveText(said, { useInnerText: true });

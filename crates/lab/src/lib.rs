@@ -13,6 +13,7 @@
 //! | `rivals` | the runs to compare with | their outcomes, one by one |
 //! | `mermaid` | a run as a Mermaid diagram | the diagram, as plain text |
 //! | `advice` | the diagnosis and the cure of a user's program | plain text |
+//! | `lesson` | a lesson about a damaged run | its script, as plain text |
 //!
 //! An [`Answer`] holds a whole [`Sheet`](sheet::Sheet), with fields and buttons for the next ask. So the
 //! page draws sheets, and needs no code for any one such job.
@@ -47,6 +48,7 @@ mod occupancy;
 pub mod operations;
 #[doc(hidden)]
 pub mod rivals;
+mod run_lesson;
 #[doc(hidden)]
 pub mod run_text;
 pub mod runner;

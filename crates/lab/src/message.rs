@@ -1,5 +1,5 @@
 //! The messages between the page and its worker. Each is a JSON object with a [`Topic`], except for a
-//! Mermaid diagram and advice, which are plain text.
+//! Mermaid diagram, advice and a lesson, which are plain text.
 
 use serde::{Deserialize, Serialize};
 
@@ -31,6 +31,8 @@ pub enum Topic {
     Mermaid,
     /// A request for the diagnosis and the cure of a user's program. It is answered in the same way.
     Advice,
+    /// A request for the script of a lesson about a run. It is answered in the same way.
+    Lesson,
 }
 
 impl Topic {
@@ -72,7 +74,9 @@ impl ToWorker {
             Topic::Spots => json::read(text).map(ToWorker::Spots),
             Topic::Rivals => json::read(text).map(ToWorker::Rivals),
             Topic::Designs => json::read(text).map(ToWorker::Designs),
-            Topic::Mermaid | Topic::Advice => json::read(text).map(ToWorker::RunText),
+            Topic::Mermaid | Topic::Advice | Topic::Lesson => {
+                json::read(text).map(ToWorker::RunText)
+            }
         }
     }
 }
@@ -96,7 +100,7 @@ impl FromWorker {
             Topic::Rush => json::read(text).map(FromWorker::Rush),
             Topic::Spots => json::read(text).map(FromWorker::Spots),
             Topic::Rivals => json::read(text).map(FromWorker::Rival),
-            Topic::Designs | Topic::Mermaid | Topic::Advice => None,
+            Topic::Designs | Topic::Mermaid | Topic::Advice | Topic::Lesson => None,
         }
     }
 }

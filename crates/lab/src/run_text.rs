@@ -1,8 +1,9 @@
-//! Writes a run as Mermaid, or the advice on its program, so that the page need not carry the code.
+//! Writes a run as Mermaid or as a lesson, or the advice on its program, so that the page need not carry the code.
 
 use serde::{Deserialize, Serialize};
 
 use crate::ask::{Ask, Command, Shown};
+use crate::engine::Script;
 use crate::json;
 use crate::message::Topic;
 use crate::protocols::program::Language;
@@ -19,9 +20,15 @@ pub struct RunTextAsk {
     needs_sql: bool,
     lang: Lang,
     run: Shown,
-    /// The name of the broken law that advice is about.
+    /// The name of the broken law that advice or a lesson is about.
     #[serde(default)]
     law: String,
+    /// The script of a run whose setup the user has chosen as a lesson's cure; may be empty.
+    #[serde(default)]
+    fixed: String,
+    /// The titles that a new lesson must not have.
+    #[serde(default)]
+    taken_titles: Vec<String>,
 }
 
 impl RunTextAsk {
@@ -34,11 +41,23 @@ impl RunTextAsk {
             lang,
             run,
             law: String::new(),
+            fixed: String::new(),
+            taken_titles: Vec::new(),
         }
     }
 
     pub fn advice(lang: Lang, run: Shown, law: &str) -> RunTextAsk {
         RunTextAsk { topic: Topic::Advice, law: law.into(), ..RunTextAsk::mermaid(lang, run) }
+    }
+
+    /// Asks for a lesson in both languages. `run` stands at its last step.
+    pub fn lesson(run: Shown, law: &str, fixed: String, taken_titles: Vec<String>) -> RunTextAsk {
+        RunTextAsk {
+            topic: Topic::Lesson,
+            fixed,
+            taken_titles,
+            ..RunTextAsk::advice(Lang::En, run, law)
+        }
     }
 
     /// Converts the request of an older page, which asks for an experiment named `mermaid`.
@@ -58,7 +77,11 @@ impl RunTextAsk {
         if self.topic == Topic::Mermaid {
             return narrate::mermaid(self.lang, &run, &self.run.title);
         }
-        let law = run.world().law(&self.law);
-        law.map(|law| crate::judge::advice(self.lang, &run, law).join(" ")).unwrap_or_default()
+        let Some(law) = run.world().law(&self.law) else { return String::new() };
+        if self.topic == Topic::Advice {
+            return crate::judge::advice(self.lang, &run, law).join(" ");
+        }
+        let chosen = Script::parse(&self.fixed).ok().map(|script| script.setup);
+        crate::run_lesson::write(&run, law, chosen.as_ref(), &self.taken_titles).unwrap_or_default()
     }
 }

@@ -5,6 +5,7 @@
 mod answer;
 mod examples;
 pub mod own;
+pub(crate) mod run_lesson;
 pub(crate) mod saved;
 #[cfg(test)]
 mod tests;
@@ -51,6 +52,10 @@ pub(crate) enum CodeMessage {
     /// Open the twin of the current run in its editor, and keep what was typed there.
     EditTwin,
     DefaultSettings(Editor),
+    /// Open the lesson that was made of a run. It is empty if none could be made.
+    OpenLesson(String),
+    /// Keep the script as a lesson, and present it.
+    Present,
 }
 
 impl Editor {
@@ -106,6 +111,8 @@ impl State {
             CodeMessage::DefaultSettings(editor) => self.run_with(editor, Vec::new()),
             CodeMessage::Ask(opened) => self.answer_beside(opened),
             CodeMessage::Watch(opened) => self.watch(&opened),
+            CodeMessage::OpenLesson(text) => self.open_lesson_of_run(text),
+            CodeMessage::Present => self.present_script(),
             CodeMessage::LeaveExercise => self.editors.exercise = None,
         }
     }

@@ -81,6 +81,8 @@ impl CodeMessage {
             CodeMessage::Example(editor, text) => return vec![editor.write(text.into())],
             CodeMessage::Mark(text) => return vec![Act::SqlExample(text)],
             CodeMessage::LeaveExercise
+            | CodeMessage::OpenLesson(_)
+            | CodeMessage::Present
             | CodeMessage::EditTwin
             | CodeMessage::DefaultSettings(_) => return Vec::new(),
         };

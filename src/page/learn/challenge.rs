@@ -5,6 +5,16 @@ use crate::page::place::Place;
 use crate::page::state::State;
 
 impl State {
+    /// Opens a lesson's one challenge: the closing one, or else that of its `challenge` line.
+    #[inline(never)]
+    pub(crate) fn take_challenge(&mut self, id: &'static str) {
+        if lessons::find(id).is_some_and(|lesson| lesson.closing().is_some()) {
+            self.open_closing(Some(id.into()));
+        } else {
+            self.set_challenge(Some(id));
+        }
+    }
+
     /// Starts a challenge in a new run, restarts it in its run, or ends it.
     pub(crate) fn set_challenge(&mut self, lesson: Option<&'static str>) {
         let old = self.challenge.take();

@@ -87,9 +87,14 @@ impl State {
         self.begin_with(opening, Guide { task: None, ..self.guide() });
     }
 
-    /// Opens the lesson's closing challenge. Its run waits for the learner.
+    /// Opens the closing challenge of the lesson that is shown.
     pub(crate) fn take_closing(&mut self) {
-        let mut guide = Guide { is_challenged: true, ..self.guide() };
+        self.open_closing(self.guide().lesson);
+    }
+
+    /// Opens a lesson's closing challenge. Its run waits for the learner.
+    pub(crate) fn open_closing(&mut self, lesson: Option<String>) {
+        let mut guide = Guide { lesson, is_challenged: true, ..Guide::default() };
         let task = super::tasks(&self.run().look(), &guide).into_iter().next();
         if let Some(task @ Task::Closing(.., attack)) = &task {
             guide.task = Some(task.id());
@@ -101,7 +106,7 @@ impl State {
 
     pub(in crate::page) fn begin_with(&mut self, opening: Timeline, guide: Guide) {
         self.playback.streams = false;
-        if self.is_free() {
+        if self.is_free() && self.route() != Route::Home(Place::Learn) {
             self.revise((opening, Vec::new()));
         } else {
             self.enter_place(Place::Playground);

@@ -4,9 +4,10 @@
 //! then made by hand, so that the learner can move it.
 
 use super::{Guide, stories, tries};
+use crate::catalog::Setup;
 use crate::engine::interference::{self, Interference, Source};
 use crate::engine::script::Expectation;
-use crate::engine::{By, Instruction, Script, Timeline, Trigger};
+use crate::engine::{By, Instruction, RunFault, Script, Timeline, Trigger};
 use crate::kernel::Span;
 use crate::ledger::{Law, Verdict};
 use crate::lessons::Closing;
@@ -21,12 +22,18 @@ const PATIENCE: usize = 150;
 
 pub(crate) enum Task {
     /// A closing challenge. Any way to break its law solves it; the attack is one solution.
-    Closing(Said, Law, Attack),
+    Closing(Said, Law, Box<Par>, Attack),
     /// The faults of the lesson that free play was opened from.
     Lesson(Attack),
     /// A suggestion of the protocol's story, with its index among the suggestions.
     Story(usize, Said, Attack),
     Try(&'static Try),
+}
+
+/// The number of faults in a challenge's solution, and the setup under which they win.
+pub(crate) struct Par {
+    faults: usize,
+    setup: Setup,
 }
 
 /// The faults of a script, which are made by hand.
@@ -47,7 +54,10 @@ pub(crate) fn tasks(run: &Timeline, guide: &Guide) -> Vec<Task> {
     };
     let flipped: Vec<_> = guide.flipped.iter().map(latest).collect();
     if let Some(Closing { text, law, solution }) = guide.closing() {
-        return vec![Task::Closing(text, law, Attack::of(&solution, &flipped))];
+        let attack = Attack::of(&solution, &flipped);
+        let faults = attack.faults.iter().filter(|made| made.is_fault()).count();
+        let par = Box::new(Par { faults, setup: solution.setup });
+        return vec![Task::Closing(text, law, par, attack)];
     }
     let taught = guide.lesson().map(|lesson| Attack::of(&lesson.script, &flipped));
     let entry = guide.lesson().map_or(run.setup().entry, |lesson| lesson.script.setup.entry);
@@ -143,7 +153,14 @@ impl Task {
 
     /// Tells whether it is a closing challenge whose law the run has broken.
     pub(crate) fn is_won(&self, run: &Timeline) -> bool {
-        matches!(self, Task::Closing(_, goal, _) if run.broken().iter().any(|(law, _)| law == goal))
+        matches!(self, Task::Closing(_, goal, ..) if run.broken().iter().any(|(law, _)| law == goal))
+    }
+
+    /// Returns the faults that a run has used so far, and a challenge's par. Under other settings there is no par.
+    pub(crate) fn score(&self, run: &Timeline) -> Option<(usize, usize)> {
+        let Task::Closing(_, _, par, _) = self else { return None };
+        let used = RunFault::all(run).iter().filter(|fault| fault.step <= run.position()).count();
+        (*run.setup() == par.setup).then_some((used, par.faults))
     }
 
     /// Tells whether all its faults were made by hand in this branch.

@@ -1,6 +1,7 @@
 //! Free play, as somebody at the page has it.
 
 mod breaking;
+mod challenges;
 mod cluster;
 mod cured;
 mod customers;

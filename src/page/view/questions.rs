@@ -7,16 +7,19 @@ use super::context::Link;
 use super::laws::ask;
 use super::on_click;
 use crate::lab::Command;
+use crate::page::code::run_lesson::view::MakeLesson;
 use crate::page::comparison;
+use crate::page::place::Place;
 use crate::page::playground::view::faults::UNDO;
 use crate::page::route::Route;
-use crate::page::state::{Act, Dialog, PlayAct, State};
+use crate::page::state::{Act, Dialog, DisplayMode, PlayAct, State};
 use crate::page::weak_spots::view::ToWeakSpots;
 use crate::page::why::can_explain;
 use crate::words::{Lang, Text, Ui};
 
 const QUESTIONS: Text = Text::new("Questions about this run", "分析这次运行");
 const NOTHING_BROKE: Text = Text::new("Nothing has broken so far.", "目前还没有出问题。");
+const MAKE_LESSON: Text = Text::new("Make a lesson of this run", "把这次运行做成一课");
 const ALL_SETTINGS: Text = Text::new("All settings", "全部设置");
 
 /// Draws the row. Where the story is out of sight, it also has the protocol's name and Undo.
@@ -29,6 +32,10 @@ pub(super) fn run_head(state: &State, facts: &BoardProps) -> Html {
         }
         _ => verdict(facts, false),
     };
+    let may_teach = state.screen.place == Place::Playground
+        && state.guise == DisplayMode::default()
+        && state.comparison.is_none()
+        && state.is_free();
     html! {
         <div class={classes!("verdict-row", state.map_behind_undo().map(|_| "from-map"))}>
             <Link to={Route::Home(state.screen.place)}>{ state.title_of_run() }</Link>
@@ -36,6 +43,7 @@ pub(super) fn run_head(state: &State, facts: &BoardProps) -> Html {
             if state.run().can_undo() {
                 <button type="button" name="undo" onclick={on_click(&facts.act, Act::Play(PlayAct::Undo))}>{ UNDO.say(state.lang) }</button>
             }
+            if may_teach { <MakeLesson run={state.run().clone()} label={MAKE_LESSON.say(state.lang)} kept={state.teach.own.clone()} /> }
             { questions(state, &facts.act) }
         </div>
     }

@@ -1,7 +1,7 @@
 //! A lesson's closing challenge: a system that is close to its cure, and a law to break there.
 //!
 //! `closing.txt` has a script for each, with an empty line between two. Its title is the lesson's id, its task the
-//! challenge, its faults a solution, and its `expect` the law.
+//! challenge, its faults a solution, and its `expect` the law. The number of its faults is the par that the page shows.
 
 use super::Lesson;
 use crate::engine::Script;

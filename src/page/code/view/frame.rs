@@ -44,6 +44,7 @@ const DEFAULTS: Text = Text::new("Use the defaults", "改用默认设置");
 const FIXING: Text = Text::new("You are writing a fix for “{}”. ", "你正在为“{}”写修复方案。");
 const TO_FIXES: Text = Text::new("Back to the lesson", "回到这一课");
 const TRY_FIX: Text = Text::new("Try it in the lesson", "在这一课里检验");
+const PRESENT: Text = Text::new("Keep and present", "保存并演示");
 const LEAVE: Text = Text::new("Leave the exercise", "退出练习");
 
 #[derive(Properties, PartialEq)]
@@ -57,6 +58,8 @@ pub(super) struct EditorFrameProps {
     pub(super) lesson: Option<(String, Route)>,
     /// The address of a lesson that is under way.
     pub(super) way_back: Option<Route>,
+    /// The step at which a script's run stands beside it, or 0.
+    pub(super) step: usize,
     /// The answer.
     pub(super) children: Html,
 }
@@ -70,12 +73,16 @@ pub(super) fn EditorFrame(props: &EditorFrameProps) -> Html {
     let refused = use_state(|| None::<Refusal>);
     let checked = use_memo((text.clone(), lang), |(text, lang)| match editor {
         Editor::Script => match scripts::read(*lang, text) {
-            Ok(lesson) => (Vec::new(), untested::in_script(*lang, &lesson)),
-            Err(misspelt) => (misspelt, Vec::new()),
+            Ok(lesson) => (
+                Vec::new(),
+                untested::in_script(*lang, &lesson),
+                !lesson.script.task.parts.is_empty(),
+            ),
+            Err(misspelt) => (misspelt, Vec::new(), false),
         },
         Editor::Sql | Editor::Python => Default::default(),
     });
-    let (misspelt, untested) = &*checked;
+    let (misspelt, untested, is_lesson) = &*checked;
     let refusal = refused.as_ref().filter(|refusal| *text == refusal.text && misspelt.is_empty());
     let troubles = refusal.map_or(misspelt, |refusal| &refusal.troubles);
 
@@ -121,7 +128,7 @@ pub(super) fn EditorFrame(props: &EditorFrameProps) -> Html {
                 <CodeArea area={area.clone()} {language} label={words.label.say(lang)} value={text.to_string()}
                     {oninput} troubles={marked} described_by="code-troubles" />
                 if editor == Editor::Script {
-                    <div class="code-aids"><Snippets {text} area={area.clone()} /><Outline {text} /></div>
+                    <div class="code-aids"><Snippets {text} step={props.step} area={area.clone()} /><Outline {text} /></div>
                 }
                 // An absent child would shift its siblings, and the editor would lose its focus and history.
                 { markers.offer(&area, &send).unwrap_or_default() }
@@ -134,6 +141,7 @@ pub(super) fn EditorFrame(props: &EditorFrameProps) -> Html {
                         { icon(Icon::Play) }{ editor.main_button(lang) }
                     </button>
                     <button type="button" {disabled} onclick={other}>{ words.other_button.say(lang) }</button>
+                    if *is_lesson { <button type="button" onclick={send.reform(|_| CodeMessage::Present)}>{ PRESENT.say(lang) }</button> }
                     { editor.language().map(|language| loading(lang, language, &loaded)) }
                     if !disabled { <span class="shortcut" aria-hidden="true">{ "Ctrl/⌘ + Enter" }</span> }
                 </div>

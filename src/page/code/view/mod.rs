@@ -28,8 +28,11 @@ pub(crate) fn home(editor: Editor, state: &State, act: &Callback<Act>) -> Html {
     });
     let [learn, ..] = state.ways();
     let way_back = matches!(learn, Route::Lesson { .. }).then_some(learn);
+    let is_first_run = state.run().lecture().is_none_or(|lecture| lecture.shown_run() == 0);
+    let shows_script = editor == Editor::Script && state.shows_answered_script() && is_first_run;
+    let step = if shows_script { state.run().look().position() } else { 0 };
     html! {
-        <EditorFrame key={editor as usize} {editor} text={state.text_in(editor).to_owned()} {spare} {is_exercise} {settings} {lesson} {way_back}>
+        <EditorFrame key={editor as usize} {editor} text={state.text_in(editor).to_owned()} {spare} {is_exercise} {settings} {lesson} {way_back} {step}>
             { answer::answer(editor, state, act) }
         </EditorFrame>
     }

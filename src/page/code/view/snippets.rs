@@ -3,20 +3,36 @@
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use crate::engine::Until;
 use crate::engine::script::{Vocabulary, words};
+use crate::engine::{Move, Script, Until};
 use crate::kernel::Action;
 use crate::page::state::Act;
 use crate::page::view::context::{use_act, use_lang};
 use crate::page::{opening, playground};
 use crate::protocols::{Entry, Role};
 use crate::words::Text;
+use crate::words::text::fill;
 
 const TITLE: Text = Text::new("Make it a lesson: lines to insert", "写成一课：可插入的语句");
 
-/// The lines that are the same for every protocol.
-const TEXTS: [(&str, Text); 10] = [
-    ("say What this moment means.", Text::new("a text for this moment", "这一刻的说明文字")),
+const AT_STEP: Text =
+    Text::new("stops the run at step {}, which is shown", "让运行停在当前显示的第 {} 步");
+const STOP: &str = "say What happens at this step.";
+
+/// The lines that every lesson needs. They are listed first.
+const ESSENTIAL: [(&str, Text); 2] = [
+    ("title Our incident", Text::new("a lesson needs one to be kept", "有标题才能保存为一课")),
+    (
+        "say What this moment means.",
+        Text::new(
+            "a text below the cursor; a projector shows its first sentence, unless “slide” follows",
+            "在光标下方插入说明；没有 slide 时，投影只显示它的第一句",
+        ),
+    ),
+];
+
+/// The other lines that are the same for every protocol.
+const TEXTS: [(&str, Text); 9] = [
     (
         "slide The sentence that matters.",
         Text::new("the screen’s one sentence", "屏幕上显示的一句话"),
@@ -67,10 +83,11 @@ fn lines(entry: &'static Entry) -> Vec<(String, Text)> {
     let (known, world) = (Vocabulary::of(run.setup()), run.world());
     let events = run.index().events_between(1, run.len()).iter().map(|it| &it.1);
     let mut inside = events.filter(|it| world.role(it.node) != Some(Role::Gateway));
-    let mut lines = vec![(
+    let mut lines = Vec::from(ESSENTIAL.map(|(line, does)| (line.to_owned(), does)));
+    lines.push((
         format!("at 0s {}", known.action(&Action::Command(0))),
         Text::new("a customer’s request", "用户的请求"),
-    )];
+    ));
     if let Some(event) =
         inside.clone().find(|it| world.role(it.node) == Some(Role::Worker)).or(inside.next())
     {
@@ -114,14 +131,51 @@ fn lines(entry: &'static Entry) -> Vec<(String, Text)> {
     lines
 }
 
+/// Adds a text at a step of a script's first run. A move that passes the step is divided, so the run stays the same.
+fn with_stop_at(text: &str, step: usize) -> Option<String> {
+    let script = Script::parse(text).ok()?;
+    let played = script.play();
+    let nth = played.stops.iter().position(|stop| *stop >= step)?.checked_sub(1)?;
+    let (passing, from, to) = (&script.moves[nth], played.stops[nth], played.stops[nth + 1]);
+    let known = Vocabulary::of(&script.setup);
+    let play = |until| known.say_move(&Move::Play(until));
+    let mut lines: Vec<_> = text.split('\n').collect();
+    let line = lines.get_mut(passing.line as usize - 1)?;
+    let rest = match passing.what {
+        Move::Play(Until::Steps(_)) => play(Until::Steps((to - step) as u32)),
+        Move::Play(Until::For(_)) => play(Until::Time(played.timeline.index().time(to))),
+        _ => (*line).to_owned(),
+    };
+    let divided = if step == to {
+        format!("{line}\n{STOP}")
+    } else {
+        format!("{}\n{STOP}\n{rest}", play(Until::Steps((step - from) as u32)))
+    };
+    *line = &divided;
+    Some(lines.join("\n"))
+}
+
+/// Adds lines below the one with the cursor.
+fn below_cursor(area: &HtmlTextAreaElement, lines: &str) -> String {
+    let here = area.selection_end().ok().flatten().unwrap_or_default();
+    let units: Vec<u16> = area.value().encode_utf16().collect();
+    let rest = units.iter().skip(here as usize).position(|unit| *unit == u16::from(b'\n'));
+    let end = rest.map_or(units.len(), |rest| here as usize + rest);
+    let (before, after) = units.split_at(end);
+    let [before, after] = [before, after].map(String::from_utf16_lossy);
+    format!("{before}\n{lines}{after}")
+}
+
 #[derive(Properties, PartialEq)]
 pub(super) struct SnippetsProps {
     pub(super) text: AttrValue,
     pub(super) area: NodeRef,
+    /// The step that is shown beside the script, or 0.
+    pub(super) step: usize,
 }
 
 #[component]
-pub(super) fn Snippets(SnippetsProps { text, area }: &SnippetsProps) -> Html {
+pub(super) fn Snippets(&SnippetsProps { ref text, ref area, step }: &SnippetsProps) -> Html {
     let (lang, act, entry) = (use_lang(), use_act(), protocol(text));
     let lines = use_memo(entry.map(playground::id), |_| {
         lines(entry.unwrap_or_else(|| opening::first().setup().entry))
@@ -130,21 +184,22 @@ pub(super) fn Snippets(SnippetsProps { text, area }: &SnippetsProps) -> Html {
         let (area, act, text) = (area.clone(), act.clone(), text.to_owned());
         Callback::from(move |_: MouseEvent| {
             let Some(area) = area.cast::<HtmlTextAreaElement>() else { return };
-            let here = area.selection_end().ok().flatten().unwrap_or_default();
-            // A line of its own, after the one with the cursor.
-            let units: Vec<u16> = area.value().encode_utf16().collect();
-            let rest = units.iter().skip(here as usize).position(|unit| *unit == u16::from(b'\n'));
-            let end = rest.map_or(units.len(), |rest| here as usize + rest);
-            let (before, after) = units.split_at(end);
-            let [before, after] = [before, after].map(String::from_utf16_lossy);
-            act.emit(Act::Draft(Some(format!("{before}\n{text}{after}"))));
+            let placed = match text.as_str() {
+                STOP => with_stop_at(&area.value(), step),
+                title if title.starts_with("title") => Some(format!("{title}\n{}", area.value())),
+                _ => None,
+            };
+            act.emit(Act::Draft(Some(placed.unwrap_or_else(|| below_cursor(&area, &text)))));
         })
     };
+    let has_title = text.lines().any(|line| line.starts_with("title"));
+    let offered = lines.iter().filter(|(line, _)| !(has_title && line.starts_with("title")));
+    let stop = (step > 0).then(|| (STOP.to_owned(), AT_STEP));
     html! {
         <details class="snippets">
             <summary>{ TITLE.say(lang) }</summary>
-            <ul>{ for lines.iter().map(|(text, does)| html! {
-                <li><button type="button" class="link" onclick={insert(text)}><code>{ text }</code></button>{ " " }{ does.say(lang) }</li>
+            <ul>{ for stop.iter().chain(offered).map(|(text, does)| html! {
+                <li><button type="button" class="link" onclick={insert(text)}><code>{ text }</code></button>{ " " }{ fill(does.say(lang), &[step.to_string()]) }</li>
             }) }</ul>
         </details>
     }
@@ -153,7 +208,18 @@ pub(super) fn Snippets(SnippetsProps { text, area }: &SnippetsProps) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::engine::Script;
+
+    #[test]
+    fn a_stop_at_any_step_leaves_the_run_as_it_is() {
+        let text = "run lock/redis\nat 0s submit order 42\nplay 6 steps\npause worker-a 40s\nplay 35s\nplay until quiet\n";
+        let run = Script::parse(text).unwrap().play().timeline;
+        for step in 1..=run.len() {
+            let script = Script::parse(&with_stop_at(text, step).unwrap()).unwrap();
+            let played = script.play();
+            assert_eq!(played.stops[script.task.parts[0].after], step);
+            assert_eq!(played.timeline.moves(usize::MAX), run.moves(usize::MAX));
+        }
+    }
 
     #[test]
     fn every_protocol_can_read_the_lines_that_it_is_offered() {

@@ -6,10 +6,9 @@ use yew::prelude::*;
 use crate::lessons::{self, Lesson, chapters};
 use crate::page::learn::LearnMessage;
 use crate::page::message::Message;
-use crate::page::state::{Act, State};
-use crate::page::view::context::{Link, use_act, use_lang, use_send};
+use crate::page::state::State;
+use crate::page::view::context::{Link, use_lang, use_send};
 use crate::page::view::icons::{Icon, icon};
-use crate::page::view::on_click;
 use crate::words::text::labelled;
 use crate::words::{Lang, Text, Ui};
 
@@ -69,11 +68,11 @@ struct ChallengeButtonProps {
 
 #[component]
 fn ChallengeButton(&ChallengeButtonProps { id, title }: &ChallengeButtonProps) -> Html {
-    let (lang, act) = (use_lang(), use_act());
+    let (lang, send) = (use_lang(), use_send());
     let label = Ui::of(lang).challenge_take;
     html! {
         <button type="button" class="map-challenge" title={label} aria-label={labelled(lang, label, title)}
-            onclick={on_click(&act, Act::Challenge(Some(id)))}>{ icon(Icon::Bolt) }</button>
+            onclick={send.reform(move |_| Message::TakeChallenge(id))}>{ icon(Icon::Bolt) }</button>
     }
 }
 

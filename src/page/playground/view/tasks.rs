@@ -24,6 +24,7 @@ const OWN_SETUP: Text = Text::new("This task changes settings ({}).", "此任务
 const AFRESH: Text = Text::new("This restarts the run.", "会从头开始运行。");
 const MORE: Text = Text::new("More to try", "再试试");
 const SOLVED: Text = Text::new("Challenge solved.", "挑战成功。");
+const SCORE: Text = Text::new("Faults: {} · possible with: {}", "故障数：{} · 参考解法：{}");
 const SOLUTION: Text = Text::new("Show a solution", "演示一种解法");
 
 #[derive(Properties, PartialEq)]
@@ -82,6 +83,9 @@ pub(crate) fn Tasks(props: &TasksProps) -> Html {
                 ref={if is_next { in_sight.clone() } else { NodeRef::default() }}>
                 if is_challenge {
                     <p class="line" tabindex="-1" data-next={is_next.then_some("")}>{ said }</p>
+                    if let Some((used, par)) = task.score(&now) {
+                        <p class="par">{ fill(SCORE.say(lang), &[used.to_string(), par.to_string()]) }</p>
+                    }
                     if is_ticked {
                         <p class="gloss" role="status">{ SOLVED.say(lang) }</p>
                     } else {

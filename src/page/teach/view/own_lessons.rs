@@ -7,7 +7,9 @@ use yew::prelude::*;
 
 use super::{OWN_LESSONS, rehearsal, sending};
 use crate::lessons::find;
+use crate::page::code::run_lesson::view::MakeLesson;
 use crate::page::message::Message;
+use crate::page::run::Run;
 use crate::page::state::{Act, CourseAct};
 use crate::page::teach::TeachMessage;
 use crate::page::view::browser::run_script;
@@ -22,11 +24,12 @@ use crate::words::Text;
 
 pub(super) const TITLE: Text = Text::new("Your own lessons", "你自己写的课");
 const GLOSS: Text = Text::new(
-    "Turn an incident of your own into a lesson. It stays in this browser, and can join a course.",
-    "把你们自己的故障写成一课。它保存在这个浏览器里，也可以排进课程。",
+    "Stage an incident in the Playground, or write it down. Its lesson stays in this browser, and can join a course.",
+    "在演练场重现你们的故障，或者直接写成一课。它保存在这个浏览器里，也可以排进课程。",
 );
 const REMEDY: Text = Text::new("Save each lesson as a file.", "请把每一课都保存为文件。");
 const WRITE: Text = Text::new("Write a lesson", "写一课");
+const MAKE: Text = Text::new("Make a lesson of your Playground run", "把演练场里的运行做成一课");
 const OPEN: Text = Text::new("Open lesson files", "打开课程文件");
 const EDIT: Text = Text::new("Edit", "编辑");
 const SAVE: Text = Text::new("Save as a file", "保存为文件");
@@ -39,10 +42,13 @@ pub(super) struct OwnLessonsProps {
     pub ids: Vec<&'static str>,
     /// Whether one was kept just now, and has to come into sight.
     pub has_new: bool,
+    /// The run that the Playground showed last.
+    #[prop_or_default]
+    pub run: Option<Run>,
 }
 
 #[component]
-pub(super) fn OwnLessons(OwnLessonsProps { ids, has_new }: &OwnLessonsProps) -> Html {
+pub(super) fn OwnLessons(OwnLessonsProps { ids, has_new, run }: &OwnLessonsProps) -> Html {
     let (lang, act, send) = (use_lang(), use_act(), use_send());
     use_effect_with((*has_new, send.clone()), |(has_new, send)| {
         let send = send.clone();
@@ -77,6 +83,7 @@ pub(super) fn OwnLessons(OwnLessonsProps { ids, has_new }: &OwnLessonsProps) -> 
                 <li class="hub-card hub-empty">
                     <p>{ GLOSS.say(lang) }</p>
                     <div class="buttons-row">
+                        if let Some(run) = run.clone() { <MakeLesson {run} label={MAKE.say(lang)} kept={ids.clone()} /> }
                         <button type="button" onclick={sending(&send, TeachMessage::Write)}>{ WRITE.say(lang) }</button>
                         <label>{ OPEN.say(lang) }<input id={FILES} type="file" multiple=true onchange={read_files(FILES)} /></label>
                     </div>

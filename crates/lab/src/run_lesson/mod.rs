@@ -1,0 +1,115 @@
+//! Writes a lesson about a damaged run, as an ordinary script in both languages.
+//!
+//! The lesson has no teaser, and its title names no damage: either would answer its question.
+
+mod cure;
+mod stops;
+
+use faultline_kernel::text::{Said, fill};
+use faultline_pictures::explanation::Explanation;
+
+use crate::catalog::Setup;
+use crate::engine::is_precursor;
+use crate::engine::script::{Choice, Expectation, Lined, Part, Question};
+use crate::engine::{Script, Timeline};
+use crate::ledger::{Law, Verdict};
+use crate::rivals::RunOutcome;
+use crate::weak_spots::words::subject;
+use crate::words::{Lang, Text, narrate};
+
+const TITLE: Text = Text::new("{}: an incident{}", "{}：故障复盘{}");
+const SYSTEM: Text = Text::new("The system: {}.", "本课的系统：{}。");
+const QUESTION: Text = Text::new("What comes of this?", "接下来会怎样？");
+const NO_HARM: Text = Text::new("it ends well", "最终一切正常");
+const OPEN_END: Text = Text::new("{}. What would you change?", "{}。你会怎么改？");
+
+/// The number of wrong choices that name another kind of damage.
+const OTHER_BREACHES: usize = 2;
+
+/// Writes the lesson of a run at its last step. Returns `None` unless `law` is broken there.
+///
+/// `chosen` is the user's own fix. The title is none of `taken_titles`, as Teach keeps one lesson for each title.
+pub(crate) fn write(
+    run: &Timeline,
+    law: Law,
+    chosen: Option<&Setup>,
+    taken_titles: &[String],
+) -> Option<String> {
+    let account = crate::engine::why::why(run, law)?;
+    let [english, chinese] =
+        [Lang::En, Lang::Zh].map(|lang| Explanation::of_account(run, &account, lang));
+    let why = |lang| if lang == Lang::Zh { &chinese } else { &english };
+    let steps: Vec<_> = english.sentences.iter().map(|sentence| sentence.step).collect();
+    let (moves, stops) = stops::moves_with_stops(run, &steps);
+
+    let mut parts = vec![part(0, |lang| fill(SYSTEM.say(lang), &[subject(lang, run.setup())]))];
+    for (nth, after) in stops.into_iter().enumerate() {
+        parts.push(part(after, |lang| why(lang).sentences[nth].text.clone()));
+    }
+    let damage = account.step as usize;
+    // A headline without a cause only repeats the sentences.
+    let reason =
+        if english.has_cause { said(|lang| why(lang).headline.clone()) } else { Said::default() };
+    parts[steps.partition_point(|step| *step < damage)].question = Some(Question {
+        text: said(|lang| QUESTION.say(lang).into()),
+        choices: choices(run, law, damage),
+        reason,
+        ..Question::default()
+    });
+
+    let mut script = Script::new(run.setup().clone(), run.rules().to_vec(), moves);
+    script.title = title(run.setup(), taken_titles)?;
+    script.task.parts = parts;
+    script.expectations.push(Lined { line: 0, what: Expectation::Law(law, Verdict::Broken) });
+    if let Some(cured) = cure::with_cure(&script, law, chosen) {
+        return Some(cured.to_string());
+    }
+    let ending = |lang| fill(OPEN_END.say(lang), &[RunOutcome::of(lang, run).line()]);
+    script.task.parts.push(part(script.moves.len(), ending));
+    Some(Script::for_editing(script.to_string()))
+}
+
+fn said(text: impl Fn(Lang) -> String) -> Said {
+    Said { own: text(Lang::En), translated: vec![(Lang::Zh, text(Lang::Zh))] }
+}
+
+/// Makes the part that follows `after` moves. Without a `slide`, a projector would show only its first sentence.
+fn part(after: usize, text: impl Fn(Lang) -> String) -> Part {
+    let text = said(text);
+    let has_several = [". ", "? ", "! "].iter().any(|end| text.own.contains(end))
+        || text.say(Lang::Zh).matches(['。', '？', '！']).count() > 1;
+    let slide = if has_several { text.clone() } else { Said::default() };
+    Part { after, text, slide, ..Part::default() }
+}
+
+fn title(setup: &Setup, taken: &[String]) -> Option<Said> {
+    let numbered = |number| {
+        let suffix = if number == 1 { String::new() } else { format!(" ({number})") };
+        said(|lang| {
+            let protocol = narrate::protocol_title(lang, setup.entry.arena, setup.entry.id);
+            fill(TITLE.say(lang), &[protocol, &suffix])
+        })
+    };
+    (1..=taken.len() + 1).map(numbered).find(|title| !taken.contains(&title.own))
+}
+
+/// Lists the run's damage among outcomes that it never has. The step of the damage decides the right one's place.
+fn choices(run: &Timeline, law: Law, damage: usize) -> Vec<Choice> {
+    let choice =
+        |text: Text, is_right| Choice { text: said(|lang| text.say(lang).into()), is_right };
+    // In everyday words, most damage is "money made or lost", so that would be no fair wrong choice.
+    let never_breaks = |other: &&Law| {
+        !is_precursor(**other)
+            && **other != Law::MONEY_IS_CONSERVED
+            && run.index().broken_at(**other).is_none()
+            && !(other.is_of_the_end && run.is_unsettled())
+    };
+    let others = run.world().laws().iter().filter(never_breaks).take(OTHER_BREACHES);
+    let mut choices: Vec<_> = others.map(|other| choice(other.breach, false)).collect();
+    choices.insert(damage % (choices.len() + 1), choice(run.as_it_stands(law).breach, true));
+    // A run with two holders or two leaders may still end well.
+    if !is_precursor(law) {
+        choices.insert(0, choice(NO_HARM, false));
+    }
+    choices
+}

@@ -1,0 +1,95 @@
+//! "Make a lesson of this run": finds the incident, and opens the script that the worker writes about it.
+
+#[cfg(test)]
+mod tests;
+pub(crate) mod view;
+
+use super::Opened;
+use crate::engine::weak_spots::MOST_PLAYED;
+use crate::engine::{RunFault, Script, Timeline};
+use crate::lab::Shown;
+use crate::lab::run_text::RunTextAsk;
+use crate::lessons::{self, own};
+use crate::page::notice::Notice;
+use crate::page::place::{Editor, Place};
+use crate::page::route::Route;
+use crate::page::run::Run;
+use crate::page::scripts;
+use crate::page::state::{Act, CourseAct, DisplayMode, State};
+use crate::page::view::board::headline_law;
+use crate::words::Text;
+
+const NO_LESSON: Text = Text::new(
+    "No lesson could be made. Play the run to its end: a lesson needs damage that is still there.",
+    "没能生成课程。请先把这次运行播放到结尾：结束时仍有问题，才能做成一课。",
+);
+
+fn has_damage(run: &Timeline) -> bool {
+    run.index().standing_breaks(run.len()).next().is_some()
+}
+
+/// Returns the run as it was before its last change, if that changed the setup and kept the faults.
+fn before_change_of_setup(run: &Run) -> Option<Run> {
+    let old = Script::parse(&run.earlier.last()?.branches.first()?.script).ok()?;
+    if old.setup == *run.look().setup() {
+        return None;
+    }
+    let faults = |run: &Run| RunFault::all(&run.look()).len();
+    run.undone().filter(|before| faults(before) == faults(run))
+}
+
+/// Builds the request for the lesson of a run, or of the damaged run that the user has just fixed. `kept` has the ids of
+/// the user's own lessons.
+#[inline(never)]
+fn lesson_ask(run: &Run, kept: &[&str]) -> Option<RunTextAsk> {
+    let before = before_change_of_setup(run);
+    let (damaged, fixed) = if !has_damage(&run.look()) {
+        (before.as_ref()?, Some(run))
+    } else if RunFault::all(&run.look()).is_empty() {
+        // The earlier run may be a protocol's opening, which nobody has chosen as a fix.
+        (run, None)
+    } else {
+        (run, before.as_ref())
+    };
+    let mut whole = damaged.look().clone();
+    whole.play_out_within(MOST_PLAYED);
+    let (law, _) = headline_law(&whole)?;
+    let shown =
+        Shown { title: String::new(), script: scripts::whole(&whole), step: whole.len() as u32 };
+    let fixed = fixed.map(|run| scripts::whole(&run.look())).unwrap_or_default();
+    let titles = kept.iter().filter_map(|id| Some(lessons::find(id)?.script.title.own.clone()));
+    Some(RunTextAsk::lesson(shown, law.name, fixed, titles.collect()))
+}
+
+impl State {
+    /// Finds the run that the Playground showed last.
+    pub(crate) fn playground_run(&self) -> Option<Run> {
+        let latest_first = self.runs.iter().chain(&self.recent_runs).rev();
+        let mut played = latest_first.filter(|run| run.place == Place::Playground);
+        played.find_map(|run| Some(self.runs[self.index_of(run)?].clone()))
+    }
+
+    /// Opens a generated lesson in the script editor, and keeps what was typed there.
+    pub(super) fn open_lesson_of_run(&mut self, text: String) {
+        let Ok(opened) = Opened::new(Editor::Script, self.lang, &text, &[]) else {
+            self.notice = Some(Notice::NoLesson(NO_LESSON.say(self.lang).into()));
+            return;
+        };
+        self.go_home(Place::Code(Editor::Script));
+        self.copy_into(Editor::Script, text);
+        self.answer_beside(opened);
+    }
+
+    /// Keeps the script editor's lesson under Teach, and presents it.
+    pub(super) fn present_script(&mut self) {
+        let text = self.text_in(Editor::Script).to_owned();
+        self.perform(Act::Course(CourseAct::Keep(text.clone())));
+        if let Ok(lesson) = own::adopt(&text)
+            && self.teach.own.contains(&lesson.id)
+        {
+            let (id, part) = (lesson.id.into(), String::new());
+            self.go(&Route::Lesson { place: Place::Teach, id, part });
+            self.guise = DisplayMode::Presented;
+        }
+    }
+}

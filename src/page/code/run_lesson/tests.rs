@@ -1,0 +1,132 @@
+use faultline_tiers::sweep;
+
+use super::*;
+use crate::catalog;
+use crate::explanation::Explanation;
+use crate::lab::Runner;
+use crate::lessons::LessonState;
+use crate::page::code::CodeMessage;
+use crate::page::message::Message;
+use crate::page::playground::{self, stories};
+use crate::page::state::PlayAct;
+use crate::page::untested;
+use crate::protocols::ARENAS;
+use crate::words::Lang;
+
+const PAUSE: &str = "run lock/redis\nset fencing off\nat 0s submit order 42\nplay 6 steps\npause worker-a 40s\nplay until quiet";
+
+fn played(script: &str) -> Run {
+    Run::new(Script::parse(script).unwrap().play().timeline)
+}
+
+fn lesson_of(run: &Run, kept: &[&str]) -> String {
+    Runner::for_page().ask(&lesson_ask(run, kept).unwrap().write()).unwrap()
+}
+
+/// Checks the lesson of a run against that run, and tells whether it has a cure.
+fn assert_true_lesson(run: &Run) -> bool {
+    let (text, mut whole) = (lesson_of(run, &[]), run.look().clone());
+    println!("{text}");
+    whole.play_out_within(MOST_PLAYED);
+    let (law, damage) = headline_law(&whole).unwrap();
+    let (mut opened, unmet) = scripts::open(Lang::En, &text).unwrap();
+    assert_eq!(unmet, []);
+    let has_cure = opened.teach(|lecture| {
+        assert_tells_why(lecture, &whole);
+        let lesson = lecture.lesson().clone();
+        let (script, first) = (&lesson.script, lesson.script.play());
+        let parts = &script.task.parts;
+        let asks = parts.iter().position(|part| part.question.is_some()).unwrap();
+        assert!(first.stops[parts[asks].after] < damage as usize);
+        assert_eq!(first.stops[parts[asks + 1].after], damage as usize);
+        let choices = &parts[asks].question.as_ref().unwrap().choices;
+        assert!(choices.len() > 1 && choices.iter().filter(|one| one.is_right).count() == 1);
+        for choice in choices {
+            let is_named =
+                |law| whole.as_it_stands(law).breach.en.eq_ignore_ascii_case(&choice.text.own);
+            assert_eq!(choice.is_right, is_named(law));
+            assert_eq!(choice.is_right, whole.broken().iter().any(|(law, _)| is_named(*law)));
+        }
+        let Some(cured) = script.cured() else { return false };
+        let cured = cured.play().timeline;
+        assert!(cured.broken().is_empty() && text.contains("\nreplay faults\n"));
+        assert_eq!(RunFault::missing(&whole, &cured), []);
+        assert!(untested::in_script(Lang::En, &lesson).is_empty());
+        true
+    });
+    has_cure.expect("it opens as a lesson")
+}
+
+fn assert_tells_why(lecture: &mut LessonState, run: &Timeline) {
+    for lang in [Lang::En, Lang::Zh] {
+        let why = Explanation::of_law(run, headline_law(run).unwrap().0, lang).unwrap();
+        for (number, sentence) in (2..).zip(why.sentences) {
+            lecture.turn_to(number);
+            lecture.arrive();
+            assert_eq!(lecture.key(lang, false), sentence.text);
+            assert_eq!(lecture.position(), sentence.step);
+            assert_eq!(lecture.timeline().fingerprint(), run.until(sentence.step).fingerprint());
+        }
+    }
+}
+
+#[test]
+fn the_suggested_failures_of_every_arena_become_true_lessons() {
+    for arena in ARENAS.iter() {
+        let mut cures = 0;
+        for entry in sweep(catalog::all().filter(|entry| entry.arena.id == arena.id)) {
+            for nth in 0..stories::suggestions(entry).count() {
+                let mut state = State::new(Lang::En, true);
+                state.act(Act::OpenProtocol(playground::id(entry)));
+                state.act(Act::Play(PlayAct::Approach(nth)));
+                if has_damage(&state.run().look()) {
+                    cures += usize::from(assert_true_lesson(state.run()));
+                }
+            }
+        }
+        assert!(cures > 0, "{}", arena.id);
+    }
+}
+
+#[test]
+fn runs_whose_faults_are_rules_become_true_lessons() {
+    for closing in sweep(lessons::LESSONS.iter().filter_map(|lesson| lesson.closing())) {
+        assert_true_lesson(&Run::new(closing.solution.play().timeline));
+    }
+}
+
+#[test]
+fn the_users_own_fix_is_the_cure_only_if_it_survives_the_same_fault() {
+    let with = |setting: &str| PAUSE.replace("\nat ", &format!("\nset {setting}\nat "));
+    let cure = |fixed: String| {
+        let run = played(PAUSE).revised(played(&fixed).look().clone());
+        let lesson = lesson_of(&run, &[]);
+        lesson.lines().filter(|line| line.starts_with("cure")).collect::<String>()
+    };
+    assert_eq!(cure(with("key per-order")), "cure set key per-order");
+    // This run is harmless only because its pause is shorter.
+    assert_eq!(cure(with("lease 10s").replace("40s", "1s")), "cure set fencing on");
+    assert!(lesson_ask(&played(&with("key per-order")), &[]).is_none());
+}
+
+#[test]
+fn a_new_lesson_loses_neither_a_draft_nor_a_kept_lesson() {
+    let mut state = State::new(Lang::En, true);
+    state.act(Act::Draft(Some("title Half done".into())));
+    for script in [PAUSE.into(), PAUSE.replace("40s", "50s")] {
+        let text = lesson_of(&played(&script), &state.teach.own);
+        state.update(Message::Code(CodeMessage::OpenLesson(text.clone())));
+        assert_eq!(state.text_in(state.editor_shown().unwrap()), text);
+        state.update(Message::Code(CodeMessage::Present));
+        assert!(state.guise == DisplayMode::Presented);
+        assert_eq!(state.run().lecture().unwrap().lesson().source, text);
+    }
+    assert_eq!(state.teach.own.len(), 2);
+    assert_eq!(state.offers(Editor::Script)[0].own_line, "title Half done");
+}
+
+#[test]
+fn too_many_steps_suggest_playing_until_quiet() {
+    let troubles = scripts::open(Lang::En, &PAUSE.replace("until quiet", "900 steps"));
+    assert!(troubles.err().unwrap()[0].what.contains("play until quiet"));
+}

@@ -1,0 +1,58 @@
+//! The button that makes a lesson of a run.
+
+use yew::prelude::*;
+
+use super::{before_change_of_setup, has_damage, lesson_ask};
+use crate::page::code::CodeMessage;
+use crate::page::message::Message;
+use crate::page::notice::Notice;
+use crate::page::run::Run;
+use crate::page::state::Act;
+use crate::page::view::context::{use_lang, use_send};
+use crate::page::view::{busy, worker};
+use crate::words::Text;
+
+/// The label where the whole one has no room.
+const SHORT: Text = Text::new("+ Lesson", "做成一课");
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct MakeLessonProps {
+    pub(crate) run: Run,
+    pub(crate) label: &'static str,
+    /// The ids of the user's own lessons.
+    pub(crate) kept: Vec<&'static str>,
+}
+
+/// Draws the button if the run has damage, or had it before the user's fix.
+#[component]
+pub(crate) fn MakeLesson(MakeLessonProps { run, label, kept }: &MakeLessonProps) -> Html {
+    let (lang, send, is_writing) = (use_lang(), use_send(), use_state(|| false));
+    let is_damaged = has_damage(&run.look());
+    let is_offered = use_memo((is_damaged, run.earlier.last().cloned()), |_| {
+        is_damaged || before_change_of_setup(run).is_some_and(|before| has_damage(&before.look()))
+    });
+    if !*is_offered {
+        return Html::default();
+    }
+    let (run, kept, writing) = (run.clone(), kept.clone(), is_writing.setter());
+    let onclick = Callback::from(move |_: MouseEvent| {
+        let (ask, send, writing) = (lesson_ask(&run, &kept), send.clone(), writing.clone());
+        writing.set(true);
+        busy::spawn(async move {
+            let text = match ask {
+                Some(ask) => worker::text_of(&ask).await,
+                None => Some(String::new()),
+            };
+            writing.set(false);
+            send.emit(match text {
+                Some(text) => Message::Code(CodeMessage::OpenLesson(text)),
+                None => Message::Act(Act::Notice(Some(Notice::NoLab))),
+            });
+        });
+    });
+    html! {
+        <button type="button" name="make-lesson" aria-label={*label} title={*label} data-short={SHORT.say(lang)} disabled={*is_writing} {onclick}>
+            <span>{ *label }</span>
+        </button>
+    }
+}

@@ -1,0 +1,39 @@
+//! A lesson's one challenge, and its par.
+
+use faultline_tiers::sweep;
+
+use crate::lessons::LESSONS;
+use crate::page::message::Message;
+use crate::page::place::Place;
+use crate::page::route::Route;
+use crate::page::state::{Act, PlayAct, State};
+use crate::words::Lang;
+
+#[test]
+fn the_solution_of_every_challenge_wins_at_par() {
+    for lesson in sweep(LESSONS.iter().filter(|lesson| lesson.closing().is_some())) {
+        let mut state = State::new(Lang::En, true);
+        state.update(Message::TakeChallenge(lesson.id));
+        let task = state.run().tasks().remove(0);
+        let mut calm = state.run().look().clone();
+        calm.play_out();
+        let (used, par) = task.score(&calm).expect(lesson.id);
+        assert!(used == 0 && (par == 0 || !task.is_won(&calm)), "{}", lesson.id);
+        state.act(Act::Play(PlayAct::Approach(0)));
+        assert!(task.is_won(&state.run().look()), "{}", lesson.id);
+        assert_eq!(task.score(&state.run().look()), Some((par, par)), "{}", lesson.id);
+    }
+}
+
+#[test]
+fn a_challenge_from_the_map_opens_beside_the_playgrounds_run() {
+    let mut state = State::new(Lang::En, true);
+    state.act(Act::OpenProtocol("lock/redis".into()));
+    state.act(Act::Play(PlayAct::Approach(0)));
+    let own = state.run().clone();
+    state.update(Message::Go(Route::Home(Place::Learn)));
+    state.update(Message::TakeChallenge("the-lock-that-expired"));
+    assert_eq!(state.route().to_string(), "playground/lock/redis");
+    assert!(state.index_of(&own).is_some() && !state.run().is(&own));
+    assert_eq!(state.run().tasks()[0].score(&own.look()), None, "other settings have no par");
+}

@@ -1,0 +1,70 @@
+// A run of the Playground becomes a lesson. src/page/code/run_lesson/tests.rs checks such lessons in all arenas.
+import { after, before, test } from "node:test";
+import { assertAccessible, editorIn, expect, start } from "./harness.mjs";
+import { goTo, headlineIs, walk } from "./visitor.mjs";
+
+let site;
+before(async () => (site = await start()));
+after(() => site.stop());
+
+const MAKE = "Make a lesson of this run";
+const PHONE = { width: 390, height: 664, touch: true };
+const open = (path, how) => site.open({ first: true, reducedMotion: "reduce", path, ...how });
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+
+test("a hand-made incident and its fix become a presented lesson, without typing", async () => {
+  const { page, close } = await open("#playground/lock/redis");
+  await button(page, "off").click();
+  await walk(page, 4);
+  await expect(button(page, MAKE)).toHaveCount(0);
+  await button(page, "Take “Pause”").hover();
+  await page.mouse.down();
+  await page.mouse.move(400, 300);
+  await page.locator(".hand-ground svg").waitFor();
+  await page.locator(".s-target", { hasText: /^worker-a/ }).first().hover({ force: true });
+  await headlineIs(page, "Order 42 charged twice");
+  await page.mouse.up();
+  await expect(button(page, MAKE)).toBeInViewport({ ratio: 1 });
+  await assertAccessible(page, "a run that can become a lesson");
+  await button(page, "on").click();
+  await headlineIs(page, "Order 42 charged once");
+  await button(page, MAKE).click();
+  await button(page, "Keep and present").click();
+  await expect(page).toHaveURL(/present.*#teach\/own-/);
+  for (const words of [/worker-a .*for 40.s/, "What comes of this?", "The result: order charged twice", "Under the same faults: Order 42 charged once"]) {
+    await expect(async () => {
+      await page.keyboard.press("PageDown");
+      await expect(page.locator(".story")).toContainText(words, { timeout: 1000 });
+    }).toPass({ timeout: 20_000 });
+  }
+  await close();
+});
+
+test("Teach offers the Playground's run, also one in SQL", async () => {
+  const { page, close } = await open("#playground/wallet/check-then-debit");
+  await page.locator(".tries .line").first().click();
+  await button(page, MAKE).waitFor();
+  await goTo(page, "teach");
+  await button(page, "Make a lesson of your Playground run").click();
+  await expect.poll(() => editorIn(page).text()).toMatch(/^title .*an incident\nzh .*\nright wallet overdrawn\n/s);
+  await close();
+});
+
+test("on a phone, the task and a challenge's par stand above the bar", async () => {
+  const { page, close } = await open("#learn/double-spend/advice", PHONE);
+  const overlap = async () => {
+    const [task, bar] = await Promise.all(["section.tries", ".controls"].map((part) => page.locator(part).boundingBox()));
+    return task.y + task.height - bar.y;
+  };
+  await page.locator(".closing").tap();
+  await expect(page.locator(".par")).toHaveText("Faults: 0 · possible with: 0");
+  await expect.poll(overlap).toBeLessThanOrEqual(1);
+  for (const protocol of ["commit/two-phase", "queue/kafka"]) {
+    await goTo(page, `playground/${protocol}`);
+    await expect(button(page, MAKE)).toHaveCount(0);
+    await expect.poll(overlap).toBeLessThanOrEqual(1);
+    await page.locator("section.tries button.line").tap();
+    await expect(button(page, MAKE)).toBeInViewport({ ratio: 1 });
+  }
+  await close();
+});
