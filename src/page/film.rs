@@ -54,8 +54,8 @@ pub(super) static FILMS: [Film; 3] = [
         label: Text::new("Two-phase commit", "两阶段提交"),
         beats: &[
             beat(0, 2_200, "One transfer, two banks.", "一笔转账，两家银行。"),
-            beat(2, 3_300, "Both lock an account, and vote yes.", "两家都锁住账户，投了赞成票。"),
-            beat(5, 2_400, "The coordinator crashes.", "协调者崩溃了。"),
+            beat(2, 3_300, "Both must commit, or neither.", "要么都提交，要么都不提交。"),
+            beat(5, 2_400, "One machine crashes.", "一台机器崩溃了。"),
             beat(8, 3_000, "Commit or abort? Neither knows.", "提交还是回滚？谁也不知道。"),
             beat(14, 3_600, "They wait, with the accounts locked.", "只能一直等，账户也一直锁着。"),
         ],

@@ -127,7 +127,7 @@ test("Enter and a digit lead through a lesson", async () => {
 
 for (const [lesson, partBefore, target, tool, reducedMotion = "reduce"] of [
   ["setnx-then-the-lights-went-out", "fix", /^worker-a/, /^Crash/, "no-preference"],
-  ["did-the-charge-go-through", "fix", /^Envelope.*charged/, "Lose"],
+  ["shipped-twice", "fix", /^Envelope from shop-b to provider/, "Lose"],
   ["double-spend", "fix", /^Let app-. run/],
 ]) {
   test(`"Your turn" puts the focus on what it names, and then back on the lesson: ${lesson}`, async () => {

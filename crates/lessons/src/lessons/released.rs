@@ -227,7 +227,9 @@ mod tests {
     fn a_question_is_new_if_the_choice_of_its_answer_is_gone() {
         let answers = vec![answer("lease-check", "never")];
         let bookmark = Bookmark { answers: answers.clone(), ..Bookmark::default() };
-        let reworded = edited(|text| text.replace("choice[never]", "choice[not-once]"));
+        let reworded = edited(|text| {
+            text.replace("choice[never]", "choice[not-once]").replace("for never", "for not-once")
+        });
         let (next, new) = visit(reworded, &bookmark);
         assert_eq!((next.answers, new.contains(&"lease-check".to_owned())), (answers, true));
     }

@@ -1,5 +1,6 @@
 //! Every lesson plays, forwards and backwards, and its cure cures.
 
+mod cases;
 mod core_path;
 mod wording;
 

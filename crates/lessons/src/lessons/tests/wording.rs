@@ -117,6 +117,20 @@ fn a_goals_condition_begins_with_the_damage() {
 }
 
 #[test]
+fn every_goal_has_a_short_nudge_that_names_no_moment() {
+    for lesson in all() {
+        let variations = Variation::of_script(&lesson.source);
+        for goal in variations.iter().filter(|lines| lines.usage == VariationUse::Goal) {
+            let [english, chinese] = Lang::ALL.map(|lang| goal.nudge.say(lang));
+            assert!(english != chinese && english.split(' ').count() <= 24, "{}", lesson.id);
+            let moments = ["before", "after", "between"];
+            assert!(!moments.iter().any(|word| english.contains(word)), "{english}");
+            assert_eq!(crate::words::unspaced(chinese), None);
+        }
+    }
+}
+
+#[test]
 fn no_cure_reads_as_a_second_charge() {
     let repeats = ["Again the bank", "Again worker-b has credited", "再次扣款", "又为 Alice 入"];
     for lesson in all() {

@@ -3,9 +3,11 @@
 use faultline_tiers::sweep;
 
 use super::*;
+use crate::engine::weak_spots::{SpotPlan, SpotTarget};
 use crate::engine::{Instruction, turns};
 use crate::kernel::{NodeId, Span};
-use crate::lessons::{LESSONS, Side, chapters, find};
+use crate::lessons::{LESSONS, LessonState, Side, chapters, find};
+use crate::words::Lang;
 
 /// Each goal's lesson, a win, a miss, and the verdict on that. An attempt is a step with a machine or a message, or the
 /// servers that run the first statements.
@@ -35,7 +37,12 @@ const ATTEMPTS: &[(&str, &str, &str, Text)] = &[
     ("the-job-that-ran-twice", "1 worker-a", "7 worker-a", LATE),
     ("the-task-that-died-with-its-worker", "12 worker-b", "8 worker-a", LATE),
     ("the-batch-that-took-too-long", "9 worker-a", "4 worker-a", EARLY),
-    ("the-transaction-nobody-ended", "3 transfers", "8 transfers", LATE),
+    (
+        "the-transaction-nobody-ended",
+        "6 transfers bank-north",
+        "4 bank-south transfers",
+        OTHER_MESSAGE,
+    ),
     ("slow-is-not-dead", "9 worker-b", "12 worker-b", LATE),
     ("in-doubt-for-ever", "2 transfers", "1 transfers", EARLY),
     ("the-forgotten-promise", "3 bank-north", "4 transfers", ELSEWHERE),
@@ -55,11 +62,11 @@ const ATTEMPTS: &[(&str, &str, &str, Text)] = &[
     ("setnx-then-the-lights-went-out", "2 worker-a", "6 worker-a", LATE),
     ("the-lock-that-was-taken-twice", "3 redis worker-a", "2 worker-a redis", OTHER_MESSAGE),
     ("the-row-that-stayed", "6 worker-a", "6 bank", ELSEWHERE),
-    ("the-sleeping-client", "10 worker-a", "5 worker-a", EARLY),
+    ("the-sleeping-client", "15 worker-a", "10 worker-a", EARLY),
     ("one-crash-blocks-everybody", "2 worker-c", "7 worker-c", LATE),
     ("the-clock-that-jumped", "12 redis-1", "12 redis-4", ELSEWHERE),
     ("a-master-came-back-empty", "12 redis-2", "3 redis-3", EARLY),
-    ("a-majority-asleep", "42 worker-a", "36 worker-a", EARLY),
+    ("a-majority-asleep", "2 worker-a", "19 worker-a", LATE),
     (
         "the-cancel-that-made-money",
         "2 transfers bank-north",
@@ -83,24 +90,22 @@ fn at_goal(id: &str) -> LessonState {
 
 fn verdict_on(lecture: &mut LessonState, attempt: &str) -> Option<Text> {
     lecture.end_own_try();
-    let (names, fault) = (lecture.timeline().world().names(), lecture.goal()?.fault.clone());
+    let names = lecture.timeline().world().names();
     let nodes: Vec<_> = attempt
         .split(' ')
         .filter_map(|name| Some(NodeId(names.iter().position(|known| known == name)? as u8)))
         .collect();
     if let Ok(step) = attempt.split(' ').next()?.parse() {
-        lecture.timeline_mut().seek(step);
-        let mut flights = lecture.timeline().world().flights().into_iter();
-        let actions = match flights.find(|flight| nodes == [flight.at.from, flight.at.to]) {
-            Some(flight) => vec![fault.on_message(flight.at)?],
-            None => fault.on_node(step, nodes[0]),
+        let FaultGoal { baseline, fault, .. } = lecture.goal()?;
+        let is_meant = |spot: &Spot| match spot.target {
+            SpotTarget::Message(number) => {
+                let line = baseline.run.index().messages()[number as usize];
+                nodes == [line.from, line.to]
+            }
+            _ => *spot == Spot::new(step, nodes[0].0, SpotTarget::Lane),
         };
-        assert!(!actions.is_empty(), "{attempt}");
-        lecture.try_own(&|run| {
-            actions
-                .iter()
-                .try_for_each(|action| run.give(Span::ZERO, &Instruction::Do(*action), fault.lasts))
-        });
+        let spot = baseline.places(fault.kind, 1..=step).into_iter().rfind(is_meant);
+        lecture.place_fault(spot.expect(attempt));
     } else {
         let first_ready = |run: &Timeline| {
             run.world().world().node_ids().find(|node| turns::has_turn(run.world(), *node))
@@ -153,11 +158,72 @@ fn core_lock_and_commit_lessons_with_damage_have_a_goal_fix_it_and_a_challenge()
 }
 
 #[test]
-fn a_map_is_the_hint_only_if_one_of_its_marks_wins() {
-    assert!(at_goal("in-doubt-for-ever").goal().unwrap().has_map());
-    // Only the Try is delayed, so the Cancel overtakes it.
-    assert!(at_goal("the-try-that-came-late").goal().unwrap().has_map());
-    assert!(!at_goal("three-phases-and-a-partition").goal().unwrap().has_map());
+fn help_comes_with_the_second_miss_and_each_place_of_the_hint_wins() {
+    let mut lecture = at_goal("in-doubt-for-ever");
+    for (attempt, is_helped) in [("1 transfers", false), ("3 bank-north", true)] {
+        verdict_on(&mut lecture, attempt);
+        assert_eq!(lecture.goal_record.needs_help(), is_helped);
+    }
+    lecture.show_hint(true);
+    while lecture.paint_hint().is_some() {}
+    let winning = lecture.goal().unwrap().hint.as_ref().unwrap().winning.clone();
+    assert!(winning.len() >= 4);
+    for spot in winning {
+        lecture.place_fault(spot);
+        assert!(lecture.has_won(), "{spot:?}");
+    }
+}
+
+/// Goes from a goal to the lesson's end. Lists the questions and new terms on the way, and counts the screens.
+fn taught_from_goal(mut lecture: LessonState) -> (Vec<String>, usize) {
+    let (mut taught, mut screens) = (Vec::new(), 0);
+    loop {
+        match lecture.screen_beside(true) {
+            Some(None) if lecture.interlude() == Some(crate::lessons::Interlude::Win) => {
+                lecture.resume_after_win()
+            }
+            Some(screen) => lecture.open_screen(screen),
+            None => {
+                lecture.open_screen(None);
+                for lang in Lang::ALL {
+                    let texts = [lecture.text(lang), vec![lecture.key(lang, false)]].concat();
+                    taught.extend(
+                        lecture
+                            .new_terms(lang, &texts)
+                            .iter()
+                            .map(|new| new.term.name.en.to_owned()),
+                    );
+                    taught.extend(lecture.question(lang).map(|asked| asked.text));
+                    taught.extend(lecture.answer(lang).map(|answer| answer.truth));
+                }
+                if !lecture.next_page() {
+                    return (taught, screens);
+                }
+                lecture.enter_page(true);
+            }
+        }
+        screens += 1;
+    }
+}
+
+#[test]
+fn a_winner_meets_every_question_and_term_on_a_path_that_is_no_longer() {
+    for &(id, win, ..) in sweep(ATTEMPTS.iter()) {
+        let mut winner = at_goal(id);
+        assert_eq!(verdict_on(&mut winner, win), Some(WON), "{id}");
+        let [won, shown] = [winner, at_goal(id)].map(taught_from_goal);
+        assert_eq!(won.0, shown.0, "{id}");
+        assert!(won.1 <= shown.1, "{id}");
+    }
+}
+
+#[test]
+fn the_goals_of_xa_zookeeper_and_redlock_hand_out_another_fault_than_their_story() {
+    for id in ["the-transaction-nobody-ended", "the-sleeping-client", "a-majority-asleep"] {
+        let lecture = at_goal(id);
+        let story = OpenFault::of(lecture.rehearsed(Side::Mistake)).unwrap();
+        assert_ne!(lecture.goal().unwrap().fault.kind, story.kind, "{id}");
+    }
 }
 
 #[test]
@@ -235,14 +301,12 @@ fn a_goals_condition_covers_a_win_without_the_reaper() {
     let run = crate::engine::Script::parse(script).unwrap().play().timeline;
     let lecture = at_goal("slow-is-not-dead");
     assert!(lecture.goal().unwrap().is_met_by(&run));
-    assert!(
-        lecture.goal_premise_and_reason(Lang::En).unwrap()[1].contains("or its worker retries")
-    );
+    assert!(lecture.goal_texts().unwrap().reason.say(Lang::En).contains("or its worker retries"));
 }
 
 #[test]
 fn a_goals_condition_covers_a_deadlock_by_a_cut_of_the_database() {
     let mut lecture = at_goal("two-rows-opposite-order");
     assert_eq!(verdict_on(&mut lecture, "2 database"), Some(WON));
-    assert!(lecture.goal_premise_and_reason(Lang::En).unwrap()[1].contains("each worker must"));
+    assert!(lecture.goal_texts().unwrap().reason.say(Lang::En).contains("each worker must"));
 }
