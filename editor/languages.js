@@ -37,9 +37,9 @@ const sql = simpleMode({
 });
 
 /** The statements whose line is a text for people. */
-const TEXTS = anyOf("title zh en teaser task say slide try note ask choice right given because fix goal");
+const TEXTS = anyOf("title zh en teaser task say slide try note ask choice right given nudge because fix goal");
 /** The statements whose text goes on in indented lines. */
-const PARAGRAPHS = anyOf("say slide try note given because zh en");
+const PARAGRAPHS = anyOf("say slide try note given nudge because zh en");
 /** The statements that may have a name: `say[lease]`. */
 const NAMED = /^\s*(?:say|ask|choice|right|fix)$/i;
 const INSTRUCTIONS = anyOf("submit deliver drop duplicate delay slow fire crash restart pause resume jump skew cut heal");

@@ -3,7 +3,6 @@
 //! `layout` keeps the scene while only the playhead moves, and `figure` is drawn again only for a new scene. `playhead`
 //! draws the few things that follow each step.
 
-mod aim;
 mod buttons;
 mod figure;
 mod gestures;
@@ -23,12 +22,10 @@ use yew::prelude::*;
 
 use super::comparison::RunComparison;
 use super::menu::content::MenuSubject;
-use super::menu::goal::GoalTarget;
 use super::menu::view::MenuView;
 use super::run::Run;
 use super::selection::Selection;
 use super::state::Act;
-use super::view::focus;
 use crate::explanation::Explanation;
 use crate::scene::Scene;
 use crate::words::Lang;
@@ -121,8 +118,6 @@ pub(crate) fn TimelineView(props: &TimelineProps) -> Html {
     let id = use_memo((), |()| format!("timeline{}", TIMELINES.replace(TIMELINES.get() + 1)));
     let laid = gestures.layout.borrow_mut().follow(props, size);
     let (scene, run) = (&laid.scene, props.run.look());
-    // At a goal the playhead takes the focus, once it is drawn.
-    use_effect_with((GoalTarget::of(&props.run), scene.frame.is_strip), |_| focus::follow());
     let x = scene.x(run.position().min(scene.position));
     let is_past = run.position() < scene.position;
     let drawing = |scene: &Rc<Scene>, side: usize, over: Html| {
@@ -149,7 +144,6 @@ pub(crate) fn TimelineView(props: &TimelineProps) -> Html {
                     <g aria-hidden={is_listed.then_some("true")}>{ layer(Layer::Texts) }</g>
                     { veil("diagram-veil diagram-thin") }
                     { layer(Layer::Margins) }
-                    if is_own { { aim::marker(scene, props, gestures.aim.get()) } }
                     { over }
                 </svg>
             </>

@@ -1,7 +1,6 @@
 //! The menu of faults, which the stage and the timeline share.
 
 pub(super) mod content;
-pub(super) mod goal;
 pub(super) mod lengths;
 pub(super) mod popover;
 #[cfg(test)]
@@ -90,7 +89,7 @@ impl FaultMenu<'_> {
 
     /// Returns the length that a fault has unless another is chosen.
     pub(super) fn a_while(&self, longest_timer: Span) -> Span {
-        match self.wanted().or_else(|| Some(self.run.lecture()?.goal()?.fault.action)) {
+        match self.wanted() {
             Some(Action::Delay(_, by)) => by,
             _ => lengths::outlasting(longest_timer),
         }

@@ -1,7 +1,7 @@
 // Placing the fault of a lesson's goal: by mouse, by finger and by keyboard.
 import { after, before, test } from "node:test";
 import { assertAccessible, expect, start } from "./harness.mjs";
-import { focusIs, stepIs, walk } from "./visitor.mjs";
+import { focusIs, stepIs } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -9,51 +9,64 @@ after(() => site?.stop());
 
 const BLOCKED = "#learn/in-doubt-for-ever/votes/goal";
 const open = (path, options) => site.open({ first: true, reducedMotion: "reduce", path, ...options });
-const inMenu = (page, name) => page.locator(".fault-menu").getByRole("button", { name });
-const middle = (target) => target.evaluate((element) => {
-  const { x, y, width, height } = element.getBoundingClientRect();
-  return { x: x + width / 2, y: y + height / 2 };
-});
+const button = (page, name) => page.getByRole("button", { name, exact: true });
 
-for (const screen of [{ width: 1440, height: 900 }, { width: 390, height: 664, touch: true }]) {
-  test(`at ${screen.width} px, a tap just before COMMIT wins, and one on it can`, async () => {
-    const { page, close } = await open(BLOCKED, screen);
-    for (const [aside, step, choice] of [[-3, 5, "Crash the coordinator here"], [3, 6, "after writing, before sending"]]) {
-      await page.locator(".scrubber input").fill("6");
-      const { x } = await middle(page.locator(".diagram-playhead"));
-      const { y } = await middle(page.locator(".diagram-head", { hasText: "transfers" }).locator("rect"));
-      if (!screen.touch) {
-        await page.mouse.move(x + aside, y);
-        await expect(page.locator(".diagram-aim")).toBeVisible();
-      }
-      await (screen.touch ? page.touchscreen.tap(x + aside, y) : page.mouse.click(x + aside, y));
-      await stepIs(page, step);
-      await inMenu(page, choice).click();
-      await page.locator(".goal.won").getByRole("button", { name: "Try again" }).click();
-    }
-    await close();
-  });
+/** Finds a point of the coordinator's lane, at a share of the timeline's width. */
+async function onLane(page, share) {
+  const ground = await page.locator(".hand-ground").boundingBox();
+  const name = await page.locator(".hand-ground text", { hasText: "transfers" }).first().boundingBox();
+  return [ground.x + share * ground.width, name.y + name.height];
 }
 
-for (const [path, step, choice] of [
-  [BLOCKED, 5, "Crash the coordinator here"],
-  ["#learn/the-lock-that-expired/damage/goal", 8, "Delay “charge”"],
-]) {
-  test(`by keyboard, the playhead has the focus and leads to ${choice}`, async () => {
+test("journey: a goal is missed twice by mouse, and won on its map", async () => {
+  const { page, close } = await open(BLOCKED);
+  const lanes = await page.locator(".hand-ground").boundingBox();
+  await button(page, "Take “Crash”").hover();
+  await page.mouse.down();
+  await page.mouse.move(...(await onLane(page, 0.8)), { steps: 4 });
+  await stepIs(page, Number(await page.locator(".hand-ground").getAttribute("aria-valuenow")));
+  await expect(page.locator(".goal.missed")).toHaveCount(0);
+  await page.mouse.up();
+  await expect(page.locator(".goal.missed")).toContainText("Too late.");
+  await expect(page.locator(".goal")).not.toContainText("must");
+
+  await page.mouse.click(...(await onLane(page, 0.98)));
+  await expect(page.locator(".goal-try")).toHaveCount(2);
+  await button(page, "Show where it works").click();
+  const mark = await page.locator(".hand-ground .spot-pattern").first().boundingBox();
+  await page.mouse.click(mark.x + mark.width / 2, mark.y + mark.height / 2);
+  await expect(page.locator(".goal.won")).toBeVisible();
+  expect(await page.locator(".hand-ground").boundingBox()).toEqual(lanes);
+  await page.reload();
+  await expect(page.locator(".goal-try")).toHaveCount(3);
+  await close();
+});
+
+test("a finger's tap aims, and the button drops", async () => {
+  const { page, close } = await open(BLOCKED, { width: 390, height: 664, touch: true });
+  await page.touchscreen.tap(...(await onLane(page, 0.42)));
+  await expect(page.locator(".hand-bar .place")).toContainText("transfers");
+  await button(page, "Drop here").tap();
+  await expect(page.locator(".goal.won")).toBeInViewport();
+  await close();
+});
+
+for (const [path, place] of [[BLOCKED, /YES/], ["#learn/the-lock-that-expired/damage/goal", /“charge”/]]) {
+  test(`by keyboard, the lanes have the focus, and name each place up to ${place}`, async () => {
     const { page, close } = await open(path);
-    const playhead = page.locator(".diagram-now");
+    const lanes = page.locator(".hand-ground");
     for (const key of "pn") await page.keyboard.press(key);
-    await focusIs(playhead);
-    await expect(page.getByText("← and → choose the step")).toBeVisible();
-    await page.keyboard.press("Home");
-    await walk(page, step);
-    await expect(page.locator(".words .caption[aria-live]")).toContainText("bank");
+    await focusIs(lanes);
+    await expect(page.getByText("Enter takes it.")).toBeVisible();
     await page.keyboard.press("Enter");
-    await focusIs(inMenu(page, choice));
+    await expect(page.getByText("Left and right move it")).toBeVisible();
+    for (let presses = 0; presses < 20 && !place.test(await lanes.getAttribute("aria-valuetext")); presses++) {
+      await page.keyboard.press("ArrowRight");
+    }
     await assertAccessible(page);
     await page.keyboard.press("Enter");
-    await page.locator(".goal.won").getByRole("button", { name: "Try again" }).press("Enter");
-    await focusIs(playhead);
+    await expect(page.locator(".goal.won")).toBeVisible();
+    await focusIs(button(page, "Next"));
     await close();
   });
 }

@@ -60,7 +60,7 @@ test("on a phone, the task and a challenge's par stand above the bar", async () 
   await expect(page.locator(".par")).toHaveText("Faults: 0 · possible with: 0");
   await expect.poll(overlap).toBeLessThanOrEqual(1);
   for (const protocol of ["commit/two-phase", "queue/kafka"]) {
-    await goTo(page, `playground/${protocol}`);
+    await page.evaluate((protocol) => (location.hash = `playground/${protocol}`), protocol);
     await expect(button(page, MAKE)).toHaveCount(0);
     await expect.poll(overlap).toBeLessThanOrEqual(1);
     await page.locator("section.tries button.line").tap();

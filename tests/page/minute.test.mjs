@@ -172,7 +172,7 @@ test("when the cure begins, the text says at once what is different", async () =
     await turnTo(page, beat);
     await page.getByRole("button", { name: "Play", exact: true }).waitFor();
   }
-  for (const screen of [".recap", ".goal", ".solution", ".fix-it"]) {
+  for (const screen of [".goal", ".recap", ".fix-it"]) {
     await page.keyboard.press("n");
     await page.locator(screen).waitFor();
     await page.getByRole("button", { name: /^Play( again)?$/ }).waitFor();

@@ -19,16 +19,26 @@ async fn a_lesson_is_taken_from_its_cover_to_its_tick_on_the_map() {
 }
 
 #[wasm_bindgen_test]
-async fn a_goal_is_missed_and_then_won_by_any_thick_mark_of_its_hint() {
+async fn a_goal_is_missed_twice_and_then_won_by_a_drag() {
     let page = Page::open("#learn/in-doubt-for-ever/votes/goal").await;
     page.says("You have one crash. Leave both banks waiting.");
-    page.press(button("Stage")).await;
-    page.cause("transfers*", "Crash*").await;
+    let crash = async |lane, place| {
+        page.pick_up(button("Take “Crash”")).await;
+        page.slide(lane, place).await;
+        page.lacks(verdict("*blocked*"));
+        page.let_go().await;
+    };
+    crash("transfers", "*after*COMMIT*ACK*").await;
     page.says("Too late.");
-    page.press(button("Hint: weak spots")).await;
-    page.press(part(".spot").named("*the coordinator*bank-south*")).await;
+    page.lacks(part(".goal-help"));
+    crash("bank-north", "*PREPARE*").await;
+    page.has(button("Show where it works"));
+    crash("transfers", "*YES*").await;
     page.says("You did it.");
-    page.has(part(".goal-moments").named("*The coordinator crashes*"));
+    page.has(verdict("*blocked*"));
+    assert_eq!(part(".goal-try").all().len(), 3);
+    page.press(button("Next")).await;
+    page.has(part(".why-words").named("*The coordinator crashes*"));
 }
 
 #[wasm_bindgen_test]

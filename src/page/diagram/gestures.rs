@@ -12,13 +12,11 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::TimelineProps;
-use super::aim::LanePlace;
 use super::layout::TimelineLayout;
 use super::target::TimelineTarget;
 use crate::engine::Instruction;
 use crate::kernel::{Action, Span};
 use crate::page::menu::flight_of;
-use crate::page::menu::goal::GoalTarget;
 use crate::page::menu::popover::MenuAnchor;
 use crate::page::selection::Selection;
 use crate::page::state::Act;
@@ -64,8 +62,6 @@ pub(super) struct Gestures {
     pub(super) drawing: NodeRef,
     pub(super) layout: RefCell<TimelineLayout>,
     pub(super) anchor: RefCell<Option<MenuAnchor>>,
-    /// The place under the mouse, at a goal.
-    pub(super) aim: Cell<Option<LanePlace>>,
     grab: RefCell<Option<Drag>>,
     /// Whether the last grab has moved, so that the click after it means nothing.
     has_moved: Cell<bool>,
@@ -83,8 +79,8 @@ impl PartialEq for Gestures {
 pub(super) fn use_gestures(props: &TimelineProps) -> Rc<Gestures> {
     let redraw = use_force_update();
     let gestures = use_memo((), |()| {
-        let (room, drawing, layout, anchor, aim, grab, has_moved, act) = Default::default();
-        Gestures { room, drawing, layout, anchor, aim, grab, has_moved, act, redraw }
+        let (room, drawing, layout, anchor, grab, has_moved, act) = Default::default();
+        Gestures { room, drawing, layout, anchor, grab, has_moved, act, redraw }
     });
     gestures.act.replace(props.act.clone());
     use_effect_with(Rc::clone(&gestures), |gestures| {
@@ -118,17 +114,6 @@ impl Gestures {
             (f64::from(event.client_x()) - place.left()) * scale,
             (f64::from(event.client_y()) - place.top()) * scale,
         ))
-    }
-
-    /// Finds the place that a pointer aims at, while a goal waits for a fault of a machine.
-    fn aimed_at(&self, event: &MouseEvent) -> Option<LanePlace> {
-        if GoalTarget::of(&self.layout.borrow().run()?)? != GoalTarget::Machine
-            || matches!(TimelineTarget::of(event), Some(TimelineTarget::Folded(..)))
-        {
-            return None;
-        }
-        let (scene, x, y) = self.point(event)?;
-        LanePlace::at(&scene, x, y)
     }
 
     /// Returns whether that changes the zoom.
@@ -184,7 +169,7 @@ impl Gestures {
         let mut fingers: Vec<_> =
             others.into_iter().map(|finger| Finger { from: finger.to, ..finger }).collect();
         let target = match TimelineTarget::of(event) {
-            _ if !fingers.is_empty() || self.aimed_at(event).is_some() => None,
+            _ if !fingers.is_empty() => None,
             Some(TimelineTarget::Arrow(number)) if self.delay(number, Span::ZERO).is_some() => {
                 Some(TimelineTarget::Grip(number))
             }
@@ -198,10 +183,6 @@ impl Gestures {
 
     pub(super) fn drag(&self, event: &PointerEvent) {
         if event.buttons() == 0 {
-            let aim = self.aimed_at(event);
-            if self.aim.replace(aim) != aim {
-                self.redraw.force_update();
-            }
             return;
         }
         let mut held = self.grab.borrow_mut();
@@ -273,9 +254,7 @@ impl Gestures {
             return;
         }
         self.anchor.replace(MenuAnchor::of_click(event));
-        if let Some(place) = self.aimed_at(event) {
-            self.go(place.after, Some(Selection::Node(place.node)));
-        } else if let Some(target) = TimelineTarget::of(event) {
+        if let Some(target) = TimelineTarget::of(event) {
             self.choose(target);
         } else if let Some((scene, x, y)) =
             self.point(event).filter(|(scene, x, _)| *x >= scene.frame.gutter)

@@ -9,7 +9,6 @@ use super::gestures::DraggedMessage;
 use super::shapes::{curve, disc, path, plate, px, rectangle, shift, text, way};
 use super::target::TimelineTarget;
 use crate::lab::rivals::RunOutcome;
-use crate::page::menu::goal::GoalTarget;
 use crate::page::selection::Selection;
 use crate::protocols::simulation::Health;
 use crate::scene::labels::{Face, Label, Rect, width};
@@ -107,9 +106,6 @@ pub(super) fn controls(scene: &Scene, props: &TimelineProps, pull: Option<Dragge
         });
         text(if is_covered { "diagram-covered" } else { "diagram-time" }, label)
     };
-    let goal = GoalTarget::of(&props.run);
-    let is_next =
-        goal.is_some() && props.run.lecture().is_some_and(|lecture| lecture.maps().is_empty());
     let chosen =
         scene.arrows.iter().find(|arrow| props.selected == Some(Selection::Step(arrow.step)));
     html! {
@@ -117,10 +113,9 @@ pub(super) fn controls(scene: &Scene, props: &TimelineProps, pull: Option<Dragge
             <g transform={shift(scene.shift, 0.0)}>
                 { path("diagram-on", chosen.map(|arrow| curve(&arrow.route)).unwrap_or_default()) }
                 { each(times.filter(|label| label.is_some()), time) }
-                if goal != Some(GoalTarget::Machine) { { grips(scene, props, pull) }{ timers(scene, props) } }
+                { grips(scene, props, pull) }{ timers(scene, props) }
             </g>
-            <g class="diagram-now" data-press={TimelineTarget::Step(step).code()} role="button" tabindex="0"
-                data-next={is_next.then_some("")} aria-describedby={is_next.then_some("goal-keys")}><title>{ spoken }</title>{ knob }</g>
+            <g class="diagram-now" data-press={TimelineTarget::Step(step).code()} role="button" tabindex="0"><title>{ spoken }</title>{ knob }</g>
             { slider }
             <g>{ lanes(scene).map(|lane| head(lane, frame, props)).collect::<Html>() }</g>
         </>

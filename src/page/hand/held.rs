@@ -33,6 +33,8 @@ pub(crate) enum FaultSource {
     Step(usize),
     /// The number of a message that a fault has hit.
     Arrow(usize),
+    /// The one that a lesson's goal hands out.
+    Goal,
 }
 
 impl FaultSource {
@@ -43,6 +45,7 @@ impl FaultSource {
             Self::Entry(nth) => ('e', nth),
             Self::Step(step) => ('s', step),
             Self::Arrow(number) => ('a', number),
+            Self::Goal => ('g', 0),
         };
         format!("{letter}{number}")
     }
@@ -50,7 +53,7 @@ impl FaultSource {
     pub(super) fn parse(code: &str) -> Option<FaultSource> {
         let number = code.get(1..)?.parse().ok()?;
         let all = [Self::Tray, Self::Entry, Self::Step, Self::Arrow].map(|source| source(number));
-        all.into_iter().find(|source| source.code() == code)
+        all.into_iter().chain([Self::Goal]).find(|source| source.code() == code)
     }
 
     /// Finds the fault, and plays `run` to its end without it.
@@ -58,7 +61,7 @@ impl FaultSource {
         let mut whole = run.until(run.len());
         whole.play_out_within(MOST_PLAYED);
         let is_meant = |fault: &RunFault| match self {
-            Self::Tray(_) => false,
+            Self::Tray(_) | Self::Goal => false,
             Self::Entry(nth) => fault.has_entry(nth),
             Self::Step(step) => {
                 step == fault.strikes
@@ -83,7 +86,7 @@ impl FaultSource {
                 (baseline.mine.is_some() && baseline.taken_out == Some(request))
                     .then_some((SpotFault::SecondRequest, baseline))
             }
-            Self::Step(_) | Self::Arrow(_) => None,
+            Self::Step(_) | Self::Arrow(_) | Self::Goal => None,
         }
     }
 }
@@ -123,6 +126,8 @@ pub(crate) struct HeldFault {
     pub(super) source: FaultSource,
     pub(super) fault: SpotFault,
     pub(super) baseline: Rc<Baseline>,
+    /// The last step that can come into sight.
+    pub(super) last_step: usize,
     /// The steps in sight, and the places among them.
     pub(super) steps: RangeInclusive<usize>,
     pub(super) places: Rc<[Spot]>,
@@ -147,6 +152,34 @@ impl PartialEq for HeldFault {
 }
 
 impl HeldFault {
+    /// Creates a fault that is over nothing, with no places in sight yet.
+    pub(super) fn new(
+        run: &Run,
+        lang: Lang,
+        source: FaultSource,
+        fault: SpotFault,
+        baseline: Rc<Baseline>,
+    ) -> HeldFault {
+        HeldFault {
+            run: run.clone(),
+            was_playing: false,
+            lang,
+            source,
+            fault,
+            last_step: baseline.run.len(),
+            baseline,
+            steps: 1..=FEWEST_SHOWN,
+            places: Rc::default(),
+            on_stage: Rc::default(),
+            aim: FaultAim::Nothing,
+            marks: Vec::new(),
+            passed: Vec::new(),
+            refused: Vec::new(),
+            trial: Rc::default(),
+            result: None,
+        }
+    }
+
     /// Takes a fault from the shown run or its tray. Returns `None` if the run has no place for it.
     pub(super) fn take(state: &State, source: FaultSource, room: usize) -> Option<HeldFault> {
         let (run, room) = (state.run().look(), room.clamp(FEWEST_SHOWN, MOST_MAPPED));
@@ -164,21 +197,10 @@ impl HeldFault {
             && baseline.run.step().is_ok()
         {}
         let mut held = HeldFault {
-            run: state.run().clone(),
             was_playing: state.playing,
-            lang: state.lang,
-            source,
-            fault,
             steps: 1..=room,
-            places: Rc::default(),
             on_stage: places_on_stage(&run, &baseline, fault).into(),
-            baseline: Rc::new(baseline),
-            aim: FaultAim::Nothing,
-            marks: Vec::new(),
-            passed: Vec::new(),
-            refused: Vec::new(),
-            trial: Rc::default(),
-            result: None,
+            ..HeldFault::new(state.run(), state.lang, source, fault, baseline.into())
         };
         held.show_around(middle);
         held.aim_at(held.home());
@@ -187,7 +209,7 @@ impl HeldFault {
 
     /// Tells whether it was taken out of the run, and not from the tray.
     pub(super) fn is_from_run(&self) -> bool {
-        !matches!(self.source, FaultSource::Tray(_))
+        !matches!(self.source, FaultSource::Tray(_) | FaultSource::Goal)
     }
 
     /// Returns the aim at which a drop changes nothing.
@@ -198,15 +220,15 @@ impl HeldFault {
         }
     }
 
-    fn show_around(&mut self, step: usize) {
+    pub(super) fn show_around(&mut self, step: usize) {
         let count = self.steps.clone().count();
-        let last = (step + count / 2).max(count).min(self.baseline.run.len());
+        let last = (step + count / 2).max(count).min(self.last_step);
         self.steps = last.saturating_sub(count) + 1..=last;
-        self.places = places::within(&self.baseline, self.fault, self.steps.clone()).into();
+        self.places = self.baseline.places(self.fault, self.steps.clone()).into();
     }
 
     pub(super) fn can_scroll(&self, later: bool) -> bool {
-        if later { *self.steps.end() < self.baseline.run.len() } else { *self.steps.start() > 1 }
+        if later { *self.steps.end() < self.last_step } else { *self.steps.start() > 1 }
     }
 
     pub(super) fn scroll(&mut self, later: bool) {
@@ -240,7 +262,9 @@ impl HeldFault {
 
     pub(super) fn aim_at(&mut self, aim: FaultAim) {
         // A quick hand skips places, which get their marks all the same.
-        if let (FaultAim::Timeline(from), FaultAim::Timeline(to)) = (self.aim, aim) {
+        if let (FaultAim::Timeline(from), FaultAim::Timeline(to)) = (self.aim, aim)
+            && !self.is_of_goal()
+        {
             self.passed.push(from);
             if from.node == to.node && !self.fault.hits_messages() {
                 let way = order(&from).min(order(&to))..order(&from).max(order(&to));
@@ -316,7 +340,10 @@ impl HeldFault {
     }
 
     pub(crate) fn is_pending(&self) -> bool {
-        self.aim != FaultAim::Nothing && self.outcome().is_none() && !self.is_refused()
+        !self.is_of_goal()
+            && self.aim != FaultAim::Nothing
+            && self.outcome().is_none()
+            && !self.is_refused()
     }
 
     /// Returns the run for the stage. Under the hand, the stage stands still. While an outcome is pending, it is veiled.
@@ -342,7 +369,7 @@ impl HeldFault {
 }
 
 /// Lists the places on the stage of `run`. There are none if its baseline does not come to the current step.
-fn places_on_stage(run: &Timeline, baseline: &Baseline, fault: SpotFault) -> Vec<Spot> {
+pub(super) fn places_on_stage(run: &Timeline, baseline: &Baseline, fault: SpotFault) -> Vec<Spot> {
     let here = run.position();
     if !baseline.run.branch().log().starts_with(&run.branch().log()[..here]) {
         return Vec::new();

@@ -3,6 +3,7 @@
 //! The user's run does not change until the drop. Meanwhile the page tries each place in a few steps at a time, so that
 //! a long run cannot hold the pointer up.
 
+pub(super) mod goal;
 mod held;
 mod near_miss;
 mod place_name;
@@ -43,6 +44,8 @@ pub(crate) enum HandMessage {
     },
     /// Play a few steps of the place that is being tried.
     Work,
+    /// Try one more place for a goal's map.
+    PaintHint,
     Drop,
     Cancel,
 }
@@ -52,14 +55,18 @@ impl State {
     pub(crate) fn has_tray(&self) -> bool {
         self.is_free()
             && self.guise != DisplayMode::Embedded
-            && self.top_screen() == Layer::Player
+            && self.is_player_uncovered()
+            && !self.lacks_interpreter()
+            // A recording has only the faults that were made with it.
+            && self.run().look().setup().settings.program().and_then(|program| program.versions()).is_none()
+    }
+
+    fn is_player_uncovered(&self) -> bool {
+        self.top_screen() == Layer::Player
             && self.comparison.is_none()
             && self.why.is_none()
             && self.teach.exercises.watched.is_none()
             && !self.lab.is_open()
-            && !self.lacks_interpreter()
-            // A recording has only the faults that were made with it.
-            && self.run().look().setup().settings.program().and_then(|program| program.versions()).is_none()
     }
 
     fn lacks_interpreter(&self) -> bool {
@@ -82,18 +89,23 @@ impl State {
             (HandMessage::Nudge { later }, Some(held)) => held.nudge(later),
             (HandMessage::Scroll { later }, Some(held)) => held.scroll(later),
             (HandMessage::Work, Some(held)) => held.work(),
+            (HandMessage::PaintHint, _) => return self.paint_goal_hint(),
+            (HandMessage::Drop, Some(held)) if held.is_of_goal() => self.drop_goal_fault(),
             (HandMessage::Drop, _) => self.drop_fault(),
             (HandMessage::Cancel, _) => self.put_fault_back(),
             (_, None) => {}
         }
+        self.follow_goal_fault();
     }
 
     fn take_fault(&mut self, source: FaultSource, room: usize) {
         self.put_fault_back();
-        if !self.has_tray() {
-            return;
-        }
-        self.hand = HeldFault::take(self, source, room).map(Rc::new);
+        let held = match source {
+            FaultSource::Goal if self.hands_out_fault() => self.take_goal_fault(room),
+            _ if self.has_tray() => HeldFault::take(self, source, room),
+            _ => return,
+        };
+        self.hand = held.map(Rc::new);
         self.notice = self.hand.is_none().then(|| Notice::Link(NO_PLACE.say(self.lang).into()));
         self.playing &= self.hand.is_none();
         self.stepped = false;
@@ -143,7 +155,7 @@ impl State {
             || held.lang != self.lang
             || self.playing
             || self.dialog.is_some()
-            || !self.has_tray()
+            || !(self.has_tray() || self.hands_out_fault())
         {
             self.hand = None;
         }

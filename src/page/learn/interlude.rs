@@ -9,28 +9,20 @@ impl State {
     /// Goes on from a run that the learner has made in an interlude, or back to before it. `false`: the press leads
     /// elsewhere.
     pub(crate) fn turn_from_attempt(&mut self, onward: bool) -> bool {
-        let tried = self
-            .run()
-            .lecture()
-            .filter(|lecture| lecture.interlude().is_some() && lecture.shows_own_try());
-        let Some((has_won, next)) =
-            tried.map(|lecture| (lecture.has_won(), lecture.screen_beside(true)))
-        else {
-            return false;
-        };
-        if !onward {
+        let Some(lecture) = self.run().lecture() else { return false };
+        let has_tried = lecture.interlude().is_some() && lecture.shows_own_try();
+        let resumes =
+            lecture.interlude() == Some(Interlude::Win) && lecture.screen_beside(true).is_some();
+        drop(lecture);
+        if has_tried && !onward {
             self.end_own_try();
-        } else if self.is_under_way() {
+        } else if has_tried && self.is_under_way() {
             self.come_back();
-        } else if !has_won {
-            return false;
-        } else if next == Some(Some(Interlude::Solution)) {
-            // The press goes on from the solution, which the learner knows.
-            self.runs[self.at].teach(|lecture| lecture.open_screen(Some(Interlude::Solution)));
-            return false;
+        } else if resumes && onward {
+            self.runs[self.at].teach(LessonState::resume_after_win);
+            self.enter(Stage::Begun);
         } else {
-            let asks = self.runs[self.at].teach(LessonState::resume_after_win) == Some(true);
-            self.enter(if asks { Stage::Asked } else { Stage::Begun });
+            return false;
         }
         true
     }

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use crate::lessons::{self, Bookmark, LessonState};
+use crate::page::film::Film;
 use crate::page::notice::Notice;
 use crate::page::place::Place;
 use crate::page::run::Run;
@@ -131,7 +132,7 @@ impl State {
     }
 
     /// Brings the shown run to its screen's moment: step by step if it `may_play`, and if that can be seen.
-    pub(super) fn play_to_screen(&mut self, may_play: bool) {
+    pub(in crate::page) fn play_to_screen(&mut self, may_play: bool) {
         let may_play = may_play && !self.still;
         let plays = self.runs[self.at].teach(|lecture| {
             let is_hidden = lecture.is_at_ending() || !lecture.maps().is_empty();
@@ -281,6 +282,9 @@ impl State {
             self.notice = Some(Notice::NothingFurther);
             return;
         };
+        // A cover that plays would give its goal away. Only the first screen's films are for watching.
+        let is_film = Film::of(id).is_some() && self.film().is_some();
+        run.teach_aside(|lecture| (!is_film && lecture.tells_solution()).then(|| lecture.arrive()));
         self.enter_lessons();
         self.learn.fixes.forget_votes(self.screen.place);
         if self.screen.place == Place::Teach {

@@ -94,7 +94,6 @@ impl State {
             }
             LearnMessage::Hint(is_shown) => {
                 self.runs[self.at].teach(|lecture| lecture.show_hint(is_shown));
-                self.play_to_screen(false);
             }
             LearnMessage::Mark(map, spot) => {
                 self.runs[self.at].teach(|lecture| lecture.try_mark(map, spot));

@@ -211,7 +211,6 @@ fn next_and_previous_pass_the_same_interludes_and_a_reload_stays_at_each() {
     let way = [
         "damage/case-1",
         "damage",
-        "damage/recap",
         "damage/goal",
         "damage/solution",
         "fix",
@@ -243,10 +242,13 @@ fn a_win_survives_a_reload_and_the_story_does_not_tell_it_again() {
     learner.watches(999);
     let mut learner = Learner(restore(&save(&learner.0), State::new(Lang::En, true)).unwrap());
     assert!(learner.report().unwrap().counts);
-    for part in ["damage", "fix"] {
+    let mut way = Vec::new();
+    while learner.part() != "fix" {
         learner.acts(Act::Lesson { onward: true });
-        assert_eq!(learner.part(), part);
+        way.push(learner.part());
     }
+    way.dedup();
+    assert_eq!(way, ["crash/why", "damage", "fix"]);
 }
 
 #[test]

@@ -3,11 +3,12 @@
 use super::{FaultMenu, MenuChoice, flight_of};
 use crate::engine::partition::Partition;
 use crate::kernel::{Action, InFlight, NodeId, Span};
+use crate::page::hand::goal::how_to_place;
 use crate::page::selection::Selection;
 use crate::protocols::simulation::Health;
 use crate::stage::Icon;
 use crate::words::diagram::{diagram, fill};
-use crate::words::{narrate, stage as words};
+use crate::words::{Text, narrate, stage as words};
 
 /// The thing whose faults a menu offers.
 #[derive(Clone, PartialEq)]
@@ -32,9 +33,17 @@ pub(super) struct MenuContent {
 }
 
 impl FaultMenu<'_> {
+    /// Points to the one fault that a goal hands out. Returns `None` where no such goal is open.
+    fn goal_content(&self) -> Option<MenuContent> {
+        const ONE_FAULT: Text = Text::new("You have one fault here", "本题只有一个故障可用");
+        let how = how_to_place(self.run.lecture()?.goal_in_hand()?.fault.kind);
+        let (title, remarks) = (ONE_FAULT.say(self.lang).into(), vec![how.say(self.lang).into()]);
+        Some(MenuContent { title, remarks, ..MenuContent::default() })
+    }
+
     /// Returns the menu of a subject, unless that has gone.
     pub(super) fn content(&self, subject: &MenuSubject, length: Span) -> Option<MenuContent> {
-        self.goal_content(subject).or_else(|| match *subject {
+        self.goal_content().or_else(|| match *subject {
             MenuSubject::Selected(Selection::Node(node)) => self.node_content(node, length),
             MenuSubject::Selected(Selection::Timer { node, ref name }) => {
                 let mut content = self.node_content(node, length)?;

@@ -5,8 +5,7 @@ use super::*;
 use crate::page::selection::Selection;
 use crate::page::state::State;
 
-const BLOCKED: &str = "learn/in-doubt-for-ever/votes/goal";
-/// The step in which the coordinator of that goal decides.
+/// The step in which the coordinator of two-phase commit decides.
 const DECISION: usize = 6;
 
 fn open(route: &str) -> State {
@@ -18,26 +17,6 @@ fn open(route: &str) -> State {
 fn usual(page: &State, selection: Selection) -> Vec<MenuChoice> {
     let menu = FaultMenu { run: page.run(), lang: Lang::En };
     menu.content(&MenuSubject::Selected(selection), Span::s(15)).unwrap().usual
-}
-
-#[test]
-fn a_crash_before_or_within_the_decision_wins_from_the_lane_and_from_the_playhead() {
-    let mut page = open(BLOCKED);
-    let coordinator = page.run().look().index().node(DECISION).unwrap();
-    for (step, text, wins) in [
-        (DECISION - 1, "Crash the coordinator here", true),
-        (DECISION - 1, "Crash the coordinator after writing, before sending", true),
-        (DECISION, "Crash the coordinator after writing, before sending", true),
-        (DECISION, "Crash the coordinator here", false),
-    ] {
-        for selection in [Selection::Node(coordinator), Selection::Step(step)] {
-            page.act(Act::LessonHere);
-            page.act(Act::Seek(step));
-            let choice = usual(&page, selection).into_iter().find(|choice| choice.text == text);
-            choice.expect(text).acts(step).into_iter().for_each(|act| page.act(act));
-            assert_eq!(page.run().lecture().unwrap().has_won(), wins, "{text}, step {step}");
-        }
-    }
 }
 
 #[test]

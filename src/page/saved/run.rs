@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::released::AnyLesson;
 use crate::engine::{BranchId, By, Move, Script, Timeline, Until};
-use crate::lessons::{self, Bookmark, Lesson, LessonState};
+use crate::lessons::{self, Bookmark, GoalTry, Lesson, LessonState};
 use crate::page::place::Place;
 use crate::page::playground::Guide;
 use crate::page::run::Run;
@@ -32,6 +32,11 @@ pub(super) struct SavedRun {
     /// The run of the interlude that is open.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub interlude: Option<SavedTimeline>,
+    /// The tries at the lesson's goal, and the run that has won it.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub tries: Vec<GoalTry>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub win: Option<SavedTimeline>,
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
@@ -83,6 +88,10 @@ impl SavedRun {
             interlude: run
                 .teach_aside(|lecture| lecture.interlude_run_mut().map(save_timeline))
                 .flatten(),
+            tries: run.teach_aside(|lecture| lecture.goal_record.tries.clone()).unwrap_or_default(),
+            win: run
+                .teach_aside(|lecture| lecture.goal_record.win.as_mut().map(save_timeline))
+                .flatten(),
             own_try: run.teach_aside(|lecture| lecture.own_try_mut().map(save_timeline)).flatten(),
             tryout: run.teach_aside(|lecture| lecture.tryout_mut().map(save_timeline)).flatten(),
         }
@@ -104,7 +113,7 @@ impl SavedRun {
     ) -> Option<(Run, Replayed)> {
         let (timeline, mut fit) = restore_timeline(&self.timeline)?;
         let mut undo = &self.undo[..];
-        let mut lecture = self.lesson.as_ref().and_then(|saved| saved.restore(own.as_ref()));
+        let mut lecture = self.restore_lesson(own.as_ref());
         let lesson_setup = lecture.as_mut().map(|lecture| lecture.narrated_mut().setup().clone());
         // If the lesson is gone, the run is still good.
         let mut run = match (lecture, own) {
@@ -140,14 +149,16 @@ impl SavedRun {
         run.place = self.place.unwrap_or(run.place);
         Some((run, fit))
     }
-}
 
-impl SavedLesson {
-    fn restore(&self, own: Option<&Arc<Lesson>>) -> Option<LessonState> {
-        let lesson =
-            lessons::find(&self.id).or(own).filter(|it| !it.script.task.parts.is_empty())?;
+    fn restore_lesson(&self, own: Option<&Arc<Lesson>>) -> Option<LessonState> {
+        let SavedLesson { id, bookmark } = self.lesson.as_ref()?;
+        let lesson = lessons::find(id).or(own).filter(|it| !it.script.task.parts.is_empty())?;
         let mut lecture = LessonState::new(Arc::clone(lesson)).ok()?;
-        lecture.open_at(&self.bookmark);
+        lecture.goal_record.tries.clone_from(&self.tries);
+        if let Some((win, Replayed::Whole)) = self.win.as_ref().and_then(restore_timeline) {
+            lecture.goal_record.win = Some(win);
+        }
+        lecture.open_at(bookmark);
         Some(lecture)
     }
 }

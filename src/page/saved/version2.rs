@@ -142,6 +142,8 @@ fn run(from: &mut Reader) -> Option<SavedRun> {
     Some(SavedRun {
         tryout: None,
         own_try: None,
+        tries: Vec::new(),
+        win: None,
         interlude: None,
         place: None,
         undo: Vec::new(),

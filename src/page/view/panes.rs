@@ -56,14 +56,9 @@ pub(super) fn use_panes(state: &State) -> Panes {
     let of_script = *use_memo(source, |source| View::of_script(source.as_ref()?));
     // The part whose timeline the learner has put away.
     let dismissed = use_state_eq(|| None);
-    let part = lecture.as_ref().map(|lecture| {
-        (
-            lecture.lesson().id,
-            lecture.number(),
-            lecture.interlude(),
-            lecture.has_won() && !state.is_under_way(),
-        )
-    });
+    let part = lecture
+        .as_ref()
+        .map(|lecture| (lecture.lesson().id, lecture.number(), lecture.interlude()));
     let needs_stage = lecture.as_ref().is_some_and(|lecture| {
         lecture.number() <= 1
             || lecture.interlude().is_some()
@@ -91,6 +86,7 @@ pub(super) fn use_panes(state: &State) -> Panes {
     let is_called = lacks_timeline && calls && *dismissed != part;
     let view = match lacks_timeline {
         _ if state.comparison.is_some() || state.asked_why().is_some() => Some(View::Timeline),
+        _ if state.shows_goal_lanes() => Some(View::Both),
         // A timeline would show what is veiled.
         _ if matches!(show, Show::Only(_)) => Some(View::Stage),
         true if is_called => Some(View::Timeline),
@@ -123,7 +119,7 @@ pub(super) fn use_panes(state: &State) -> Panes {
         },
     );
     let is_watched = state.teach.exercises.watched.is_some() && state.shows_story();
-    let has_band = (is_narrated || is_watched) && code != CodeExtent::Whole && !state.is_at_fix();
+    let has_band = (is_narrated || is_watched) && code != CodeExtent::Whole;
     Panes { view, is_called, is_ending, code, has_band, hide_timeline }
 }
 
@@ -131,6 +127,12 @@ impl State {
     /// Tells whether the run's story is in sight, and neither a sheet nor Why? has its place.
     pub(super) fn shows_story(&self) -> bool {
         !self.lab.is_open() && self.asked_why().is_none()
+    }
+
+    /// Tells whether a goal's lanes have the timeline's place. The timeline of an attempt can be asked for.
+    pub(super) fn shows_goal_lanes(&self) -> bool {
+        let has_tried = || self.run().lecture().is_some_and(|lecture| lecture.shows_own_try());
+        self.hands_out_fault() && !(self.view == Some(View::Timeline) && has_tried())
     }
 
     /// Tells whether the whole code is asked for. Somebody's own program is, and a review's at its fixes, until they put it away.

@@ -80,7 +80,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
     let is_cluster = state.shows_cluster();
     // These are too slow to follow a dragged playhead or fault.
     let mut beside = beside.borrow_mut();
-    if !state.dragged && state.hand.is_none() {
+    if !state.dragged && state.hand.as_deref().is_none_or(HeldFault::is_of_goal) {
         *beside = None;
     }
     let SidePanels { story, caption, drawer } = beside.get_or_insert_with(|| SidePanels {
@@ -136,6 +136,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         panes.is_ending.then_some("ending"),
         has_maps.then_some("mapped"),
         run.lecture().and_then(|lecture| lecture.viewpoint()).map(|_| "veiled"),
+        state.shows_goal_lanes().then_some("at-goal"),
         state.has_tray().then_some("has-tray"),
         state.hand.as_deref().map(HeldFault::classes),
         has_head.then_some("free"),

@@ -1,4 +1,4 @@
-//! The maps in a lesson: a goal's hint, or the window without the fix and with it.
+//! The maps in a lesson: the window without the fix and with it.
 //!
 //! They have short runs and no rows of fixes, so the page paints them itself.
 
@@ -26,10 +26,7 @@ pub(crate) fn LessonMaps(PlayProps { run }: &PlayProps) -> Html {
     let maps = use_memo((screen, lang), |_| {
         let plans = run.lecture().map_or(Vec::new(), |lecture| lecture.maps().to_vec()).into_iter();
         let painted = plans.map(|plan| {
-            let mut map = SpotPainter::new(plan.clone(), lang).without_fixes();
-            if let Some(goal) = run.lecture().as_ref().and_then(|lecture| lecture.goal()) {
-                map.rows[0].marks.retain(|mark| !mark.outcome.hurts() || goal.is_won_at(mark.spot));
-            }
+            let map = SpotPainter::new(plan.clone(), lang).without_fixes();
             ShownMap { link: None, run: run.clone(), lang, map: Rc::new(map), plan: Rc::new(plan) }
         });
         painted.collect::<Vec<_>>()

@@ -232,7 +232,10 @@ impl State {
             self.renew_open_why();
         }
         let is_at_recap = self.run().lecture().is_some_and(|lecture| {
-            lecture.interlude() == Some(Interlude::Recap) && lecture.arrived()
+            matches!(
+                lecture.interlude(),
+                Some(Interlude::Recap | Interlude::Win | Interlude::Solution)
+            ) && lecture.arrived()
         });
         if is_at_recap && self.why.is_none() {
             self.open_recap();

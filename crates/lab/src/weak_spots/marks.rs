@@ -4,12 +4,9 @@ use serde::{Deserialize, Serialize};
 
 use super::words;
 use crate::engine::Timeline;
-use crate::engine::weak_spots::{Baseline, Spot, SpotFault, SpotOutcome, SpotTarget};
-use crate::kernel::Span;
+use crate::engine::weak_spots::{Baseline, LONG_GAP, Spot, SpotFault, SpotOutcome, SpotTarget};
 use crate::words::Lang;
 
-/// The time between two steps above which a fault is also tried just before the second.
-pub const LONG_GAP: Span = Span::ms(100);
 /// A window that begins or ends between two steps is measured to one part in this many of their distance.
 const PRECISION: u64 = 200;
 

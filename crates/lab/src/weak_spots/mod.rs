@@ -17,7 +17,7 @@ use crate::words::Lang;
 use crate::{json, runner};
 pub use judge::{FixGrade, FixVerdict};
 pub use map::{Exposure, MapRow, SpotMap, SpotWindow};
-pub use marks::{LONG_GAP, SpotMark};
+pub use marks::SpotMark;
 pub use painter::SpotPainter;
 
 /// A request for a map, which replaces any before it.

@@ -64,7 +64,7 @@ pub use state::LessonState as Lecture;
 pub use state::review::{Review, ReviewTask};
 pub use state::{Asked, LessonState};
 #[doc(hidden)]
-pub use state::{FaultGoal, Interlude, LeaseSlider, TryReport};
+pub use state::{FaultGoal, GoalHint, GoalRecord, GoalTry, Interlude, LeaseSlider, TryReport};
 
 use std::borrow::Cow;
 use std::sync::{Arc, LazyLock, OnceLock};

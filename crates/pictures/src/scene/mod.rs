@@ -376,11 +376,13 @@ fn items(plan: &mut Plan<'_>) -> Items {
         items.timers.clear();
         items.marks.retain(|mark| mark.kind.is_fault());
         let frame = plan.frame;
+        // The lanes are kept free for marks, as far as a label still fits between two of them.
+        let h = frame.bar_height().min(frame.lane - labels::LINE - 1.0).max(0.0);
         plan.covered.extend(frame.lanes().map(|node| labels::Rect {
             x: 0.0,
-            y: frame.bar(node),
+            y: frame.bar(node) + (frame.bar_height() - h) / 2.0,
             w: frame.width,
-            h: frame.bar_height(),
+            h,
         }));
         for (_, step) in plan.track.steps().skip(1) {
             if let (Some(node), count @ 1..) =

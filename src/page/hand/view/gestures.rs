@@ -48,6 +48,8 @@ pub(super) struct HandGestures {
     /// The label that follows the pointer.
     pub(super) chip: NodeRef,
     held: RefCell<Option<Rc<HeldFault>>>,
+    /// A goal's fault, whose lanes are in sight before it is taken.
+    pub(super) resting: RefCell<Option<Rc<HeldFault>>>,
     press: Cell<Option<FaultPress>>,
     /// Whether the last press has moved or aimed a fault, so that its click means nothing.
     is_press_used: Cell<bool>,
@@ -96,6 +98,10 @@ pub(super) fn use_hand_gestures(
     gestures
 }
 
+pub(super) fn room_for_steps() -> usize {
+    (document_element().client_width() / STEP_WIDTH) as usize
+}
+
 fn point(event: &MouseEvent) -> Point {
     (event.client_x().into(), event.client_y().into())
 }
@@ -123,11 +129,21 @@ impl HandGestures {
     }
 
     fn take(&self, source: FaultSource) {
-        self.layout.take();
-        self.send.emit(HandMessage::Take(
-            source,
-            (document_element().client_width() / STEP_WIDTH) as usize,
-        ));
+        if source == FaultSource::Goal {
+            self.held.replace(self.resting.borrow().clone());
+        } else {
+            self.layout.take();
+        }
+        self.send.emit(HandMessage::Take(source, room_for_steps()));
+    }
+
+    /// Takes a goal's fault if an event has hit its lanes. Returns whether it did.
+    fn take_from_ground(&self, event: &Event) -> bool {
+        let is_taken = self.held().is_none() && closest(event, ".hand-ground").is_some();
+        if is_taken {
+            self.take(FaultSource::Goal);
+        }
+        is_taken
     }
 
     fn press(&self, event: &PointerEvent) {
@@ -136,13 +152,15 @@ impl HandGestures {
             self.press.set(self.press.get().filter(|press| press.to.is_some()));
             return;
         }
+        // A mouse is exact, so its click on a goal's lane is a whole try. A finger's tap only aims.
+        let is_try = self.take_from_ground(event) && event.pointer_type() == "mouse";
         let aims = self.held().is_some() && closest(event, ".hand-ground, .stage-place").is_some();
         let source = if aims { None } else { source_of(event, "[data-fault]") };
         self.is_press_used.set(aims);
         self.press.set((aims || source.is_some()).then(|| FaultPress {
             source,
             from: point(event),
-            to: None,
+            to: is_try.then(|| point(event)),
         }));
         if aims {
             // The stage has gestures of its own.
@@ -198,7 +216,7 @@ impl HandGestures {
             event.stop_propagation();
         } else if let Some(source) = source_of(event, ".takes") {
             self.take(source);
-            if !is_by_pointer && matches!(source, FaultSource::Tray(_)) {
+            if !is_by_pointer && matches!(source, FaultSource::Tray(_) | FaultSource::Goal) {
                 self.send.emit(HandMessage::Nudge { later: true });
             }
         } else if self.held().is_some_and(|held| held.aim.spot().is_some())
@@ -210,6 +228,10 @@ impl HandGestures {
     }
 
     fn key(&self, event: &KeyboardEvent) {
+        if event.key() == "Enter" && self.take_from_ground(event) {
+            event.stop_propagation();
+            return self.send.emit(HandMessage::Nudge { later: true });
+        }
         let Some(held) = self.held() else { return };
         let beside = |below| {
             let spot =

@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::goal::GoalMarks;
 use crate::engine::weak_spots::{Spot, SpotOutcome, SpotTarget};
 use crate::kernel::NodeId;
 use crate::page::diagram::shapes::{path, px, rectangle, shift, way};
 use crate::page::diagram::under_and_over;
-use crate::page::hand::places::end_of_wait;
 use crate::page::hand::{FaultAim, HeldFault};
 use crate::page::weak_spots::drawing::{pin, stroke};
 use crate::page::weak_spots::geometry::SpotGeometry;
@@ -44,7 +44,7 @@ impl DrawnPlace {
             SpotTarget::Message(number) => geometry.wire(number),
             SpotTarget::Lane => {
                 let (from, to) = (geometry.x(spot.after), geometry.x(spot.after + 1));
-                let ends = match end_of_wait(&held.baseline, spot) {
+                let ends = match held.baseline.end_of_wait(spot) {
                     Some(end) if 2 * spot.wait_us > end.wait_us => [from.midpoint(to), to],
                     Some(_) => [from, from.midpoint(to)],
                     None => [from, to],
@@ -58,6 +58,11 @@ impl DrawnPlace {
     fn middle(&self) -> Point {
         let (one, other) = (self.line[(self.line.len() - 1) / 2], self.line[self.line.len() / 2]);
         (one.0.midpoint(other.0), one.1.midpoint(other.1))
+    }
+
+    /// Returns the point for the mark of a try. An arrow has its label in the middle.
+    fn badge_point(&self) -> Point {
+        if self.line.len() > 2 { self.line[1] } else { self.middle() }
     }
 
     fn distance(&self, (x, y): Point) -> f64 {
@@ -114,14 +119,14 @@ impl GroundLayout {
         (!(frame.gutter..frame.width - EDGE).contains(&x)).then_some(x > frame.gutter)
     }
 
-    pub(super) fn draw(&self, held: &HeldFault) -> Html {
+    pub(super) fn draw(&self, held: &HeldFault, goal: &GoalMarks) -> Html {
         let frame = &self.scene.frame;
         let [lines, texts] = under_and_over(&self.scene, held.lang);
         let targets: String = self.places.iter().map(|place| &*place.path).collect();
         let geometry = SpotGeometry { scene: &self.scene, run: &held.baseline.run };
         let (mut marks, mut pins) = (Vec::new(), Vec::new());
         for (key, DrawnPlace { spot, line, path: d }) in self.places.iter().enumerate() {
-            let outcome = held.mark(*spot).map(|mark| mark.outcome);
+            let outcome = held.mark(*spot).map(|mark| mark.outcome).or_else(|| goal.outcome(*spot));
             if let [point] = line[..] {
                 let stem = way((geometry.x(spot.after + 1), self.lane_of(*spot)), point);
                 pins.push(html! {
@@ -144,9 +149,13 @@ impl GroundLayout {
                 viewBox={format!("0 0 {} {}", px(frame.width), px(frame.height))} aria-hidden="true">
                 { path("hand-targets", targets) }
                 <g class="spot-thin">{ for marks }</g>
+                if let Some(step) = goal.playhead.filter(|step| held.steps.contains(step)) {
+                    { path("hand-now", way((geometry.x(step), 0.0), (geometry.x(step), frame.height))) }
+                }
                 { lines }
                 { texts }
                 <g>{ for pins }</g>
+                <g>{ for self.places.iter().filter_map(|place| goal.badge(place.spot, place.badge_point())) }</g>
                 { path("hand-more", more.collect()) }
                 if let FaultAim::Timeline(spot) = held.aim { { self.marker(held, spot) } }
             </svg>

@@ -1,6 +1,7 @@
 //! The tray, and what takes the timeline's place while a fault is held.
 
 mod gestures;
+pub(crate) mod goal;
 mod ground;
 pub(crate) mod placed;
 
@@ -8,10 +9,13 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::goal::how_to_place;
 use super::place_name::place_name;
 use super::tray::{self, TRAY};
 use super::{FaultAim, FaultSource, HandMessage, HeldFault};
+use crate::engine::interference::Interference;
 use crate::engine::weak_spots::{Spot, SpotTarget};
+use crate::kernel::Action;
 use crate::lab::weak_spots::words::fault_at;
 use crate::page::diagram::use_size;
 use crate::page::message::Message;
@@ -40,6 +44,8 @@ const KEYS: Text = Text::new(
     "Left and right move it, up and down change the lane, Enter drops it, Escape cancels.",
     "左右键移动，上下键换泳道，回车放下，Esc 取消。",
 );
+const TAKE_KEY: Text = Text::new("Enter takes it.", "按回车拿起。");
+const CLOCK: Text = Text::new("Clock", "拨时钟");
 const EARLIER: Text = Text::new("Earlier", "提前");
 const LATER: Text = Text::new("Later", "推后");
 const DROP: Text = Text::new("Drop here", "放在这里");
@@ -82,7 +88,11 @@ impl HeldFault {
 
     /// Names the fault with its length: `Pause 40 s`.
     fn label(&self) -> String {
-        let name = tray::name(self.fault, &self.baseline.run).say(self.lang);
+        let name = match self.baseline.taken_out.as_ref().and_then(Interference::action) {
+            Some(Action::Jump(..) | Action::Skew(..)) => CLOCK,
+            _ => tray::name(self.fault, &self.baseline.run),
+        };
+        let name = name.say(self.lang);
         self.fault.length().map_or(name.into(), |length| format!("{name} {}", duration(length)))
     }
 
@@ -99,6 +109,7 @@ impl HeldFault {
                 &place_name(lang, run, spot),
             ),
             None if self.aim == FaultAim::Out => LET_GO.say(lang).into(),
+            None if self.is_of_goal() => how_to_place(self.fault).say(lang).into(),
             None => fill(
                 if self.fault.hits_messages() { ONTO_ARROW } else { ONTO_LANE }.say(lang),
                 &[self.label()],
@@ -116,7 +127,10 @@ impl HeldFault {
     /// Lists the player's classes while the fault is held.
     pub(crate) fn classes(&self) -> Classes {
         let is_veiled = self.is_pending() && matches!(self.aim, FaultAim::Timeline(_));
-        classes!("holding", is_veiled.then_some("awaits"))
+        classes!(
+            if self.is_of_goal() { "aiming" } else { "holding" },
+            is_veiled.then_some("awaits")
+        )
     }
 }
 
@@ -148,29 +162,42 @@ pub(crate) fn HandView(HandProps { held }: &HandProps) -> Html {
 struct HeldProps {
     held: Rc<HeldFault>,
     gestures: Rc<gestures::HandGestures>,
+    #[prop_or_default]
+    goal: goal::GoalMarks,
+    /// Whether a goal's fault waits to be taken.
+    #[prop_or_default]
+    is_resting: bool,
+    /// Whether to take it is the next thing to do.
+    #[prop_or_default]
+    is_next: bool,
 }
 
 #[component]
-fn HeldView(HeldProps { held, gestures }: &HeldProps) -> Html {
+fn HeldView(HeldProps { held, gestures, goal, is_resting, is_next }: &HeldProps) -> Html {
     let (lang, send) = (held.lang, use_send().reform(Message::Hand));
     let size = use_size(&gestures.room, (0, 0));
-    let layout = use_memo((held.source, held.steps.clone(), size), |_| {
+    let layout = use_memo((Rc::as_ptr(&held.baseline), lang, held.steps.clone(), size), |_| {
         (size.0 > 0).then(|| Rc::new(GroundLayout::of(held, size)))
     });
     gestures.layout.replace(Option::clone(&layout));
     use_work(held, &send);
-    use_focus(&gestures.room, held);
+    use_focus(&gestures.room, (!is_resting).then_some(held.source));
+    let keys = if *is_resting { TAKE_KEY } else { KEYS }.say(lang);
     let (caption, spot) = (held.caption(), held.aim.spot());
     let spoken = match spot.map(|spot| held.mark(spot)) {
         Some(Some(mark)) => labelled(lang, &caption, &mark.ending),
-        Some(None) => labelled(lang, &caption, held.why_no_outcome()),
-        None => caption.clone(),
+        Some(None) if !held.is_of_goal() => labelled(lang, &caption, held.why_no_outcome()),
+        _ => caption.clone(),
     };
     let sends = |message: HandMessage| send.reform(move |_: MouseEvent| message);
     html! {
-        <div class={classes!("hand", gestures.is_dragging().then_some("dragging"))}>
+        <div class={classes!("hand", is_resting.then_some("resting"), gestures.is_dragging().then_some("dragging"))}>
             <div class="hand-bar">
-                <small>{ WITHOUT.say(lang) }</small>
+                if held.is_of_goal() {
+                    <button type="button" class="takes" data-fault={held.source.code()} aria-label={fill(TAKE.say(lang), &[held.label()])}>{ held.label() }</button>
+                } else {
+                    <small>{ WITHOUT.say(lang) }</small>
+                }
                 <p class={spot.map(|_| "place")}>{ caption }</p>
                 <div>
                     <button type="button" aria-label={EARLIER.say(lang)} onclick={sends(HandMessage::Nudge { later: false })}>{ "‹" }</button>
@@ -179,13 +206,13 @@ fn HeldView(HeldProps { held, gestures }: &HeldProps) -> Html {
                     <button type="button" onclick={sends(HandMessage::Cancel)}>{ CANCEL.say(lang) }</button>
                 </div>
             </div>
-            <div class="hand-ground" ref={&gestures.room} role="slider" tabindex="0" aria-label={labelled(lang, &held.label(), KEYS.say(lang))}
+            <div class="hand-ground" ref={&gestures.room} role="slider" tabindex="0" aria-label={labelled(lang, &held.label(), keys)} data-next={is_next.then_some("")}
                 aria-valuemin="0" aria-valuemax={held.baseline.run.len().to_string()}
                 aria-valuenow={spot.map_or(0, |spot| spot.after).to_string()} aria-valuetext={spoken}>
-                { layout.as_deref().map(|layout| layout.draw(held)).unwrap_or_default() }
+                { layout.as_deref().map(|layout| layout.draw(held, goal)).unwrap_or_default() }
             </div>
-            <small class="hand-keys" aria-hidden="true">{ KEYS.say(lang) }</small>
-            { legend(lang, held.fault) }
+            <small class="hand-keys" aria-hidden="true">{ keys }</small>
+            if !held.is_of_goal() { { legend(lang, held.fault) } }
             <b class={classes!("hand-chip", matches!(held.aim, FaultAim::Timeline(_)).then_some("snapped"))} ref={&gestures.chip} aria-hidden="true">{ held.label() }</b>
         </div>
     }
@@ -194,29 +221,40 @@ fn HeldView(HeldProps { held, gestures }: &HeldProps) -> Html {
 /// Plays the places that wait for their outcome, between two frames.
 #[hook]
 fn use_work(held: &Rc<HeldFault>, send: &Callback<HandMessage>) {
-    const MOST_SLICES: usize = 8;
     let send = send.clone();
     use_effect_with(Rc::clone(held), move |held| {
-        let work = move || {
-            let end = js_sys::Date::now() + WORK_MS;
-            for _ in (0..MOST_SLICES).take_while(|slice| *slice == 0 || js_sys::Date::now() < end) {
-                send.emit(HandMessage::Work);
-            }
-        };
-        let timer = held.untried().map(|_| busy::draw_after(0, work));
+        let timer = held.untried().map(|_| work_in_slices(send, HandMessage::Work));
         move || drop(timer)
     });
 }
 
-/// Takes the focus to the held fault, and afterwards to Play. On a phone, it also brings the pictures into sight.
+/// Repeats a message for a part of the next frame, unless the returned timer is dropped before.
+fn work_in_slices(send: Callback<HandMessage>, message: HandMessage) -> impl Sized {
+    const MOST_SLICES: usize = 8;
+    busy::draw_after(0, move || {
+        let end = js_sys::Date::now() + WORK_MS;
+        for _ in (0..MOST_SLICES).take_while(|slice| *slice == 0 || js_sys::Date::now() < end) {
+            send.emit(message);
+        }
+    })
+}
+
+/// Takes the focus to the held fault, and afterwards to Play. On a phone, it also brings the pictures into sight. A goal's
+/// lanes stay where they are, and keep the focus.
 #[hook]
-fn use_focus(ground: &NodeRef, held: &HeldFault) {
-    use_effect_with((ground.clone(), held.source), |(ground, _)| {
-        gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
+fn use_focus(ground: &NodeRef, source: Option<FaultSource>) {
+    use_effect_with((ground.clone(), source), |(ground, source)| {
+        let is_free = source.is_some_and(|source| source != FaultSource::Goal);
+        if is_free {
+            gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
+        }
         // An element that has left the page takes no focus, and needs none.
-        let _ = ground.cast().map(|ground| focus_without_scrolling(&ground));
-        || {
-            if let Ok(Some(play)) = gloo::utils::document().query_selector(".transport .primary") {
+        let _ = source.and(ground.cast()).map(|ground| focus_without_scrolling(&ground));
+        move || {
+            if is_free
+                && let Ok(Some(play)) =
+                    gloo::utils::document().query_selector(".transport .primary")
+            {
                 let _ = focus_without_scrolling(&play);
             }
         }

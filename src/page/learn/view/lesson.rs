@@ -130,7 +130,9 @@ pub(crate) fn buttons(state: &State, lecture: &LessonState, act: &Callback<Act>)
     let onward = match (next, closing) {
         (Some(next), _) => (NEXT.say(lang), Act::OpenLesson(next.id)),
         (_, Some((label, route))) => (label, Act::Follow(route.to_string())),
-        _ if lecture.goal().is_some() && (!lecture.has_won() || state.is_under_way()) => {
+        _ if lecture.goal().is_some()
+            && (lecture.goal_record.win.is_none() || lecture.has_won() && state.is_under_way()) =>
+        {
             (FOR_ME.say(lang), go_on)
         }
         _ if open_task(state, lecture).is_some()

@@ -32,7 +32,6 @@ const ABOUT_US: Text = Text::new(
     "Faultline 运行真实的锁、提交与共识协议。点机器即可注入故障。",
 );
 const RULE: Text = Text::new("Done. The rule to remember:", "本课完成。记住这一条：");
-const SUPPOSED: Text = Text::new("That case, in a run of its own:", "把这种情况单独运行一遍：");
 const RESUMED: Text = Text::new("Back to the lesson.", "回到本课主线。");
 const SOLUTION: Text = Text::new("One solution. ", "一种做法。");
 const RECAP: Text =
@@ -81,13 +80,16 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
     let (is_cover, is_trying) = (lecture.number() == 0, try_replaces_text(lecture));
     let presents = state.guise == DisplayMode::Presented;
     if let Some(recap) = state.recap() {
+        let solution = lecture.is_at_solution().then(|| html! {
+            <p class="lesson-change reason">{ SOLUTION.say(lang) }<span>{ prose(lecture.key(lang, false)) }</span></p>
+        });
         let notes = if state.screen.place == Place::Teach && !presents {
             notes(state, lecture, act)
         } else {
             None
         };
         return html! {
-            <div class="words">{ step_caption(&facts, false) }{ why::view::sentences(state, recap) }{ notes }{ class_here(state, act) }</div>
+            <div class="words">{ step_caption(&facts, false) }{ solution }{ why::view::sentences(state, recap) }{ notes }{ class_here(state, act) }</div>
         };
     }
     let beat = state.beat().map(|(beat, ..)| beat.words.say(lang));
@@ -119,6 +121,7 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
                 <p class="beat"><span key={beat}>{ coloured(lecture.timeline().world(), beat) }</span></p>
             }
             { review::steps(state, lecture) }
+            if let Some(system) = premise { <p class="gloss premise">{ prose(system.text.say(lang)) }</p> }
             if lecture.tells_of_retired_answers() { <p class="gloss changed">{ RETIRED.say(lang) }</p> }
             if lecture.viewpoint().is_none() { { step_caption(&facts, is_stepping) } }
             <div aria-live="polite">
@@ -138,7 +141,6 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
             if has_left && !is_cover && !is_trying { { aside(state, lecture, act) } }
             { review::task(lang, lecture, is_stepping) }
             { receipt(state) }
-            if let Some(system) = premise { <p class="gloss premise">{ prose(system.text.say(lang)) }</p> }
             if let Some(asked) = asked { { question(state, lecture, &asked, act) } }
             if !presents { { course(state, lecture) } }
             if state.screen.place == Place::Teach && !presents { { notes(state, lecture, act) } }
@@ -152,10 +154,10 @@ fn lead_in(lang: Lang, lecture: &LessonState, only_asks: bool) -> Option<Html> {
     let follows_case = matches!(lecture.screen_beside(false), Some(Some(Interlude::Case(_))));
     let (class, text, reason) = match lecture.interlude() {
         Some(Interlude::Recap) => ("recap", RECAP, ""),
-        Some(Interlude::Case(_)) => ("case", SUPPOSED, ""),
+        Some(Interlude::Case(_)) => ("case", lecture.case_title()?, ""),
         Some(Interlude::Solution) => ("solution", SOLUTION, ""),
         None if lecture.is_at_solution() && !only_asks => {
-            ("reason", SOLUTION, lecture.goal_premise_and_reason(lang)?[1])
+            ("reason", SOLUTION, lecture.goal_texts()?.reason.say(lang))
         }
         None if lecture.resumes_here() || follows_case => ("resumed", RESUMED, ""),
         _ => return None,

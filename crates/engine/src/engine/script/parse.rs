@@ -257,7 +257,7 @@ impl Reader {
                 .map(|read| self.note(read).unwrap_or(VariationUse::Aside));
             variation = begun.or(variation.filter(|open| open.has_line(words.peek_text())));
             if variation.is_some() {
-                self.vary(words, begun, &script);
+                self.vary(words, begun, &script, &lines[..at]);
                 continue;
             }
             let is_of_fix_it = of_fix_it.take(words, &vocabulary);
@@ -319,7 +319,13 @@ impl Reader {
     }
 
     /// Parses a line of a variation. `begun` is `Some` if it is the variation's first line.
-    fn vary(&mut self, words: &Words<'_>, begun: Option<VariationUse>, script: &Script) {
+    fn vary(
+        &mut self,
+        words: &Words<'_>,
+        begun: Option<VariationUse>,
+        script: &Script,
+        above: &[Words<'_>],
+    ) {
         let Some(mut variations) = self.variations.take() else { return };
         let parts = script.task.parts.len();
         match (begun, variations.last_mut()) {
@@ -338,6 +344,17 @@ impl Reader {
                 self.earlier_parts + parts,
                 self.text(words),
             )),
+            (None, Some(last)) if words.peek_text() == "for" => {
+                let question = above.iter().rev().take_while(|line| line.peek_text() != "ask");
+                let choices =
+                    question.filter(|line| matches!(line.peek_text(), "choice" | "right"));
+                self.note(
+                    last.take_answers(
+                        words.clone(),
+                        &Vec::from_iter(choices.filter_map(Words::name)),
+                    ),
+                );
+            }
             (None, Some(last)) => _ = self.note(last.take(words.clone())),
             (None, None) => {}
         }

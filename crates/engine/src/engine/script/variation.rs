@@ -54,8 +54,8 @@ impl VariationUse {
         matches!(
             (self, first),
             (_, "with")
-                | (VariationUse::Goal, "given" | "because" | "judged")
-                | (VariationUse::Answer, "judged")
+                | (VariationUse::Goal, "given" | "nudge" | "because" | "judged")
+                | (VariationUse::Answer, "for" | "judged")
         )
     }
 }
@@ -70,7 +70,10 @@ pub struct Variation {
     /// The text of a goal's `given` line. `reason` has the text of its `because` line.
     pub premise: Said,
     pub reason: Said,
-
+    /// The advice after a goal's second miss.
+    pub nudge: Said,
+    /// The names of the answers whose consequence a case shows. A case without any is the question's own.
+    pub answers: Vec<String>,
     /// The moment that `text` describes. For a goal, the moment that the run must reach for the learner to win.
     pub stop: Option<Until>,
     setup: Setup,
@@ -133,13 +136,15 @@ impl Variation {
         text: Said,
     ) -> Variation {
         let Script { setup, rules, .. } = script.cured_by_rules().unwrap_or_else(|| script.clone());
-        let (premise, reason) = Default::default();
+        let (premise, reason, nudge, answers) = Default::default();
         Variation {
             usage,
             parts_above,
             text,
             premise,
             reason,
+            nudge,
+            answers,
             stop: None,
             setup,
             rules,
@@ -154,6 +159,7 @@ impl Variation {
         match words.peek_text() {
             "given" => self.premise = words.said(words.tail()),
             "because" => self.reason = words.said(words.tail()),
+            "nudge" => self.nudge = words.said(words.tail()),
             "judged" => {
                 self.stop = Some(
                     moment_line(Phrase { vocabulary: &Vocabulary::of(&self.setup), words })?.what,
@@ -162,6 +168,27 @@ impl Variation {
             _ => self.change(words)?,
         }
         Ok(())
+    }
+
+    /// Parses a `for` line, which names some of the `choices` of the question above.
+    pub(super) fn take_answers(
+        &mut self,
+        mut words: Words<'_>,
+        choices: &[&str],
+    ) -> Result<(), ScriptError> {
+        words.take();
+        loop {
+            let name = words.peek_text();
+            if !choices.contains(&name) {
+                let known = choices.iter().map(|choice| format!("for {choice}"));
+                return Err(words.fail(unknown(Name::Instruction, &format!("for {name}"), known)));
+            }
+            self.answers.push(name.into());
+            words.take();
+            if words.left() == 0 {
+                return Ok(());
+            }
+        }
     }
 
     /// Applies `with no faults`, or a change in the syntax of a cure. If the change adds a request that the run already
@@ -257,6 +284,12 @@ mod tests {
         for (text, remedy) in [
             ("run lock/none\nvary So.".to_owned(), "begins with 'say'"),
             (format!("{LESSON}vary[anser] So."), "vary[answer]"),
+            (
+                format!(
+                    "{LESSON}ask So?\nright[yes] Yes\nchoice[no] No\nvary[answer] So.\nfor yess"
+                ),
+                "'for yes'",
+            ),
             (format!("{LESSON}vary"), "add its text"),
             (format!("{LESSON}vary So.\nwith set leese 9s"), "Did you mean 'lease'"),
         ] {

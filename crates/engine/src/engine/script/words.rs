@@ -38,11 +38,11 @@ pub(super) struct Words<'t> {
 }
 
 /// The first words of lines that contain free text. A text whose first word is in `LONG` may span several lines.
-const TEXTS: [&str; 15] = [
+const TEXTS: [&str; 16] = [
     "title", "teaser", "task", "say", "slide", "try", "note", "ask", "choice", "right", "given",
-    "because", "goal", "fix", "vary",
+    "because", "nudge", "goal", "fix", "vary",
 ];
-const LONG: [&str; 8] = ["say", "slide", "try", "note", "given", "because", "zh", "en"];
+const LONG: [&str; 9] = ["say", "slide", "try", "note", "given", "because", "nudge", "zh", "en"];
 
 /// Splits a script into statements, each with its continuation lines and translations. Skips blank lines and comments.
 pub(super) fn statements(text: &str, first_line: u32) -> Vec<Line<'_>> {

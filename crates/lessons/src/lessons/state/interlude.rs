@@ -6,7 +6,7 @@ use super::goal::FaultGoal;
 use crate::engine::Timeline;
 use crate::engine::script::{Variation, VariationUse};
 use crate::engine::weak_spots::{OpenFault, SpotPlan};
-use crate::words::Lang;
+use crate::words::{Lang, Text};
 
 /// A screen beside a part's text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -14,6 +14,8 @@ pub enum Interlude {
     /// One of the cases that the last question has supposed, from 0.
     Case(usize),
     Goal,
+    /// The explanation of the learner's winning run.
+    Win,
     /// The solution of a goal that the story does not go on to tell.
     Solution,
     /// The damage's timeline.
@@ -28,6 +30,7 @@ impl Interlude {
         match self {
             Interlude::Case(nth) => format!("case-{}", nth + 1),
             Interlude::Goal => "goal".into(),
+            Interlude::Win => "why".into(),
             Interlude::Solution => "solution".into(),
             Interlude::Recap => "recap".into(),
             Interlude::Window => "window".into(),
@@ -74,21 +77,75 @@ impl LessonState {
         })
     }
 
+    /// Tells whether the lesson's own run is the solution of its goal.
+    #[doc(hidden)]
+    pub fn tells_solution(&self) -> bool {
+        (0..=self.climax()).any(|page| self.before_page(page, VariationUse::Goal).next().is_some())
+    }
+
+    /// Lists the cases that are played before a page: those for the learner's answer, if it has any. Otherwise, those
+    /// for the right answer and the question's own.
+    fn cases(&self, page: usize) -> Vec<&Variation> {
+        let all = || self.before_page(page, VariationUse::Answer);
+        let own = Vec::from_iter(all().filter(|case| self.plays_prediction(page, case)));
+        if !own.is_empty() {
+            return own;
+        }
+        let is_usual = |case: &&Variation| {
+            case.answers.is_empty()
+                || self
+                    .right_choices(page - 1)
+                    .into_iter()
+                    .any(|right| self.plays(page, case, right))
+        };
+        all().filter(is_usual).collect()
+    }
+
+    /// Tells whether a case before `page` is for a choice of the last question.
+    fn plays(&self, page: usize, case: &Variation, choice: usize) -> bool {
+        case.answers.contains(&self.choice_names(page - 1)[choice])
+    }
+
+    fn plays_prediction(&self, page: usize, case: &Variation) -> bool {
+        self.pages[page - 1].predicted.is_some_and(|choice| self.plays(page, case, choice))
+    }
+
+    /// Says whose case the screen plays.
+    #[doc(hidden)]
+    pub fn case_title(&self) -> Option<Text> {
+        let case = self.lines_of(self.at, self.interlude()?)?;
+        Some(if case.answers.is_empty() {
+            Text::new("The question’s case:", "演示题目中的情况：")
+        } else if self.plays_prediction(self.at, case) {
+            Text::new("Your answer, played out:", "按你的答案运行：")
+        } else {
+            Text::new("The right answer, played out:", "按正确答案运行：")
+        })
+    }
+
     /// Lists a page's screens in their order. `None` is its text. Fix it and its question follow them all.
     fn screens(&self, page: usize) -> Vec<Option<Interlude>> {
-        let cases = self.before_page(page, VariationUse::Answer).count();
+        let (cases, has_won) = (self.cases(page).len(), self.goal_record.win.is_some());
         let mut screens: Vec<_> = (0..cases).map(|nth| Some(Interlude::Case(nth))).collect();
         let goal_follows = self.goal_lines(page).map(|goal| goal.parts_above > page);
+        // A win and a solution have the figure already. The recap's address still opens it.
+        let has_recap = self.has_recap(page)
+            && (!has_won && goal_follows != Some(true)
+                || self.interlude() == Some(Interlude::Recap));
         let optional = [
             (
                 Some(Interlude::Window),
                 self.before_page(page, VariationUse::Window).next().is_some(),
             ),
             (Some(Interlude::Goal), goal_follows == Some(false)),
+            (Some(Interlude::Win), goal_follows == Some(false) && has_won),
             (None, true),
-            (Some(Interlude::Recap), self.has_recap(page)),
+            (Some(Interlude::Recap), has_recap),
             (Some(Interlude::Goal), goal_follows == Some(true)),
-            (Some(Interlude::Solution), goal_follows == Some(true)),
+            (
+                Some(if has_won { Interlude::Win } else { Interlude::Solution }),
+                goal_follows == Some(true),
+            ),
         ];
         screens.extend(
             optional.into_iter().filter(|(_, is_there)| *is_there).map(|(screen, _)| screen),
@@ -96,13 +153,12 @@ impl LessonState {
         screens
     }
 
-    /// Tells whether a page is the damage, whose timeline the learner has not seen in a run of their own.
+    /// Tells whether a page is the damage of a built-in lesson.
     fn has_recap(&self, page: usize) -> bool {
         page == self.climax()
             && self.lesson.has_cover()
             && self.review.is_none()
             && !self.lesson.is_own()
-            && self.resumed_at.is_none()
     }
 
     /// Finds the page's next screen, or the one before.
@@ -132,9 +188,16 @@ impl LessonState {
             return;
         }
         let Some((_, name)) = address.split_once('/') else { return };
-        self.open_screen(
-            self.screens(self.at).into_iter().flatten().find(|screen| screen.name() == name),
-        );
+        // A goal that was replaced may belong to another part now.
+        if name == Interlude::Goal.name()
+            && self.goal_lines(self.at).is_none()
+            && let Some(page) = (0..self.count()).find(|page| self.goal_lines(*page).is_some())
+        {
+            self.turn_to(page + 1);
+        }
+        let recap = self.has_recap(self.at).then_some(Interlude::Recap);
+        let mut screens = self.screens(self.at).into_iter().flatten().chain(recap);
+        self.open_screen(screens.find(|screen| screen.name() == name));
         self.arrive();
     }
 
@@ -151,11 +214,14 @@ impl LessonState {
         let run = match kind {
             Interlude::Case(_) | Interlude::Solution => lines.map(Variation::play_to_its_point),
             Interlude::Goal => goal.as_ref().map(FaultGoal::opening),
+            Interlude::Win => self.goal_record.win.clone(),
             Interlude::Recap | Interlude::Window => None,
         };
         let mapped = self.rehearsals.iter().take(if kind == Interlude::Window { 2 } else { 0 });
         let maps = mapped.filter_map(|run| OpenFault::of(run.timeline())?.plan()).collect();
-        let tryout = run.map(|run| self.new_tryout(run, 0));
+        // The winner has just watched that run.
+        let from = if kind == Interlude::Win { usize::MAX } else { 0 };
+        let tryout = run.map(|run| self.new_tryout(run, from));
         self.interlude = Some(OpenInterlude { kind, tryout, goal, maps });
     }
 
@@ -174,8 +240,8 @@ impl LessonState {
 
     fn lines_of(&self, page: usize, screen: Interlude) -> Option<&Variation> {
         match screen {
-            Interlude::Case(nth) => self.before_page(page, VariationUse::Answer).nth(nth),
-            Interlude::Goal | Interlude::Solution => self.goal_lines(page),
+            Interlude::Case(nth) => self.cases(page).get(nth).copied(),
+            Interlude::Goal | Interlude::Win | Interlude::Solution => self.goal_lines(page),
             Interlude::Window => self.before_page(page, VariationUse::Window).next(),
             Interlude::Recap => None,
         }
@@ -183,7 +249,9 @@ impl LessonState {
 
     pub(super) fn sentence_of(&self, page: usize, screen: Interlude, lang: Lang) -> &str {
         match self.lines_of(page, screen) {
-            Some(goal) if screen == Interlude::Solution => goal.reason.say(lang),
+            Some(goal) if matches!(screen, Interlude::Win | Interlude::Solution) => {
+                goal.reason.say(lang)
+            }
             Some(lines) => lines.text.say(lang),
             None => self.lesson.teaser(lang),
         }
@@ -203,11 +271,7 @@ impl LessonState {
     #[doc(hidden)]
     pub fn is_at_answer(&self) -> bool {
         !self.prologue
-            && self.interlude()
-                == self
-                    .before_page(self.at, VariationUse::Answer)
-                    .next()
-                    .map(|_| Interlude::Case(0))
+            && self.interlude() == self.cases(self.at).first().map(|_| Interlude::Case(0))
     }
 
     /// Returns the maps that are in the picture's place.

@@ -24,8 +24,7 @@ const UNHARMED: Text =
 const TOO_SHORT: Text = Text::new("The right fault, but too short.", "故障选对了，但时间太短。");
 const UNDECIDED: Text =
     Text::new("That only leaves something unfinished.", "这样只是让某一步没能完成。");
-const AT: Text = Text::new("At {}: {}", "{}时：{}");
-const NO_CHANGE: Text =
+pub(super) const NO_CHANGE: Text =
     Text::new("Everybody did their work as they would have anyway.", "各方照常完成了自己的工作。");
 const FOUND: Text = Text::new("That sequence does the damage.", "这个顺序出错了，正是本课的问题。");
 const SAFE: Text = Text::new(
@@ -76,16 +75,17 @@ impl Effects {
         Effects { consequences, missed: missed.into_iter().next().map(|(_, event)| event) }
     }
 
+    pub(super) fn are_none(&self) -> bool {
+        self.consequences.is_empty() && self.missed.is_none()
+    }
+
     /// Tells them after an opening sentence, and then the run's result.
     fn describe(&self, lang: Lang, opening: Option<Text>, run: &Timeline) -> String {
         let mut story = Vec::from_iter(opening.map(|opening| opening.say(lang).to_owned()));
         let names = narrate::spoken_names(lang, run.world());
         let tell = |event| narrate::event_sentence(lang, &names, event);
         story.extend(self.missed.as_ref().map(|event| fill(MISSED.say(lang), &[tell(event)])));
-        for (step, event) in &self.consequences {
-            let time = narrate::span(lang, run.index().time(*step as usize));
-            story.push(fill(AT.say(lang), &[time, tell(event)]));
-        }
+        story.extend(self.consequences.iter().map(|(_, event)| tell(event)));
         story.push(fill(RESULT.say(lang), &[result(lang, run)]));
         story.join(Text::new(" ", "").say(lang))
     }
@@ -137,7 +137,7 @@ impl LessonState {
     #[doc(hidden)]
     pub fn restore_own_try(&mut self, saved: Timeline) {
         if self.interlude.is_some() {
-            self.show_attempt(saved.clone())
+            self.restore_attempt(saved.clone())
         } else {
             self.show_own_try(saved.clone())
         }
@@ -199,8 +199,7 @@ impl LessonState {
         let remark = if later.any(|entry| does_harm(entry) && matches!(entry.by, By::Rule(_))) {
             Some(OTHER_FAULTS)
         } else {
-            let is_same = effects.consequences.is_empty() && effects.missed.is_none();
-            (is_same && verdict == UNHARMED).then_some(NO_CHANGE)
+            (effects.are_none() && verdict == UNHARMED).then_some(NO_CHANGE)
         };
 
         run.seek(end);

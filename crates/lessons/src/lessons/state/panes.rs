@@ -12,11 +12,9 @@ impl LessonState {
     #[doc(hidden)]
     pub fn show(&self) -> Show {
         match self.interlude() {
-            Some(Interlude::Case(_) | Interlude::Window) => return Show::Stage,
-            Some(Interlude::Goal) if self.asks_for_order() && !self.has_won() => {
-                return Show::Code(String::new());
-            }
-            Some(Interlude::Goal | Interlude::Solution | Interlude::Recap) => {
+            Some(Interlude::Goal) if self.asks_for_order() => return Show::Code(String::new()),
+            Some(Interlude::Case(_) | Interlude::Goal | Interlude::Window) => return Show::Stage,
+            Some(Interlude::Win | Interlude::Solution | Interlude::Recap) => {
                 return Show::Timeline;
             }
             None => {}
@@ -29,6 +27,10 @@ impl LessonState {
         match written {
             // A question and a task are about the stage.
             Some(Show::Timeline) if self.is_at_question => Show::Stage,
+            // The learner must see where to make a fault, so the veil waits for the question.
+            Some(Show::Only(_)) if !self.is_at_question && self.after_faults().is_some() => {
+                Show::Stage
+            }
             Some(written) => written,
             None if self.review_task() == Some(ReviewTask::Break) => lines,
             None if self.is_at_question && self.asks_apart() => Show::Stage,

@@ -40,7 +40,7 @@ impl FirstUses {
                 .iter()
                 .filter(|lines| lines.parts_above == nth && lines.usage != VariationUse::Aside)
             {
-                [&lines.premise, &lines.text, &lines.reason]
+                [&lines.premise, &lines.text, &lines.nudge, &lines.reason]
                     .into_iter()
                     .for_each(|text| read(text.say(lang), true));
             }

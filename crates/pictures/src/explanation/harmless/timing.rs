@@ -135,9 +135,9 @@ pub(super) fn missed_the_moment(
             HarmlessReason::new(
                 say(
                     lang,
-                    "The fault comes too early to do harm.",
-                    "故障来得太早，没有造成损失。",
-                    &[],
+                    "The fault comes before {}, when it does no harm yet.",
+                    "故障发生在 {}之前，那时还不会造成损失。",
+                    &[&deed],
                 ),
                 say(
                     lang,

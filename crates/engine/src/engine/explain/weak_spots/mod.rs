@@ -18,7 +18,7 @@ pub use harm::{MOST_PLAYED, SpotOutcome};
 pub use mine::MyFault;
 pub use open_fault::OpenFault;
 pub use plan::SpotPlan;
-pub use spot::{Spot, SpotTarget};
+pub use spot::{LONG_GAP, Spot, SpotTarget};
 
 pub use crate::engine::run::play_out::PlayOut;
 pub use crate::protocols::weakness::SpotFault;

@@ -5,10 +5,8 @@ use std::mem::discriminant;
 use super::baseline::played;
 use super::{Baseline, MOST_PLAYED, Reduction, SpotFault, SpotPlan};
 use crate::engine::interference::{self, Interference, Source};
-use crate::engine::partition::Partition;
 use crate::engine::{By, Instruction, RunFault, Timeline};
-use crate::kernel::{Action, InFlight, NodeId, Span};
-use crate::protocols::Role;
+use crate::kernel::{Action, Span};
 use crate::protocols::card::Machine;
 
 /// A fault of a given kind and duration, whose time and target are still to be chosen. It may also be an additional
@@ -22,7 +20,7 @@ pub struct OpenFault {
     /// The run without this fault but with all else that was done to it, played to its end.
     pub without: Timeline,
     made: Interference,
-    kind: Option<SpotFault>,
+    pub kind: SpotFault,
 }
 
 impl OpenFault {
@@ -36,8 +34,13 @@ impl OpenFault {
             without.branch().log().get(step).is_none_or(|calm| calm.step != entry.step)
         })?;
         let kind = match faults.iter().find(|known| known.made == fault || known.whole() == fault) {
-            Some(known) => Some(known.kind(run)),
-            None => fault.is_request().then_some(SpotFault::SecondRequest),
+            // A script may cut single wires. The hand cuts a whole machine off.
+            Some(known) if matches!(known.action, Action::Cut(..)) => {
+                fault.lasts.map_or(SpotFault::CutOffForGood, SpotFault::CutOff)
+            }
+            Some(known) => known.kind(run),
+            None if fault.is_request() => SpotFault::SecondRequest,
+            None => SpotFault::Mine,
         };
         Some(OpenFault {
             action: fault.action()?,
@@ -58,37 +61,6 @@ impl OpenFault {
             |action| matches!(action, Action::Crash { .. } | Action::CrashSending { .. });
         discriminant(&action) == discriminant(&self.action)
             || is_crash(action) && is_crash(self.action)
-    }
-
-    /// Lists the actions that inject this fault at `node` after `step`. The list is empty if that is not possible.
-    pub fn on_node(&self, step: usize, node: NodeId) -> Vec<Action> {
-        let world = self.without.branch().world(step);
-        let mut actions = match self.action {
-            Action::Command(_) => vec![self.action],
-            _ if world.role(node) == Some(Role::Gateway) => Vec::new(),
-            Action::Pause(_) => vec![Action::Pause(node)],
-            Action::Crash { .. } | Action::CrashSending { .. } => {
-                vec![Action::Crash { node, keep: 0 }]
-            }
-            Action::Jump(_, jump) => vec![Action::Jump(node, jump)],
-            Action::Skew(_, rate) => vec![Action::Skew(node, rate)],
-            Action::Cut(..) => Partition::around(node, &world.machines())
-                .cuts()
-                .map(|(from, to)| Action::Cut(from, to))
-                .collect(),
-            _ => Vec::new(),
-        };
-        actions.retain(|action| world.world().may(action).is_ok());
-        actions
-    }
-
-    pub fn on_message(&self, at: InFlight) -> Option<Action> {
-        match self.action {
-            Action::Drop(_) => Some(Action::Drop(at)),
-            Action::Duplicate(_) => Some(Action::Duplicate(at)),
-            Action::Delay(_, by) => Some(Action::Delay(at, by)),
-            _ => None,
-        }
     }
 
     /// Copies the run without this fault up to `step`, so that the fault can be injected there.
@@ -119,16 +91,21 @@ impl OpenFault {
         added
     }
 
+    /// Returns the run without this fault, ready to take it at any spot.
+    pub fn baseline(&self) -> Baseline {
+        Baseline {
+            taken_out: Some(self.made.clone()),
+            ..Baseline::new(self.without.clone(), Reduction::Nothing)
+        }
+    }
+
     /// Plans the weak-spot map for this fault. Returns `None` for cuts, duplicated messages and clock faults.
     pub fn plan(&self) -> Option<SpotPlan> {
         use SpotFault::{CutOff, CutOffForGood, DuplicatedMessage, Mine};
-        let fault = self
-            .kind
-            .filter(|kind| !matches!(kind, Mine | CutOff(_) | CutOffForGood | DuplicatedMessage))?;
-        let baseline = Baseline {
-            taken_out: Some(self.made.clone()),
-            ..Baseline::new(self.without.clone(), Reduction::Nothing)
-        };
+        let (baseline, fault) = (self.baseline(), self.kind);
+        if matches!(fault, Mine | CutOff(_) | CutOffForGood | DuplicatedMessage) {
+            return None;
+        }
         Some(SpotPlan {
             steps: baseline.steps_around(self.after),
             baseline,

@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use serde::{Deserialize, Serialize};
 
-use super::{Baseline, MOST_PLAYED, PlayOut, SpotFault};
+use super::{Baseline, MOST_PLAYED, PlayOut, Reduction, SpotFault};
 use crate::engine::interference::{self, Interference};
 use crate::engine::partition::Partition;
 use crate::engine::slow::Slow;
@@ -12,6 +12,9 @@ use crate::engine::{Instruction, Timeline};
 use crate::kernel::{Action, NodeId, Span};
 use crate::protocols::Role;
 use crate::protocols::card::Machine;
+
+/// The time between two steps above which a fault is also tried just before the second.
+pub const LONG_GAP: Span = Span::ms(100);
 
 /// A point in a run at which one fault can be injected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -88,11 +91,33 @@ impl Baseline {
         spots
     }
 
+    /// Lists the spots that a hand can choose: a long wait has one at its start and one at its end.
+    pub fn places(&self, fault: SpotFault, steps: RangeInclusive<usize>) -> Vec<Spot> {
+        let spots = self.spots(fault, steps).into_iter();
+        spots.flat_map(|spot| [Some(spot), self.end_of_wait(spot)]).flatten().collect()
+    }
+
+    /// Returns the spot just before the next step, if that is long in coming.
+    pub fn end_of_wait(&self, spot: Spot) -> Option<Spot> {
+        let wait = self.run.branch().log().get(spot.after)?.step.wait;
+        (spot.target == SpotTarget::Lane && wait > LONG_GAP)
+            .then(|| Spot { wait_us: wait.as_us() - 1, ..spot })
+    }
+
+    /// Aims the clock fault of a goal at `node`. One that was taken out of the user's run keeps its machine.
+    fn on_clock(&self, node: NodeId) -> Option<Action> {
+        match (self.lacks, self.taken_out.as_ref()?.action()?) {
+            (Reduction::Nothing, Action::Jump(_, jump)) => Some(Action::Jump(node, jump)),
+            (Reduction::Nothing, Action::Skew(_, rate)) => Some(Action::Skew(node, rate)),
+            _ => None,
+        }
+    }
+
     /// Lists the nodes on which `fault` is tried.
     pub fn lanes(&self, fault: SpotFault) -> Vec<NodeId> {
         let world = self.run.world();
         let taken_out = self.taken_out.as_ref().and_then(Interference::action);
-        if fault == SpotFault::Mine {
+        if fault == SpotFault::Mine && self.on_clock(NodeId(0)).is_none() {
             return Vec::from_iter(
                 self.taken_out.as_ref().and_then(|made| made.victim(&world.machines())),
             );
@@ -124,6 +149,7 @@ impl Baseline {
     pub fn actions(&self, fault: SpotFault, spot: Spot) -> Vec<Action> {
         let node = NodeId(spot.node);
         match (fault, spot.target) {
+            (SpotFault::Mine, _) if let Some(action) = self.on_clock(node) => vec![action],
             (SpotFault::SecondRequest | SpotFault::Mine, _) => {
                 let instructions = self.taken_out.iter().flat_map(|made| &made.instructions);
                 instructions

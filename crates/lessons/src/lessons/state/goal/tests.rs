@@ -227,6 +227,19 @@ fn the_goals_of_xa_zookeeper_and_redlock_hand_out_another_fault_than_their_story
 }
 
 #[test]
+fn a_replaced_goal_stays_won() {
+    for (id, address) in
+        [("the-sleeping-client", "pause/goal"), ("the-transaction-nobody-ended", "prepared/goal")]
+    {
+        let mut lecture = lecture(id);
+        let old = OpenFault::of(lecture.rehearsed(Side::Mistake)).unwrap();
+        lecture.open_at(&crate::lessons::Bookmark { part: address.into(), ..Default::default() });
+        lecture.restore_own_try(old.placed(old.after, &[old.action]).unwrap());
+        assert!(lecture.has_won() && lecture.goal_record.win.is_some(), "{id}");
+    }
+}
+
+#[test]
 fn another_kind_of_fault_does_not_win() {
     let mut lecture = at_goal("in-doubt-for-ever");
     let Action::Crash { node, .. } = lecture.goal().unwrap().fault.action else { panic!() };

@@ -1,0 +1,71 @@
+//! A goal played by hand: the moment, the marks, and the way on from a win.
+
+use crate::engine::weak_spots::{Spot, SpotTarget};
+use crate::lessons::GoalTry;
+use crate::page::hand::{FaultAim, FaultSource, HandMessage};
+use crate::page::message::Message;
+use crate::page::saved::{restore, save};
+use crate::page::state::{Act, State};
+use crate::words::Lang;
+
+/// The step in which the coordinator decides.
+const DECISION: usize = 6;
+
+fn blocked_banks() -> State {
+    let mut page = State::new(Lang::En, true);
+    page.act(Act::Follow("learn/in-doubt-for-ever/votes/goal".into()));
+    page
+}
+
+/// Holds the crash over the coordinator's lane.
+fn hold(page: &mut State, after: usize, target: SpotTarget) -> Spot {
+    page.update(Message::Hand(HandMessage::Take(FaultSource::Goal, 60)));
+    let spot = Spot::new(after, page.run().look().index().node(DECISION).unwrap().0, target);
+    page.update(Message::Hand(HandMessage::Aim(FaultAim::Timeline(spot))));
+    spot
+}
+
+fn reloaded(page: &State) -> State {
+    restore(&save(page), State::new(Lang::En, true)).unwrap()
+}
+
+#[test]
+fn the_hand_shows_the_moment_and_only_the_drop_its_outcome() {
+    let mut page = blocked_banks();
+    hold(&mut page, 4, SpotTarget::Lane);
+    let held = page.hand.clone().unwrap();
+    assert_eq!(held.staged().look().position(), 4);
+    assert!(held.outcome().is_none() && held.marks.is_empty() && held.untried().is_none());
+    page.update(Message::Hand(HandMessage::Drop));
+    assert!(!page.run().look().broken().is_empty());
+}
+
+#[test]
+fn a_crash_before_or_within_the_decision_wins_and_each_try_keeps_its_mark() {
+    let (mut page, mut marks) = (blocked_banks(), Vec::new());
+    for (after, target, is_won) in [
+        (DECISION - 1, SpotTarget::Lane, true),
+        (DECISION - 1, SpotTarget::Sending(0), true),
+        (DECISION, SpotTarget::Lane, false),
+    ] {
+        marks.push(GoalTry { spot: Some(hold(&mut page, after, target)), is_won });
+        page.update(Message::Hand(HandMessage::Drop));
+        page = reloaded(&page);
+        let lecture = page.run().lecture().unwrap();
+        assert_eq!((lecture.has_won(), &lecture.goal_record.tries), (is_won, &marks));
+    }
+}
+
+#[test]
+fn a_win_leads_to_the_figure_of_the_learners_own_run_also_after_a_reload() {
+    let mut page = blocked_banks();
+    hold(&mut page, 2, SpotTarget::Lane);
+    page.update(Message::Hand(HandMessage::Drop));
+    let won = page.run().look().world().fingerprint();
+    page.act(Act::Lesson { onward: true });
+    page = reloaded(&page);
+    page.act(Act::Rest);
+    assert_eq!(page.route().to_string(), "learn/in-doubt-for-ever/votes/why");
+    assert!(page.recap().unwrap().explanation.has_cause);
+    assert_eq!(page.run().look().world().fingerprint(), won);
+}

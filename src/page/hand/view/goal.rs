@@ -1,0 +1,94 @@
+//! The lanes of a lesson's goal, which stay in sight between two tries and keep the mark of each.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::gestures::{room_for_steps, use_hand_gestures};
+use super::{HeldView, work_in_slices};
+use crate::engine::weak_spots::{Spot, SpotOutcome};
+use crate::lessons::GoalTry;
+use crate::page::diagram::shapes::{path, shift};
+use crate::page::hand::{HandMessage, HeldFault};
+use crate::page::message::Message;
+use crate::page::run::Run;
+use crate::page::state::State;
+use crate::page::view::context::{use_lang, use_send};
+use crate::page::view::focus;
+use crate::scene::Point;
+
+/// The marks on a goal's lanes.
+#[derive(Clone, Default, PartialEq)]
+pub(super) struct GoalMarks {
+    tries: Vec<GoalTry>,
+    /// The places that win, as far as the hint has found them.
+    winning: Vec<Spot>,
+    /// The step on the stage, unless that shows an attempt.
+    pub(super) playhead: Option<usize>,
+}
+
+impl GoalMarks {
+    pub(super) fn outcome(&self, spot: Spot) -> Option<SpotOutcome> {
+        self.winning.contains(&spot).then_some(SpotOutcome::Harm)
+    }
+
+    /// Draws the tries at a place: a tick or a cross for one, and the number of several.
+    pub(super) fn badge(&self, spot: Spot, (x, y): Point) -> Option<Html> {
+        let mut here = self.tries.iter().filter(|tried| tried.spot == Some(spot));
+        let (is_won, count) = (here.next()?.is_won, 1 + here.count());
+        let sign = if is_won { "M-4 0l3 3 5-6" } else { "M-3-3l6 6m0-6l-6 6" };
+        Some(html! {
+            <g class={classes!("goal-try", is_won.then_some("won"))} transform={shift(x, y)}>
+                <circle r="9" />
+                if count > 1 { <text y="4" text-anchor="middle">{ count }</text> } else { { path("", sign.into()) } }
+            </g>
+        })
+    }
+}
+
+#[inline(never)]
+pub(crate) fn goal_lanes(state: &State) -> Option<Html> {
+    let lecture = state.run().lecture()?;
+    let (record, hint) = (&lecture.goal_record, lecture.goal()?.hint.as_ref());
+    let marks = GoalMarks {
+        tries: if record.of_class.is_empty() { &record.tries } else { &record.of_class }.clone(),
+        winning: hint.map(|hint| hint.winning.clone()).unwrap_or_default(),
+        playhead: (!lecture.shows_own_try() && state.hand.is_none()).then(|| lecture.position()),
+    };
+    let untried = hint.map_or(0, |hint| hint.untried.len());
+    Some(
+        html! { <GoalLanes run={state.run().clone()} held={state.hand.clone()} {marks} {untried} /> },
+    )
+}
+
+#[derive(Properties, PartialEq)]
+struct GoalLanesProps {
+    run: Run,
+    held: Option<Rc<HeldFault>>,
+    marks: GoalMarks,
+    /// The number of places that the hint has yet to try.
+    untried: usize,
+}
+
+#[component]
+fn GoalLanes(GoalLanesProps { run, held, marks, untried }: &GoalLanesProps) -> Html {
+    let (lang, send) = (use_lang(), use_send().reform(Message::Hand));
+    let gestures = use_hand_gestures(&send, held);
+    let goal = run.lecture().and_then(|lecture| Some(Rc::as_ptr(&lecture.goal()?.baseline)));
+    let resting = use_memo((goal, lang, room_for_steps()), |(.., room)| {
+        HeldFault::of_goal(run, lang, *room).map(Rc::new)
+    });
+    gestures.resting.replace(Option::clone(&resting));
+    use_effect_with(*untried, move |untried| {
+        let timer = (*untried > 0).then(|| work_in_slices(send, HandMessage::PaintHint));
+        move || drop(timer)
+    });
+    use_effect_with((), |()| focus::follow());
+    let (is_resting, is_next) =
+        (held.is_none(), run.lecture().is_some_and(|lecture| !lecture.has_won()));
+    html! {
+        if let Some(held) = held.clone().or_else(|| Option::clone(&resting)) {
+            <HeldView {held} {gestures} goal={marks.clone()} {is_resting} {is_next} />
+        }
+    }
+}
