@@ -41,6 +41,7 @@ impl SpotGeometry<'_> {
                     Zoom::Whole
                 },
                 is_bare: true,
+                has_pins: matches!(fault, SpotFault::Crash(_) | SpotFault::CrashForGood),
                 lanes: baseline.lanes(fault),
                 ..Sight::up_to(last_drawn, viewport)
             },

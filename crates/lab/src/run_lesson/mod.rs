@@ -98,8 +98,14 @@ fn choices(run: &Timeline, law: Law, damage: usize) -> Vec<Choice> {
     let choice =
         |text: Text, is_right| Choice { text: said(|lang| text.say(lang).into()), is_right };
     // In everyday words, most damage is "money made or lost", so that would be no fair wrong choice.
+    // These laws wait for money that is stuck on its way, but a reader would call them broken.
+    let looks_broken = |other: &Law| {
+        [Law::A_TRANSFER_IS_ATOMIC, Law::MONEY_IS_CONSERVED].contains(other)
+            && run.world().books().on_its_way().0 != 0
+    };
     let never_breaks = |other: &&Law| {
         !is_precursor(**other)
+            && !looks_broken(other)
             && **other != Law::MONEY_IS_CONSERVED
             && run.index().broken_at(**other).is_none()
             && !(other.is_of_the_end && run.is_unsettled())

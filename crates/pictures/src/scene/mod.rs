@@ -142,6 +142,8 @@ pub struct Sight {
     pub lanes: Vec<NodeId>,
     /// Whether it has only messages and faults, and leaves the lanes free to be painted.
     pub is_bare: bool,
+    /// Whether a bare scene keeps room for the marks of crashes within a step.
+    pub has_pins: bool,
     /// The explanation whose causes alone are drawn. Of the other fields, only the viewport then counts.
     pub causes: Option<Rc<Explanation>>,
     /// The explanation whose sentences are numbered in the place of the key moments.
@@ -160,6 +162,7 @@ impl Sight {
             folded: Vec::new(),
             lanes: Vec::new(),
             is_bare: false,
+            has_pins: true,
             causes: None,
             numbered: None,
         }
@@ -384,6 +387,9 @@ fn items(plan: &mut Plan<'_>) -> Items {
             w: frame.width,
             h,
         }));
+    }
+    if plan.is_bare && plan.has_pins {
+        let frame = plan.frame;
         for (_, step) in plan.track.steps().skip(1) {
             if let (Some(node), count @ 1..) =
                 (plan.index.node(step), plan.timeline.crash_points(step).len())

@@ -33,6 +33,7 @@ pub(super) struct Plan<'a> {
     /// Whether a service keeps the lock.
     pub(super) is_served: bool,
     pub(super) is_bare: bool,
+    pub(super) has_pins: bool,
     /// The causes, if only they are drawn.
     pub(super) causes: Option<&'a Causes<'a>>,
     pub(super) numbered: Option<&'a Explanation>,
@@ -69,6 +70,7 @@ impl<'a> Plan<'a> {
             names: world.names(),
             is_served: claims::is_served(timeline.index()),
             is_bare: sight.is_bare,
+            has_pins: sight.has_pins,
             causes: None,
             numbered: sight.numbered.as_deref(),
             focus: &sight.focus,

@@ -82,7 +82,9 @@ fn miss_reason(lecture: &LessonState, lang: Lang) -> Option<String> {
     }
     match Explanation::of_harmless(&run, lang) {
         Some(why) if why.has_cause => Some(why.headline),
-        _ => Some(lecture.try_report(lang)?.story),
+        _ => {
+            lecture.goal()?.new_answer(&run, lang).or_else(|| Some(lecture.try_report(lang)?.story))
+        }
     }
 }
 

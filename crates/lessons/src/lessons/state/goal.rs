@@ -1,5 +1,6 @@
 //! `try[goal]`: the learner places one fault in a run that is unharmed without it, and the run judges.
 
+mod miss;
 mod record;
 #[cfg(test)]
 mod tests;
@@ -10,7 +11,7 @@ use std::rc::Rc;
 use super::own_try::has_damage_of;
 use crate::engine::script::Variation;
 use crate::engine::weak_spots::{Baseline, MOST_MAPPED, OpenFault, Spot};
-use crate::engine::{News, RunFault, Timeline, Until};
+use crate::engine::{RunFault, Timeline, Until};
 use crate::kernel::Action;
 use crate::ledger::Claimed;
 use crate::lessons::rehearsal::Rehearsal;
@@ -25,9 +26,6 @@ const OTHER_MESSAGE: Text = Text::new("Not that message.", "不是这条消息�
 const OTHER_KIND: Text =
     Text::new("That is not the fault that you have.", "这不是本题给你的故障。");
 const SAFE: Text = Text::new("That order is safe.", "这个顺序是安全的。");
-const NOT_NEEDED: Text =
-    Text::new("That machine had nothing left to do.", "那台机器已经没有事要做了。");
-const SETTLED: Text = Text::new("By then, the result was settled.", "那时结果已经定了。");
 
 /// The steps before a solution at which a missed fault is tried again.
 const NEAR: usize = 4;
@@ -114,22 +112,6 @@ impl FaultGoal {
                 .added_in(run)
                 .iter()
                 .all(|(_, action)| self.fault.role_hit_by(*action) == role)
-    }
-
-    /// Says why the fault of an attempt found nothing to break, if its moment alone tells that.
-    fn why_idle(&self, run: &Timeline) -> Option<Text> {
-        let (before, action) = *self.fault.added_in(run).first()?;
-        let calm = self.fault.without.index();
-        let is_done = |node| (before + 1..=calm.len()).all(|step| calm.node(step) != Some(node));
-        let is_settled = |run: &Timeline| {
-            let last = run.index().news().iter().rfind(|(_, news)| *news == News::Money);
-            last.is_some_and(|(step, _)| *step as usize <= before)
-        };
-        match action {
-            Action::Command(_) | Action::Fire { .. } | Action::Deliver(_) => None,
-            Action::Pause(node) | Action::Crash { node, .. } if is_done(node) => Some(NOT_NEEDED),
-            _ => (is_settled(run) && is_settled(&self.fault.without)).then_some(SETTLED),
-        }
     }
 
     /// Judges the learner's steps in a finished run.

@@ -19,6 +19,9 @@ const OVERDUE: Span = Span::s(10);
 pub(super) fn retry(inquiry: &HarmlessInquiry, fault: &RunFault) -> Option<HarmlessReason> {
     let facts = inquiry.facts();
     let missed = missed_message(&facts, fault)?;
+    if costs_a_payment(facts.run, &Baseline::without(facts.run, fault).run) {
+        return None;
+    }
     let deadline = facts.handled(missed).unwrap_or(facts.run.len());
     let wire = |message| (facts.line(message).from, facts.line(message).to);
     let text = |message| facts.content(message).map(|sent| sent.text);
@@ -77,7 +80,10 @@ pub(super) fn asked_again(inquiry: &HarmlessInquiry, fault: &RunFault) -> Option
     };
     let repeat = repeat_in(&facts)?;
     let faultless = Baseline::without(facts.run, fault).run;
-    if !facts.is_outside(asker) || repeat_in(&RunFacts::new(&faultless, facts.lang)).is_some() {
+    if !facts.is_outside(asker)
+        || costs_a_payment(facts.run, &faultless)
+        || repeat_in(&RunFacts::new(&faultless, facts.lang)).is_some()
+    {
         return None;
     }
     let cuts: Vec<_> =
@@ -98,6 +104,14 @@ pub(super) fn asked_again(inquiry: &HarmlessInquiry, fault: &RunFault) -> Option
         sentence: Some(say("{1} sends {0} again, to {2}", "{1} 把{0}重发给 {2}")),
         ..reason
     })
+}
+
+/// Tells whether fewer payments go through than without the fault. No retry has made up for it then.
+fn costs_a_payment(run: &Timeline, faultless: &Timeline) -> bool {
+    let done = |run: &Timeline| {
+        run.world().books().payments.iter().filter(|payment| payment.times() > 0).count()
+    };
+    done(run) < done(faultless)
 }
 
 /// Finds the first message that a fault has lost or delayed.

@@ -7,7 +7,7 @@ use crate::engine::Timeline;
 use crate::engine::script::Variation;
 use crate::engine::weak_spots::{MOST_PLAYED, Spot};
 use crate::kernel::Refusal;
-use crate::lessons::state::own_try::{Effects, NO_CHANGE, OwnTry, has_turns};
+use crate::lessons::state::own_try::{Effects, OwnTry, has_turns};
 use crate::lessons::{Interlude, LessonState};
 use crate::sorted;
 use crate::words::{Lang, Text};
@@ -165,7 +165,7 @@ impl LessonState {
             if let Some(goal) = self.goal() {
                 let other = if goal.is_order() { &goal.solution } else { &goal.fault.without };
                 effects = Effects::of(&run, run.position(), other);
-                remark = goal.why_idle(&run).or(effects.are_none().then_some(NO_CHANGE));
+                remark = goal.remark_on(&run, &effects);
             }
         }
         self.put_try_away();

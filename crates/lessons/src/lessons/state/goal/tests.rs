@@ -227,6 +227,19 @@ fn the_goals_of_xa_zookeeper_and_redlock_hand_out_another_fault_than_their_story
 }
 
 #[test]
+fn a_miss_quotes_the_answer_that_kept_the_money_safe() {
+    for (id, miss, answer) in [
+        ("the-lock-that-expired", "4 worker-a bank", "“paid”."),
+        ("double-spend", "app-a", "“balance = 20”."),
+    ] {
+        let mut lecture = at_goal(id);
+        verdict_on(&mut lecture, miss);
+        let told = lecture.goal().unwrap().new_answer(lecture.scripted_run(), Lang::En).expect(id);
+        assert!(told.ends_with(answer), "{told}");
+    }
+}
+
+#[test]
 fn a_replaced_goal_stays_won() {
     for (id, address) in
         [("the-sleeping-client", "pause/goal"), ("the-transaction-nobody-ended", "prepared/goal")]
