@@ -232,7 +232,7 @@ fn next_and_previous_pass_the_same_interludes_and_a_reload_stays_at_each() {
 }
 
 #[test]
-fn a_win_survives_a_reload_and_the_story_does_not_tell_it_again() {
+fn a_win_survives_a_reload_and_its_figure_replaces_the_recap() {
     let mut learner = Learner::at("setnx-then-the-lights-went-out/crash/goal", false);
     learner.acts(Act::Seek(2));
     learner.acts(Act::Give(
@@ -248,7 +248,7 @@ fn a_win_survives_a_reload_and_the_story_does_not_tell_it_again() {
         way.push(learner.part());
     }
     way.dedup();
-    assert_eq!(way, ["crash/why", "damage", "fix"]);
+    assert_eq!(way, ["crash/why", "crash", "refused", "damage", "fix"]);
 }
 
 #[test]

@@ -35,6 +35,7 @@ pub(crate) fn write(
     chosen: Option<&Setup>,
     taken_titles: &[String],
 ) -> Option<String> {
+    let law = run.world().as_broken(law);
     let account = crate::engine::why::why(run, law)?;
     let [english, chinese] =
         [Lang::En, Lang::Zh].map(|lang| Explanation::of_account(run, &account, lang));
@@ -105,6 +106,7 @@ fn choices(run: &Timeline, law: Law, damage: usize) -> Vec<Choice> {
     };
     let never_breaks = |other: &&Law| {
         !is_precursor(**other)
+            && ![Law::EVERY_LINE_IS_SIMULATED, Law::EVERY_STATEMENT_IS_SIMULATED].contains(other)
             && !looks_broken(other)
             && **other != Law::MONEY_IS_CONSERVED
             && run.index().broken_at(**other).is_none()
