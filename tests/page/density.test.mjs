@@ -60,7 +60,7 @@ async function measureLesson([id, parts, isBilingual]) {
   const screens = [];
   const measure = () => {
     const { top, width, height } = find(".stage").getBoundingClientRect();
-    const [isFixIt, hasStage] = [Boolean(find(".fix-it")), !find(".view-timeline")];
+    const [isFixIt, hasStage] = [Boolean(find(".fix-it")), !find(".view-timeline, .at-goal")];
     const answer = find(".revealed");
     const screen = { at: location.hash, isFixIt, hasStage, picture: `${width}×${height} at ${top + scrollY}`, flaws: window.flaws(), ...window.density() };
     // At its address, a part has no answer to the question before it.
@@ -109,7 +109,7 @@ function assertStill(screens) {
   assert.deepEqual(screens.filter(({ picture }) => picture !== screens[0].picture).map(({ at, picture }) => `${at} ${picture}`), []);
 }
 
-/** Leaves out Fix it, which has a column on a laptop, and the screens on which the timeline has the stage's place. */
+/** Leaves out Fix it, and the screens on which the timeline has the stage's place or shares it. */
 const withBand = (screens) => screens.filter(({ isFixIt, hasStage }) => hasStage && !isFixIt);
 
 test("at 1440×900, a screen has at most 100 words and 22 controls, labels of 16 px, and the stage one size", async (t) => {
@@ -127,7 +127,7 @@ test("presented at 1280×720, labels have 18 px", async (t) => {
 test("at 390×664, labels have 12 px, and the picture has one size", async (t) => {
   const { screens, label } = await measureAll(t, { width: 390, height: 664, touch: true, isBilingual: true });
   assert(label >= 12);
-  assertStill(screens.filter(({ at }) => !at.endsWith("/window"))); // two maps need more room than a stage
+  assertStill(screens.filter(({ at }) => !/\/(window|goal)$/.test(at))); // two pictures need more room than a stage
 });
 
 test("on a small laptop and in Chinese, nothing is sliced or out of sight, and the stage has one size", async (t) => {

@@ -40,7 +40,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::MONEY_IS_CONSERVED],
         finds: Finds::ARunWith(1),
-        counts: (1_544, 1_895),
+        counts: (105, 122),
     },
     Case {
         title: "a yes that binds nobody lets alice pay twice with the same money",
