@@ -25,6 +25,9 @@ const OPEN_END: Text = Text::new("{}. What would you change?", "{}。你会怎�
 
 /// The number of wrong choices that name another kind of damage.
 const OTHER_BREACHES: usize = 2;
+/// The laws that make no wrong choice: most damage looks like money made or lost, and the others are no damage.
+const NO_CHOICES: [Law; 3] =
+    [Law::MONEY_IS_CONSERVED, Law::EVERY_LINE_IS_SIMULATED, Law::EVERY_STATEMENT_IS_SIMULATED];
 
 /// Writes the lesson of a run at its last step. Returns `None` unless `law` is broken there.
 ///
@@ -98,19 +101,14 @@ fn title(setup: &Setup, taken: &[String]) -> Option<Said> {
 fn choices(run: &Timeline, law: Law, damage: usize) -> Vec<Choice> {
     let choice =
         |text: Text, is_right| Choice { text: said(|lang| text.say(lang).into()), is_right };
-    // In everyday words, most damage is "money made or lost", so that would be no fair wrong choice.
-    // These laws wait for money that is stuck on its way, but a reader would call them broken.
+    // This law waits for money that is stuck on its way, but a reader would call the transfer half done.
     let looks_broken = |other: &Law| {
-        [Law::A_TRANSFER_IS_ATOMIC, Law::MONEY_IS_CONSERVED].contains(other)
-            && run.world().books().on_its_way().0 != 0
+        *other == Law::A_TRANSFER_IS_ATOMIC && run.world().books().on_its_way().0 != 0
     };
     let never_breaks = |other: &&Law| {
-        !is_precursor(**other)
-            && ![Law::EVERY_LINE_IS_SIMULATED, Law::EVERY_STATEMENT_IS_SIMULATED].contains(other)
-            && !looks_broken(other)
-            && **other != Law::MONEY_IS_CONSERVED
-            && run.index().broken_at(**other).is_none()
-            && !(other.is_of_the_end && run.is_unsettled())
+        let is_open = other.is_of_the_end && run.is_unsettled() || looks_broken(other);
+        let is_fit = !is_precursor(**other) && !NO_CHOICES.contains(other);
+        is_fit && !is_open && run.index().broken_at(**other).is_none()
     };
     let others = run.world().laws().iter().filter(never_breaks).take(OTHER_BREACHES);
     let mut choices: Vec<_> = others.map(|other| choice(other.breach, false)).collect();

@@ -21,7 +21,7 @@ fn each_reason_is_named_with_the_replay_that_confirms_it() {
         // The lease ends during the work, but nobody takes the lock.
         (UNFENCED, 6, "pause worker-a 30s", "woke in time", "instead of 30 s:"),
         (UNFENCED, 7, "pause worker-a 40s", "only after worker-a sends", "just before that"),
-        (UNFENCED, 1, "pause worker-a 40s", "too early", "just after worker-a sends"),
+        (UNFENCED, 1, "pause worker-a 40s", "no harm yet", "just after worker-a sends"),
         (UNFENCED, 5, "drop bank -> worker-a", "gateway sent “pay 42” again", "If nothing more"),
         (REDLOCK, 1, "crash redis-1", "A majority was left: 4 of 5", "down as well"),
         (COMMIT, 1, "drop gateway -> transfers", "A retry made up for it", "If nothing more"),

@@ -37,8 +37,8 @@ fn the_servers_of_redlock_share_a_lane() {
     );
     assert_eq!(lanes(&scene), ["redis ×5", "worker-a", "worker-b", "bank"]);
     assert!(scene.arrows.len() <= 8);
-    // A majority is enough. The other two grants are still on their way.
-    super::figures::says(&scene, &["3× OK"]);
+    // The worker waits for all five replies.
+    super::figures::says(&scene, &["5× OK"]);
 }
 
 #[test]
