@@ -8,7 +8,7 @@ async fn a_lesson_is_taken_from_its_cover_to_its_tick_on_the_map() {
     page.read_until(button("*One right after the check")).await;
     page.press(button("*One right after the check")).await;
     page.says("Right");
-    page.says("That case, in a run of its own");
+    page.says("Your answer, played out");
     page.has(verdict("Order 42 charged once"));
     page.press(button("Next")).await;
     page.has(verdict("Order 42 charged twice"));
@@ -28,7 +28,7 @@ async fn a_goal_is_missed_twice_and_then_won_by_a_drag() {
         page.lacks(verdict("*blocked*"));
         page.let_go().await;
     };
-    crash("transfers", "*after*COMMIT*ACK*").await;
+    crash("transfers", "*ACK*").await;
     page.says("Too late.");
     page.lacks(part(".goal-help"));
     crash("bank-north", "*PREPARE*").await;
