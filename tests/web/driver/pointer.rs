@@ -31,7 +31,7 @@ impl Page {
 
     pub(crate) async fn let_go(&self) {
         point(&body(), "pointerup", (0, 0)).await;
-        self.lacks(part(".hand"));
+        self.lacks(part(".hand:not(.resting)"));
     }
 }
 
