@@ -127,7 +127,7 @@ test("presented at 1280×720, labels have 18 px", async (t) => {
 test("at 390×664, labels have 12 px, and the picture has one size", async (t) => {
   const { screens, label } = await measureAll(t, { width: 390, height: 664, touch: true, isBilingual: true });
   assert(label >= 12);
-  assertStill(screens.filter(({ at }) => !/\/(window|goal)$/.test(at))); // two pictures need more room than a stage
+  assertStill(screens.filter(({ at }) => !at.endsWith("/window"))); // two maps need more room than a stage
 });
 
 test("on a small laptop and in Chinese, nothing is sliced or out of sight, and the stage has one size", async (t) => {
