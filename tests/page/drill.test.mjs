@@ -12,9 +12,9 @@ test("a student breaks it while the server is away, the projector plays the run,
   t.after(() => served.stop());
   const [trainer, student] = [await open(served.trainer, 1280, 720), await open(served.students, 390, 844)];
   await setLockExercise(trainer);
-  await expect(trainer.getByRole("timer")).toHaveText(/^6:/);
+  await expect(trainer.getByRole("timer")).toHaveText(/^8:/);
   await trainer.getByRole("button", { name: "One minute more" }).click();
-  await expect(trainer.getByRole("timer")).toHaveText(/^7:/);
+  await expect(trainer.getByRole("timer")).toHaveText(/^9:/);
   await follow(student, "Do it in the simulator");
   await sees(trainer, "1 begun · 0 solved");
 

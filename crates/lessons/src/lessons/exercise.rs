@@ -46,8 +46,8 @@ impl ExerciseKind {
 
     pub(super) const fn minutes(self) -> usize {
         match self {
-            ExerciseKind::Break => 7,
-            ExerciseKind::Fix => 4,
+            ExerciseKind::Break => 9,
+            ExerciseKind::Fix => 5,
         }
     }
 

@@ -86,7 +86,7 @@ impl Slide {
             Slide::Exercise(_) => {
                 Text::new("{} minutes, on your own device.", "用自己的设备完成，限时 {} 分钟。")
             }
-            Slide::Break => Text::new("Ten minutes. The next lesson:", "休息十分钟。下一课："),
+            Slide::Break => Text::new("{} minutes. The next lesson:", "休息 {} 分钟。下一课："),
             Slide::Lunch => Text::new("One hour. The next lesson:", "午休一小时。下一课："),
             Slide::OwnSystem => Text::new(
                 "In pairs, for {} minutes: draw one payment path of your system. For each line below, find the place, or the proof \
@@ -268,6 +268,8 @@ impl Plan {
     pub fn slide_minutes(&self, slide: Slide) -> usize {
         match slide {
             Slide::Exercise(exercise) => exercise.kind.minutes(),
+            // Only one lesson is left after it.
+            Slide::Break if self.minutes == AS_NEEDED && self.lessons.len() == AT_ONCE + 1 => 5,
             Slide::Break => 10,
             Slide::Lunch => 60,
             // Drawing takes seven minutes, and each line to check one more.

@@ -133,7 +133,7 @@ fn the_speaker_has_the_count_a_solution_and_the_hints() {
         "3 × pause worker-a",
         "One way to break it",
         "Watch what worker-a sends to bank.",
-        "save 7 minutes",
+        "save 9 minutes",
     ] {
         assert!(notes.contains(part), "{part} is not in {notes}");
     }
@@ -148,7 +148,7 @@ fn a_countdown_goes_on_through_a_reload_and_a_look_back_and_takes_a_minute_more(
         turn(&mut page, onward);
     }
     page.update(Message::Teach(TeachMessage::ShiftCountdown(true)));
-    assert_eq!(reloaded(&page).countdown().unwrap().ends_ms, 8 * 60_000);
+    assert_eq!(reloaded(&page).countdown().unwrap().ends_ms, 10 * 60_000);
 }
 
 #[test]

@@ -42,7 +42,7 @@ pub(crate) fn CodeDiff(DiffProps { change: (old, new), besides, rivals }: &DiffP
         rows.push(lines(role.rows.iter().map(|(edit, line)| (*edit, line.text(lang))).collect()));
     }
     rows.extend(besides.clone().map(|line| lines(vec![(Edit::Added, line)])));
-    html! { <div class={classes!("diff", (!distinct.is_empty()).then_some("like-rival"))}>{ for rows }</div> }
+    html! { <div class={classes!("diff", (!distinct.is_empty()).then_some("like-rival"))} tabindex="0">{ for rows }</div> }
 }
 
 /// Draws lines. Where one replaces another, the words that differ stand out, and so do the `distinct` lines.
