@@ -10,10 +10,10 @@ use crate::json;
 use crate::protocols::program::Language;
 use crate::words::Lang;
 
-/// A job to begin, or an order to the current one.
+/// A command that starts a job or controls the current job.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Command {
-    /// Repeat the current sheet, with the language and the values of this ask.
+    /// Send the current sheet again, with this request's language and field values.
     #[default]
     Refresh,
     /// Pause the job, or resume it.
@@ -34,7 +34,7 @@ pub enum Command {
     Table,
     /// Explain why the law of this name broke.
     Why(String),
-    /// Lay the run beside another one.
+    /// Compare the run with another run.
     Compare,
     /// Ask for the bounds of a search.
     Form(Goal),
@@ -53,7 +53,7 @@ pub enum Command {
     Unknown,
 }
 
-/// The result that a search hopes for.
+/// The result that the user wants from a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Goal {
     Break,
@@ -61,7 +61,7 @@ pub enum Goal {
 }
 
 impl Command {
-    /// Tells whether it replaces the current job.
+    /// Returns whether the command replaces the current job.
     pub fn begins_job(&self) -> bool {
         !matches!(self, Command::Refresh | Command::Pause | Command::Stop | Command::Leave)
     }
@@ -69,11 +69,11 @@ impl Command {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Shown {
-    /// As the page shows it.
+    /// The run's title on the page.
     pub title: String,
-    /// All its steps.
+    /// The script of the whole run.
     pub script: String,
-    /// Where it stands in them.
+    /// The run's current step.
     pub step: u32,
 }
 
@@ -86,22 +86,22 @@ impl Shown {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Ask {
-    /// Answers carry the same number.
+    /// The request's number, which its answers repeat.
     pub number: u32,
     pub lang: Lang,
     pub command: Command,
-    /// Fields that changed since the last ask: name and value.
+    /// The name and value of each field that changed since the last request.
     pub values: Vec<(String, String)>,
-    /// Empty for commands about the current job.
+    /// The runs to work on. Empty for commands that control the current job.
     pub runs: Vec<Shown>,
 }
 
-/// An ask on its way to the worker.
+/// A request as it is sent to the worker.
 #[derive(Serialize, Deserialize)]
 struct Envelope<A> {
-    /// Whether static/lab.js has to load the interpreter first.
+    /// Whether static/lab.js has to load the Python interpreter first.
     needs_python: bool,
-    /// The same for the parser of SQL.
+    /// Whether static/lab.js has to load the SQL parser first.
     #[serde(default)]
     needs_sql: bool,
     ask: A,
@@ -123,7 +123,7 @@ impl Ask {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Answer {
     pub number: u32,
-    /// Where the page should go at once.
+    /// The run and step that the page should open immediately.
     pub visit: Option<Place>,
     /// The fewest faults that win a challenge.
     pub par: Option<u32>,
@@ -140,7 +140,8 @@ impl Answer {
     }
 }
 
-/// An [`Answer`] as the laboratory sends it, with a field that the public type cannot gain. Each reads the other's text.
+/// An [`Answer`] as the laboratory sends it, with a field that cannot be added to the public type.
+/// Each of the two types can be read from the other's JSON.
 #[derive(Serialize, Deserialize)]
 #[doc(hidden)]
 pub struct Report {

@@ -1,4 +1,4 @@
-//! Measured chances as a figure that becomes sharper while it is looked at, and what a payment costs.
+//! The experiments as jobs: probability curves that get more precise with each run, and the cost of a payment.
 
 use super::ask::Command;
 #[allow(deprecated)]
@@ -18,10 +18,10 @@ use crate::words::{Lang, Text, experiment as say};
 pub const TITLE: Text = Text::new("Measured curves", "实测曲线");
 
 const COSTS: &str = "costs";
-/// For each point. Then 95 % intervals are at most 0.12 wide.
+/// The number of runs for each point. It keeps 95 % confidence intervals at most 0.12 wide.
 const SEEDS: u64 = 300;
 
-/// What can be measured, as buttons.
+/// The job that shows a button for each experiment.
 pub struct Menu;
 
 /// An experiment under way.
@@ -29,17 +29,17 @@ pub struct Measuring {
     measured: Measured,
     /// The seed and the curve that come next.
     next: (u64, usize),
-    /// For each curve, the lowest point at which it has happened, and the seed; else the last point.
+    /// The point and seed of each curve's example run: the lowest point with a hit, or else the last point.
     examples: Vec<(u64, u64)>,
 }
 
-/// What a payment costs in an arena.
+/// The job that shows what a payment costs under each protocol of an arena.
 pub struct Costs {
     arena: &'static Arena,
     costs: Vec<(&'static Entry, PaymentCost)>,
 }
 
-/// What a command asks for.
+/// Creates the job for the experiment `name`, or the menu if the name is unknown.
 pub fn begin(name: &str, arena: &'static Arena) -> Box<dyn Job> {
     match CHANCES.iter().find(|one| one.name == name) {
         Some(experiment) => Box::new(Measuring::of(experiment)),
@@ -48,13 +48,13 @@ pub fn begin(name: &str, arena: &'static Arena) -> Box<dyn Job> {
     }
 }
 
-/// A button that leads to all experiments.
+/// Creates the button that opens the menu of experiments.
 pub fn offer(lang: Lang) -> Block {
     let command = Command::Experiments;
     Block::Buttons(vec![Button { label: TITLE.say(lang).to_owned(), command, ..Button::default() }])
 }
 
-/// A button for every experiment.
+/// Creates a button for each experiment.
 fn all(lang: Lang) -> Block {
     let chances = CHANCES.iter().map(|one| (one.name, one.title));
     let costs = (COSTS, Text::new("What does one payment cost?", "一笔付款的代价是多少？"));
@@ -66,7 +66,7 @@ fn all(lang: Lang) -> Block {
     Block::Buttons(chances.chain([costs]).map(button).collect())
 }
 
-/// The figure, and links to save it.
+/// Creates the figure's block, and the links that save it as SVG and CSV.
 fn figure(lang: Lang, name: &str, drawing: &Drawing, csv: String) -> [Block; 2] {
     let file = |ending: &str, label: Text, mime: &str, content| File {
         name: format!("{name}.{ending}"),
@@ -113,7 +113,7 @@ impl Measuring {
         ]))
     }
 
-    /// The curves in words. Each leads to one of its runs.
+    /// Describes each curve, with a link to an example run. Adds the scripts of these runs to `runs`.
     fn curves(&self, lang: Lang, runs: &mut Vec<String>) -> Block {
         let experiment = self.measured.experiment;
         let mut place = |nth: usize| {
@@ -135,7 +135,7 @@ impl Measuring {
 }
 
 impl Job for Measuring {
-    /// One seed on one curve.
+    /// Measures one curve with one seed.
     fn work(&mut self) -> bool {
         let (seed, nth) = self.next;
         let experiment = self.measured.experiment;

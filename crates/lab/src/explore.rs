@@ -24,7 +24,7 @@ use crate::words::explore::{progress, round};
 use crate::words::survey::{self as say, LawRow, Standing};
 use crate::words::{Lang, Text, grid};
 
-/// The memory that browsers give a page without asking.
+/// The search's memory limit, which is what browsers give a page without asking.
 const MOST_BYTES: u64 = 512 << 20;
 /// The most faults tried for a challenge's par.
 const MOST_PAR: u8 = 3;
@@ -49,7 +49,7 @@ pub struct Search {
     /// The command that leads to the form.
     again: Command,
     judge: Judge,
-    /// The states of the rounds that have ended, and the progress of the current one.
+    /// The number of states in the finished rounds. `now` is the progress of the current round.
     before: u64,
     now: Option<Progress>,
     /// The runs that the answer leads to, each with the law and standing of its row. `None` until the search has ended.
@@ -64,7 +64,7 @@ struct FoundRun {
 
 impl FoundRun {
     fn of(found: &Found, from: &Timeline, law: Law) -> Option<FoundRun> {
-        // A law that the search was not asked about breaks in the run of the one that it was.
+        // If the search was not asked about `law`, use the run of the first law that it found broken.
         let searched = if found.laws.contains(&law) { law } else { *found.laws.first()? };
         let script = found.small_script(from, searched, "").ok()?;
         let run = script.play().timeline;
@@ -77,7 +77,7 @@ fn button(lang: Lang, label: Text, command: Command) -> Button {
     Button { label: label.say(lang).to_owned(), command, ..Button::default() }
 }
 
-/// Makes the main button below a run that was found, which is the `run`th of its sheet.
+/// Creates the primary button, Why?, for the sheet's run with the number `run`.
 fn why_button(lang: Lang, law: Law, run: u32) -> Button {
     Button { run, primary: true, ..button(lang, WHY, Command::Why(law.name.into())) }
 }
@@ -89,13 +89,13 @@ fn question(bounds: Bounds, laws: &[Law]) -> Question {
 }
 
 impl Search {
-    /// The search that the form describes. `None` if it cannot begin at this step.
+    /// Creates the search that the form describes. Returns `None` if it cannot start at the chosen step.
     pub fn of(ask: &Ask, filled: &Filled, mut run: Timeline) -> Option<Search> {
         let prove = ask.command == Command::Search(Goal::Prove);
         let law = law_of(filled, &run)?;
         let number = |name| filled.value(name).and_then(|value| value.parse::<u8>().ok());
         let kinds = || Fault::ALL.into_iter().filter(|fault| is_allowed(filled, Some(law), *fault));
-        // Without any kind of fault, there are no faults.
+        // If no kind of fault is selected, the maximum in the form does not apply.
         let most = if kinds().next().is_some() { number("faults").unwrap_or(1) } else { 0 };
         let faults = kinds().fold(Faults::NONE, |sum, fault| sum.with(fault, most));
         let bounds = if prove && filled.value("way") == Some("asynchronous") {
@@ -133,7 +133,7 @@ impl Search {
         Some(Search::new(survey, Command::Form(Goal::Break)))
     }
 
-    /// The search for a challenge's par: any fault, from the start.
+    /// Creates the search for the fewest faults that win a challenge. It tries every kind of fault, from the start.
     pub fn par(run: Timeline, law: Law) -> Option<Search> {
         let bounds = Fault::ALL
             .into_iter()
@@ -175,7 +175,7 @@ impl Search {
                 .saying(Tone::Plain, round(lang, bounds, now.faults))
                 .saying(Tone::Quiet, progress(lang, now, per_second as u64));
         }
-        // These never change, so they keep the focus.
+        // The buttons never change, so they keep the keyboard focus.
         let buttons =
             [(PAUSE, Command::Pause), (STOP, Command::Stop), (OPTIONS, self.again.clone())];
         let sheet = sheet.with(Block::Buttons(buttons.map(|it| button(lang, it.0, it.1)).into()));
@@ -214,7 +214,7 @@ impl Search {
         }
     }
 
-    /// Gives the answer about SQL in which nothing was found, but which lacks its application's logic.
+    /// Returns the sheet “Not tested” if the search found nothing and the SQL lacks its application's logic.
     fn untested(&self, lang: Lang) -> Option<Sheet> {
         let gaps = missing_logic(self.judge.survey.from.setup());
         if gaps.is_empty() || self.judge.survey.breaches().next().is_some() {
@@ -228,7 +228,8 @@ impl Search {
         )
     }
 
-    /// Lists the bounds and the statistics. The page folds what follows the last heading, and a proof's bounds stay in sight.
+    /// Lists the bounds and the statistics. The page collapses what follows the last heading, so a
+    /// proof gets a second heading that keeps its bounds visible.
     fn small_print(&self, lang: Lang) -> Vec<Block> {
         let heading = |text: Text| Block::Heading(text.say(lang).to_owned());
         let note = |text| Block::Text(Item { text, tone: Tone::Quiet, ..Item::default() });

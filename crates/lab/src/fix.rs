@@ -1,6 +1,6 @@
-//! Judges a lesson's fix in the worker, beside whatever job has a sheet open.
+//! Judges a lesson's fix in the worker, without replacing the job of the open sheet.
 //!
-//! The answer comes in words, and in both languages. So the page can store it, and needs none of the judging code.
+//! The answer is text in both languages, so the page can store it and needs none of the judging code.
 
 use serde::{Deserialize, Serialize};
 
@@ -13,13 +13,13 @@ use crate::message::Topic;
 use crate::protocols::program::Language;
 use crate::words::{Lang, fix as words};
 
-/// A request to judge a fix, which replaces any before it, or to stop.
+/// A request to judge a fix, or to stop. It replaces the previous request.
 #[derive(Default, Serialize, Deserialize)]
 pub struct FixAsk {
     topic: Topic,
-    /// Whether static/lab.js has to load the interpreter first.
+    /// Whether static/lab.js has to load the Python interpreter first.
     needs_python: bool,
-    /// The same for the parser of SQL.
+    /// Whether static/lab.js has to load the SQL parser first.
     needs_sql: bool,
     number: u32,
     /// The lesson's script; empty for Stop.
@@ -67,13 +67,13 @@ impl FixAsk {
     }
 }
 
-/// The progress of a trial, or its end.
+/// The progress or the result of a trial.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FixReport {
     topic: Topic,
     pub number: u32,
     pub states: u64,
-    /// `None` while the search goes on.
+    /// The result, or `None` while the search is running.
     pub answer: Option<FixAnswer>,
 }
 
@@ -83,14 +83,14 @@ pub struct FixAnswer {
     pub grade: Grade,
     /// The script of the run that breaks the fix, up to its damage.
     pub run: Option<String>,
-    /// The lesson about what remains.
+    /// The lesson about the problem that the fix leaves unsolved.
     pub lesson: Option<String>,
     headline: Translations,
     sentence: Translations,
     bounds: Translations,
 }
 
-/// A text in the order of [`Lang::ALL`].
+/// A text in each language, in the order of [`Lang::ALL`].
 type Translations = [String; Lang::ALL.len()];
 
 impl FixAnswer {
@@ -121,13 +121,13 @@ impl FixAnswer {
         &self.sentence[lang as usize]
     }
 
-    /// Returns the small print, which may be empty.
+    /// Returns the description of the search's bounds, which may be empty.
     pub fn bounds(&self, lang: Lang) -> &str {
         &self.bounds[lang as usize]
     }
 }
 
-/// The worker's side: one trial at a time.
+/// The part of the worker that judges fixes, one trial at a time.
 #[derive(Default)]
 pub(super) struct Judge {
     number: u32,
@@ -135,7 +135,7 @@ pub(super) struct Judge {
 }
 
 impl Judge {
-    /// Takes a request. Returns a report if there is one at once.
+    /// Handles a request. Returns a report if it stops a trial or cannot be read.
     pub(super) fn ask(&mut self, ask: &FixAsk) -> Option<String> {
         self.number = ask.number;
         if ask.lesson.is_empty() {
@@ -149,7 +149,7 @@ impl Judge {
         self.trial.is_some()
     }
 
-    /// Works for as long as there is time, and reports.
+    /// Continues the trial while `has_time` returns true, and returns a report.
     pub(super) fn work(&mut self, has_time: &dyn Fn() -> bool) -> Option<String> {
         let trial = self.trial.as_mut()?;
         while trial.go_on() {

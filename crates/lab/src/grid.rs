@@ -15,22 +15,22 @@ const SEARCHING: Text =
 const STOP: Text = Text::new("Stop here", "停止搜索");
 
 pub(super) struct Grid {
-    /// Row by row.
+    /// The cells, ordered by engine and then by isolation level.
     cells: Vec<Cell>,
     /// The script and the length of each run, for the cells that are done.
     runs: Vec<(String, u32)>,
-    /// The number of runs in the ask: the grid's own are counted after them.
+    /// The number of runs in the request. The grid's runs are numbered after them.
     asked: u32,
 }
 
 impl Grid {
-    /// `None` if the run is not one of SQL.
+    /// Creates the grid. Returns `None` if the run has no SQL.
     pub(super) fn of(run: &Timeline, asked: usize) -> Option<Grid> {
         let cells = cells(run.setup().clone(), &[], Limits::DEFAULT);
         (!cells.is_empty()).then_some(Grid { cells, runs: Vec::new(), asked: asked as u32 })
     }
 
-    /// Adds what follows the finished grid: warnings, the statements of what goes wrong, and the other notes.
+    /// Adds the blocks below the finished grid: warnings, the transcript of a run that goes wrong, and other notes.
     fn explain(&self, lang: Lang, mut sheet: Sheet) -> Sheet {
         let mut background = Vec::new();
         for note in say::notes(lang, &self.cells) {

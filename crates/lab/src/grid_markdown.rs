@@ -54,7 +54,7 @@ fn row(line: &Line) -> String {
     format!("| {} |", cells.collect::<Vec<_>>().join(" | "))
 }
 
-/// Folds SQL away, inside a fence that nothing in it can close.
+/// Wraps SQL in a collapsed section, with a code fence that is longer than any run of backticks in the SQL.
 fn folded(summary: &str, sql: &str) -> String {
     let longest = sql.split(|letter| letter != '`').map(str::len).fold(2, usize::max);
     let (fence, sql) = ("`".repeat(longest + 1), sql.trim_end());

@@ -100,7 +100,7 @@ impl History {
         }
     }
 
-    /// What was asked, and what came of it.
+    /// Describes an operation's request and reply.
     fn sentence(&self, lang: Lang, one: &Operation) -> String {
         let Operation { call, asked, answer, .. } = one;
         let answers =

@@ -17,7 +17,7 @@ use crate::weak_spots::{SpotsAsk, SpotsReport};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Topic {
-    /// A job with a sheet. Its messages are public, and leave their topic out.
+    /// A job with a sheet. Its messages are part of the public API, and have no `topic` field.
     #[default]
     Sheet,
     Fix,
@@ -29,14 +29,14 @@ pub enum Topic {
     Designs,
     /// A request for a Mermaid diagram. It is answered at once, and disturbs no job.
     Mermaid,
-    /// A request for the diagnosis and the cure of a user's program. It is answered in the same way.
+    /// A request for the diagnosis and the cure of a user's program. It is answered at once, and disturbs no job.
     Advice,
-    /// A request for the script of a lesson about a run. It is answered in the same way.
+    /// A request for the script of a lesson about a run. It is answered at once, and disturbs no job.
     Lesson,
 }
 
 impl Topic {
-    /// Reads only the topic. With serde's own tags, the page would carry a second reader for each type.
+    /// Reads only a message's topic. A tagged serde enum would add a second deserializer for each type to the page.
     fn of(text: &str) -> Option<Topic> {
         #[derive(Deserialize)]
         struct Heading {
@@ -91,7 +91,7 @@ pub enum FromWorker {
 }
 
 impl FromWorker {
-    /// Reads a report. `None`: it comes from another version.
+    /// Parses a report. Returns `None` if it is unreadable, as when it comes from another version.
     pub fn read(text: &str) -> Option<FromWorker> {
         match Topic::of(text)? {
             Topic::Sheet => json::read(text).map(FromWorker::Sheet),

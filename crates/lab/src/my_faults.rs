@@ -32,7 +32,7 @@ pub(super) struct MyFaults {
 
 struct ProtocolRow {
     entry: &'static Entry,
-    /// `None` if a fault does not apply.
+    /// The ending with the user's settings, or `None` if a fault does not apply to the protocol.
     own: Option<Ending>,
     mistaken: Option<(Vec<Setting>, Ending)>,
 }
@@ -43,16 +43,16 @@ struct Ending {
 }
 
 impl Ending {
-    /// Tells whether something has happened that must never happen. Two leases by themselves cost nobody money.
+    /// Returns whether the broken law costs more than time. Two holders alone do not count, as they cost no money.
     fn is_damaged(&self) -> bool {
         self.broken.is_some_and(|law| !law.costs_only_time() && law != Law::AT_MOST_ONE_HOLDER)
     }
 }
 
 impl MyFaults {
-    /// `None` for a run without faults.
+    /// Creates the table. Returns `None` if the run has no faults.
     pub(super) fn of(mut run: Timeline) -> Option<MyFaults> {
-        // A rule that has yet to strike is one of the faults, too.
+        // Play to the end, so that rules that have not fired yet count as faults too.
         run.play_out();
         let list = interference::list(&run, run.len());
         let mut left: Vec<_> = protocols_beside(run.setup().entry).collect();
@@ -65,7 +65,7 @@ impl MyFaults {
         })
     }
 
-    /// Fills a row. Returns whether there was one.
+    /// Fills the next row. Returns `false` if no row was left.
     pub(super) fn work(&mut self) -> bool {
         let Some(entry) = self.left.pop() else { return false };
         let own = self.ending(self.run.setup().under(entry));
@@ -86,7 +86,7 @@ impl MyFaults {
         (!lacks_a_fault).then_some(Ending { run, broken })
     }
 
-    /// Adds its table to a sheet. `asked` is the number of runs in the ask.
+    /// Adds the table to a sheet. `asked` is the number of runs in the request.
     pub(super) fn add_to(&self, mut sheet: Sheet, lang: Lang, asked: u32) -> Sheet {
         let quiet =
             |text: Text| Item { text: text.say(lang).into(), tone: Tone::Quiet, ..Item::default() };

@@ -1,4 +1,4 @@
-//! Who had what at each moment of a run: how many held the lock, worked on a task, or waited for an answer.
+//! Counts over a run's time: how many nodes held the lock or worked on a task, and how many requests were open.
 
 use super::operations::Operation;
 use crate::engine::Timeline;
@@ -26,7 +26,7 @@ const CLAIMS: [Counted; 7] = [
 
 const OPEN: Text = Text::new("requests without an answer yet", "尚未得到响应的请求");
 
-/// The counts that were ever above zero.
+/// Returns each count over time, with its label. Omits counts that are always zero.
 pub(super) fn waves(run: &Timeline, operations: &[Operation]) -> Vec<(Text, Wave)> {
     let index = run.index();
     let time = |step: u32| index.time(step as usize).as_s();

@@ -10,16 +10,16 @@ pub struct Operation {
     pub call: &'static Call,
     number: u64,
     pub asked: Vec<i64>,
-    /// The answer, if it was done.
+    /// The values of the answer. Empty unless the call succeeded.
     pub answer: Vec<i64>,
     /// The step of the call.
     pub invoked: u32,
-    /// The step of the answer. Without one, the call may or may not have taken effect.
+    /// The step of the answer. If `None`, the call may or may not have taken effect.
     pub returned: Option<u32>,
     pub refused: bool,
 }
 
-/// Every operation of the current branch, in the order of the calls.
+/// Lists the operations of the current branch, in the order of the calls.
 pub fn operations(run: &Timeline) -> Vec<Operation> {
     let mut all: Vec<Operation> = Vec::new();
     for step in 1..=run.len() as u32 {
@@ -56,7 +56,7 @@ pub fn operations(run: &Timeline) -> Vec<Operation> {
     all
 }
 
-/// The operations on each object, in the order of their first use.
+/// Groups operations by object. The objects are in the order of their first use.
 pub fn by_object(operations: &[Operation]) -> Vec<Vec<&Operation>> {
     let mut parts: Vec<Vec<&Operation>> = Vec::new();
     for one in operations {
@@ -75,7 +75,7 @@ mod tests {
     use crate::protocols::call::Effect;
     use crate::scripts;
 
-    /// Who did what, from which step to which, and the answer; `None` if it was refused.
+    /// An operation's node, effect, first and last step, and answer. The answer of a refused call is `None`.
     type Summary = (String, Effect, u32, Option<u32>, Option<Vec<i64>>);
 
     fn of(id: &str) -> Vec<Summary> {

@@ -22,12 +22,12 @@ const STILL_CUT: Text = Text::new("the network is still cut", "网络仍未恢�
 const ENDLESS: Text = Text::new("the run has not ended", "运行仍未结束");
 const UNPLAYABLE: Text = Text::new("This run could not be replayed", "无法重放这次运行");
 
-/// A run that needs more steps waits until the shorter ones have their outcomes.
+/// The step limit of a run's first try. A longer run is played again after the short runs have their outcomes.
 const SHORT_RUN: usize = 150;
-/// A run that has outlasted the user's by so much only repeats itself, and gets no more steps.
+/// The time past the end of the user's run after which a rival is assumed to loop, and gets no more steps.
 const OVERTIME: Span = Span::s(300);
 
-/// Lists the protocols that can take the faults of a run under `own`, which is one of them.
+/// Lists the protocols under which the faults of a run of `own` can be replayed, including `own`.
 pub fn protocols_beside(own: &'static Entry) -> impl Iterator<Item = &'static Entry> {
     catalog::all().filter(move |entry| {
         entry.arena == own.arena && (!entry.knobs.run_programs() || entry.id == own.id)
@@ -48,7 +48,7 @@ pub enum RivalScript {
 /// A run to compare with, at its end.
 pub struct RivalRun {
     pub run: Timeline,
-    /// Whether it was to have the user's faults, and one of them has no counterpart.
+    /// Whether one of the user's faults should have been replayed, but has no counterpart in this run.
     pub lacks_a_fault: bool,
 }
 
@@ -58,7 +58,7 @@ impl RivalScript {
         RivalScript::Variant { setup, restart_us: restart.map(Span::as_us) }
     }
 
-    /// Plays the run. `mine` is the user's, at its end.
+    /// Plays the rival run. `mine` is the user's run, at its last step.
     pub fn play(&self, mine: &Timeline) -> Option<RivalRun> {
         let short = self.play_within(mine, SHORT_RUN)?;
         if short.needs_more_steps(mine) { self.play_within(mine, MOST_PLAYED) } else { Some(short) }
@@ -109,7 +109,7 @@ impl RivalRun {
         RivalRun { run, lacks_a_fault: !is_whole }
     }
 
-    /// Tells whether the limit of a short run has stopped it too early.
+    /// Returns whether the limit `SHORT_RUN` stopped the run too early.
     fn needs_more_steps(&self, mine: &Timeline) -> bool {
         self.run.len() >= SHORT_RUN
             && !self.run.is_quiet()
@@ -121,7 +121,7 @@ impl RivalRun {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct RunOutcome {
     pub news: String,
-    /// The reasons why the news may not be the whole truth.
+    /// The reasons why `news` may be incomplete or misleading.
     pub caveats: Vec<String>,
     pub tone: Tone,
 }
@@ -148,7 +148,7 @@ impl RunOutcome {
             .with_caveat(narrate::still_paused(lang, run))
     }
 
-    /// Adds a caveat, with which the outcome is no longer good.
+    /// Adds a caveat, which turns `Tone::Good` into `Tone::Open`.
     #[must_use]
     pub fn with_caveat(mut self, caveat: Option<String>) -> RunOutcome {
         if caveat.is_some() && self.tone == Tone::Good {
@@ -164,7 +164,7 @@ impl RunOutcome {
     }
 }
 
-/// A request for the outcomes of some runs, which replaces any before it.
+/// A request for the outcomes of some runs. It replaces the previous request.
 #[derive(Serialize, Deserialize)]
 pub struct RivalsAsk {
     topic: Topic,
@@ -212,7 +212,7 @@ pub(crate) struct RivalQueue {
     number: u32,
     lang: Lang,
     mine: Option<Timeline>,
-    /// Each run with its place in the request, and the steps that it may take.
+    /// Each run's index in the request, script and step limit.
     waiting: VecDeque<(usize, RivalScript, usize)>,
 }
 
@@ -231,7 +231,7 @@ impl RivalQueue {
         self.waiting.is_empty()
     }
 
-    /// Plays one run, and returns its report unless it has to wait for the shorter ones.
+    /// Plays the next run and returns its report. If the run needs more steps, requeues it and returns `None`.
     pub(crate) fn play_next(&mut self) -> Option<String> {
         let (nth, script, steps) = self.waiting.pop_front()?;
         let lang = self.lang;

@@ -16,7 +16,7 @@ pub struct RunTextAsk {
     topic: Topic,
     /// Whether static/lab.js has to load the Python interpreter first.
     needs_python: bool,
-    /// Whether it has to load the SQL parser first.
+    /// Whether static/lab.js has to load the SQL parser first.
     needs_sql: bool,
     lang: Lang,
     run: Shown,
@@ -50,7 +50,7 @@ impl RunTextAsk {
         RunTextAsk { topic: Topic::Advice, law: law.into(), ..RunTextAsk::mermaid(lang, run) }
     }
 
-    /// Asks for a lesson in both languages. `run` stands at its last step.
+    /// Creates the request for a lesson in both languages. `run` must be at its last step.
     pub fn lesson(run: Shown, law: &str, fixed: String, taken_titles: Vec<String>) -> RunTextAsk {
         RunTextAsk {
             topic: Topic::Lesson,

@@ -31,7 +31,7 @@ pub trait Job {
         true
     }
 
-    /// A field has changed. Returns whether there is work to do again.
+    /// Updates the job after a field has changed. Returns whether the job has work to do again.
     fn fill(&mut self, _: &Filled) -> bool {
         false
     }
@@ -44,7 +44,7 @@ pub trait Job {
         None
     }
 
-    /// The answer to `par`, once it is known.
+    /// Returns the fewest faults that break the law, once the job has found them.
     fn par(&self) -> Option<u32> {
         None
     }
@@ -53,18 +53,17 @@ pub trait Job {
 /// The state of the current job.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Working {
-    /// The fields of every sheet so far.
+    /// The values entered in this sheet and all earlier sheets.
     pub filled: Filled,
-    /// Whether it is paused.
     pub paused: bool,
     pub done: bool,
     /// Milliseconds of work so far.
     pub spent_ms: f64,
 }
 
-/// Runs the jobs and answers the page.
+/// The worker's scheduler, which runs the jobs and answers the page.
 pub struct Runner {
-    /// The most urgent first.
+    /// The tasks, the most urgent first.
     tasks: Vec<Box<dyn Task>>,
 }
 
@@ -75,13 +74,13 @@ impl Default for Runner {
 }
 
 impl Runner {
-    /// Creates a runner without the sheets of `compat`, which thus stay out of the worker's program.
+    /// Creates a runner without the sheets of `compat`, so that their code is not linked into the worker.
     #[doc(hidden)]
     pub fn for_page() -> Runner {
         Runner { tasks: tasks::by_priority(job_for) }
     }
 
-    /// Takes an ask. Returns an answer if there is one at once.
+    /// Handles a request. Returns the immediate answer, if any.
     pub fn ask(&mut self, text: &str) -> Option<String> {
         match ToWorker::read(text)? {
             ToWorker::RunText(ask) => Some(ask.text()),
@@ -89,7 +88,7 @@ impl Runner {
         }
     }
 
-    /// Whether there is work to do now.
+    /// Returns whether any job has work to do now.
     pub fn is_busy(&self) -> bool {
         self.tasks.iter().any(|task| task.has_work())
     }
@@ -141,7 +140,7 @@ pub(crate) fn or(trouble: Trouble, job: Option<impl Job + 'static>) -> Box<dyn J
     }
 }
 
-/// The run of a script, at its end.
+/// Plays a script to its end. Returns `None` if it fails to parse or play.
 pub fn replay(script: &str) -> Option<Timeline> {
     let Performance { timeline, error, .. } = Script::parse(script).ok()?.play();
     error.is_none().then_some(timeline)

@@ -1,4 +1,4 @@
-//! Plays the customers of a rush hour in the worker, beside whatever job has a sheet open.
+//! Plays the customers of a rush hour in the worker, without replacing the job of the open sheet.
 
 use serde::{Deserialize, Serialize};
 
@@ -6,7 +6,7 @@ use crate::engine::rush::{Dot, RushHour, RushRow};
 use crate::json;
 use crate::message::Topic;
 
-/// A request for dots, which replaces any before it.
+/// A request for the customers' outcomes, one dot each. It replaces the previous request.
 #[derive(Serialize, Deserialize)]
 pub struct RushAsk {
     topic: Topic,
@@ -24,12 +24,12 @@ impl RushAsk {
     }
 }
 
-/// The dots that follow those of the last report.
+/// The dots computed since the last report.
 #[derive(Serialize, Deserialize)]
 pub struct RushReport {
     topic: Topic,
     pub number: u32,
-    /// For each row.
+    /// The new dots of each row.
     pub dots: Vec<Vec<Dot>>,
 }
 
@@ -53,7 +53,7 @@ impl Crowd {
         self.rows.iter().any(|(_, next)| *next < self.customers)
     }
 
-    /// Plays customers of the row that is behind, while there is time. Returns the report.
+    /// Plays customers while there is time, always from the row that has played the fewest. Returns the report.
     pub(crate) fn work(&mut self, has_time: &dyn Fn() -> bool) -> String {
         let mut dots = vec![Vec::new(); self.rows.len()];
         while let Some(((row, next), dots)) =

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::ask::Command;
 use super::shape::Canvas;
 
-/// A step of a run. Runs are counted from the ask's, then those that the sheet brings.
+/// A step of a run. The request's runs are numbered first, then the sheet's runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Place {
     pub run: u32,
@@ -38,7 +38,7 @@ pub enum Tone {
 }
 
 impl Tone {
-    /// The CSS class.
+    /// Returns the tone's CSS class.
     pub const fn name(self) -> &'static str {
         match self {
             Tone::Plain => "",
@@ -55,10 +55,10 @@ pub struct Item {
     /// A step's number or time, shown before the text.
     pub at: String,
     pub text: String,
-    /// Shown small after the text.
+    /// A note, shown in small print after the text.
     pub note: String,
     pub tone: Tone,
-    /// Where a click leads.
+    /// The run and step that a click opens.
     pub place: Option<Place>,
 }
 
@@ -77,11 +77,11 @@ pub struct Line {
 /// An interval on a lane.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Bar {
-    /// In moments: the steps that matter, counted from 0.
+    /// The moment at which the bar starts. Moments number the relevant steps from 0.
     pub from: u32,
-    /// `None` if it never ends.
+    /// The moment at which the bar ends, or `None` if it never ends.
     pub to: Option<u32>,
-    /// How much of its height is missing, in percent.
+    /// The percentage by which the bar is lower than full height.
     pub lower: u32,
     pub item: Item,
 }
@@ -89,17 +89,17 @@ pub struct Bar {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Lane {
     pub name: String,
-    /// Without overlaps.
+    /// The bars, which do not overlap.
     pub bars: Vec<Bar>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Kind {
-    /// From 0 to this.
+    /// A number from 0 to the given maximum.
     Number(u32),
-    /// `on` or empty.
+    /// A checkbox, whose value is `on` or empty.
     Check,
-    /// Values and their labels.
+    /// A choice among values, each with its label.
     Choice(Vec<(String, String)>),
     /// A slider under a track of bars.
     Slider { least: u64, most: u64, step: u64 },
@@ -107,25 +107,25 @@ pub enum Kind {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Field {
-    /// As an ask names it.
+    /// The field's name in `Ask::values`.
     pub name: String,
     pub label: String,
     pub kind: Kind,
     pub value: String,
 }
 
-/// A button that sends an ask.
+/// A button that sends a request.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Button {
     pub label: String,
     pub command: Command,
-    /// The run that the ask is about.
+    /// The number of the run that the request is about.
     pub run: u32,
-    /// Whether it is the main one, which also submits the fields.
+    /// Whether this is the main button, which also submits the fields.
     pub primary: bool,
 }
 
-/// The type of a [`File`] that the page offers to copy instead.
+/// The MIME type of a [`File`] that the page offers to copy rather than save.
 #[doc(hidden)]
 pub const MARKDOWN: &str = "text/markdown";
 
@@ -134,7 +134,7 @@ pub const MARKDOWN: &str = "text/markdown";
 pub struct File {
     pub name: String,
     pub label: String,
-    /// Its type, such as `text/csv`.
+    /// The MIME type, such as `text/csv`.
     pub mime: String,
     pub content: String,
 }
@@ -150,7 +150,7 @@ pub enum Block {
     Table(Vec<String>, Vec<Line>),
     /// The number of moments, and the lanes.
     Bars(u32, Vec<Lane>),
-    /// A run, in several widths.
+    /// A picture of a run, in several widths.
     Picture(Vec<Canvas>),
     Field(Field),
     Buttons(Vec<Button>),
@@ -169,9 +169,9 @@ impl Block {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Sheet {
     pub title: String,
-    /// Whether it needs a wide panel.
+    /// Whether the sheet needs a wide panel.
     pub wide: bool,
-    /// Scripts of the runs that it opens.
+    /// The scripts of the runs that the sheet links to.
     pub runs: Vec<String>,
     pub blocks: Vec<Block>,
 }
@@ -181,7 +181,7 @@ impl Sheet {
         Sheet { title: title.into(), ..Sheet::default() }
     }
 
-    /// Returns the steps that its lists lead to.
+    /// Returns the steps that the sheet's lists link to.
     #[doc(hidden)]
     pub fn listed_places(&self) -> impl Iterator<Item = Place> {
         let items = self.blocks.iter().flat_map(|block| match block {

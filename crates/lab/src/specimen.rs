@@ -1,4 +1,4 @@
-//! A sheet for the tests of those who send or draw sheets.
+//! A sample sheet for testing code that sends or draws sheets.
 
 use crate::Command;
 use crate::shape::Canvas;

@@ -14,16 +14,16 @@ use crate::words::{Lang, Text, trials as say};
 
 const USUAL: Text = Text::new("The usual faults", "常见故障");
 
-/// Filled one row at a time.
+/// The job that fills the table of an arena's protocols, one row at a time.
 pub struct Table {
     arena: &'static Arena,
     /// The table of the run's own faults, which comes first.
     mine: Option<MyFaults>,
     left: std::vec::IntoIter<Candidate>,
     rows: Vec<CandidateRow>,
-    /// By column; only for recommended settings, and others that are as safe.
+    /// Each candidate's costs by column. Only recommended and equally safe settings are included.
     costs: Vec<(Candidate, Vec<Option<Cost>>)>,
-    /// The number of runs in the ask: the table's own are counted after them.
+    /// The number of runs in the request. The table's runs are numbered after them.
     asked: u32,
 }
 
@@ -38,12 +38,12 @@ impl Table {
         Table { arena, mine: None, left, rows: Vec::new(), costs: Vec::new(), asked: asked as u32 }
     }
 
-    /// Begins with the faults of a run.
+    /// Adds a first table, which tries the faults of `run` under every protocol.
     pub(super) fn with_faults_of(self, run: Timeline) -> Table {
         Table { mine: MyFaults::of(run), ..self }
     }
 
-    /// The first table: a cell for each trial, which leads to its run.
+    /// Returns the rows of the table of trials. Each cell links to its run, whose script is added to `runs`.
     fn fates(&self, lang: Lang, runs: &mut Vec<String>, footnotes: &mut Footnotes) -> Vec<Line> {
         let mut line = |row: &CandidateRow| {
             let mut cell = |ending: &Option<Ending>| {
@@ -67,7 +67,7 @@ impl Table {
         self.rows.iter().map(&mut line).collect()
     }
 
-    /// Adds the second table: what the protocols cost.
+    /// Adds the table of the protocols' costs.
     fn add_costs(&self, sheet: Sheet, lang: Lang) -> Sheet {
         let Some(costs) = &self.arena.trials.costs else { return sheet };
         let cell = |cost: &Option<Cost>| {

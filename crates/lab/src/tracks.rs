@@ -14,8 +14,8 @@ const NO_HARM: Text = Text::new("no harm", "没有损失");
 const STALE: Text = Text::new("stale until expiry", "过期前是旧值");
 const UNDECIDED: Text = Text::new("undecided", "尚无定论");
 
-/// A run that is played to its end, and a sweep for each of its numbers. The page and the worker make it from the same
-/// script, so that they count the sweeps alike.
+/// A finished run, with a sweep for each of its numbers.
+/// The page and the worker build it from the same script, so their sweeps have the same indices.
 pub struct SweptRun {
     pub run: Timeline,
     pub sweeps: Vec<Sweep>,
@@ -33,7 +33,7 @@ impl SweptRun {
 /// The outcomes of all values of one number.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Track {
-    /// The end of a slider that shows the run's own value and the first change of outcome.
+    /// A maximum for the slider that includes the run's own value and the first change of outcome.
     pub reach: u64,
     /// Whether the number affects the outcome.
     pub matters: bool,
@@ -101,7 +101,7 @@ pub struct LengthRange {
     pub most: u64,
 }
 
-/// A request for a run's tracks, which replaces any before it.
+/// A request for a run's tracks. It replaces the previous request.
 #[derive(Default, Serialize, Deserialize)]
 pub struct TracksAsk {
     topic: Topic,
@@ -113,7 +113,7 @@ pub struct TracksAsk {
     script: String,
     /// The indices of the wanted sweeps, the most urgent first.
     sweeps: Vec<usize>,
-    /// The one sweep that replaces those of the run.
+    /// The range of one fault's length, to sweep instead of the run's numbers.
     length: Option<LengthRange>,
 }
 

@@ -1,4 +1,4 @@
-//! A run of SQL on a sheet. Its HTML is written here, so that the page's first visit does not load this.
+//! The transcript of a SQL run on a sheet. The worker writes its HTML, to keep this code out of the page's first load.
 
 use super::sheet::Block;
 use crate::protocols::wallet::transcript::{Exchange, Passage, Told};

@@ -1,4 +1,4 @@
-//! Whether the history of an object is linearizable, if it should behave like a known one.
+//! Checks whether an object's history is linearizable against models such as a mutex or a register.
 
 use super::operations::Operation;
 use crate::engine::Timeline;
@@ -8,8 +8,9 @@ use crate::linearizability::models::{
 use crate::linearizability::{History, Model, Verdict, check};
 use crate::protocols::call::{Effect, Like};
 
-/// All that an object should behave like, each with the index of the operation that has no place; `None` if the
-/// history is linearizable. `opening` is what is in the accounts at first.
+/// Checks an object's history against each of its models. `opening` holds the accounts' opening balances.
+///
+/// Returns each model with the index of the operation that cannot be linearized, if there is one.
 pub fn judge(operations: &[&Operation], opening: &[i64]) -> Vec<(Like, Option<usize>)> {
     let takes = |one: &Operation| one.call.does == Effect::Acquire;
     let has_tokens = operations.iter().any(|one| takes(one) && !one.answer.is_empty());
@@ -51,7 +52,7 @@ pub fn judge(operations: &[&Operation], opening: &[i64]) -> Vec<(Like, Option<us
     applies.map(|like| (*like, misplaced(*like))).collect()
 }
 
-/// What is in all accounts at first.
+/// Returns the opening balance of each account.
 pub fn opening(run: &Timeline) -> Vec<i64> {
     let books = run.branch().world(0).books();
     books.accounts.iter().map(|account| account.balance.0).collect()
@@ -64,12 +65,12 @@ struct Owned;
 enum OwnedInput {
     Acquire(u8),
     Release(u8),
-    /// Releases it if this is the holder.
+    /// The end of a node's lease, which releases the lock if that node holds it.
     Expire(u8),
 }
 
 impl Model for Owned {
-    /// Who may hold it: a bit for each node. Bit 0 is for nobody, since node 0 never wants a lock.
+    /// The possible holders, one bit per node. Bit 0 means that the lock is free, since node 0 never takes a lock.
     type State = u32;
     type Input = OwnedInput;
     type Output = ();
@@ -93,14 +94,15 @@ impl Model for Owned {
     }
 }
 
-/// Has a model judge. `translate` says what an operation and its answer mean to it, or `None` if they do not
-/// concern it.
+/// Checks the history against a model. Returns the index of the operation that cannot be linearized, if any.
+///
+/// `translate` converts an operation to the model's input and output, or returns `None` to skip the operation.
 fn search<M: Model>(
     model: &M,
     operations: &[&Operation],
     translate: impl Fn(&Operation) -> Option<(M::Input, M::Output)>,
 ) -> Option<usize> {
-    // Within a step, operations end before others begin, except one that begins and ends there.
+    // Within a step, returns come before calls, except the return of an operation that is called in that step.
     let mut moments = Vec::new();
     for (at, one) in operations.iter().enumerate() {
         moments.push((one.invoked, 1, at));
@@ -137,7 +139,7 @@ mod tests {
     use crate::operations::{by_object, operations};
     use crate::scripts;
 
-    /// What each object should behave like, with the operation that has no place, and its step.
+    /// Returns each object's models, with the effect and step of the operation that cannot be linearized.
     fn judged(script: &str, set: &str) -> Vec<(Like, Option<(Effect, u32)>)> {
         let mut setup = Script::parse(script).unwrap().setup;
         if let Some((name, value)) = set.split_once(' ') {
@@ -173,7 +175,7 @@ mod tests {
         assert_eq!(cured[1], (Like::Lease, None));
     }
 
-    /// The auditor comes when the first bank has done its part.
+    /// Plays an audit after the first bank has applied its part. Returns the effect that cannot be linearized, if any.
     fn audited(protocol: &str, set: &str) -> Option<Effect> {
         let script = format!(
             "run commit/{protocol}\nat 0s submit transfer 7\nwhen bank-north applies audit\n\nplay until quiet\n"

@@ -6,10 +6,10 @@ use crate::ledger::{Fact, Law, PaymentId, Score};
 use crate::protocols::damage::{self, Mark, Subject};
 use crate::words::stage as words;
 
-/// Lists the marks at a run's current step, those of the most serious law first. There are some exactly when the ledger is red.
-/// A further law is left out if more than `most_nodes` would then be marked.
+/// Lists the marks at a run's current step, ordered from the most serious law. The list is empty exactly when no law is
+/// broken. A further law is left out if more than `most_nodes` nodes would then be marked.
 pub(crate) fn marks(run: &Timeline, most_nodes: usize) -> Vec<Mark> {
-    // Judging a run takes long.
+    // Return early, because judging a run is slow.
     if run.index().standing_breaks(run.position()).next().is_none() {
         return Vec::new();
     }
@@ -24,7 +24,7 @@ pub(crate) fn marks(run: &Timeline, most_nodes: usize) -> Vec<Mark> {
         }
     }
     if let (Some(&(law, step)), []) = (broken.first(), &marks[..]) {
-        // A law stays broken when its facts have passed, as when one of two holders has released the lock.
+        // A law stays broken after its cause is gone, as when one of two holders has released the lock.
         marks = damage::marks(&run.branch().world(step as usize), law, false, &[]);
         for mark in &mut marks {
             mark.text = words::EARLIER.with([mark.text.clone()]);
@@ -45,10 +45,11 @@ fn marked_nodes(marks: &[Mark]) -> usize {
         .count()
 }
 
-/// Lists the marks of the last step without a message under way, if only such a message keeps the law from seeing them now.
-/// To the law any message may carry a lost task, but that task was lost while there was none.
+/// Lists the marks that are hidden only because a message is in flight, from the last step without such a message.
+///
+/// The law assumes that any message may carry a missing task, but this task was lost while no message was in flight.
 fn unrepaired(run: &Timeline, law: Law, broke_at: u32) -> Vec<Mark> {
-    /// Each step back replays a part of the run.
+    /// The limit on looking back, since each step back replays a part of the run.
     const MOST_STEPS_BACK: usize = 16;
     let now = (law.facts)(&Score { under_way: false, ..run.world().score() }, false);
     if !now.iter().any(Fact::is_guilty) {

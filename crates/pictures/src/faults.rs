@@ -8,11 +8,11 @@ use crate::protocols::simulation::Health;
 /// A fault, or its repair.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct RunFault {
-    /// The last of its steps.
+    /// The fault's last step.
     pub(crate) step: usize,
-    /// The action of that step. A crash in the middle of a step counts as a plain one.
+    /// The action of `step`. A crash in the middle of a step is stored as an ordinary crash.
     pub(crate) action: Action,
-    /// The links that it cuts, heals, slows or speeds up.
+    /// The links that the fault cuts, heals, slows or speeds up.
     pub(crate) links: Vec<Cut>,
 }
 
@@ -26,7 +26,7 @@ impl RunFault {
                 Action::Crash { node: struck(run.index(), step)?, keep: 0 }
             }
             Action::Elapse | Action::CrashSending { .. } => return None,
-            // A slow wire delays each message by itself.
+            // The director delays each message on a slow wire. These delays are not separate faults.
             _ if entry.by == By::Director => return None,
             action => action,
         };
@@ -63,20 +63,20 @@ impl RunFault {
         }
     }
 
-    /// Tells whether it holds until it is repaired.
+    /// Returns whether the fault lasts until it is repaired.
     pub(crate) fn lasts(&self) -> bool {
         matches!(self.action, Action::Crash { .. } | Action::Pause(_))
             || !self.links.is_empty() && !self.is_repair()
     }
 
-    /// Finds the partition that it makes or mends.
+    /// Finds the partition that the fault creates or heals.
     pub(crate) fn partition(&self, run: &Timeline) -> Option<Partition> {
         let (Action::Cut(..) | Action::Heal(..)) = self.action else { return None };
         let cuts = self.links.iter().map(|(from, to)| Instruction::Do(Action::Cut(*from, *to)));
         Partition::made_by(&cuts.collect::<Vec<_>>(), &run.world().machines())
     }
 
-    /// Finds the step that ends it: at its node, or on one of its links.
+    /// Finds the step that ends the fault, at its node or on `link`.
     pub(crate) fn end(&self, run: &Timeline, link: Option<Cut>) -> Option<usize> {
         let mut later = run.branch().log()[self.step..].iter().map(|entry| entry.step.action);
         let ends = |later| match (self.action, later) {

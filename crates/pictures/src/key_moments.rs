@@ -1,6 +1,6 @@
-//! The few steps that tell a run: faults, a change of holder or leader, a decision, money, a broken law.
+//! The few steps that summarise a run: faults, a change of holder or leader, a decision, money, a broken law.
 //!
-//! They come from the run's index, and give the timeline its numbers, and Play and films their sentences.
+//! They are read from the run's index. The timeline numbers them, and Play and films use them as captions.
 
 mod wording;
 
@@ -15,7 +15,7 @@ use crate::sorted;
 
 /// The most key moments of a run.
 const MOST: usize = 8;
-/// Of a long run, only so many of the latest news, events and claims are looked at, besides faults and broken laws.
+/// The number of recent news, events and claims that are examined. Faults and broken laws are found separately.
 const RECENT: usize = 96;
 
 static EXPIRIES: [&Verb; 2] = [&lock::event::EXPIRES, &queue::event::RETURNS];
@@ -38,7 +38,7 @@ static DECISIONS: [&Verb; 15] = [
 ];
 static PREMISES: [&Verb; 2] = [&cache::event::READS, &commit::event::PROMISES];
 
-/// The reason why a step is a key moment, the weightiest first.
+/// The reason why a step is a key moment, the most important first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum KeyKind {
     Damage,
@@ -57,7 +57,7 @@ pub enum KeyKind {
 pub struct KeyMoment {
     pub step: usize,
     pub kind: KeyKind,
-    /// The event that it is named after.
+    /// The event that the moment is named after.
     pub(crate) event: Option<Event>,
 }
 
@@ -74,7 +74,7 @@ impl KeyMoment {
         steps.extend(index.standing_breaks(last).map(|(_, step)| *step as usize));
         sorted::sort(&mut steps);
         steps.dedup();
-        // Each further one of a kind weighs less, so that many faults leave room for what they lead to.
+        // A moment ranks lower for each later moment of its kind, so that many faults leave room for their effects.
         let mut weighed: Vec<(usize, KeyMoment)> = Vec::new();
         for moment in
             steps.into_iter().rev().filter_map(|step| KeyMoment::seen_from(run, step, last))
@@ -88,17 +88,17 @@ impl KeyMoment {
         chosen
     }
 
-    /// Finds the last one up to the playhead, unless that was long ago.
+    /// Finds the last key moment up to the playhead, looking back at most `4 * RECENT` steps.
     pub fn latest(run: &Timeline) -> Option<KeyMoment> {
         (1..=run.position()).rev().take(4 * RECENT).find_map(|step| KeyMoment::at(run, step))
     }
 
-    /// Tells what would make a step a key moment, in a run with few of them.
+    /// Returns the key moment at `step`, if any, ignoring the limit on their number.
     pub fn at(run: &Timeline, step: usize) -> Option<KeyMoment> {
         KeyMoment::seen_from(run, step, step)
     }
 
-    /// Judges a step with what is known at a `later` one: a blockage that has ended by then is no damage.
+    /// Classifies `step` with what is known at the step `later`. Blocking that has ended by then is not damage.
     fn seen_from(run: &Timeline, step: usize, later: usize) -> Option<KeyMoment> {
         let index = run.index();
         let events = || index.events_between(step, step).iter().map(|(_, event)| event);
@@ -109,7 +109,7 @@ impl KeyMoment {
         } else if let Some(fault) = RunFault::at(run, step) {
             (if fault.is_repair() { KeyKind::Repair } else { KeyKind::Fault }, None)
         } else if let Some(event) = among(&EXPIRIES).filter(is_inside) {
-            // The servers of a quorum lose one lease within moments.
+            // The servers of a quorum expire the same lease almost together, so only the first expiry counts.
             let earlier = index.events_between(step.saturating_sub(2), step - 1);
             if earlier
                 .iter()
@@ -148,7 +148,7 @@ fn first_of_its_kind<'e>(index: &Index, step: usize, event: &'e Event) -> Option
     earlier.all(|(_, other)| other != event).then_some(event)
 }
 
-/// Lists the nodes that take themselves for the holder, or for the leader.
+/// Lists the nodes that believe they are the holder or the leader, depending on `kind`.
 fn claimants(claims: &[Claim], kind: KeyKind) -> impl Iterator<Item = NodeId> {
     let is_meant = move |claim: &&Claim| match claim.kind {
         Claimed::Believed => kind == KeyKind::Holder,
@@ -158,7 +158,7 @@ fn claimants(claims: &[Claim], kind: KeyKind) -> impl Iterator<Item = NodeId> {
     claims.iter().filter(is_meant).map(|claim| claim.lane)
 }
 
-/// Tells whether a step makes its node the holder or the leader, which another node or none was last.
+/// Returns `Holder` or `Leader` if a step gives its node that role, unless the node was also the last to have it.
 fn takeover(index: &Index, step: usize) -> Option<KeyKind> {
     let (changes, node) = (index.claim_changes(), index.node(step)?);
     let at = changes.binary_search_by_key(&step, |(since, _)| *since as usize).ok()?;
@@ -173,7 +173,7 @@ fn takeover(index: &Index, step: usize) -> Option<KeyKind> {
     })
 }
 
-/// Tells whether a step books a payment, or takes a booking back. Among replicas, only the first one counts.
+/// Returns whether a step books a payment or reverses a booking. Among replicas, only the first to book it counts.
 fn books_money(run: &Timeline, step: usize) -> bool {
     let (changes, node) = (run.index().posting_changes(), run.index().node(step));
     let Ok(at @ 1..) = changes.binary_search_by_key(&step, |(since, _)| *since as usize) else {
@@ -193,8 +193,8 @@ fn books_money(run: &Timeline, step: usize) -> bool {
     changed.any(|posting| times(before, posting.payment) != times(after, posting.payment))
 }
 
-/// Finds the first steps at which other things happen in two runs, up to a step of each. A run in which nothing
-/// more happens has `None`. Key moments count before other events.
+/// Finds the step of each run at which the two first differ, looking up to the given steps.
+/// A run in which nothing more happens gets `None`. Other events are compared only if the key moments agree.
 pub fn first_difference(runs: [(&Timeline, usize); 2]) -> [Option<usize>; 2] {
     let happenings = |(run, last): (&Timeline, usize), only_key: bool| {
         let (names, index) = (run.world().names(), run.index());

@@ -17,7 +17,7 @@ use crate::words::narrate::{news_of_run, setting, step_sentence, value};
 use crate::words::text::fill;
 use crate::words::{Lang, Text, Ui, compare as say};
 
-/// Equal rows shown before the first difference.
+/// The number of equal rows shown before the first difference.
 const BEFORE: usize = 3;
 const MOST_ROWS: usize = 200;
 /// The field that chooses the rival.
@@ -28,23 +28,23 @@ pub struct Compare {
     asked: Vec<Shown>,
     left: Timeline,
     rivals: Vec<Rival>,
-    /// The rival that is shown.
+    /// The index of the rival that is shown.
     chosen: usize,
     compared: Option<Compared>,
 }
 
-/// What the run can be compared with.
+/// A run to compare the user's run with.
 enum Rival {
     /// The same faults with another value of a switch.
     Set(Setting),
-    /// Another open run, by its place among those of the ask.
+    /// Another open run, by its index in the request.
     Run(usize),
     /// The same faults under another protocol.
     Under(&'static Entry),
 }
 
 impl Rival {
-    /// Its value in the form.
+    /// Returns the rival's value in the form.
     fn key(&self) -> String {
         match self {
             Rival::Set(setting) => format!("set {setting}"),
@@ -54,7 +54,7 @@ impl Rival {
     }
 }
 
-/// Returns the field and the value that choose one of the ask's runs as the rival, or else the most likely one.
+/// Returns the field name and value that select `run` as the rival. `None` selects the default rival.
 #[doc(hidden)]
 pub fn choice(run: Option<usize>) -> (String, String) {
     (WITH.into(), run.map(|at| Rival::Run(at).key()).unwrap_or_default())
@@ -91,7 +91,7 @@ impl Compare {
         }
     }
 
-    /// Its number for clicks.
+    /// Returns the number by which a `Place` refers to the run on `side`.
     fn number(&self, side: usize) -> u32 {
         match self.rivals.get(self.chosen) {
             _ if side == 0 => 0,
@@ -163,7 +163,7 @@ impl Compare {
         sheet
     }
 
-    /// The first step in which they differ, and remarks.
+    /// Adds the first step in which the runs differ, and the remarks on the comparison.
     fn words(&self, lang: Lang, compared: &Compared, mut sheet: Sheet) -> Sheet {
         let comparison = &compared.comparison;
         if let Some(row) = comparison.first.and_then(|row| comparison.rows.get(row)) {
@@ -227,7 +227,7 @@ impl Compare {
         with_count(sheet.with(Block::Rows(names, rows)), more, left_out)
     }
 
-    /// What the run has otherwise than its rival: `Fencing tokens: on`.
+    /// Names the run on `side` by how it differs from the other run: `Fencing tokens: on`.
     fn short(&self, lang: Lang, compared: &Compared, side: usize) -> String {
         let run = [&self.left, &compared.right][side];
         match self.rivals.get(self.chosen) {
@@ -278,7 +278,7 @@ impl Job for Compare {
     }
 }
 
-/// First what cures a mistake that this run makes, then what the user has done, then other designs.
+/// Lists the rivals in this order: cures for the run's mistakes, other open runs, other settings, other protocols.
 fn rivals(run: &Timeline, runs: usize) -> Vec<Rival> {
     let settings = &run.setup().settings;
     let mistaken = |value: Option<Value>| matches!(value, Some(Value::Choice(it)) if it.is_mistake);

@@ -10,23 +10,23 @@ use crate::scene::{Arrow, Bar, BarKind, Mark, Scale, Scene, Viewport, duration};
 use crate::sheet::Place;
 use crate::words::Lang;
 
-/// The style sheet shows the one that fits.
+/// The CSS class and width of each variant of the picture. The style sheet shows the variant that fits.
 const WIDTHS: [(&str, f64); 3] = [("narrow", 360.0), ("middle", 460.0), ("broad", 640.0)];
 
 const TOP: f64 = 16.0;
 const LANE: f64 = 29.0;
 const AXIS: f64 = 18.0;
-/// In a longer run, arrows would cover everything.
+/// The number of arrows above which none are drawn, as they would cover everything.
 const MOST_ARROWS: usize = 300;
 
 pub struct Picture<'r> {
     pub run: &'r Timeline,
-    /// Its number, for clicks.
+    /// The number by which a `Place` refers to the run.
     pub number: u32,
     pub scale: &'r Scale,
-    /// For screen readers.
+    /// The description for screen readers.
     pub name: String,
-    /// When it and the other run part.
+    /// The time at which the two runs diverge.
     pub parting: Option<Span>,
     /// The steps that the other run does not have.
     pub own: Vec<u32>,
@@ -74,7 +74,7 @@ impl Picture<'_> {
         parts
     }
 
-    /// The times that both runs share, and where they part.
+    /// Draws the time axis that both runs share, and marks where they diverge.
     fn axis(&self, scene: &Scene) -> Vec<Shape> {
         let (frame, bottom) = (&scene.frame, bottom(scene));
         let mut free = frame.gutter;
@@ -97,7 +97,8 @@ impl Picture<'_> {
         parts
     }
 
-    /// Faults, what broke a law, and what only this run did: with a word where there is room.
+    /// Draws the faults, the key steps, the steps that break a law, and the steps that only this run has.
+    /// A mark gets a label if there is room.
     fn marks(&self, scene: &Scene) -> Vec<Shape> {
         let mut taken: Vec<(f64, f64, f64)> = Vec::new();
         let (telling, others): (Vec<_>, Vec<_>) = scene.marks.iter().partition(|it| it.is_telling);
@@ -132,7 +133,7 @@ impl Picture<'_> {
         }
     }
 
-    /// The step's events, in a word each.
+    /// Joins the labels of a step's events.
     fn said(&self, step: usize) -> String {
         let events = self.run.index().events_between(step, step).iter();
         let said = events.map(|(_, event)| event.label().say(self.lang));
@@ -148,12 +149,12 @@ fn bottom(scene: &Scene) -> f64 {
     TOP + LANE * scene.lanes.len() as f64
 }
 
-/// From a height in the diagram to the same place between the closer lanes here.
+/// Converts a y coordinate of the diagram to this picture, whose lanes are closer together.
 fn shrunk(scene: &Scene, y: f64) -> f64 {
     line(NodeId(0)) + (y - scene.frame.line(NodeId(0))) * LANE / scene.frame.lane
 }
 
-/// Below its lane's line.
+/// Draws a bar below its lane's line.
 fn bar(bar: &Bar, shift: f64) -> Shape {
     let (x, y) = (bar.x + shift, line(bar.lane) + 5.0);
     let class = match bar.kind {
@@ -175,7 +176,7 @@ fn arrow(arrow: &Arrow, shift: f64) -> Shape {
     if arrow.fate == Fate::Handled {
         return shaft(end, to);
     }
-    // It ends on the way, with a cross.
+    // A message that was not handled ends halfway, with a cross.
     let (end, to) = ((x + end) / 2.0, (from + to) / 2.0);
     let cross = format!("M{:.1} {}l7 7m0 -7l-7 7", end - 3.5, to - 3.5);
     let shapes = vec![shaft(end, to), Shape::path("diagram-cross", cross)];

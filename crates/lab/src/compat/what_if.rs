@@ -1,4 +1,4 @@
-//! When was it lost, and what if a number of the run had been another one? As a sheet.
+//! A sheet that shows which step decided a run's outcome, and how the run ends if one of its numbers changes.
 
 use std::cell::RefCell;
 
@@ -15,25 +15,25 @@ use crate::sheet::{Bar, Block, Field, Item, Kind, Lane, Place, Sheet, Tone};
 use crate::words::text::labelled;
 use crate::words::{Lang, Text, Ui, narrate, what_if as say};
 
-/// How the fields of sliders begin; their places among the run's sweeps follow.
+/// The prefix of a slider's field name. The index of the slider's sweep follows.
 pub const DIAL: &str = "dial-";
 /// The field that says which run the page shows: the name of a slider, or the number of one of the sheet's runs.
 #[doc(hidden)]
 pub const SHOWN: &str = "shown";
 
-/// The width of a track, in moments of its bars.
+/// The width of a track, in the units of `Bar::from` and `Bar::to`.
 const WIDTH: u64 = 1_000;
-/// What a label needs of it.
+/// The minimum width of a bar that has a label.
 const ROOM: u32 = 300;
 
 const SAME_LAWS: Text = Text::new("each breaks the same laws", "违反的不变量都一样");
 
 pub struct WhatIf {
     run: Timeline,
-    /// `None` if the run broke no law.
+    /// The search for the decisive step, or `None` if the run broke no law.
     lost: Option<Lost>,
     sweeps: Vec<Sweep>,
-    /// The runs that the sheet leads to, by dial and value. The sheet is made anew at every move of a slider.
+    /// A cache of the linked runs, by dial and value, because the sheet is rebuilt whenever a slider moves.
     turned: RefCell<LiteMap<(usize, u64), Shown>>,
 }
 
@@ -44,7 +44,7 @@ impl WhatIf {
         WhatIf { lost: Lost::of(&run), sweeps, run, turned: RefCell::default() }
     }
 
-    /// Step by step, how many ways to go on end badly, and the step that decided it.
+    /// Adds a chart of how many continuations of each step end badly, and names the decisive step.
     fn lost(&self, lang: Lang, lost: &Lost, sheet: &mut Sheet) {
         let last = lost.bad.last().map_or(0, |(step, _)| *step as u32);
         let stretches: Vec<_> = lost.bad.chunk_by(|(_, one), (_, next)| one == next).collect();
@@ -84,8 +84,8 @@ impl WhatIf {
         });
     }
 
-    /// The values and what comes of them: a coloured track with a slider, then in words. The page shows the run with
-    /// the slider's value.
+    /// Adds the outcomes of one sweep: as a coloured track with a slider, and as a list.
+    /// The page shows the run with the slider's value.
     fn sweep(&self, lang: Lang, dial: usize, sheet: &mut Sheet, state: &Working) {
         let sweep = &self.sweeps[dial];
         let name = format!("{DIAL}{dial}");
@@ -134,7 +134,7 @@ impl WhatIf {
         sheet.blocks.push(Block::List(items));
     }
 
-    /// Adds the run with another value to the sheet's.
+    /// Adds the run with `dial` set to `value` to `runs`, and returns its last step.
     fn place(&self, dial: usize, value: u64, runs: &mut Vec<String>) -> Place {
         let mut known = self.turned.borrow_mut();
         let Shown { script, step, .. } = known.entry((dial, value)).or_insert_with(|| {

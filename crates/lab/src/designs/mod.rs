@@ -25,17 +25,17 @@ use worst::{Cell, CellHarm};
 struct DesignTable {
     /// The chapter's id.
     chapter: &'static str,
-    /// The request and what its time measures, in words.
+    /// The description of the request, and of how it is timed.
     gloss: Text,
-    /// The settings and rules that make the request, as a script has them.
+    /// The script lines with the settings and rules that make the request.
     request: &'static str,
     /// The events that end the request: a verb, with or without its node.
     ends: &'static [&'static str],
     /// A run's outcome if it does no harm.
     right: Text,
-    /// The same if the request is declined, where that is worth telling apart.
+    /// The outcome of a harmless run whose request is declined, if the table distinguishes that case.
     declined: Option<Text>,
-    /// The words around the time of such a run.
+    /// The template for the duration of a harmless run, such as `answered in {}`.
     time: Text,
     designs: &'static [Design],
     faults: [Fault; 4],
@@ -55,10 +55,10 @@ struct Fault {
     strike: Strike,
 }
 
-/// The part of a fault whose worst moment is looked for.
+/// The part of a fault that is tried at each step or message, to find the worst moment.
 enum Strike {
     Nothing,
-    /// Instructions for one instant, one a line. A design skips those about a machine that it lacks.
+    /// Simultaneous instructions, one per line. An instruction is skipped if the design lacks its machine.
     AtAnyStep(&'static str),
     AnyMessage(fn(InFlight) -> Action),
 }
@@ -95,7 +95,7 @@ impl DesignsAsk {
 /// The job that fills a table, one cell at a time.
 pub(super) struct Designs {
     table: &'static DesignTable,
-    /// Row by row. `None`: the fault cannot happen to that design.
+    /// The cells, row by row. A cell is `None` if the fault does not apply to the design.
     cells: Vec<Option<Cell>>,
 }
 

@@ -20,7 +20,7 @@ pub(super) const SMALL_PRINT: Text = Text::new(
 const MESSAGES: Text = Text::new("{} messages", "{} 条消息");
 const ADVICE: Text = Text::new("When to use “{}”? {}", "“{}”什么时候用？{}");
 
-/// Words a column's head. No line breaks between a number and its unit.
+/// Formats a column header, with a non-breaking space between a number and its unit.
 pub(crate) fn column_head(lang: Lang, title: Text) -> String {
     let words = title.say(lang).split_inclusive(' ');
     let is_number = |word: &str| word.trim_end().ends_with(|last: char| last.is_ascii_digit());

@@ -8,19 +8,19 @@ use crate::engine::{Instruction, Script, Timeline, Until};
 use crate::kernel::{Action, Span};
 use crate::ledger::{Claimed, Law, Payment, Settlement};
 
-/// The length at which a run counts as endless. Those that end take less than half of it.
+/// The number of steps at which a run counts as endless. Runs that end take fewer than half as many.
 const MOST_STEPS: usize = 600;
-/// The steps after a request's end that still belong to it: an acknowledgement, a lock's release.
+/// The number of steps after a request's end that still belong to it, such as an acknowledgement or a lock's release.
 const CLEAN_UP: usize = 4;
 
-/// The harm that a run does, the least first.
+/// The harm that a run does, in order of increasing severity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum CellHarm {
     None,
     Unfinished,
-    /// So many banks keep a reservation for ever.
+    /// The number of banks that keep a reservation for ever.
     Reserved(usize),
-    /// So many banks keep an account locked for ever.
+    /// The number of banks that keep an account locked for ever.
     Locked(usize),
     HalfDone,
     /// A law is broken, but no customer has noticed yet.
@@ -33,11 +33,11 @@ pub(super) struct Cell {
     pub(super) harm: CellHarm,
     pub(super) broken: Option<Law>,
     pub(super) payment: Payment,
-    /// Whether the request was declined, in a table that tells that apart.
+    /// Whether the request was declined. Always false if the table does not distinguish that case.
     pub(super) is_declined: bool,
     /// The time from the request to its end.
     pub(super) time: Span,
-    /// The messages that are sent in that time.
+    /// The number of messages sent during `time`.
     pub(super) messages: usize,
     /// The step that shows the outcome.
     pub(super) step: usize,
@@ -45,7 +45,8 @@ pub(super) struct Cell {
     pub(super) script: Script,
 }
 
-/// Finds a design's worst run under a fault. Among equal runs, that with the fault after the `preferred` step wins.
+/// Finds a design's worst run under a fault.
+/// The first run with damage wins. Other ties go to the run with the fault after the `preferred` step.
 pub(super) fn find(
     table: &DesignTable,
     design: &Design,
@@ -76,7 +77,7 @@ pub(super) fn find(
     worst
 }
 
-/// Lists the ways to make a fault in a script's run: after which step, and by which moves.
+/// Lists the ways to inject a fault into a script's run, each as a step and the moves that follow it.
 fn strikes(
     table: &DesignTable,
     strike: &Strike,
@@ -123,13 +124,13 @@ fn strikes(
     })
 }
 
-/// Plays a script to its end, with `moves` after a step. `None` if one of them is refused.
+/// Plays a script to its end, with `moves` inserted after `step`. Returns `None` if a move is refused.
 fn play(script: &Script, step: usize, moves: &[Move]) -> Option<Timeline> {
     let mut run = script.timeline();
     run.limit(MOST_STEPS);
     run.play(Until::Steps(step as u32)).ok()?;
     moves.iter().try_for_each(|fault| run.make(fault)).ok()?;
-    // An endless run is judged as it stands.
+    // An endless run is judged by its state at the step limit.
     let _ = run.play(Until::Quiet);
     Some(run)
 }
@@ -145,7 +146,7 @@ fn last_event(run: &Timeline, events: &[&str]) -> Option<usize> {
 }
 
 impl Cell {
-    /// Judges a run that stands at its end.
+    /// Judges a run whose current step is its last.
     pub(super) fn of(table: &DesignTable, run: &Timeline, struck_after: usize) -> Option<Cell> {
         let (index, arena, breaches) = (run.index(), run.setup().entry.arena, run.broken());
         let harmful = breaches.iter().filter(|(law, _)| arena.trials.laws.contains(law));
@@ -164,7 +165,7 @@ impl Cell {
             _ if payment.times() == 1 && (arena.outcome)(&payment).is_bad => CellHarm::HalfDone,
             _ => CellHarm::Unfinished,
         };
-        // The node that ends the request has begun it, if one is named.
+        // If the final event names a node, the same node submitted the request.
         let node = table.ends.first()?.split_once(' ').map(|(node, _)| format!("{node} submits"));
         let start = last_event(run, &[node.as_deref().unwrap_or("submits")])?;
         let end = end.unwrap_or(start);

@@ -19,7 +19,7 @@ const SECOND_CLICK: &str = "second-click";
 
 pub struct Form {
     laws: &'static [Law],
-    /// The first law that the run breaks, or else the first of all.
+    /// The first law that the run breaks, or else the first of its laws.
     first: Option<Law>,
     can_click_twice: bool,
 }
@@ -31,7 +31,7 @@ impl Form {
         Form { laws, first: first_law(run), can_click_twice: can_click_twice(run) }
     }
 
-    /// The fields that are the same for every law.
+    /// Returns the fields that are the same for every law.
     fn bounds(&self, lang: Lang, filled: &Filled) -> Vec<Field> {
         let say = |text: Text| text.say(lang).to_owned();
         let field = |name: &str, label: Text, kind, value: &str| Field {
@@ -70,7 +70,7 @@ impl Form {
     }
 }
 
-/// The fields whose defaults depend on the law: which nodes suffer, and which faults there are.
+/// Returns the fields whose defaults depend on the law: the kinds of fault, and the nodes that they may hit.
 fn proposed(lang: Lang, filled: &Filled, law: Option<Law>) -> Vec<Field> {
     let say = |text: Text| text.say(lang).to_owned();
     let processes = choice([
@@ -98,7 +98,7 @@ fn proposed(lang: Lang, filled: &Filled, law: Option<Law>) -> Vec<Field> {
     kinds.chain([whom]).collect()
 }
 
-/// Explains these defaults.
+/// Explains which faults are selected by default for `law`.
 const fn reason(law: Option<Law>) -> Text {
     if in_the_end(law) {
         Text::new(
@@ -121,15 +121,15 @@ pub(super) fn first_law(run: &Timeline) -> Option<Law> {
     broken.or(laws.first()).copied()
 }
 
-/// Adds the second click to the start of a search, if the form asks for it and the run can take it.
+/// Adds the second click to the start of a search, if the form asks for it and the run supports it.
 pub(super) fn add_second_click(filled: &Filled, from: Timeline) -> Timeline {
     let is_asked = filled.value(SECOND_CLICK) == Some("on");
     is_asked.then(|| with_second_click(from.clone())).flatten().unwrap_or(from)
 }
 
-/// The selected law, or the default.
+/// Returns the selected law, or the default.
 pub(super) fn law_of(filled: &Filled, run: &Timeline) -> Option<Law> {
-    // It may have been chosen for a run of another arena.
+    // The law may have been selected for a run of another arena.
     filled.value("law").and_then(|name| run.world().law(name)).or_else(|| first_law(run))
 }
 
@@ -167,7 +167,8 @@ pub(super) enum FaultTargets {
 }
 
 impl FaultTargets {
-    /// By default all nodes, or only workers for a law about the end: others can take over from them.
+    /// Returns the selected targets.
+    /// The default is all nodes, but for a liveness law only workers, since another worker can take over.
     pub(super) fn of(filled: &Filled, law: Option<Law>) -> FaultTargets {
         match filled.value("suffers") {
             Some(chosen) if chosen == FaultTargets::Workers.name() => FaultTargets::Workers,
@@ -188,7 +189,7 @@ impl FaultTargets {
             FaultTargets::All => bounds,
             FaultTargets::Workers => {
                 let members = Team::of(run).members;
-                // Where there are none, the answer must not name faults that nobody suffered.
+                // Without workers, disable node faults, so that the answer does not name faults that were never tried.
                 let idle =
                     Fault::ALL.into_iter().filter(|it| it.is_of_a_node() && members.is_empty());
                 let bounds = idle.fold(bounds, |bounds, fault| bounds.with(fault, 0));
@@ -202,15 +203,15 @@ const fn in_the_end(law: Option<Law>) -> bool {
     matches!(law, Some(law) if law.is_of_the_end)
 }
 
-/// By default every fault but those of clocks. For a law about the end, only faults after which others
-/// can go on.
+/// Returns whether the form allows `fault`. By default, a safety law allows all but clock faults,
+/// and a liveness law only faults after which other nodes can continue.
 pub(super) fn is_allowed(filled: &Filled, law: Option<Law>, fault: Fault) -> bool {
     let of_clocks = matches!(fault, Fault::Jump | Fault::Skew);
     let unsaid = if in_the_end(law) { leaves_others(fault) } else { !of_clocks };
     filled.value(name(fault)).map_or(unsaid, |value| value == "on")
 }
 
-/// Whether a law about time would be judged without clocks.
+/// Returns whether the form asks for an untimed search of a law that depends on clocks.
 pub fn asks_for_nothing(filled: &Filled, run: &Timeline) -> bool {
     let law = law_of(filled, run);
     filled.value("way") == Some("asynchronous") && law.is_some_and(|law| law.rests_on_clocks)

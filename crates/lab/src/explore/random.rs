@@ -11,7 +11,7 @@ use crate::sheet::{Block, Button, Place, Sheet, Tone};
 use crate::words::{Lang, Text, survey as say};
 use crate::{Command, Goal};
 
-/// The runs of one press: a few seconds.
+/// The number of runs per click. They take a few seconds.
 const RUNS: u64 = 20_000;
 
 pub(super) fn button(lang: Lang) -> Button {
@@ -28,7 +28,7 @@ pub(crate) struct Random {
 }
 
 impl Random {
-    /// Tries every law about what must never happen.
+    /// Creates a job that checks every safety law.
     pub(crate) fn of(run: &Timeline, seed: u32) -> Random {
         let within = Bounds::outlasting(run.setup());
         let bounds = Bounds { within, ..Bounds::random(RandomRuns::FAULTS) };

@@ -69,7 +69,7 @@ fn remedies(setup: &Setup) -> Vec<Setup> {
     all
 }
 
-/// Describes the way from one setup to another. Returns `None` if they have the same protocol and settings.
+/// Returns the cure that changes `from` into `to`, or `None` if they have the same protocol and settings.
 fn cure(from: &Setup, to: &Setup) -> Option<Cure> {
     let mut changes = Vec::new();
     if from.entry.id != to.entry.id {
@@ -86,7 +86,8 @@ fn cure(from: &Setup, to: &Setup) -> Option<Cure> {
     Some(Cure { changes, moves: vec![Lined { line: 0, what: Move::Play(Until::Quiet) }] })
 }
 
-/// Plays a script's cure. Returns that run if it meets every fault and request, breaks no law, and leaves nobody waiting.
+/// Plays a script's cure.
+/// Returns the run if it replays every fault and request, breaks no law, and leaves nobody waiting.
 fn confirmed_run(text: &str, law: Law) -> Option<Timeline> {
     let script = Script::parse(text).ok()?;
     let Performance { timeline: cured, error, .. } = script.play_cure()?;

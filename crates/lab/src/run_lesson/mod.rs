@@ -25,13 +25,14 @@ const OPEN_END: Text = Text::new("{}. What would you change?", "{}。你会怎�
 
 /// The number of wrong choices that name another kind of damage.
 const OTHER_BREACHES: usize = 2;
-/// The laws that make no wrong choice: most damage looks like money made or lost, and the others are no damage.
+/// The laws that are never offered as a wrong answer.
+/// Most damage looks like money created or lost, and the other two laws describe no damage.
 const NO_CHOICES: [Law; 3] =
     [Law::MONEY_IS_CONSERVED, Law::EVERY_LINE_IS_SIMULATED, Law::EVERY_STATEMENT_IS_SIMULATED];
 
 /// Writes the lesson of a run at its last step. Returns `None` unless `law` is broken there.
 ///
-/// `chosen` is the user's own fix. The title is none of `taken_titles`, as Teach keeps one lesson for each title.
+/// `chosen` is the user's own fix. The title avoids `taken_titles`, as Teach keeps one lesson for each title.
 pub(crate) fn write(
     run: &Timeline,
     law: Law,
@@ -97,11 +98,12 @@ fn title(setup: &Setup, taken: &[String]) -> Option<Said> {
     (1..=taken.len() + 1).map(numbered).find(|title| !taken.contains(&title.own))
 }
 
-/// Lists the run's damage among outcomes that it never has. The step of the damage decides the right one's place.
+/// Lists the answers to choose from: the run's damage, and outcomes that the run never has.
+/// The step `damage` determines the position of the right answer.
 fn choices(run: &Timeline, law: Law, damage: usize) -> Vec<Choice> {
     let choice =
         |text: Text, is_right| Choice { text: said(|lang| text.say(lang).into()), is_right };
-    // This law waits for money that is stuck on its way, but a reader would call the transfer half done.
+    // This law holds while money is stuck in transit, but a reader would call the transfer half done.
     let looks_broken = |other: &Law| {
         *other == Law::A_TRANSFER_IS_ATOMIC && run.world().books().on_its_way().0 != 0
     };

@@ -28,7 +28,7 @@ pub(super) fn moves_with_stops(run: &Timeline, steps: &[usize]) -> (Vec<Move>, V
     (moves, steps.iter().map(|step| ends.partition_point(|end| end <= step)).collect())
 }
 
-/// Names a step by its event. Unlike a count of steps, that stays right when the author adds a stop before it.
+/// Identifies a step by its event. Unlike a step count, an event stays valid when the author adds an earlier stop.
 fn event_at(run: &Timeline, step: usize) -> Option<Anchor> {
     let (_, event) = run.index().events_between(step, step).last()?;
     let first = Anchor { node: event.node, verb: event.verb.name, nth: 1 };

@@ -13,7 +13,7 @@ use crate::tracks::TrackPainter;
 use crate::weak_spots::SpotPainter;
 use crate::words::Lang;
 
-/// Milliseconds of work at a time: short enough to answer a pause at once.
+/// The length of a time slice, short enough for Pause to respond at once.
 const SLICE_MS: f64 = 30.0;
 /// Milliseconds between two reports of progress.
 const REPORT_EVERY_MS: f64 = 200.0;
@@ -23,7 +23,7 @@ type JobFactory = fn(&Ask, &Filled) -> Box<dyn Job>;
 
 /// One kind of work. It has at most one job at a time.
 pub(super) trait Task {
-    /// Handles a message for this task, and ignores any other. Returns an answer if there is one at once.
+    /// Handles a message for this task, and ignores other messages. Returns the immediate answer, if any.
     fn receive(&mut self, message: &ToWorker) -> Option<String>;
 
     fn has_work(&self) -> bool;
@@ -168,7 +168,7 @@ impl Task for FixTask {
 struct SheetTask {
     job_for: JobFactory,
     job: Option<Box<dyn Job>>,
-    /// The number of the last ask.
+    /// The number of the last request.
     number: u32,
     lang: Lang,
     state: Working,

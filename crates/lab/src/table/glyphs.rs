@@ -30,7 +30,7 @@ pub(crate) struct GlyphTable(Table);
 impl GlyphTable {
     pub(crate) fn of(arena_id: &str) -> Option<GlyphTable> {
         let mut table = Table::of(ARENAS.iter().find(|arena| arena.id == arena_id)?, 0);
-        // The page folds the mistakes away, so they are played last.
+        // The page collapses the rows with mistakes, so they are played last.
         let (recommended, mistakes): (Vec<_>, Vec<_>) =
             table.left.partition(|candidate| candidate.set.is_empty());
         table.left = [recommended, mistakes].concat().into_iter();
@@ -74,7 +74,7 @@ impl GlyphTable {
     }
 }
 
-/// Returns a fate's glyph and its meaning. `None`: the protocol has nothing that the fault could hit.
+/// Returns a fate's glyph and its meaning. `fate` is `None` if the fault does not apply to the protocol.
 fn legend(lang: Lang, fate: Option<Fate>) -> Item {
     let (glyph, tone, meaning) = match fate {
         Some(Fate::Good) => ("✓", Tone::Good, NO_HARM),

@@ -1,4 +1,5 @@
-//! Judges a fix below a map: by its marks, then by a fault that outlasts its time-outs, and then by Fix it's trial.
+//! Judges a fix on a map of weak spots: by its marks, then by a fault that outlasts its time-outs,
+//! and then by the search that “Fix it” uses.
 
 use serde::{Deserialize, Serialize};
 
@@ -15,7 +16,7 @@ use crate::protocols::settings::Value;
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
-/// The worth of a fix.
+/// A grade for how well a fix works.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum FixGrade {
@@ -27,7 +28,7 @@ pub enum FixGrade {
     Partial,
     /// Nothing has refuted the fix, but no complete search supports it.
     Undecided,
-    /// The search has not broken the fix either.
+    /// Neither the marks nor the search have refuted the fix.
     Closed,
 }
 
@@ -56,18 +57,18 @@ impl FixVerdict {
 pub(super) struct FixJudge {
     fix: SpotFix,
     baseline: Baseline,
-    /// A run with the harm that the fix has to prevent, and its law.
+    /// A run with the harm that the fix has to prevent. `goal` is the law that this run breaks.
     harmed: Timeline,
     goal: Law,
-    /// Whether that harm is a window on the map. Otherwise it needs no fault.
+    /// Whether the harm has a window on the map. Otherwise the harm happens without a fault.
     has_window: bool,
     /// The worst outcome of the fix's marks.
     outcome: SpotOutcome,
-    /// The reason why the fix cannot turn green, if there is one.
+    /// The reason why the fix cannot be graded `Closed`, if any.
     doubt: Option<String>,
-    /// The verdict by the fix's marks, if they show harm. It stands unless the lesson expects that harm to remain.
+    /// The verdict from the fix's marks, if they show harm. It is final unless the lesson expects that harm to remain.
     by_marks: Option<FixVerdict>,
-    /// The longer faults that are still to be tried, the last first.
+    /// The stack of longer faults that are still to be tried.
     longer: Vec<(SpotFault, Spot)>,
     trial: Option<Trial>,
 }
@@ -108,7 +109,7 @@ impl FixJudge {
             let grade = if is_other { FixGrade::Partial } else { FixGrade::Open };
             let verdict =
                 FixVerdict::new(grade, outcome, words::window_left(lang, plan.fault, own, before));
-            // The marks may show a harm that the lesson leaves to another one.
+            // The marks may show a harm that another lesson deals with.
             let may_remain = |(_, fix_it): &(Script, FixIt)| {
                 !fix_it.remains.is_empty() && goal.is_some_and(|goal| goal != fix_it.goal.law)
             };
@@ -259,14 +260,15 @@ fn harmed_run(plan: &SpotPlan, map: &SpotMap) -> Option<Timeline> {
     }
 }
 
-/// Returns the law that a harmed run breaks. For a run that is only stuck, returns a law that demands an end.
+/// Returns the law that a harmed run breaks, or a liveness law if the run is only stuck.
 fn goal_of(harmed: &Timeline) -> Option<Law> {
     SpotOutcome::harm_of(harmed)?
         .1
         .or_else(|| harmed.world().laws().iter().copied().find(|law| law.is_of_the_end))
 }
 
-/// Lengthens the fix's fault by the longest time that the fix raises or adds. Returns `None` if it has no such time.
+/// Lengthens the fix's fault by the longest time setting that the fix raises or adds.
+/// Returns `None` if there is no such setting, or the fault has no length.
 fn outlasting(fix: &SpotFix, unfixed: &Setup) -> Option<SpotFault> {
     let raised = fix.setup.settings.iter().filter_map(|setting| {
         match (setting.value, unfixed.settings.get(setting.name)) {

@@ -8,11 +8,11 @@ use crate::kernel::Span;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct SpotMap {
-    /// The run itself, then the plan's fixes, as far as they are begun.
+    /// The row of the run itself, then a row for each fix that has been started.
     pub rows: Vec<MapRow>,
     /// A node of the role on which the fixes are compared.
     pub victim: Option<u8>,
-    /// Whether all marks are there. The fixes may still be under attack.
+    /// Whether all marks are computed. The searches on the fixes may still be running.
     pub is_painted: bool,
     pub is_done: bool,
 }
@@ -27,7 +27,7 @@ pub struct MapRow {
     pub verdict: Option<FixVerdict>,
 }
 
-/// Neighbouring marks of a lane with the same harm, or any other mark alone. Never empty.
+/// Adjacent marks on a lane with the same harm, or a single mark that is not on a lane. Never empty.
 pub struct SpotWindow<'m>(pub Vec<&'m SpotMark>);
 
 impl<'m> SpotWindow<'m> {
@@ -39,12 +39,12 @@ impl<'m> SpotWindow<'m> {
         self.0[self.0.len() - 1]
     }
 
-    /// Returns the mark that stands for the longest time.
+    /// Returns the mark that covers the longest time.
     pub fn likeliest(&self) -> &'m SpotMark {
         self.0.iter().copied().max_by_key(|mark| mark.time.1 - mark.time.0).unwrap_or(self.first())
     }
 
-    /// Measures the time from its opening to its closing.
+    /// Returns the window's duration.
     pub fn width(&self) -> Span {
         Span::us(self.last().time.1 - self.first().time.0)
     }
@@ -55,7 +55,7 @@ impl MapRow {
         self.marks.len() == self.planned
     }
 
-    /// Lists its windows by their beginnings.
+    /// Lists the row's windows in the order in which they begin.
     pub fn windows(&self) -> Vec<SpotWindow<'_>> {
         let mut windows: Vec<SpotWindow> = Vec::new();
         for mark in &self.marks {
@@ -78,13 +78,13 @@ impl MapRow {
     }
 }
 
-/// The worst outcome of some marks, and how much room it has.
+/// The worst outcome among some marks, with the number of marks and the time that it covers.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Exposure<'m> {
-    /// The mark with the worst outcome. Of several, the one that breaks the most serious law.
+    /// The mark with the worst outcome. Ties go to the mark that breaks the most serious law.
     pub worst: &'m SpotMark,
     pub marks: usize,
-    /// The sum of the windows on the lane that has most.
+    /// The total duration of this outcome's windows, on the lane where that total is largest.
     pub width: Span,
 }
 
@@ -97,7 +97,7 @@ impl SpotMap {
         *self = news;
     }
 
-    /// Tells whether a mark of the run itself is on the role on which the fixes are compared.
+    /// Returns whether a mark of the first row concerns the role on which the fixes are compared.
     fn is_on_victim(&self, plan: &SpotPlan, mark: &SpotMark) -> bool {
         let role = self.victim.map(|node| plan.baseline.run.world().machines()[usize::from(node)]);
         plan.fault == SpotFault::Mine
@@ -114,15 +114,15 @@ impl SpotMap {
         })
     }
 
-    /// Returns the outcome that the map's finding is about, if it hurts.
+    /// Returns the harmful outcome that the map reports, if any.
     pub fn harm(&self, plan: &SpotPlan) -> Option<SpotOutcome> {
         let faultless =
             plan.unmapped_harm().and_then(SpotOutcome::harm_of).map(|(outcome, _)| outcome);
         faultless.or_else(|| Some(self.worst_window(plan)?.first().outcome))
     }
 
-    /// Finds the window of the user's own fault if that hurts, and else the one that hurts most. Of equal ones, prefers
-    /// the one with most steps on the victim.
+    /// Finds the window of the user's own fault if it is harmful, or else the most harmful window.
+    /// Ties go to a window on the victim, and then to the window with the most marks.
     pub fn worst_window(&self, plan: &SpotPlan) -> Option<SpotWindow<'_>> {
         let mine = self.my_mark(plan);
         let hurting = self
@@ -142,7 +142,7 @@ impl SpotMap {
         })
     }
 
-    /// Sums up a row's marks on the victim. `None` if it has none.
+    /// Summarises a row's marks on the victim. Returns `None` if there are none.
     pub fn exposure(&self, plan: &SpotPlan, row: usize) -> Option<Exposure<'_>> {
         let mut marks: Vec<_> = self
             .rows

@@ -1,4 +1,4 @@
-//! The marks of a map: the outcome of a fault at a spot, and the time for which that outcome stands.
+//! The marks of a map: the outcome of a fault at a spot, and the time interval in which that outcome applies.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,19 +7,20 @@ use crate::engine::Timeline;
 use crate::engine::weak_spots::{Baseline, LONG_GAP, Spot, SpotFault, SpotOutcome, SpotTarget};
 use crate::words::Lang;
 
-/// A window that begins or ends between two steps is measured to one part in this many of their distance.
+/// The precision of a window's edge between two steps: the time between the steps, divided by this number.
 const PRECISION: u64 = 200;
 
 /// The outcome of one run.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct SpotMark {
     pub spot: Spot,
-    /// The microseconds for which it stands: up to the next mark on a lane, and else an instant.
+    /// The interval that the mark covers, in microseconds.
+    /// On a lane it ends at the next mark; elsewhere it is an instant.
     pub time: (u64, u64),
     pub outcome: SpotOutcome,
-    /// The name of the law that it breaks.
+    /// The name of the law that the run breaks.
     pub law: Option<String>,
-    /// The fault in words, the run's end, and the harm in a word or two.
+    /// The fault in words. `ending` describes the run's end, and `harm` names the harm in a word or two.
     pub fault: String,
     pub ending: String,
     pub harm: String,

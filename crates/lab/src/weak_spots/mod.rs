@@ -20,7 +20,7 @@ pub use map::{Exposure, MapRow, SpotMap, SpotWindow};
 pub use marks::SpotMark;
 pub use painter::SpotPainter;
 
-/// A request for a map, which replaces any before it.
+/// A request for a map. It replaces the previous request.
 #[derive(Default, Serialize, Deserialize)]
 pub struct SpotsAsk {
     topic: Topic,
@@ -37,7 +37,7 @@ pub struct SpotsAsk {
 }
 
 impl SpotsAsk {
-    /// Writes the request for the plan that was made of a run and a lesson. Its reports carry `number`.
+    /// Writes the request for `plan`, which was made from `run` and `lesson`. Its reports carry `number`.
     pub fn map(
         number: u32,
         lang: Lang,
@@ -88,6 +88,6 @@ impl SpotsAsk {
 pub struct SpotsReport {
     topic: Topic,
     pub number: u32,
-    /// The map with only the marks since the last report. `None`: the run could not be played.
+    /// The map with only the marks added since the last report, or `None` if the run could not be played.
     pub news: Option<SpotMap>,
 }

@@ -18,11 +18,11 @@ pub struct SpotPainter {
     map: SpotMap,
     /// The number of marks of each row that have been reported.
     reported: Vec<usize>,
-    /// The run and the fault of the last row, and the spots that are left of it.
+    /// The run of the last row. `fault` is that row's fault, and `left` has its untried spots.
     baseline: Baseline,
     fault: SpotFault,
     left: std::vec::IntoIter<Spot>,
-    /// The rows that wait for a verdict, each with its judge. They take turns, so that a long search holds up no other.
+    /// The rows that await a verdict, each with its judge. They take turns, so that a long search blocks no other row.
     judges: VecDeque<(usize, FixJudge)>,
 }
 
@@ -52,7 +52,7 @@ impl SpotPainter {
         self.map
     }
 
-    /// Paints the first row alone. Nothing here leads to the search, so the page's program does without that code.
+    /// Paints only the first row. This never calls the search, so the search's code is not linked into the page.
     pub fn without_fixes(mut self) -> SpotMap {
         while let Some(spot) = self.left.next() {
             self.mark(0, spot);
@@ -78,8 +78,8 @@ impl SpotPainter {
         self.map.is_done
     }
 
-    /// Works while there is time. Returns a report if there is news. The last marks are reported before the first
-    /// search begins.
+    /// Works while there is time, and returns a report if the map has changed.
+    /// The last marks are reported before the first search begins.
     pub(crate) fn work(&mut self, has_time: &dyn Fn() -> bool) -> Option<String> {
         let (was_painted, waiting) = (self.map.is_painted, self.judges.len());
         self.go_on();
@@ -126,7 +126,8 @@ impl SpotPainter {
         }
     }
 
-    /// Chooses the machine on whose role the fixes are compared: that of the plan, unless only others have a window.
+    /// Chooses the machine on whose role the fixes are compared.
+    /// Prefers the plan's role, unless only other roles have a window.
     fn victim(&self) -> Option<u8> {
         let (plan, machines) = (&self.plan, self.baseline.run.world().machines());
         let marks = self.map.rows[0].marks.iter().rev();

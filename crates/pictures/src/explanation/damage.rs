@@ -19,11 +19,11 @@ use crate::protocols::wallet;
 use crate::sorted;
 use crate::words::{Lang, narrate};
 
-/// The number of sentences up to which steps are told that the pattern does not need.
+/// The number of sentences up to which an explanation is filled with steps that its pattern does not need.
 const ENOUGH: usize = 4;
 /// The most faults that get a sentence. Further ones are only drawn.
 const MOST_FAULTS: usize = 3;
-/// The most steps that are drawn only for what a protocol remarks on them, such as a check of the clock.
+/// The most steps that are drawn only because they have a `Remark`, such as a check of the clock.
 const MOST_REMARKS: usize = 3;
 
 /// A broken law, with what the replays of its [`Account`] have shown.
@@ -32,7 +32,7 @@ pub(super) struct Damage<'a> {
     pub(super) account: &'a Account,
     /// The step that breaks the law.
     pub(super) step: usize,
-    /// The steps that changed what the law checks, with the last bookings if those say little.
+    /// The steps that changed what the law checks. The last bookings are added if these steps explain too little.
     pub(super) decisive: Vec<usize>,
     /// The faults that are enough to break the law.
     pub(super) faults: Vec<RunFault>,
@@ -40,12 +40,12 @@ pub(super) struct Damage<'a> {
 }
 
 impl Explanation {
-    /// Words the causes that `account` has found.
+    /// Builds the explanation from the causes in `account`.
     #[inline(never)]
     pub fn of_account(run: &Timeline, account: &Account, lang: Lang) -> Explanation {
         let facts = RunFacts::new(run, lang);
         let damage = Damage::new(&facts, account);
-        // A replay that was not made confirms nothing.
+        // Patterns rely on the account's replays, so none is tried if replays were skipped.
         let patterns = if account.thorough { &PATTERNS[..] } else { &[] };
         for pattern in patterns {
             let mut outline = Outline::new(&facts);
@@ -108,7 +108,7 @@ impl<'a> Damage<'a> {
         Some(causes.find(|(_, tie)| matches!(tie, Tie::Message | Tie::Timer))?.0 as usize)
     }
 
-    /// Lists a step, its trigger, the trigger of that, and so on.
+    /// Lists a step and its chain of triggers, the latest first.
     pub(super) fn lineage(&self, step: usize) -> Vec<usize> {
         std::iter::successors(Some(step), |step| self.trigger(*step)).collect()
     }
@@ -131,7 +131,7 @@ impl<'a> Damage<'a> {
         replay.broken().iter().any(|(law, _)| *law == self.account.law)
     }
 
-    /// Finds the last step that gave a lock a second worker who believes that it holds it.
+    /// Finds the last step in which a second worker came to believe that it holds the lock.
     pub(super) fn second_holder(&self) -> Option<usize> {
         let RunFacts { run, index, .. } = *self.facts;
         if run.world().dialect().unguarded.is_some() || self.account.law.is_of_the_end {
@@ -141,7 +141,8 @@ impl<'a> Damage<'a> {
         (1..=self.step).rfind(|step| holders(step - 1) == 1 && holders(*step) == 2)
     }
 
-    /// Finds the steps in which the first of [two holders](Damage::second_holder) got its lock, and a server lost it.
+    /// Finds the step in which the first of [two holders](Damage::second_holder) got its lock, and
+    /// the step in which a server lost that lock.
     pub(super) fn lock_won_and_lost(&self) -> Option<(usize, usize)> {
         let (index, second) = (self.facts.index, self.second_holder()?);
         let holder = Claimed::Believed.among(index.claims(second - 1)).next()?.lane;
@@ -157,7 +158,7 @@ impl<'a> Damage<'a> {
         (!is_only_a_grant).then_some((won, lost))
     }
 
-    /// Lists the decisive steps that change a store, or another node of the protocol with an event.
+    /// Lists the decisive steps that change a store, or that change another of the protocol's nodes and emit an event.
     pub(super) fn deeds(&self) -> Vec<usize> {
         let is_deed = |step: &usize| {
             self.facts.run.record(*step).is_some_and(|record| {
@@ -175,12 +176,12 @@ impl<'a> Damage<'a> {
         self.deeds().into_iter().filter_map(|step| self.facts.arrival(step)).collect()
     }
 
-    /// Lists all faults before the damage, needed or not.
+    /// Lists all faults before the damage, whether or not they caused it.
     pub(super) fn all_faults(&self) -> Vec<RunFault> {
         RunFault::up_to(self.facts.run, self.step).filter(|fault| !fault.is_repair()).collect()
     }
 
-    /// Adds what every explanation has: the faults, the damage, and the weightiest steps between them.
+    /// Adds what every explanation has: the faults, the damage, and the most important steps between them.
     fn complete(&self, outline: &mut Outline<'_>) {
         let facts = self.facts;
         for (nth, fault) in self.faults.iter().enumerate() {
@@ -189,7 +190,7 @@ impl<'a> Damage<'a> {
                 outline.tell_fault(fault);
             }
         }
-        // The search for causes may keep a schedule that only a fault has brought about.
+        // The search for causes may drop a fault, yet keep a schedule that only this fault made possible.
         if let [_, .., last] = &self.all_faults()[..]
             && self.faults.len() < MOST_FAULTS
             && !self.faults.contains(last)
@@ -241,7 +242,7 @@ impl<'a> Damage<'a> {
             && let Some(expiry) = (1..self.step)
                 .rfind(|step| facts.event(*step, &[&wallet::event::EXPIRES]).is_some())
         {
-            // A lock around transactions has no holders among the claims.
+            // A lock around SQL transactions records no claims, so its expiry is found by its event.
             outline.tell(expiry);
         }
         sorted::sort(&mut others);
@@ -272,7 +273,7 @@ impl<'a> Damage<'a> {
         self.facts.say("The result: {}", "结果：{}", &[breach])
     }
 
-    /// States the faults and the damage, and no cause.
+    /// Returns a headline that states the faults and the damage, but no cause.
     fn bare_headline(&self) -> String {
         let facts = self.facts;
         let faults = self.all_faults();

@@ -1,4 +1,4 @@
-//! The questions that an explanation asks about a run's messages and steps. A message is its index in the run.
+//! Queries about a run's messages and steps. A message is identified by its index in the run.
 
 use crate::engine::{Index, MessageLine, Timeline};
 use crate::faults::RunFault;
@@ -13,7 +13,7 @@ pub(super) struct RunFacts<'a> {
     pub(super) run: &'a Timeline,
     pub(super) index: &'a Index,
     pub(super) lang: Lang,
-    /// The nodes' names as a sentence has them.
+    /// The nodes' names as they appear in sentences.
     pub(super) names: Vec<String>,
     pub(super) machines: Vec<Machine>,
 }
@@ -59,7 +59,7 @@ impl<'a> RunFacts<'a> {
         self.index.sent_between(step, step).find(|message| self.line(*message).to == asker)
     }
 
-    /// Returns the text of a message, or of the one that it is a copy of.
+    /// Returns the text of a message. For a duplicate, returns the text of the original.
     pub(super) fn content(&self, message: usize) -> Option<Sent> {
         let step = self.sent(message);
         match self.line(message).nth_send {

@@ -18,16 +18,16 @@ use crate::engine::{News, RunFault, Timeline};
 use crate::protocols::settings::Setting;
 use crate::words::Lang;
 
-/// A longer run is not played again.
+/// The latest step at which a run's last fault may come for reasons to be tried.
 const MOST_STEPS: usize = 2_000;
-/// The steps after its last fault within which a replay must do harm.
+/// The number of steps after the last fault within which a replay must do harm.
 const MOST_REPLAYED: usize = 600;
 /// The number of faults that are tried, from the last one back.
 const MOST_FAULTS: usize = 3;
 
 type ReasonCheck = fn(&HarmlessInquiry, &RunFault) -> Option<HarmlessReason>;
 
-/// The reasons that are tried, the most telling first.
+/// The checks for each reason, the most informative first.
 const CHECKS: [ReasonCheck; 9] = [
     guards::refusal,
     timing::ended_in_time,
@@ -48,9 +48,9 @@ pub struct HarmlessReason {
     pub proof: String,
     /// The settings that the replay changed, if it changed nothing else.
     pub mistakes: Vec<Setting>,
-    /// The steps that show the reason. The proof belongs to the first.
+    /// The steps that show the reason. `proof` is attached to the first step.
     steps: Vec<usize>,
-    /// The sentence for the first step, if the usual one would miss the point.
+    /// A sentence that replaces the first step's default sentence, if that would miss the point.
     sentence: Option<String>,
 }
 
@@ -61,7 +61,7 @@ pub struct HarmlessInquiry {
     lang: Lang,
     faults: Vec<RunFault>,
     untried_mistakes: Vec<Vec<Setting>>,
-    /// The most telling harm that a setting has prevented.
+    /// The best-ranked harm that a setting has prevented, by `Harm::rank`.
     prevented: Option<Harm>,
     checks_done: usize,
     pub reason: Option<HarmlessReason>,
@@ -139,7 +139,7 @@ impl Explanation {
     }
 }
 
-/// Tells whether a finished replay has done worse than keep somebody waiting.
+/// Returns whether a finished replay has done damage. Being stuck does not count.
 fn is_damaged(replay: &Timeline) -> bool {
     matches!(SpotOutcome::harm_of(replay), Some((SpotOutcome::Harm, _)))
         && replay.first_damage(replay.len()).is_some()

@@ -6,7 +6,7 @@ use crate::faults::RunFault;
 use crate::key_moments::{KeyKind, KeyMoment};
 use crate::sorted;
 
-/// An [`Explanation`] in the making.
+/// A builder for an [`Explanation`].
 pub(super) struct Outline<'a> {
     facts: &'a RunFacts<'a>,
     sentences: Vec<NumberedSentence>,
@@ -75,7 +75,7 @@ impl<'a> Outline<'a> {
         self.messages.push(message);
     }
 
-    /// Ends the figure at its last sentence.
+    /// Builds the explanation. Its figure ends at the step of the last sentence.
     pub(super) fn finish(self, headline: &str, has_cause: bool) -> Explanation {
         let Outline { facts, mut sentences, mut steps, mut messages } = self;
         sorted::sort_by_key(&mut sentences, |sentence| sentence.step);

@@ -39,7 +39,7 @@ impl RunFacts<'_> {
         self.content(message).map(|sent| self.quoted(&sent.short)).unwrap_or_default()
     }
 
-    /// Fills a text with a message's label, sender and receiver, and then with `more`.
+    /// Fills a template with a message's label, sender and receiver, and then with `more`.
     pub(super) fn about(
         &self,
         message: usize,
@@ -51,7 +51,7 @@ impl RunFacts<'_> {
         self.say(en, zh, &[&[&label, self.name(line.from), self.name(line.to)], more].concat())
     }
 
-    /// Words the time between two steps. From a second on, it is rounded to tenths.
+    /// Formats the time between two steps. Times of a second or more are rounded to tenths.
     pub(super) fn time_between(&self, first: usize, last: usize) -> String {
         let exact = self.index.time(last).minus(self.index.time(first));
         let rounded = Span::ms((exact.as_ms() + 50) / 100 * 100);
@@ -62,7 +62,7 @@ impl RunFacts<'_> {
     pub(super) fn fault(&self, fault: &RunFault) -> String {
         if let Some(message) = fault.message(self.run) {
             let (en, zh, by) = match fault.action {
-                // A delivery by hand cuts a delay short.
+                // The user may have delivered the message before its delay was over.
                 Action::Delay(_, by) if self.takes(message).is_none_or(|time| time >= by) => {
                     ("{} from {} to {} is delayed by {}", "{1} 发给 {2} 的{0}延迟了 {3}", by)
                 }
@@ -153,7 +153,7 @@ impl RunFacts<'_> {
         Some(fill(&timer.fired.say(self.lang).replace("{it}", &who), &[&timer.of]))
     }
 
-    /// Words an event. A bank's names the worker that asked for it, and a database's the new balance.
+    /// Describes an event. For a bank, adds the worker that sent the request; for a database, adds the new balance.
     fn deed(&self, step: usize, event: &Event) -> String {
         let deed = narrate::event_sentence(self.lang, &self.names, event);
         let deed = deed.trim_end_matches(['.', '。']);

@@ -14,7 +14,7 @@ const TWO_LEAD: Text = Text::new("The old leader does not know.", "旧领导者�
 const TAKES_OVER: Text = Text::new("{} takes over.", "{} 接手。");
 
 impl KeyMoment {
-    /// Names it in a word or two.
+    /// Returns a title of one or two words.
     pub fn title(&self, run: &Timeline, lang: Lang) -> String {
         let title = match self.kind {
             KeyKind::Damage => self.breach(run),
@@ -29,7 +29,7 @@ impl KeyMoment {
         title
     }
 
-    /// Tells it briefly enough to be read while the run plays.
+    /// Describes the moment briefly enough to be read while the run plays.
     pub fn sentence(&self, run: &Timeline, lang: Lang) -> String {
         let names = narrate::spoken_names(lang, run.world());
         let event = self.event.as_ref().map(|event| narrate::event_sentence(lang, &names, event));
@@ -60,7 +60,7 @@ impl KeyMoment {
             && claimants(run.index().claims(self.step), self.kind).count() == 2
     }
 
-    /// Words the fault or the repair of its step.
+    /// Returns the title and the sentence for the fault or repair at this step, if any.
     pub(crate) fn fault(&self, run: &Timeline, lang: Lang) -> Option<(Text, String)> {
         let (fault, names) =
             (RunFault::at(run, self.step)?, narrate::spoken_names(lang, run.world()));

@@ -13,33 +13,33 @@ use crate::words::diagram::fill;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Flight {
-    /// In [`Index::messages`](crate::engine::Index::messages).
+    /// The message's index in [`Index::messages`](crate::engine::Index::messages).
     pub number: u32,
-    /// Its place in its link's queue.
+    /// The message's position in its link's queue.
     pub at: InFlight,
-    /// Until it arrives.
+    /// The time until the message arrives.
     pub remaining: Span,
     pub text: String,
-    /// What a terse text means.
+    /// An explanation of `text`, if that is terse.
     pub gloss: Option<Text>,
-    /// Whether it could arrive now.
+    /// `Ok` if the message can be delivered now, or else the reason why not.
     pub deliverable: Result<(), Refusal>,
-    /// Whether its link delivers in order, and so never twice.
+    /// Whether the link delivers in order, and thus never delivers a message twice.
     pub fifo: bool,
     pub start: (f64, f64),
-    /// Where it is now.
+    /// The message's current position.
     pub now: (f64, f64),
-    /// Where it will arrive.
+    /// The point at which the message will arrive.
     pub end: (f64, f64),
     pub label: Option<Label>,
-    /// For screen readers.
+    /// The description for screen readers.
     pub name: String,
     /// The line as drawn. It ends early if the message waits at a cut or at a paused node.
     #[doc(hidden)]
     pub route: Route,
     #[doc(hidden)]
     pub colour: &'static str,
-    /// Whether it has a line. One that a repeat has sent has none while it is held up.
+    /// Whether the line is drawn. It is hidden if a lane is missing, or while a repeated message is held up.
     #[doc(hidden)]
     pub is_drawn: bool,
     #[doc(hidden)]
@@ -52,33 +52,33 @@ pub struct Flight {
 #[derive(Clone, Debug, PartialEq)]
 pub struct TimerTick {
     pub node: NodeId,
-    /// As scripts write it.
+    /// The timer's name in scripts.
     pub timer: String,
     pub title: String,
-    /// Fires it now.
+    /// The action that fires the timer now.
     pub fire: Action,
     pub held: Option<Refusal>,
-    /// Until it fires.
+    /// The time until the timer fires.
     pub remaining: Span,
-    /// Where it fires.
+    /// The point at which the timer will fire.
     pub at: (f64, f64),
     pub label: Option<Label>,
-    /// For screen readers.
+    /// The description for screen readers.
     pub name: String,
 }
 
 impl TimerTick {
-    /// An FNV-1 hash of node and name, unique in practice.
+    /// Returns an FNV-style hash of the node and the timer's name, unique in practice.
     pub fn number(&self) -> u64 {
         let hash = |hash: u64, byte| hash.wrapping_mul(0x0100_0000_01b3) ^ u64::from(byte);
         self.timer.bytes().fold(u64::from(self.node.0), hash)
     }
 }
 
-/// The least distance between two targets on a lane.
+/// The minimum distance between two click targets on a lane.
 const APART: f64 = 27.0;
 
-/// Beyond so many messages in flight, the others are plain lines.
+/// The number of messages in flight that are drawn in detail. Further messages are plain lines.
 pub(super) const DETAILED: usize = 24;
 
 /// An item that still needs its place on the lane.
@@ -87,7 +87,7 @@ enum Due {
     Timer(TimerTick),
 }
 
-/// The soonest first.
+/// Lays out the messages in flight and the running timers, the soonest first.
 pub(super) fn ahead(plan: &Plan<'_>) -> (Vec<Flight>, Vec<TimerTick>) {
     let mut due: Vec<(Span, NodeId, Due)> = Vec::new();
     let mut expect = |remaining, node, what| {
@@ -141,7 +141,7 @@ fn running(plan: &Plan<'_>) -> impl Iterator<Item = TimerTick> {
     })
 }
 
-/// Before the first step, there is nothing to see but what the run begins with: what customers will ask for.
+/// Lists the scheduled requests as timers before the first step, when there is nothing else to show.
 fn begins(plan: &Plan<'_>) -> impl Iterator<Item = TimerTick> {
     let commands = plan.timeline.world().commands();
     let rules = if plan.position == 0 { plan.timeline.rules() } else { &[] };

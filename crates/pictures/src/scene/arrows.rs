@@ -11,24 +11,24 @@ use crate::words::diagram::fill;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Arrow {
-    /// In [`Index::messages`](crate::engine::Index::messages).
+    /// The message's index in [`Index::messages`](crate::engine::Index::messages).
     pub number: u32,
     pub from: NodeId,
     pub to: NodeId,
     pub sent: usize,
-    /// The step at which it arrived or was lost.
+    /// The step at which the message arrived or was lost.
     pub step: usize,
-    /// All but [`Fate::Handled`] end in a cross.
+    /// The message's fate. The arrow ends in a cross unless this is [`Fate::Handled`].
     pub fate: Fate,
-    /// Whether it is a duplicate.
+    /// Whether the message is a duplicate.
     pub is_copy: bool,
     pub start: (f64, f64),
     pub end: (f64, f64),
     pub label: Option<Label>,
     pub text: String,
-    /// What a terse text means.
+    /// An explanation of `text`, if that is terse.
     pub gloss: Option<Text>,
-    /// For screen readers: sender, receiver, text and fate.
+    /// The description for screen readers: sender, receiver, text and fate.
     pub name: String,
     /// The line as drawn: it stops at the edges of bars.
     #[doc(hidden)]
@@ -37,31 +37,31 @@ pub struct Arrow {
     pub colour: &'static str,
     #[doc(hidden)]
     pub rank: Rank,
-    /// Whether it answers a request of its receiver.
+    /// Whether the message answers a request from its receiver.
     #[doc(hidden)]
     pub is_reply: bool,
-    /// Whether a fault's tag names it: it was lost, delayed or duplicated.
+    /// Whether a fault's tag names the message, because it was lost, delayed or duplicated.
     #[doc(hidden)]
     pub is_tagged: bool,
-    /// Whether a cut, a slow wire or a delay has held it up.
+    /// Whether a cut, a slow wire or a delay has held the message up.
     #[doc(hidden)]
     pub is_late: bool,
-    /// Whether its arrival breaks a law. The last of several votes does not by itself.
+    /// Whether this message's arrival alone breaks a law. False for the last of several votes.
     #[doc(hidden)]
     pub does_harm: bool,
-    /// Whether it is a ping, or the like, that changes nothing. It gets no label.
+    /// Whether the message is a heartbeat that changes nothing. Such an arrow gets no label.
     pub(super) is_idle: bool,
-    /// The step that sent it, or the request that it answers.
+    /// The step that sent the message, or for a reply the step that sent its request.
     pub(super) round: usize,
     pub(super) short: String,
 }
 
-/// Where a lost message ends, as a part of its way.
+/// The fraction of its way at which a lost message's arrow ends.
 const LOST_AT: f64 = 0.62;
-/// No message takes so long without a fault.
+/// The travel time from which a message counts as late. Only a fault makes a message this slow.
 const LATE: Span = Span::s(2);
 
-/// Lays out the messages that end in the drawn steps, or pass out of sight, without labels yet.
+/// Lays out the messages that end in the drawn steps or leave the visible area. Labels are added later.
 #[inline(never)]
 pub(super) fn ended(plan: &Plan<'_>) -> Vec<Arrow> {
     let (index, last) = (plan.index, plan.track.last_drawn());
@@ -149,7 +149,8 @@ pub(super) fn route(plan: &Plan<'_>, line: &MessageLine, end: (f64, f64)) -> Rou
     Route::straight((start.0, start.1 + leaves), (end.0, end.1 - enters))
 }
 
-/// Finds where a message reached a paused node, if it did so by step `until`. From there on it waits unread.
+/// Returns the x coordinate at which a message reached a paused node, if it did so by step `until`.
+/// From there on, the message waits unread.
 pub(super) fn door(plan: &Plan<'_>, line: &MessageLine, until: usize) -> Option<f64> {
     let (index, sent) = (plan.index, line.sent as usize);
     let latency = plan.record(sent)?.sent.get(usize::from(line.nth_send?))?.latency;

@@ -9,30 +9,30 @@ use crate::words::diagram::fill;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tick {
-    /// 0 is the start.
+    /// The step, where 0 is the start of the run.
     pub step: usize,
     pub x: f64,
-    /// Where its part of the axis begins.
+    /// The x coordinate at which the step's part of the axis begins.
     pub from: f64,
-    /// Its time, if there is room.
+    /// The step's time, if there is room.
     pub label: Option<Label>,
     pub name: String,
 }
 
-/// A long wait, or folded steps, in little room.
+/// A break in the axis, which stands for a long wait or for folded steps.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Break {
-    /// The step that followed.
+    /// The first step after the break.
     pub step: usize,
-    /// How many steps are not shown.
+    /// The number of hidden steps.
     pub hidden: usize,
     pub x: f64,
     #[doc(hidden)]
     pub w: f64,
-    /// Whether the blocks of repeats stand for all that it hides.
+    /// Whether all hidden steps are counted in the blocks of repeats.
     #[doc(hidden)]
     pub is_repeat: bool,
-    /// Whether changes of bars are folded too, so that it must cover them.
+    /// Whether the break must cover the bars, because it also hides some of their changes.
     #[doc(hidden)]
     pub is_opaque: bool,
     /// The duration and number of folded steps, if there is room.
@@ -64,7 +64,7 @@ pub(super) fn ticks(plan: &Plan<'_>) -> (Vec<Tick>, Vec<Break>) {
     let mut placer = Placer::default();
     let mut write = |text: &str, x: f64, margin: f64| {
         let w = width(text, Face::Sans) + 4.0;
-        // The first time is wider than the margin before it.
+        // The first label is wider than the margin to its left, so it moves right.
         let at = (
             if x == 0.0 { x.max(plan.left() + w / 2.0 + 1.0) } else { x },
             plan.frame.axis + BELOW,
@@ -100,7 +100,7 @@ pub(super) fn ticks(plan: &Plan<'_>) -> (Vec<Tick>, Vec<Break>) {
         let is_key = step == 0 || plan.rank(step) == super::Rank::Key;
         waits.push(if is_key { Span::LONGEST } else { waited });
     }
-    // The times of key moments and after long waits say the most.
+    // Label key moments first, then steps after long waits: their times are the most informative.
     let mut written = Vec::new();
     for (least, margin) in [(Span::LONGEST, 16.0), (LONG, 64.0), (Span::us(1), 200.0)] {
         for (tick, _) in ticks.iter_mut().zip(&waits).filter(|(_, waited)| **waited >= least) {
@@ -114,10 +114,10 @@ pub(super) fn ticks(plan: &Plan<'_>) -> (Vec<Tick>, Vec<Break>) {
     (ticks, breaks)
 }
 
-/// A fold of so many steps says how many.
+/// The minimum number of folded steps for which a break shows their count.
 const MANY: usize = 12;
 
-/// The moments ahead that have a mark.
+/// The future times that are marked on the axis.
 const MARKED: [Span; 5] = [Span::ms(10), Span::ms(100), Span::s(1), Span::s(10), Span::s(60)];
 
 pub(super) fn moments(plan: &Plan<'_>) -> Vec<Moment> {
@@ -130,11 +130,11 @@ pub(super) fn moments(plan: &Plan<'_>) -> Vec<Moment> {
         let fits = room.x + w <= plan.right() + 4.0 && placer.is_free(&room);
         Moment { span, x, label: fits.then(|| placer.write(&text, room)) }
     };
-    // If there is little room, the later ones matter more.
+    // Place later times first, as they matter more when room is short.
     MARKED.into_iter().rev().map(moment).collect()
 }
 
-/// The visible steps that broke a law.
+/// Creates a flag for each visible step that broke a law.
 pub(super) fn flags(plan: &Plan<'_>, badges: &[KeyBadge]) -> Vec<Flag> {
     let mut flags: Vec<Flag> = Vec::new();
     for (law, step) in plan.index.standing_breaks(plan.position) {

@@ -6,9 +6,9 @@ use crate::explanation::NumberedSentence;
 use crate::key_moments::{KeyKind, KeyMoment};
 use crate::sorted;
 
-/// The room for a number.
+/// The width reserved for a key moment's number.
 const DISC: f64 = 21.0;
-/// The middles of the row of numbers, and of the row below it for titles that have no room there.
+/// The vertical centres of the row of numbers, and of a second row for titles that do not fit into the first.
 const ROWS: [f64; 2] = [12.0, 30.0];
 
 /// A key moment's number and title.
@@ -19,7 +19,7 @@ pub struct KeyBadge {
     pub kind: KeyKind,
     /// The middle of the number.
     pub at: (f64, f64),
-    /// The point of the lanes at which it happens.
+    /// The point among the lanes at which the step happens.
     pub target: (f64, f64),
     pub title: String,
     pub label: Option<Label>,
@@ -71,8 +71,8 @@ pub(super) fn target(plan: &Plan<'_>, items: &Items, step: usize) -> Point {
     node.or(block).map(|node| (x, frame.line(node))).or(mark).or(arrow).unwrap_or((x, frame.top))
 }
 
-/// Puts each title after its number, or else before it. Titles that decide the run choose first, and may stand below
-/// their numbers. The others may be left out: the lanes show faults and money anyway.
+/// Places each title after its number, or else before it. Decisive titles are placed first, and may go below their
+/// numbers. Other titles may be omitted, since the lanes show faults and money anyway.
 fn write_titles(plan: &Plan<'_>, badges: &mut [KeyBadge]) {
     let decides = |kind| {
         !matches!(kind, KeyKind::Fault | KeyKind::Repair | KeyKind::Money | KeyKind::Premise)
@@ -89,11 +89,11 @@ fn write_titles(plan: &Plan<'_>, badges: &mut [KeyBadge]) {
         let room = |x, row: usize, w| Rect { x, y: ROWS[row] - 7.0, w, h: 14.0 };
         let w = width(title, Face::Strong) + 4.0;
         let mut rooms = vec![(title, room(x + DISC / 2.0, 0, w))];
-        // Right after another number, it would be read as that one's.
+        // A title right after the previous number would seem to belong to that number.
         if nth == 0 || badges[nth - 1].at.0 + 2.0 * DISC + w < x {
             rooms.push((title, room(x - DISC / 2.0 - w, 0, w)));
         }
-        // The last damage needs no number: it chooses first, and stands right below it.
+        // The last damage's title need not repeat its number: it is placed first, so it is right below the number.
         let is_outcome =
             kind == KeyKind::Damage && badges[nth + 1..].iter().all(|later| later.kind != kind);
         let below = if is_outcome { title.clone() } else { format!("{number} {title}") };
@@ -115,12 +115,13 @@ fn write_titles(plan: &Plan<'_>, badges: &mut [KeyBadge]) {
     }
 }
 
-/// Returns the first place for a number. In a wide drawing, the corner above the names has buttons.
+/// Returns the leftmost position for a number. In a wide drawing, buttons occupy the corner above the names.
 fn leftmost(plan: &Plan<'_>) -> f64 {
     plan.left() + DISC / 2.0 - if plan.frame.is_narrow() { plan.frame.gutter } else { 0.0 }
 }
 
-/// Places the numbers near their steps: halfway between pushing the crowded ones right, and pushing them left.
+/// Places the numbers near their steps, without overlaps.
+/// Averages the results of pushing crowded numbers right and of pushing them left.
 fn spread(plan: &Plan<'_>, badges: &[KeyBadge]) -> Vec<f64> {
     let push_right = |mut places: Vec<f64>| {
         let mut free = leftmost(plan);

@@ -29,28 +29,28 @@ pub enum BarKind {
 pub struct Bar {
     pub kind: BarKind,
     pub lane: NodeId,
-    /// Who holds the lock, according to the bar.
+    /// The lock's holder, according to this bar.
     pub holder: NodeId,
-    /// What is booked, if the bar is about that.
+    /// The payment, if the bar shows a booking.
     pub payment: Option<PaymentId>,
-    /// The step at which it began.
+    /// The step at which the bar begins.
     pub since: usize,
     pub x: f64,
     pub w: f64,
     pub y: f64,
     pub h: f64,
-    /// Where it will end, if it has an end.
+    /// The x coordinate at which the bar's lease will expire, if it has one.
     pub expected: Option<f64>,
     pub label: Option<Label>,
     pub name: String,
     #[doc(hidden)]
     pub colour: &'static str,
-    /// Candidates for its label, longest first.
+    /// The candidate labels, longest first.
     pub(super) texts: Vec<String>,
 }
 
 impl Bar {
-    /// Lays out a bar of a lane's own, from one step to another.
+    /// Lays out a bar from step `since` to step `last`, with the lane's own node as its holder.
     pub(super) fn new(
         plan: &Plan<'_>,
         kind: BarKind,
@@ -81,7 +81,7 @@ impl Bar {
         Rect { x: self.x, y: self.y, w: self.w, h: self.h }
     }
 
-    /// Unique within the run.
+    /// Returns an id that is unique within the run.
     pub fn number(&self) -> u64 {
         let [lane, holder, kind] = [self.lane.0, self.holder.0, self.kind as u8].map(u64::from);
         let payment = self.payment.map_or(0, |payment| u64::from(payment.0 as u16) + 1);
@@ -90,7 +90,8 @@ impl Bar {
 }
 
 impl ClaimStatus {
-    /// Chooses the bar. Copies and old leaders lag behind in every run, so that is wrong only in one that `is_troubled`.
+    /// Chooses the kind of bar. Copies and old leaders lag behind in every run, so they are marked
+    /// as wrong only if `is_troubled`: after a fault or a broken law.
     fn kind(self, lane: NodeId, holder: NodeId, is_troubled: bool) -> BarKind {
         match self {
             ClaimStatus::OnRecord => BarKind::Record,
@@ -139,7 +140,8 @@ pub(super) fn bars(plan: &Plan<'_>) -> Vec<Bar> {
     bars
 }
 
-/// Adds a bar. A contradiction that goes on for another reason stays one bar, with the texts that are true of all of it.
+/// Adds a bar. If a contradiction continues for another reason, extends the previous bar instead,
+/// and keeps only the texts that both share.
 fn join(bars: &mut Vec<Bar>, bar: Bar) {
     let last = bars.iter_mut().rev().find(|last| last.lane == bar.lane).filter(|last| {
         [last.kind, bar.kind] == [BarKind::Doubt; 2]
@@ -176,7 +178,7 @@ fn bar(
     let last = until.unwrap_or(plan.position);
     let kind = says.kind(lane, holder, trouble <= last);
     let mut texts = said(plan, holder, says);
-    // A claim's shortest text is the same whether it is right or wrong.
+    // A claim's shortest text does not show that the claim is wrong, so add a marker.
     if let ClaimStatus::BothWorkOn(task, _) = says {
         texts.insert(1, fill(BOTH_ON.say(plan.words.lang), &[task.to_string()]));
         texts[2].push('!');
@@ -199,7 +201,7 @@ fn bar(
     }
 }
 
-/// The texts of a bar, longest first.
+/// Returns a bar's candidate labels, longest first.
 fn said(plan: &Plan<'_>, holder: NodeId, says: ClaimStatus) -> Vec<String> {
     let words = plan.words;
     let name = |node| plan.name(node);
@@ -264,7 +266,7 @@ fn said(plan: &Plan<'_>, holder: NodeId, says: ClaimStatus) -> Vec<String> {
     }
 }
 
-/// Where the timer that ends the lease stands.
+/// Returns the x coordinate of the timer that ends the lease.
 fn expected(plan: &Plan<'_>, kind: BarKind, lane: NodeId) -> Option<f64> {
     if kind == BarKind::Doubt {
         return None;

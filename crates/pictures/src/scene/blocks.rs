@@ -1,4 +1,4 @@
-//! Blocks: a fault for as long as it lasts, or a repeat with its count.
+//! Blocks on the lanes, which show a fault's duration, or a repeated exchange with its count.
 
 use std::borrow::Cow;
 
@@ -23,7 +23,7 @@ const NO_ANSWER: Text = Text::new("no answer", "无回音");
 
 /// The most faults that get a block although their steps are folded.
 const MOST_FOLDED: usize = 32;
-/// So many exchanges of a repeat are read for its text.
+/// The number of a repeat's exchanges that are sampled for its label.
 const SAMPLES: usize = 6;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,12 +38,12 @@ pub enum BlockKind {
 pub struct LaneBlock {
     pub kind: BlockKind,
     pub node: NodeId,
-    /// Its first and its last step.
+    /// The block's first and last step.
     pub steps: (usize, usize),
     pub area: Rect,
     pub label: Option<Label>,
     pub name: String,
-    /// Candidates for its label, longest first.
+    /// The candidate labels, longest first.
     pub(super) texts: Vec<String>,
 }
 
@@ -85,7 +85,7 @@ fn block(
     LaneBlock { kind, node, steps, area, label: None, name, texts }
 }
 
-/// Tells whether the run is drawn to its end, so that a fault that still holds has no length.
+/// Returns whether the run is over and drawn to its end. A fault that is still active is then shown without a duration.
 fn has_ended(plan: &Plan<'_>) -> bool {
     if plan.position < plan.timeline.len() {
         return false;
@@ -132,7 +132,7 @@ fn of_fault(plan: &Plan<'_>, fault: &RunFault) -> Vec<LaneBlock> {
         Action::Delay(_, by) => fill(SLOW.say(lang), &[plan.duration(by)]),
         _ => if fault.partition(run).is_some() { CUT_OFF } else { CUT }.say(lang).to_owned(),
     };
-    // The node with the most links stands for those of them that end together.
+    // Links whose faults end together share one block, on the node that has the most of these links.
     let mut links: Vec<_> = fault.links.iter().map(|link| (*link, end(Some(*link)))).collect();
     let mut blocks = Vec::new();
     while let Some(&((from, to), end)) = links.last() {
@@ -167,7 +167,7 @@ fn peers(plan: &Plan<'_>, node: NodeId, links: &[Cut]) -> String {
     plan.nodes().filter_map(peer).collect::<Vec<_>>().join(", ")
 }
 
-/// Makes the block of those exchanges that have been told, and that the zoom has not opened.
+/// Creates the block for those of a repeat's exchanges that are in the visible range and still folded.
 fn of_repeat(plan: &Plan<'_>, repeat: &Repeat) -> Option<LaneBlock> {
     let in_sight = plan.track.base()..=plan.track.last_drawn();
     let is_folded = |start: &usize| in_sight.contains(start) && !plan.track.has(*start);
@@ -192,7 +192,7 @@ fn of_repeat(plan: &Plan<'_>, repeat: &Repeat) -> Option<LaneBlock> {
     Some(block)
 }
 
-/// Words the first reply to the messages of a step, or says that a loss has left them without one.
+/// Returns the label of the first reply to a step's messages, or “no answer” if a request was lost and none came.
 fn answer(plan: &Plan<'_>, step: usize) -> Option<String> {
     let messages = plan.index.messages();
     let requests = &messages[plan.index.sent_between(step, step)];

@@ -1,4 +1,4 @@
-//! Holds the claims of nodes against each other, for both pictures: who believes something that is not so?
+//! Compares the nodes' claims to find false beliefs, for both the timeline and the stage.
 
 use crate::engine::Index;
 use crate::kernel::NodeId;
@@ -7,27 +7,27 @@ use crate::ledger::{Cents, Claim, Claimed, PaymentId};
 /// A claim, judged against all others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ClaimStatus {
-    /// According to its service, it holds the lock.
+    /// The lock service records the node as the holder.
     OnRecord,
     Believes,
-    /// It believes that it holds the lock, but is wrong or not the only one.
+    /// A worker believes that it holds the lock, but is wrong or is not the only worker to believe so.
     BelievesBut(Contradiction),
     /// A bank waits for a decision.
     InDoubt,
     Reserved,
-    /// It has done its part, and can still undo it.
+    /// A bank has done its part, and can still undo that part.
     Undoable,
     /// A worker has this task.
     WorksOn(PaymentId),
-    /// Another one has it, too.
+    /// A worker has this task, and so does the given other worker.
     BothWorkOn(PaymentId, NodeId),
-    /// A replica’s leader, and the term.
+    /// A replica recognises a leader, possibly itself, in this term.
     Leads(u32),
-    /// Another one has taken over.
+    /// A node believes that it leads this term, but the given node has taken over.
     Replaced(u32, NodeId),
     /// A balance.
     Shows(Cents),
-    /// A copy of a balance that is another one by now.
+    /// A stale copy of a balance, and the current balance.
     ShowsBut(Cents, Cents),
 }
 
@@ -39,7 +39,7 @@ pub(crate) enum Contradiction {
     LeaseOver,
 }
 
-/// A judged claim: the node that makes it, holder, and what is said.
+/// A judged claim: the node that makes it, the node that it is about, and its status.
 pub(crate) type Content = (NodeId, NodeId, ClaimStatus);
 
 /// Tells from the first changes of a run's claims whether a service keeps the lock.
@@ -48,7 +48,7 @@ pub(crate) fn is_served(index: &Index) -> bool {
     first.any(|(_, claims)| Claimed::OnRecord.among(claims).next().is_some())
 }
 
-/// Judges the claims of one moment. `served`: a service keeps the lock.
+/// Judges the claims of one moment. `served` says whether a service keeps the lock.
 pub(crate) fn contents(claims: &[Claim], served: bool) -> Vec<Content> {
     let content = |claim: &Claim| {
         let says = match claim.kind {
@@ -75,7 +75,7 @@ fn works_on(claims: &[Claim], claim: &Claim, task: PaymentId) -> ClaimStatus {
         .map_or(ClaimStatus::WorksOn(task), |other| ClaimStatus::BothWorkOn(task, other.lane))
 }
 
-/// A leader may not know yet that it was replaced. Its followers do not care.
+/// Judges a claim of leadership. Only an outdated leader is marked as replaced, not its followers.
 fn leads(claims: &[Claim], claim: &Claim, term: u32) -> ClaimStatus {
     let replaces = |other: &&Claim| match other.kind {
         Claimed::Leads(later) => later > term || later == term && other.whose != claim.whose,
@@ -96,8 +96,8 @@ fn shows(claims: &[Claim], claim: &Claim, balance: Cents) -> ClaimStatus {
     differs.map_or(ClaimStatus::Shows(balance), |original| ClaimStatus::ShowsBut(balance, original))
 }
 
-/// Why a worker's belief is in doubt. A service's record is right, whatever the worker's own lease says.
-/// Without a service, two believers contradict each other.
+/// Finds what contradicts a worker's belief that it holds the lock.
+/// A service's record overrides the worker's own lease. Without a service, two believers contradict each other.
 fn contradiction(claims: &[Claim], worker: NodeId, served: bool) -> Option<Contradiction> {
     let is_on_record =
         |worker: NodeId| Claimed::OnRecord.among(claims).any(|record| record.whose == worker);

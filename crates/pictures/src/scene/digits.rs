@@ -1,8 +1,8 @@
 //! Formats numbers with integers: formatting floats would add more code than this whole module.
 
-/// The last `places` digits are decimals; trailing zeros are dropped: `1250`, 3 is `1.25`.
+/// Formats `value` with its last `places` digits as decimals, without trailing zeros: `decimal(1250, 3)` is `1.25`.
 pub fn decimal(value: i64, places: u32) -> String {
-    // Digit by digit from the last one: a frame has hundreds of numbers, and `format!` is several times slower.
+    // Build the digits in reverse. A frame has hundreds of numbers, and `format!` is several times slower.
     let (mut rest, mut place) = (value.unsigned_abs(), 0);
     let mut text = Vec::with_capacity(8);
     while rest > 0 || place <= places {
@@ -23,7 +23,7 @@ pub fn decimal(value: i64, places: u32) -> String {
     String::from_utf8(text).unwrap_or_default()
 }
 
-/// With at most one decimal.
+/// Formats a length with at most one decimal.
 pub fn tenths(length: f64) -> String {
     decimal((length * 10.0).round() as i64, 1)
 }

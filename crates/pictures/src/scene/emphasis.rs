@@ -1,11 +1,11 @@
-//! Weighs arrows by what follows from them: pings that change nothing recede, and answers that cause waste stand out.
+//! Ranks arrows by their effects: pings that change nothing are faded, and answers that cause waste stand out.
 
 use super::repeats::is_smooth;
 use super::{Arrow, Plan, Rank};
 use crate::kernel::Fate;
 use crate::protocols::waste::Waste;
 
-/// Corrects the ranks that arrows have from their steps. Key moments and the focus keep theirs.
+/// Adjusts the ranks that arrows inherit from their steps. Arrows of key moments or in focus are left unchanged.
 #[inline(never)]
 pub(super) fn weigh(plan: &Plan<'_>, arrows: &mut [Arrow]) {
     let waste = plan.timeline.waste(plan.position);
@@ -18,7 +18,7 @@ pub(super) fn weigh(plan: &Plan<'_>, arrows: &mut [Arrow]) {
     }
 }
 
-/// Tells whether an answer, such as a cache's miss, sends its receiver on to the node that bears the waste.
+/// Returns whether an answer, such as a cache miss, makes its receiver contact the node where the waste occurs.
 fn leads_to(plan: &Plan<'_>, arrow: &Arrow, waste: &Waste) -> bool {
     let next = &plan.index.messages()[plan.index.sent_between(arrow.step, arrow.step)];
     arrow.is_reply

@@ -1,4 +1,4 @@
-//! Measures of the drawing, in pixels.
+//! The dimensions of the drawing, in pixels.
 
 use super::labels::{self, Face, Rect};
 use crate::engine::Timeline;
@@ -9,16 +9,16 @@ use crate::words::Lang;
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Viewport {
     pub width: f64,
-    /// The lanes share it, as long as their names can be read. 0 uses the natural height.
+    /// The height that the lanes share. It is exceeded if their names would not fit. 0 means the natural height.
     pub height: f64,
     pub lang: Lang,
-    /// Show the whole run, drawn smaller, not the last steps in full.
+    /// Whether to shrink the whole run to fit, instead of showing the last steps at full size.
     pub fit: bool,
 }
 
 impl Viewport {
-    /// Makes the viewport of a place of so many pixels, and returns the factor by which its drawing is to be enlarged.
-    /// So text grows with the room.
+    /// Returns the viewport for `width` by `height` pixels, and the scale factor to draw it with.
+    /// The factor makes text grow with the available room.
     #[doc(hidden)]
     pub fn enlarged((width, height): (f64, f64), lang: Lang) -> (Viewport, f64) {
         let by_height = if height > 0.0 {
@@ -62,11 +62,11 @@ const MAX_FACTOR: f64 = 2.0;
 /// The least height that is enlarged. Below it, enlarging could leave room only for a strip.
 const MIN_ENLARGED_HEIGHT: f64 = 1.1 * Frame::STRIP;
 
-/// The room for what is under way after the last step.
+/// The width reserved after the last step for messages in flight and timers.
 pub(super) const RESERVE: f64 = 64.0;
 /// The height of a folded lane.
 const FOLDED: f64 = 22.0;
-/// The most lanes, and the row of a node that has none.
+/// The maximum number of lanes. Also the row number that means “no lane”.
 const NO_ROW: u8 = 64;
 
 /// The height of a bar.
@@ -75,7 +75,7 @@ const BAR: f64 = 18.0;
 /// The distance between the names and the first step.
 pub(super) const MARGIN: f64 = 12.0;
 
-/// Heights of a lane: the least for its name, and without a given height.
+/// The minimum height of a lane, which just fits its name. `NATURAL` applies when no height is given.
 const LEAST: f64 = 13.0;
 const NATURAL: f64 = 80.0;
 /// The least height of a lane that has a note below its name.
@@ -114,25 +114,25 @@ pub struct Frame {
     rows: [u8; NO_ROW as usize],
     /// One bit for each row that is folded.
     folded: u64,
-    /// One bit for each row that has little traffic, and the height of such a row.
+    /// One bit for each row that has little traffic. `quiet_lane` is the height of such a row.
     quiet: u64,
     quiet_lane: f64,
-    /// Whether what nodes have booked stands below their bars, not in their place.
+    /// Whether a node's bookings are drawn in a second row, below its other bars.
     pub(super) two_rows: bool,
 }
 
 impl Frame {
-    /// A lower place gets a strip.
+    /// The height below which the timeline is drawn as a strip.
     #[doc(hidden)]
     pub const STRIP: f64 = 130.0;
-    /// A narrower place gets narrower margins.
+    /// The width below which the timeline gets narrower margins.
     #[doc(hidden)]
     pub const NARROW: f64 = 600.0;
     /// The room for the mark of a crash within a step.
     #[doc(hidden)]
     pub const PIN: f64 = 13.0;
 
-    /// Measures a drawing with these lanes from top to bottom, and with room for any of the `names`.
+    /// Computes the frame for these lanes, with a gutter wide enough for any of the `names`.
     pub(super) fn of(
         viewport: &Viewport,
         timeline: &Timeline,
@@ -152,7 +152,7 @@ impl Frame {
             rows.get_mut(node.index()).into_iter().for_each(|place| *place = row);
         }
         let count = open.len().max(1) as f64;
-        // Below the last of some close lanes, a text needs a little more room.
+        // If the lanes are close together, a label below the last lane needs a little extra room.
         let is_close =
             !is_strip && (32.0..54.0).contains(&((viewport.height - top - below) / count));
         let shelf = FOLDED * folded.len() as f64 + if is_close { 10.0 } else { 0.0 };
@@ -186,7 +186,7 @@ impl Frame {
             folded: folded_rows,
             quiet: quiet_rows,
             quiet_lane,
-            // A replica has a leader and a log.
+            // A replica needs one row for its leader and one for its log.
             two_rows: !timeline.world().nodes_as(Role::Replica).is_empty(),
         }
     }
@@ -202,34 +202,34 @@ impl Frame {
         self.width - self.start() - self.reserve
     }
 
-    /// The playhead is at the end of a run of this length.
+    /// Returns the frame with its playhead at the end of a run that is `length` pixels long.
     #[doc(hidden)]
     pub fn ended(self, length: f64) -> Frame {
         Frame { playhead: self.start() + length, ..self }
     }
 
-    /// Where a run begins that is seen as a whole.
+    /// Returns the x coordinate of the run's start when the whole run is shown.
     #[doc(hidden)]
     pub fn start(&self) -> f64 {
         self.gutter + MARGIN
     }
 
-    /// The length of an axis that ends at the right edge.
+    /// Returns the length of an axis that ends at the right edge.
     pub(super) fn reach(&self) -> f64 {
         self.width - self.start() - 12.0
     }
 
-    /// Width of the past.
+    /// Returns the width between the lanes' names and the playhead.
     pub fn past(&self) -> f64 {
         self.playhead - self.gutter
     }
 
-    /// Distance from the playhead to the next moment.
+    /// Returns the distance from the playhead to the start of the future axis.
     pub fn nearest(&self) -> f64 {
         18.0
     }
 
-    /// Width of the axis ahead.
+    /// Returns the width of the future axis.
     pub fn future(&self) -> f64 {
         (self.width - self.playhead - self.nearest() - 14.0).clamp(8.0, 320.0)
     }
@@ -238,7 +238,7 @@ impl Frame {
         self.rows.get(node.index()).copied().unwrap_or(NO_ROW)
     }
 
-    /// Puts nodes on the lane of the first of them.
+    /// Puts all `nodes` on the first node's lane.
     pub(super) fn share_lane(&mut self, nodes: &[NodeId]) {
         let row = self.row(nodes[0]);
         for node in nodes {
@@ -251,7 +251,7 @@ impl Frame {
         self.has(node) && !self.rows[..node.index()].contains(&self.row(node))
     }
 
-    /// Tells whether a node has an open lane.
+    /// Returns whether a node has a lane that is not folded.
     #[doc(hidden)]
     pub fn has(&self, node: NodeId) -> bool {
         self.row(node) < NO_ROW && !self.is_folded(node)
@@ -272,7 +272,7 @@ impl Frame {
         }
     }
 
-    /// Lists how far below a lane's line a bar or a block can stand, the best place first.
+    /// Lists the vertical offsets from a lane's line at which a bar or block can be drawn, the best first.
     pub(super) fn rows_of_lane(&self) -> impl Iterator<Item = f64> + use<> {
         let row = self.bar_height() + 1.0;
         let count = if self.is_strip { 1.0 } else { self.lane / row };
@@ -291,7 +291,7 @@ impl Frame {
         (self.lane >= NOTED).then_some(14.0)
     }
 
-    /// Measures the handle of a playhead at `x`, which shows the time `now`.
+    /// Returns the area of the playhead's handle at `x`, sized for the text `now`.
     #[doc(hidden)]
     pub fn knob(&self, x: f64, now: &str) -> Rect {
         let w = labels::width(now, Face::Strong) + 8.0;
@@ -323,13 +323,13 @@ impl Frame {
             .map_while(|row| Some(NodeId(self.rows.iter().position(|own| *own == row)? as u8)))
     }
 
-    /// Returns the height of a strip's rail.
+    /// Returns the y coordinate of a strip's rail.
     #[doc(hidden)]
     pub fn rail(&self) -> f64 {
         self.height / 2.0
     }
 
-    /// The lane's centre line.
+    /// Returns the y coordinate of the lane's centre line.
     pub fn line(&self, node: NodeId) -> f64 {
         if self.is_strip {
             return self.rail();
@@ -337,13 +337,13 @@ impl Frame {
         (self.lane_top(node) + self.height_of(node) / 2.0).floor() + 0.5
     }
 
-    /// Returns the height at which crashes within a node's steps are marked.
+    /// Returns the y coordinate at which crashes within a node's steps are marked.
     #[doc(hidden)]
     pub fn pins(&self, node: NodeId) -> f64 {
         self.line(node) - (self.lane / 2.0).min(22.0)
     }
 
-    /// The top of the lane's bars.
+    /// Returns the top of the lane's bars.
     pub fn bar(&self, node: NodeId) -> f64 {
         self.line(node) - self.bar_height() / 2.0
     }
@@ -357,18 +357,18 @@ impl Frame {
         ((self.lane * 0.41).floor() * 2.0).clamp(2.0, most)
     }
 
-    /// The top and the height of what a lane has booked.
+    /// Returns the top and the height of the bars that show a lane's bookings.
     pub(super) fn posting(&self, node: NodeId) -> (f64, f64) {
         let (top, height) = (self.bar(node), self.bar_height());
         (if self.two_rows { top + height + 1.0 } else { top }, height)
     }
 
-    /// Tells whether there is room for what lanes have booked.
+    /// Returns whether the lanes have room to show bookings.
     pub(super) fn has_postings(&self) -> bool {
         !self.two_rows || self.lane >= 4.0 * BAR
     }
 
-    /// Lists the middles of the gaps between lanes, on the way from one height to another.
+    /// Lists the y coordinates of the borders between lanes, in order from `from` to `to`.
     pub(super) fn gaps(&self, from: f64, to: f64) -> impl Iterator<Item = f64> {
         let tops = (1..NO_ROW).map(|row| self.row_top(row)).take_while(|top| *top < from.max(to));
         let mut gaps: Vec<_> = tops.filter(|top| *top > from.min(to)).collect();

@@ -13,7 +13,7 @@ pub(super) const APART: f64 = 1.0;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Face {
-    /// Messages, rules and timers.
+    /// Monospace, for messages, rules and timers.
     Mono,
     Sans,
     /// Bold.
@@ -51,7 +51,7 @@ impl Rect {
             && other.y < self.y + self.h
     }
 
-    /// Whether a line segment crosses it.
+    /// Returns whether a line segment crosses the rectangle.
     pub fn is_crossed(&self, (x1, y1): (f64, f64), (x2, y2): (f64, f64)) -> bool {
         let (mut from, mut to) = (0.0f64, 1.0f64);
         let sides =
@@ -85,7 +85,7 @@ impl Label {
         Label { text: text.to_owned(), x: room.x + 2.0, y: room.centre().1 + TEXT * 0.35, room }
     }
 
-    /// `x` is the left edge, `y` the centre.
+    /// Creates a label with its left edge at `x` and its vertical centre at `y`.
     pub fn at(text: String, face: Face, x: f64, y: f64) -> Label {
         let room = Rect { x, y: y - LINE / 2.0, w: width(&text, face) + 4.0, h: LINE };
         Label { text, x: x + 2.0, y: y + TEXT * 0.35, room }
@@ -113,8 +113,8 @@ fn advance(c: char, face: Face) -> f64 {
     }
 }
 
-/// Shortens a text with an ellipsis if needed. `None` if fewer than two characters fit. What tells nodes apart stays:
-/// `memca…-b`.
+/// Shortens a text with an ellipsis if needed.
+/// Returns `None` if fewer than two characters fit. Keeps the suffix that distinguishes nodes: `memca…-b`.
 pub fn shorten(text: &str, face: Face, room: f64) -> Option<String> {
     if width(text, face) <= room {
         return Some(text.to_string());
@@ -162,13 +162,13 @@ impl Placer {
         }
     }
 
-    /// Takes a label's room, and keeps others from touching it.
+    /// Creates a label in `room`, and reserves that area with a margin.
     pub(super) fn write(&mut self, text: &str, room: Rect) -> Label {
         self.take(Rect::around(room.centre(), room.w + 4.0 * APART, room.h + 2.0 * APART));
         Label::within(text, room)
     }
 
-    /// Takes the first label that fits.
+    /// Returns the first candidate whose area is free, and reserves that area.
     pub fn first_free(&mut self, candidates: impl IntoIterator<Item = Label>) -> Option<Label> {
         let found = candidates.into_iter().find(|label| self.is_free(&label.room))?;
         self.take(found.room);

@@ -15,38 +15,38 @@ pub struct Lane {
     pub node: NodeId,
     pub name: String,
     pub health: Health,
-    /// In words, unless it is running.
+    /// The node's health in words, or `None` if it is running.
     pub state: Option<&'static str>,
-    /// Its main value or state.
+    /// The node's main value or state.
     pub badge: String,
-    /// What is unusual about its clock and links.
+    /// The notes on the node's clock rate and cut links.
     pub notes: String,
     pub top: f64,
     pub line: f64,
-    /// The left end of its line, in the content's coordinates.
+    /// The left end of the lane's line, in the content's coordinates.
     pub start: f64,
     #[doc(hidden)]
     pub colour: &'static str,
-    /// The words below its name, such as `coordinator`.
+    /// The words below the node's name, such as `coordinator`.
     #[doc(hidden)]
     pub role: String,
 }
 
 impl Lane {
-    /// All of its texts in one line.
+    /// Joins the lane's name, badge and notes into one line.
     pub fn all(&self) -> String {
         let parts = [&self.name, &self.badge, &self.notes].into_iter().map(String::as_str);
         parts.filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ")
     }
 }
 
-/// When a node was down or paused.
+/// An interval during which a node was down or paused.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Band {
     pub node: NodeId,
     pub health: Health,
-    /// The step at which it began.
+    /// The step at which the interval begins.
     pub since: usize,
     pub x: f64,
     pub w: f64,
@@ -99,7 +99,7 @@ fn lane(plan: &Plan<'_>, node: NodeId) -> Option<Lane> {
     })
 }
 
-/// Names a node's role, if its name does not, and it lasts for the whole run.
+/// Returns a node's role, if the role lasts for the whole run and is not evident from the node's name.
 pub(super) fn lasting_role(run: &Timeline, node: NodeId, lang: Lang) -> Option<String> {
     let (Machine::Coordinator | Machine::Worker | Machine::Database) =
         run.world().machines()[node.index()]
@@ -109,7 +109,8 @@ pub(super) fn lasting_role(run: &Timeline, node: NodeId, lang: Lang) -> Option<S
     Some(diagram(lang).phrase(&run.branch().world(0).card(node)?.role?))
 }
 
-/// Chooses the words below a lane's name, if they have room. A whole timeline names only coordinators, and a user's calls.
+/// Returns the role to show below a lane's name, if it fits.
+/// Outside the figure of Why?, only coordinators and a user's calls show a role.
 fn role(plan: &Plan<'_>, node: NodeId, room: f64) -> Option<String> {
     let is_told = plan.causes.is_some()
         || !plan.world.calls().is_empty()
@@ -137,7 +138,7 @@ fn notes(plan: &Plan<'_>, node: NodeId, rate: Rate, room: f64) -> String {
     shorten(&all(&cuts), Face::Sans, room).unwrap_or_default()
 }
 
-/// `2` or `0.5`.
+/// Formats a clock rate as a factor, such as `2` or `0.5`.
 pub(super) fn factor(rate: Rate) -> String {
     decimal(rate.as_permille().into(), 3)
 }

@@ -9,14 +9,14 @@ use super::{
 use crate::key_moments::KeyKind;
 use crate::sorted;
 
-/// Lanes are close if they have less height than this.
+/// The lane height below which lanes count as close together.
 const CLOSE: f64 = 42.0;
-/// A request with a longer label may shrink to its name in capitals, such as `SELECT`.
+/// The label length above which a request may be shortened to its name in capitals, such as `SELECT`.
 const LONG_LABEL: usize = 12;
-/// Among more arrows than these, neither bows nor their labels find room.
+/// The number of arrows above which they are neither curved nor labelled, for lack of room.
 pub(super) const MOST_LABELLED: usize = 300;
 
-/// The order in which steps choose places for their texts.
+/// The priority of a step when labels are placed, the highest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Rank {
     /// A key moment.
@@ -24,7 +24,7 @@ pub enum Rank {
     InFocus,
     News,
     Other,
-    /// Routine in a dense drawing: faint.
+    /// A routine step in a dense drawing, which is drawn faintly.
     Background,
 }
 
@@ -92,11 +92,11 @@ pub(super) fn label(plan: &Plan<'_>, items: &mut Items, badges: &[KeyBadge]) {
     }
 }
 
-/// Labels faults, damage and money, and adds the faults' blocks to the `covers` of bars.
+/// Labels faults, damage and money. Adds the faults' blocks to `covers`, the areas that bars' labels must avoid.
 pub(super) fn label_faults(space: &mut Space<'_>, items: &mut Items, covers: &mut Vec<Rect>) {
     let plan = space.plan;
     for block in items.blocks.iter_mut().filter(|block| block.kind != BlockKind::Repeat) {
-        // The last text lacks the length.
+        // Leave out the last candidate, which lacks the fault's duration.
         let (area, timed) = (block.area, &block.texts[..block.texts.len().max(2) - 1]);
         let inside = space.inside(area, timed, Face::Strong, covers, false);
         let middle = area.x.max(plan.left()).midpoint((area.x + area.w).min(plan.right()));
@@ -106,7 +106,7 @@ pub(super) fn label_faults(space: &mut Space<'_>, items: &mut Items, covers: &mu
         covers.push(area);
     }
     for mark in items.marks.iter_mut().rev().filter(|mark| mark.is_bold()) {
-        // The block of a crash names it.
+        // A crash is already named by its block.
         if mark.kind != MarkKind::Crash {
             mark.label = space.tag(mark.at, &mark.texts, false);
         }
@@ -120,8 +120,8 @@ pub(super) fn label_bars(space: &mut Space<'_>, bars: &mut [Bar], covers: &mut V
     }
 }
 
-/// Labels the requests of some ranks, and then the replies. Unless the view is zoomed, a broadcast has one label, and so
-/// have three or more equal replies to it.
+/// Labels the arrows within `ranks`, requests before replies.
+/// Unless the view is zoomed, a broadcast shares one label, and so do three or more equal replies to it.
 fn label_arrows(
     space: &mut Space<'_>,
     arrows: &mut [Arrow],
@@ -137,7 +137,7 @@ fn label_arrows(
             .filter(|other| (other.is_reply, &other.short) == (arrow.is_reply, &arrow.short));
         let count = alike.clone().count();
         let shares = !space.plan.track.is_zoomed && count > if arrow.is_reply { 2 } else { 1 };
-        // "OK" says nothing without its question.
+        // A reply such as "OK" means nothing if its request has no label.
         let is_orphan = arrow.is_reply
             && arrow.rank > Rank::InFocus
             && round().all(|other| other.label.is_none());
@@ -172,7 +172,8 @@ fn label_arrows(
     }
 }
 
-/// Labels decisions, or else what nodes do where that is talked about or zoomed into.
+/// Labels the decisions if `only_decisions`.
+/// Otherwise labels the other steps, if they are in focus or the view is zoomed.
 fn label_marks(space: &mut Space<'_>, marks: &mut [Mark], only_decisions: bool) {
     let plan = space.plan;
     for mark in marks.iter_mut().filter(|mark| mark.label.is_none() && !mark.is_bold()) {

@@ -41,42 +41,43 @@ impl MarkKind {
 pub struct Mark {
     pub step: usize,
     pub kind: MarkKind,
-    /// Whether the user chose it.
+    /// Whether the user chose the step.
     pub by_hand: bool,
-    /// Whether it broke a law, or did the same to the same payment before.
+    /// Whether the step's event broke a law, or matches such an event for the same payment, like
+    /// the first of two charges.
     pub is_telling: bool,
-    /// Whether it broke a law.
+    /// Whether the step broke a law.
     pub is_wrong: bool,
     pub at: (f64, f64),
-    /// One word, if there is room.
+    /// A short label, if there is room.
     pub label: Option<Label>,
-    /// For screen readers.
+    /// The description for screen readers.
     pub name: String,
     #[doc(hidden)]
     pub colour: &'static str,
-    /// Whether the lanes show a round sign for it: a broken law, or a fault that has no block.
+    /// Whether the mark has a round sign, which shows a broken law or a fault without a block.
     #[doc(hidden)]
     pub has_sign: bool,
-    /// Whether it changes a balance, or has a remark.
+    /// Whether the step changes a balance or has a remark.
     #[doc(hidden)]
     pub is_money: bool,
-    /// The number of the message that its fault meets.
+    /// The number of the message that the step's fault hits.
     #[doc(hidden)]
     pub message: Option<u32>,
     #[doc(hidden)]
     pub rank: Rank,
-    /// Candidates for its label, longest first.
+    /// The candidate labels, longest first.
     pub(super) texts: Vec<String>,
 }
 
 impl Mark {
-    /// Tells whether its text is bold, and comes before all others.
+    /// Returns whether the mark's label is bold. Bold labels are placed first.
     #[doc(hidden)]
     pub fn is_bold(&self) -> bool {
         self.has_sign || self.is_telling || self.is_money
     }
 
-    /// Tells whether a strip shows it: a fault, or a broken law.
+    /// Returns whether the mark is a fault or a broken law, which a strip shows even without a label.
     pub(crate) fn is_sign(&self) -> bool {
         self.is_wrong || self.kind.is_fault()
     }
@@ -100,13 +101,13 @@ pub(super) fn marks(plan: &Plan<'_>, messages: Messages<'_>) -> Vec<Mark> {
 /// The drawn messages, on which delays and duplications are marked.
 type Messages<'a> = (&'a [Arrow], &'a [Flight]);
 
-/// The steps that broke a law, and those before at which the same happened: both charges of an order.
+/// Lists the steps that broke a law, and the other steps with the same event, such as both charges of an order.
 fn damaging_steps(plan: &Plan<'_>) -> Vec<usize> {
     let events = plan.track.steps().flat_map(|(_, step)| plan.index.events_between(step, step));
     let events: Vec<_> = events.collect();
     let breaks: Vec<_> = plan.index.breaks().iter().map(|(_, step)| *step).collect();
     let broke = events.iter().filter(|(step, _)| breaks.contains(step));
-    // The first number is the payment's.
+    // An event's first number identifies the payment.
     let what = |event: &Event| (event.node, event.verb.name, event.numbers.first().copied());
     let broke: Vec<_> = broke.map(|(_, event)| what(event)).collect();
     let same = events
@@ -118,7 +119,7 @@ fn damaging_steps(plan: &Plan<'_>) -> Vec<usize> {
     steps
 }
 
-/// `None` if the step did nothing to a node or to a message in flight.
+/// Creates a step's mark. Returns `None` if the step affects no visible node or message, or is shown elsewhere.
 fn mark(plan: &Plan<'_>, step: usize, is_telling: bool, messages: Messages<'_>) -> Option<Mark> {
     let record = plan.record(step)?;
     let entry = plan.timeline.branch().log().get(step.checked_sub(1)?)?;
@@ -129,12 +130,12 @@ fn mark(plan: &Plan<'_>, step: usize, is_telling: bool, messages: Messages<'_>) 
         .any(|(_, broken)| *broken as usize == step);
     let log = plan.timeline.branch().log();
     let (kind, node, said) = match partition::at(log, step, &plan.machines) {
-        // A crash that was announced is marked where it strikes.
+        // A planned crash is marked at the step where it happens.
         None if plan.timeline.strikes_at(step).is_some_and(|at| at <= plan.position) => {
             return None;
         }
         None => mark_content(plan, &record)?,
-        // All its cuts have one mark.
+        // All cuts of a partition share one mark.
         Some(_) if step + 1 < partition::gesture(log, step).end && !is_wrong => return None,
         Some((cuts, Partition([smaller, _]))) => {
             let said = if cuts { stage::PARTITION } else { stage::RECONNECT };
@@ -200,7 +201,7 @@ fn mark(plan: &Plan<'_>, step: usize, is_telling: bool, messages: Messages<'_>) 
     })
 }
 
-/// Kind, place (a node or a message) and word.
+/// A mark's kind, target (`Ok` for a node, `Err` for a message) and text.
 type MarkContent = (MarkKind, Result<NodeId, InFlight>, Option<String>);
 
 fn mark_content(plan: &Plan<'_>, record: &StepRecord) -> Option<MarkContent> {
@@ -264,7 +265,7 @@ fn of_the_action(plan: &Plan<'_>, record: &StepRecord) -> Option<MarkContent> {
     }
 }
 
-/// `+10 s`.
+/// Formats a clock jump, such as `+10 s`.
 pub(super) fn jump_text(jump: Jump) -> String {
     let (sign, span): (_, Span) = match jump {
         Jump::Forward(span) => ('+', span),
@@ -273,14 +274,14 @@ pub(super) fn jump_text(jump: Jump) -> String {
     format!("{sign}{}", duration(span))
 }
 
-/// The step's events in words.
+/// Joins the labels of a step's events. Returns `None` if there are no events.
 fn events(plan: &Plan<'_>, record: &StepRecord) -> Option<String> {
     let verbs: Vec<_> =
         record.events.iter().map(|event| event.label().say(plan.words.lang)).collect();
     (!verbs.is_empty()).then(|| verbs.join(" · "))
 }
 
-/// The rule that ran or the timer that fired, and the node.
+/// Names a step's node, and the rule that ran or the timer that fired.
 fn step_description(plan: &Plan<'_>, record: &StepRecord) -> String {
     let words = plan.words;
     let node = record.node.map_or("", |node| plan.name(node));
@@ -291,7 +292,7 @@ fn step_description(plan: &Plan<'_>, record: &StepRecord) -> String {
     }
 }
 
-/// Finds the point of a message's line at which a fault meets it, if that line is drawn.
+/// Finds the point on a message's line at which to mark a fault, if that line is drawn.
 fn on_the_way(
     plan: &Plan<'_>,
     x: f64,
@@ -301,6 +302,6 @@ fn on_the_way(
     let ended = arrows.iter().map(|arrow| (arrow.number, arrow.route));
     let mut all = ended.chain(flights.iter().map(|flight| (flight.number, flight.route)));
     let (_, route) = all.find(|(own, _)| Some(*own) == number && !plan.frame.is_strip)?;
-    // Right at its start, the sign would hide among the sender's bars.
+    // At the very start of the line, the sender's bars would hide the sign.
     Some(route.at(route.part_before(x).max(0.3)))
 }

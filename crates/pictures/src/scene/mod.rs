@@ -1,9 +1,10 @@
 //! The layout of the diagram, without drawing.
 //!
-//! A run is laid out once for a size and a zoom, up to the last step that is drawn. The playhead is no part of that, so it
-//! moves over a picture that stands still. Only the records of drawn steps are read, so the length of a run hardly matters.
+//! A run is laid out once for a size and a zoom, up to the last step that is drawn. The layout does
+//! not depend on the playhead, which moves over a still picture. Only the records of drawn steps
+//! are read, so the length of a run hardly matters.
 //!
-//! Coordinates are pixels. Horizontally, the content has its own, and [`Scene::shift`] moves it past the lanes' names.
+//! Coordinates are pixels. The content has its own x coordinates, and [`Scene::shift`] moves it past the lanes' names.
 
 mod ahead;
 mod arrows;
@@ -71,12 +72,12 @@ use plan::Plan;
 use states::LaneStates;
 use story::Story;
 
-/// The class that gives an element the colours of a node's lane.
+/// Returns the CSS class that gives an element the colours of a node's lane.
 pub fn colours(node: usize) -> String {
     format!("of-{}", node % 7)
 }
 
-/// Lists the class of each node's colour. Only those who compete have one; the others are [`GREY`].
+/// Lists the CSS class of each node's colour. Only competing nodes have a colour; the others are [`GREY`].
 #[doc(hidden)]
 pub fn palette(world: &Simulation) -> Vec<&'static str> {
     let mut own = ["of-1", "of-2", "of-3", "of-4", "of-5", "of-6", "of-7"].into_iter().cycle();
@@ -90,13 +91,13 @@ pub const GREY: &str = "of-0";
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scene {
     pub frame: Frame,
-    /// Moves the content to the right.
+    /// The offset from the content's x coordinates to the drawing's.
     pub shift: f64,
     /// The axis ahead, in the content's coordinates.
     pub ahead: Ahead,
     /// The last step that is drawn.
     pub position: usize,
-    /// The time of that step.
+    /// The time of the last drawn step.
     pub now: String,
     pub lanes: Vec<Rc<Lane>>,
     pub bands: Vec<Rc<Band>>,
@@ -111,22 +112,22 @@ pub struct Scene {
     pub flags: Vec<Rc<Flag>>,
     /// Marks on the axis ahead.
     pub moments: Vec<Rc<Moment>>,
-    /// For screen readers.
+    /// The description for screen readers.
     pub summary: String,
     #[doc(hidden)]
     pub blocks: Vec<LaneBlock>,
     #[doc(hidden)]
     pub badges: Vec<KeyBadge>,
-    /// Whether it is the figure of an explanation, which has only the causes.
+    /// Whether the scene is the figure of an explanation, which shows only the causes.
     #[doc(hidden)]
     pub is_figure: bool,
-    /// The long waits in such a figure.
+    /// The long waits, if the scene is the figure of an explanation.
     #[doc(hidden)]
     pub waits: Vec<Break>,
     track: Track,
 }
 
-/// All that decides a layout, besides the run.
+/// The inputs of a layout, other than the run.
 #[derive(Clone, Debug, PartialEq)]
 #[doc(hidden)]
 pub struct Sight {
@@ -140,13 +141,13 @@ pub struct Sight {
     pub folded: Vec<NodeId>,
     /// The nodes that have a lane in a bare drawing, even if they are idle.
     pub lanes: Vec<NodeId>,
-    /// Whether it has only messages and faults, and leaves the lanes free to be painted.
+    /// Whether the scene shows only messages and faults, and leaves the lanes free for the caller to paint.
     pub is_bare: bool,
     /// Whether a bare scene keeps room for the marks of crashes within a step.
     pub has_pins: bool,
-    /// The explanation whose causes alone are drawn. Of the other fields, only the viewport then counts.
+    /// An explanation, to draw only its causes. If set, all other fields but `viewport` are ignored.
     pub causes: Option<Rc<Explanation>>,
-    /// The explanation whose sentences are numbered in the place of the key moments.
+    /// An explanation whose sentences are numbered instead of the key moments.
     pub numbered: Option<Rc<Explanation>>,
 }
 
@@ -170,7 +171,7 @@ impl Sight {
 }
 
 impl Scene {
-    /// The layout at the timeline's current step, with a lane for each node in their order.
+    /// Lays out a run up to its current step, with a lane for each node in the order of their ids.
     pub fn of(timeline: &Timeline, viewport: &Viewport) -> Scene {
         let (frame, last_step) = (every_lane(timeline, viewport), timeline.position());
         let zoom = if viewport.fit { Zoom::Whole } else { Zoom::up_to(last_step, frame.length()) };
@@ -182,14 +183,14 @@ impl Scene {
         )
     }
 
-    /// The layout of the run so far, on an axis that it shares with others and that ends at the right edge.
+    /// Lays out a run up to its current step, on an axis that is shared with other runs and ends at the right edge.
     pub fn beside(timeline: &Timeline, viewport: &Viewport, scale: &Scale) -> Scene {
         let (frame, last_step) = (every_lane(timeline, viewport), timeline.position());
         let track = scale.track(timeline, last_step, Zoom::Whole, frame.reach());
         Scene::planned(Plan::new(timeline, &Sight::up_to(last_step, *viewport), frame, track))
     }
 
-    /// Lays out a run, wherever its playhead stands.
+    /// Lays out a run as `sight` specifies, regardless of its playhead.
     #[doc(hidden)]
     pub fn in_sight(timeline: &Timeline, sight: &Sight) -> Scene {
         let mut frame = every_lane(timeline, &sight.viewport);
@@ -208,7 +209,7 @@ impl Scene {
         Scene::framed(timeline, sight, frame)
     }
 
-    /// Lays out a run, and all of an earlier one on the same axis. Returns the earlier one first.
+    /// Lays out `timeline` and the whole of `earlier` on the same axis. The scene of `earlier` comes first.
     #[doc(hidden)]
     #[inline(never)]
     pub fn compared(earlier: &Timeline, timeline: &Timeline, sight: &Sight) -> [Scene; 2] {
@@ -257,19 +258,19 @@ impl Scene {
         Scene::planned(Plan::new(timeline, sight, frame, track))
     }
 
-    /// Returns the place of a step in the drawing.
+    /// Returns a step's x coordinate in the drawing.
     #[doc(hidden)]
     pub fn x(&self, step: usize) -> f64 {
         self.track.x(step) + self.shift
     }
 
-    /// Finds the step at a place in the drawing, with the part of the way to the next.
+    /// Returns the fractional step at an x coordinate of the drawing.
     #[doc(hidden)]
     pub fn step_at(&self, x: f64) -> f64 {
         self.track.step_at(x - self.shift)
     }
 
-    /// Magnifies by a factor, and brings what is at one place of the drawing to another.
+    /// Returns the zoom that magnifies by `factor`, and moves the content at x coordinate `from` to `to`.
     #[doc(hidden)]
     pub fn zoomed(&self, factor: f64, from: f64, to: f64) -> Zoom {
         const FEWEST_STEPS: f64 = 4.0;
@@ -281,7 +282,7 @@ impl Scene {
         }
         let share = |x: f64| left + (x - self.shift) / length * (right - left);
         let start = share(from) - (to - self.shift) / length * width;
-        // Something that has been told stays in sight.
+        // Keep some of the drawn steps visible.
         let start = start.min(share(self.frame.playhead) - width / 2.0).clamp(0.0, 1.0 - width);
         Zoom::Shares(start, start + width)
     }
@@ -379,7 +380,7 @@ fn items(plan: &mut Plan<'_>) -> Items {
         items.timers.clear();
         items.marks.retain(|mark| mark.kind.is_fault());
         let frame = plan.frame;
-        // The lanes are kept free for marks, as far as a label still fits between two of them.
+        // Reserve the lanes for marks, but leave room for a label between two lanes.
         let h = frame.bar_height().min(frame.lane - labels::LINE - 1.0).max(0.0);
         plan.covered.extend(frame.lanes().map(|node| labels::Rect {
             x: 0.0,

@@ -8,10 +8,10 @@ use crate::protocols::card::Machine;
 use crate::protocols::simulation::Simulation;
 use crate::sorted;
 
-/// Only the first messages count as traffic, so that lanes keep their heights in a run that goes on.
+/// The number of initial messages that count as traffic. The limit keeps lane heights stable while a run grows.
 const FIRST_MESSAGES: usize = 400;
 
-/// Lists all nodes from top to bottom. Customers come first. To keep arrows short, those who compete stand between the
+/// Lists all nodes from top to bottom, customers first. To keep arrows short, competing nodes are placed between the
 /// machines that they use: between two banks, or else between the servers and the bank, or around their only server.
 pub(super) fn of_setup(world: &Simulation) -> Vec<NodeId> {
     let (machines, banks) = (world.machines(), world.nodes_as(Role::Bank));
@@ -33,7 +33,7 @@ pub(super) fn of_setup(world: &Simulation) -> Vec<NodeId> {
     order
 }
 
-/// Lists the nodes that take part in a run, and the `wanted` ones. A bank always does: money may be missing there.
+/// Lists the nodes that take part in a run or are `wanted`. Banks are always included, as money may be missing there.
 #[inline(never)]
 pub(super) fn lanes(run: &Timeline, wanted: &[NodeId]) -> Vec<NodeId> {
     let mut order = of_setup(run.world());
@@ -59,7 +59,7 @@ pub(super) fn by_traffic(run: &Timeline, lanes: Vec<NodeId>, folded: Vec<NodeId>
     Rows { lanes, folded, quiet: if quiet.len() > 1 { quiet } else { Vec::new() } }
 }
 
-/// Names the lanes of two compared runs in one order. Those of `own` stand as they do without the other run.
+/// Merges the lane names of two compared runs into one list. The lanes of `own` keep their usual order.
 pub(super) fn shared_lanes(own: &Timeline, other: &Timeline) -> Vec<String> {
     let mut order: Vec<String> = Vec::new();
     for run in [own, other] {

@@ -18,7 +18,7 @@ use crate::words::diagram::{DiagramWords, diagram};
 pub(super) struct Plan<'a> {
     pub(super) timeline: &'a Timeline,
     pub(super) index: &'a Index,
-    /// The last step that is drawn, and the world after it.
+    /// The last step that is drawn. `world` is the state after this step.
     pub(super) position: usize,
     pub(super) world: Simulation,
     pub(super) words: &'static DiagramWords,
@@ -92,7 +92,7 @@ impl<'a> Plan<'a> {
         area.x + area.w > self.left() && area.x < self.right()
     }
 
-    /// Returns the word on the envelope of a message that is no copy.
+    /// Returns a message's short label, or `None` for a duplicate.
     pub(super) fn short(&self, number: usize) -> Option<String> {
         Some(self.words.phrase(&short_phrase(self.timeline, number)?))
     }
@@ -150,7 +150,7 @@ impl<'a> Plan<'a> {
         self.names.get(node.index()).map_or("?", String::as_str)
     }
 
-    /// Words a length of time in the unit that the clock has.
+    /// Formats a duration, with seconds written as on the page's clock.
     pub(super) fn duration(&self, span: Span) -> String {
         let text = duration(span);
         text.strip_suffix(" s").map(Ui::of(self.words.lang).clock).unwrap_or(text)
@@ -160,18 +160,18 @@ impl<'a> Plan<'a> {
         clock(self.words.lang, self.index.time(self.position))
     }
 
-    /// The left edge of the visible part.
+    /// Returns the left edge of the visible part.
     pub(super) fn left(&self) -> f64 {
         self.frame.gutter - self.frame.start()
     }
 
-    /// The right edge of the visible part.
+    /// Returns the right edge of the visible part.
     pub(super) fn right(&self) -> f64 {
         self.frame.width - self.frame.start() - 4.0
     }
 }
 
-/// Returns the phrase on the envelope of a message that is no copy.
+/// Returns a message's short label as a phrase, or `None` for a duplicate.
 pub(super) fn short_phrase(run: &Timeline, number: usize) -> Option<Phrase> {
     let line = run.index().messages().get(number)?;
     let record = run.branch().cached_record(line.sent as usize)?;

@@ -1,5 +1,5 @@
-//! What nodes have booked: a charge, a transfer, a deposit in the log. Between two changes, a lane has one cell: for the
-//! payment that was booked too often, or else for all of them.
+//! The bars for what nodes have booked: a charge, a transfer, a deposit in the log.
+//! Between two changes, a lane has one cell, which shows the payments that were booked too often, or else all payments.
 
 use super::Plan;
 use super::bars::{Bar, BarKind};
@@ -11,7 +11,7 @@ use crate::words::Text;
 use crate::words::diagram::fill;
 use crate::words::narrate::request_name;
 
-/// Between two cells.
+/// The gap between two cells.
 const GAP: f64 = 2.0;
 /// The most payments that a cell names.
 const MOST_LISTED: usize = 3;
@@ -20,7 +20,7 @@ const MOST_LISTED: usize = 3;
 pub(super) fn postings(plan: &Plan<'_>) -> Vec<Bar> {
     let seen = plan.track.changes(plan.index.posting_changes());
     let mut bars = Vec::new();
-    // Others only pass payments on.
+    // Nodes with these roles only forward payments, so they get no cells.
     let passes_on = [Role::Gateway, Role::Worker, Role::Acceptor]
         .map(|role| plan.timeline.world().nodes_as(role));
     for node in plan.nodes().filter(|node| !passes_on.iter().flatten().any(|other| other == node)) {
@@ -50,7 +50,8 @@ fn stretch_cell(
     let x = plan.track.x(*since);
     let says_more = |claim: &Claim| claim.lane == lane && claim.kind != Claimed::Held;
     let is_covered = !plan.frame.two_rows && plan.index.claims(*since).iter().any(says_more);
-    // Every entry of a log is pending at first. That is worth a second bar only if the replica has not booked it since.
+    // Every log entry is pending at first.
+    // Show a second bar for that only if the replica has not booked the entry since.
     let is_overview = plan.frame.two_rows && !plan.track.is_zoomed && plan.causes.is_none();
     let is_passing = is_overview && postings.iter().all(|posting| is_booked_since(plan, posting));
     if is_covered || is_passing || !plan.frame.has_postings() {
@@ -65,7 +66,7 @@ fn stretch_cell(
     Some(Bar { name: texts[0].clone(), texts, ..bar })
 }
 
-/// Words several postings, longest first: `booked #1, #2 · 1 pending`.
+/// Returns the candidate labels for several postings, longest first: `booked #1, #2 · 1 pending`.
 fn summary(plan: &Plan<'_>, postings: &[Posting]) -> Vec<String> {
     let lang = plan.words.lang;
     let booked: Vec<_> = postings.iter().filter(|posting| posting.times > 0).map(short).collect();
@@ -81,7 +82,7 @@ fn summary(plan: &Plan<'_>, postings: &[Posting]) -> Vec<String> {
     both.into_iter().chain([done]).collect()
 }
 
-/// `#42`, or `#42 ×2`.
+/// Formats a posting as `#42` or `#42 ×2`.
 fn short(posting: &Posting) -> String {
     let again = if posting.times > 1 { format!(" ×{}", posting.times) } else { String::new() };
     format!("#{}{again}", posting.payment)

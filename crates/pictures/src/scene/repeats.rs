@@ -1,20 +1,20 @@
 //! Finds what a node does again and again: retries, polls and heartbeats.
 //!
-//! An exchange is a step that no message causes, with all messages that follow from it. It is a repeat if it changes
-//! nothing, and the viewer has seen the like of each of its messages since the last fault. A heartbeat that
-//! arrives and changes nothing is a repeat from the first one on.
+//! An exchange is a step that no message causes, with all messages that follow from it. An exchange
+//! is a repeat if it changes nothing, and each of its messages matches an earlier message since the
+//! last fault. A heartbeat that arrives and changes nothing is a repeat even the first time.
 
 use crate::engine::{Index, News};
 use crate::kernel::{Fate, NodeId, Span};
 
-/// A longer run is folded by its news alone.
+/// The number of steps above which repeats are not detected, and a run is folded by its news alone.
 pub(super) const LONG_RUN: usize = 2_000;
 
 /// The exchanges that one node repeats in a row.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Repeat {
     pub(super) node: NodeId,
-    /// The first step of each; at least two.
+    /// The first step of each exchange. There are at least two.
     pub(super) starts: Vec<usize>,
 }
 
@@ -27,12 +27,12 @@ impl Repeat {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Repeats {
     pub(super) rows: Vec<Repeat>,
-    /// Whether a row stands for the step.
+    /// For each step, whether one of the `rows` represents it.
     by_step: Vec<bool>,
 }
 
 impl Repeats {
-    /// Looks through the steps up to `last`. An exchange with one of the `kept` steps is no repeat.
+    /// Finds the repeats up to step `last`. An exchange that contains a `kept` step is never a repeat.
     pub(super) fn of(index: &Index, last: usize, kept: &[usize]) -> Repeats {
         if last > LONG_RUN {
             return Repeats::default();
@@ -78,7 +78,7 @@ impl Repeats {
             let idle = (first..last).filter(|step| !is_new[*step] && sent(*step).is_empty());
             idle.chain(row.starts.iter().copied()).for_each(|step| is_counted[step] = true);
         }
-        // A row of heartbeats also stands for its node's single ones.
+        // A row of heartbeats also represents its node's isolated heartbeats.
         for step in (1..=last).filter(|step| is_beat[*step] && !is_new[*step]) {
             is_counted[step] |=
                 rows.iter().any(|row| Some(row.node) == index.node(step) && is_beat[row.starts[0]]);

@@ -1,4 +1,4 @@
-//! The line of a message: straight, or bowed so that it does not lie on another.
+//! The line of a message: straight, or curved so that it does not overlap another line.
 
 use super::labels::Rect;
 
@@ -12,7 +12,7 @@ const LOOP: f64 = 12.0;
 pub struct Route {
     pub(crate) start: Point,
     pub end: Point,
-    /// How far its middle lies right of the straight line.
+    /// The distance by which the route's midpoint lies right of the straight line.
     bow: f64,
 }
 
@@ -21,13 +21,13 @@ impl Route {
         Route { start, end, bow: 0.0 }
     }
 
-    /// Bows the route, if that is needed to tell it from `others`.
+    /// Curves the route, if that is needed to distinguish it from `others`.
     pub(super) fn avoiding(self, others: &[Route]) -> Route {
         let near = self.neighbours(others, 16.0);
         let span = self.end.0 - self.start.0;
         let enough = (span / 8.0).clamp(4.0, 14.0);
         let mut best = (-1.0, self);
-        // With more than a quarter of its span, a route would run back in time.
+        // A bow of more than a quarter of the span would make the route run back in time.
         for part in [0.0, -0.24, 0.24, -0.12, 0.12, -0.18, 0.18, -0.06, 0.06] {
             let route = Route { bow: part * span.max(24.0), ..self };
             let clear = near.iter().map(|other| route.distance(other)).fold(enough, f64::min);
@@ -41,7 +41,7 @@ impl Route {
         best.1
     }
 
-    /// Lists those of `others` that come within `margin` pixels, from left to right.
+    /// Lists the routes in `others` that come within `margin` pixels horizontally.
     pub(super) fn neighbours<'r>(&self, others: &'r [Route], margin: f64) -> Vec<&'r Route> {
         let (left, right) = (self.start.0 - margin, self.end.0 + margin);
         others.iter().filter(|other| other.end.0 >= left && other.start.0 <= right).collect()
@@ -58,7 +58,7 @@ impl Route {
         (x + (self.end.0 - x) * part + self.bow * bend, y + (self.end.1 - y) * part - rise)
     }
 
-    /// Returns the part of the way that lies left of `x`.
+    /// Returns the fraction of the route that lies left of `x`.
     pub fn part_before(&self, x: f64) -> f64 {
         let halves = (1..12).map(|n| 1.0 / f64::from(1 << n));
         halves.fold(0.0, |part, half| if self.at(part + half).0 <= x { part + half } else { part })
@@ -68,12 +68,12 @@ impl Route {
         self.at((y - self.start.1) / (self.end.1 - self.start.1)).0
     }
 
-    /// Returns its top and bottom, as far as they lie between these heights.
+    /// Returns the route's vertical extent, clipped to `top` and `bottom`.
     fn within(&self, (top, bottom): (f64, f64)) -> (f64, f64) {
         (self.start.1.min(self.end.1).max(top), self.start.1.max(self.end.1).min(bottom))
     }
 
-    /// Measures how far two routes get apart while they run side by side. Infinite if they never do.
+    /// Returns the largest distance between two routes where they run side by side, or infinity if they never do.
     pub(super) fn distance(&self, other: &Route) -> f64 {
         let (top, bottom) = self.within(other.within((f64::MIN, f64::MAX)));
         if bottom - top < 8.0 {

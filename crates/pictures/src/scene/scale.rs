@@ -10,23 +10,23 @@ use crate::sorted;
 /// A step's time, and the number of earlier steps at that time.
 type Instant = (Span, usize);
 
-/// The length of the axis for which steps are chosen, unless the real one is known.
+/// The axis length for which steps are chosen when the real length is unknown.
 const USUAL: f64 = 1_000.0;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scale {
-    /// Every drawn step of any run, and its place as a part of the axis.
+    /// Every drawn step of any run, with its position as a fraction of the axis.
     moments: Vec<(Instant, f64)>,
     length: f64,
 }
 
 impl Scale {
-    /// Up to the current step of each run.
+    /// Creates the axis that covers each run up to its current step.
     pub fn of(runs: &[&Timeline]) -> Scale {
         Scale::up_to(&runs.iter().map(|run| (*run, run.position())).collect::<Vec<_>>(), USUAL)
     }
 
-    /// Merges runs, each up to a step. Before all is shrunk to fit, no step is narrower than in its own run.
+    /// Creates the axis for runs up to the given steps. Before scaling to fit, no step is narrower than in its own run.
     pub(super) fn up_to(runs: &[(&Timeline, usize)], length: f64) -> Scale {
         let mut steps = Vec::new();
         for (nth, (run, last)) in runs.iter().enumerate() {
@@ -49,7 +49,7 @@ impl Scale {
         Scale { moments, length }
     }
 
-    /// The moments at which something happens again after a long wait.
+    /// Lists the start time, and each time at which something happens after a long wait.
     pub fn marks(&self) -> impl Iterator<Item = Span> {
         let times = || self.moments.iter().map(|((time, _), _)| *time);
         let later = times().zip(times().skip(1));
@@ -57,7 +57,7 @@ impl Scale {
         times().next().into_iter().chain(later.map(|(_, time)| time))
     }
 
-    /// Where a moment stands in a drawing.
+    /// Returns the x coordinate of `time` in a drawing.
     pub fn x(&self, frame: &Frame, time: Span) -> f64 {
         frame.start() + self.place((time, 0)) * frame.reach()
     }
@@ -67,7 +67,7 @@ impl Scale {
         self.moments.get(at).map_or(1.0, |(_, x)| *x)
     }
 
-    /// The steps of a run that has a part in it, on an axis of this length.
+    /// Lays out the steps of one of the scale's runs, on an axis of `length` pixels.
     pub(super) fn track(&self, run: &Timeline, last: usize, zoom: Zoom, length: f64) -> Track {
         let story = story(run, last, self.length);
         let mut places = story.places(&Focus::default(), length);

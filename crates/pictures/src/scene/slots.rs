@@ -1,19 +1,19 @@
 //! Assigns items to drawn elements.
 //!
-//! An item keeps its element while it is visible. A new item reuses the element of one that has gone from the same
-//! place, so a jump through the run changes elements instead of creating new ones. An element that moved instead would
-//! lose its style, its layout and the focus.
+//! An item keeps its element while it is visible. A new item reuses the element of a removed item
+//! at the same position, so a jump through the run updates elements instead of creating them.
+//! Moving an element would lose its style, its layout and the focus.
 
 #[derive(Clone, Debug, Default)]
 pub struct Slots {
-    /// The last items in order, by number, with their slots.
+    /// The number and slot of each item of the previous call, in order.
     last: Vec<(u64, usize)>,
-    /// The first slot that was never used.
+    /// The highest slot assigned so far.
     fresh: usize,
 }
 
 impl Slots {
-    /// In the order of `items`.
+    /// Returns a slot for each of the `items`, in their order.
     pub fn assign(&mut self, items: Vec<u64>) -> Vec<usize> {
         let (mut slots, mut next) = (Vec::new(), 0);
         for item in &items {

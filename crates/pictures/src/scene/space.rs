@@ -11,13 +11,13 @@ const ROW: f64 = LINE + 2.0 * APART;
 pub(super) struct Space<'a> {
     pub(super) plan: &'a Plan<'a>,
     pub(super) texts: Placer,
-    /// The bars, blocks and grips, which only their own texts and tags may cover.
+    /// The areas of bars, blocks and drag handles, which only their own texts and tags may cover.
     pub(super) shapes: Placer,
     pub(super) routes: Vec<Route>,
 }
 
 impl<'a> Space<'a> {
-    /// Measures the room among some items. Also returns the areas of their round signs.
+    /// Computes the free space among `items`. Also returns the areas of their round signs.
     pub(super) fn among(plan: &'a Plan<'a>, items: &Items) -> (Space<'a>, Vec<Rect>) {
         let Items { arrows, flights, timers, marks, .. } = items;
         let under_way = flights.iter().filter(|flight| flight.is_drawn).map(|flight| flight.route);
@@ -49,7 +49,8 @@ impl<'a> Space<'a> {
         self.is_free(room) && !self.routes.iter().any(|route| route.touches(room))
     }
 
-    /// Writes the longest text that fits between the `covers` of an area. One that `shuns_lines` moves aside for them.
+    /// Places the longest text that fits into `area` between the `covers`.
+    /// With `shuns_lines`, prefers a position that no arrow crosses.
     pub(super) fn inside(
         &mut self,
         area: Rect,
@@ -87,7 +88,7 @@ impl<'a> Space<'a> {
         Some(self.texts.write(text, room))
     }
 
-    /// Writes in the middle of an area. The text may jut out a little, and further where no line is.
+    /// Places a text in the middle of `area`. The text may overflow a little, and further if it touches no line.
     pub(super) fn centred(&mut self, area: Rect, texts: &[String]) -> Option<Label> {
         let middle =
             area.x.max(self.plan.left()).midpoint((area.x + area.w).min(self.plan.right()));
@@ -104,7 +105,8 @@ impl<'a> Space<'a> {
         Some(self.texts.write(text, room))
     }
 
-    /// Writes beside a route or on it, clear of all others. A label that `insists` may cover them: it is then centred on its own.
+    /// Places a text beside or on `route`, clear of other routes.
+    /// With `insists`, the text may cover other routes, and is then centred on `route`.
     pub(super) fn along(&mut self, route: &Route, text: &str, insists: bool) -> Option<Label> {
         let (frame, w) = (&self.plan.frame, width(text, Face::Sans) + 4.0);
         let mut others = route.neighbours(&self.routes, w + 2.0 * LINE);
@@ -130,7 +132,7 @@ impl<'a> Space<'a> {
             let sides = [-1.0, 1.0].into_iter().take(if lean < 0.75 * LINE { 2 } else { 0 });
             sides.map(move |side| Rect::around((x + side * (w / 2.0 + lean), y), w, LINE - 2.0))
         });
-        // Between two lines, nobody could tell whose label it is.
+        // A label between two lines would be ambiguous.
         let mut aside = aside.filter(|room| {
             self.is_free(room)
                 && route.touches(&room.grown(4.0))
@@ -142,7 +144,7 @@ impl<'a> Space<'a> {
         Some(self.texts.write(text, room))
     }
 
-    /// Writes along a route, or else wherever there is room close to it, over lines and bars if need be.
+    /// Places a text along a route, or else anywhere near it, over lines and bars if necessary.
     pub(super) fn near(&mut self, route: &Route, text: &str) -> Option<Label> {
         self.along(route, text, true).or_else(|| {
             let (w, mut rooms) = (width(text, Face::Sans) + 4.0, Vec::new());
@@ -157,7 +159,7 @@ impl<'a> Space<'a> {
         })
     }
 
-    /// Takes the room for a number next to a point or else on it, and returns its middle.
+    /// Reserves room for a number next to a point, or else on the point. Returns the number's centre.
     pub(super) fn disc(&mut self, (x, y): Point) -> Point {
         let (rise, mut rooms) = (self.plan.frame.bar_height() / 2.0 + 11.0, Vec::new());
         let on = Rect::around((x, y), 19.0, 19.0);
@@ -173,12 +175,12 @@ impl<'a> Space<'a> {
         room.centre()
     }
 
-    /// Finds the first room that passes the first test that any passes.
+    /// Tries the `tests` in order, and returns the first of the `rooms` that passes a test.
     fn best(&self, rooms: &[Rect], tests: &[fn(&Self, &Rect) -> bool]) -> Option<Rect> {
         tests.iter().find_map(|fits| rooms.iter().copied().find(|room| fits(self, room)))
     }
 
-    /// Writes next to a point, or next to its number, over lines if need be.
+    /// Places a text next to a point or its number, over lines if necessary.
     pub(super) fn remark(&mut self, (x, y): Point, texts: &[String]) -> Option<Label> {
         let tests: [fn(&Self, &Rect) -> bool; 2] = [Space::is_clear, Space::is_free];
         let (text, room) = tests.into_iter().find_map(|fits| {
@@ -189,15 +191,16 @@ impl<'a> Space<'a> {
         Some(self.texts.write(text, room))
     }
 
-    /// Writes the first text that fits next to a point, clear of lines.
+    /// Places the first text that fits next to a point, clear of lines.
     pub(super) fn beside(&mut self, at: Point, texts: &[String]) -> Option<Label> {
-        // Between close lanes, nobody could tell whose word it is.
+        // A label between close lanes would be ambiguous.
         let rows: &[f64] = if self.plan.frame.lane >= 30.0 { &[1.0, -1.0, 0.0] } else { &[0.0] };
         let (text, room) = self.around(at, texts, Face::Sans, rows, Space::is_clear)?;
         Some(self.texts.write(text, room))
     }
 
-    /// Writes a fault or the damage near a point, over lines and bars if need be, or right on it if it `is_centred`.
+    /// Places the label of a fault or of damage near a point, over lines and bars if necessary.
+    /// With `is_centred`, the label may also cover the point.
     pub(super) fn tag(&mut self, at: Point, texts: &[String], is_centred: bool) -> Option<Label> {
         let (first, near) = (texts.get(..1)?, [1.0, -1.0, 0.0]);
         let on = Rect::around(at, width(&first[0], Face::Strong) + 8.0, LINE);

@@ -1,5 +1,5 @@
-//! Reads what the index lacks from the worlds of the drawn steps: row locks and who waits for them, the phases of a
-//! bank in doubt, the bars that cards declare, and changes of balances.
+//! State that the index lacks, read from the worlds of the drawn steps: row locks and their
+//! waiters, the phases of a bank in doubt, the bars that cards declare, and changes of balances.
 
 use super::Plan;
 use super::bars::{Bar, BarKind};
@@ -20,12 +20,12 @@ const LOCKS: [Text; 3] = [
 ];
 const WAITS: [Text; 2] = [Text::new("waits for {}", "等待 {}"), Text::new("waits", "等待")];
 
-/// Across a longer fold, a kept world is nearer than a replay.
+/// The most folded steps that are replayed. Beyond that, starting from a stored world is faster.
 const LONGEST_REPLAY: usize = 32;
 
 const AMBER: &str = "of-waste";
 
-/// The holder of a declared bar, which keeps its number apart from that of a claim.
+/// The placeholder holder of a declared bar, so that its `Bar::number` differs from that of a claim's bar.
 const NOBODY: NodeId = NodeId(u8::MAX);
 
 /// The look and the texts of a lane's bar.
@@ -36,14 +36,16 @@ pub(super) struct LaneStates {
     bars: Vec<Bar>,
     /// The bars that cards declare.
     declared: Vec<Bar>,
-    /// The steps that have a remark or change a balance, with their texts: `alice −100.00`. Of two, the later counts.
+    /// The steps that have a remark or change a balance, with their texts: `alice −100.00`.
+    /// If a step has two entries, the later entry wins.
     pub(super) money: Vec<(usize, Vec<String>)>,
 }
 
 impl LaneStates {
     pub(super) fn of(plan: &Plan<'_>) -> LaneStates {
         let (branch, mut states) = (plan.timeline.branch(), LaneStates::default());
-        // Replicas have their logs, which the postings show, and which make their cards slow in a long run.
+        // Skip replicas in a long run: their logs make their cards slow to build, and the postings
+        // show the logs anyway.
         let has_logs = plan.machines.contains(&Machine::Replica);
         if plan.frame.is_strip || has_logs && plan.position > LONG_RUN {
             return states;
@@ -101,7 +103,7 @@ impl LaneStates {
         states
     }
 
-    /// Lists all bars of a drawing. A lane's declared bars move aside together if one of them meets a claim or a lock.
+    /// Lists all bars of a drawing. A lane's declared bars all move to another row if any overlaps a claim or a lock.
     #[inline(never)]
     pub(super) fn among(
         &self,
@@ -118,13 +120,14 @@ impl LaneStates {
         for bar in &mut declared {
             bar.holder = NOBODY;
             if self.declared.iter().any(|own| own.lane == bar.lane && meets(own, &claims)) {
-                // Below the line is the place of a replica's log, and no arrow is below the last lane.
+                // Move below the line for a replica, whose log belongs there, and on the last lane,
+                // where no arrows pass.
                 let is_below = plan.frame.two_rows || plan.frame.lanes().last() == Some(bar.lane);
                 let rows = plan.frame.rows_of_lane().take(if is_below { 2 } else { 3 });
                 bar.y += rows.last().unwrap_or(0.0);
             }
         }
-        // In a lane with one row, a contradiction matters more.
+        // In a lane with one row, a contradiction takes precedence over a declared bar.
         let doubts: Vec<_> =
             claims.iter().filter(|bar| bar.kind == BarKind::Doubt).cloned().collect();
         declared.retain(|bar| !meets(bar, &doubts));
@@ -174,14 +177,14 @@ fn declared_state(plan: &Plan<'_>, lane: NodeId, declared: &[Vec<StateBar>]) -> 
     Some((kind, bar.texts.iter().map(|text| plan.words.phrase(text)).collect()))
 }
 
-/// Words a step's remark, if it has one.
+/// Returns the text of a step's remark, if any.
 fn remark(plan: &Plan<'_>, step: usize) -> Option<Vec<String>> {
     let (_, remark) = plan.index.remarks_between(step, step).first()?;
     let both = Text::new("{}: {}", "{}：{}").with([remark.label.clone(), remark.value.clone()]);
     Some(vec![plan.words.phrase(&both)])
 }
 
-/// Shows a phase of doubt, unless it is the `first`, which the claim's own bar names.
+/// Returns the bar for a phase of a bank in doubt, except for the `first` phase, which the claim's own bar names.
 fn later_phase(plan: &Plan<'_>, phase: Phrase, first: &mut Option<Phrase>) -> LaneState {
     (*first.get_or_insert_with(|| phase.clone()) != phase)
         .then(|| (BarKind::Record, vec![plan.words.phrase(&phase)]))
@@ -190,7 +193,7 @@ fn later_phase(plan: &Plan<'_>, phase: Phrase, first: &mut Option<Phrase>) -> La
 fn locks_on_card(card: Card) -> Vec<LockState> {
     let has_bar = !card.bars.is_empty();
     let lock = |item| match item {
-        // Without its note, a lock that has a bar at its server gets none at its holder.
+        // The lock already has a bar at its server. Dropping its note prevents a second bar at its holder.
         Item::Lock(lock) if has_bar => Some(LockState { note: None, ..lock }),
         Item::Lock(lock) => Some(lock),
         _ => None,
@@ -198,7 +201,7 @@ fn locks_on_card(card: Card) -> Vec<LockState> {
     card.memory.into_iter().chain(card.disk).filter_map(lock).collect()
 }
 
-/// Shows whom a node waits for, or else the rows that it has locked.
+/// Returns the bar that shows whom a node waits for, or else which rows it has locked.
 fn locking(plan: &Plan<'_>, node: NodeId, locks: &[Vec<LockState>]) -> LaneState {
     let (lang, locks) = (plan.words.lang, locks.iter().flatten());
     let worded = |texts: &[Text], value: &str| {
@@ -208,7 +211,7 @@ fn locking(plan: &Plan<'_>, node: NodeId, locks: &[Vec<LockState>]) -> LaneState
         let holder = lock.holder.map_or(stage::LOCK.say(lang), |holder| plan.name(holder));
         return Some((BarKind::Promised, worded(&WAITS, holder)));
     }
-    // Where the lock has a bar at its server, a second one would read as the worker's belief.
+    // If the lock has a bar at its server, a second bar would be mistaken for the worker's belief.
     if plan.is_served {
         return None;
     }
@@ -219,9 +222,9 @@ fn locking(plan: &Plan<'_>, node: NodeId, locks: &[Vec<LockState>]) -> LaneState
     (!names.is_empty()).then(|| (BarKind::Belief, worded(&LOCKS, &names.join(", "))))
 }
 
-/// Words the change of the first customer's balance that differs from the `old` ones.
+/// Describes the change of the first customer balance that differs from `old`.
 fn money(plan: &Plan<'_>, step: usize, old: &[Account], world: &Simulation) -> Option<Vec<String>> {
-    // Damage to a balance that has its own bar, such as a lost update, lies in the new value.
+    // If a step damages a balance that has its own bar, as in a lost update, the new value is what matters.
     let is_overwritten = plan.index.breaks().iter().any(|(_, at)| *at as usize == step)
         && plan.index.claims(step).iter().any(|claim| matches!(claim.kind, Claimed::Shows(_)));
     world.books().accounts.iter().filter(|new| new.owner != Account::CLEARING).find_map(|new| {
@@ -230,7 +233,7 @@ fn money(plan: &Plan<'_>, step: usize, old: &[Account], world: &Simulation) -> O
             narrate::account_name(plan.words.lang, plan.timeline.setup().entry.arena, new.owner);
         let sign = if new.balance < old.balance { '−' } else { '+' };
         let change = format!("{sign}{}", Cents((new.balance.0 - old.balance.0).abs()));
-        // Beside an overdraft, a change would be taken for the balance.
+        // Show both balances, since next to an overdraft a difference would be mistaken for the balance.
         let change = if new.balance.0 < 0 || is_overwritten {
             format!("{} → {}", old.balance, new.balance)
         } else {

@@ -1,10 +1,11 @@
-//! Chooses the steps to draw when a whole run is to fit, and their widths.
+//! Chooses the steps to draw when a whole run has to fit, and their widths.
 //!
-//! A step is drawn with its causes or not at all. The choice does not depend on the playhead, so nothing moves while
-//! somebody scrubs.
+//! A step is drawn with its causes or not at all.
+//! The choice does not depend on the playhead, so nothing moves while the user scrubs.
 //!
-//! Repeats are always folded, and other steps only when there is no room. Those that a lesson's part or “Why?” tells are chosen first, then news
-//! (`engine::news`): steps that change the score, break a law, are a fault, or say no.
+//! Repeats are always folded, and other steps only when there is no room. The steps of a lesson's
+//! part or of “Why?” are chosen first, then news (`engine::news`): steps that change the score,
+//! break a law, are a fault, or refuse a request.
 
 use std::ops::Range;
 
@@ -37,7 +38,7 @@ const MOST: usize = 240;
 
 /// Counts the steps that an axis of `length` pixels has room for.
 pub(super) fn capacity(last: usize, length: f64) -> usize {
-    // A long run that is still growing is laid out again and again.
+    // Draw fewer steps of a long run, because it is laid out again and again while it grows.
     let most = if last > LONG_RUN { 48 } else { 120 };
     ((length / 8.0) as usize).clamp(40, most)
 }
@@ -55,7 +56,7 @@ pub(super) struct Story<'a> {
 }
 
 impl<'a> Story<'a> {
-    /// Chooses among the steps up to `last`, with the key moments and the latest faults.
+    /// Chooses the steps to draw up to `last`, including the key moments and the latest faults.
     pub(super) fn of_run(run: &'a Timeline, last: usize, focus: &Focus, length: f64) -> Story<'a> {
         let faults: Vec<_> =
             RunFault::up_to(run, last).rev().take(capacity(last, length) / 3).collect();
@@ -75,7 +76,7 @@ impl<'a> Story<'a> {
         Story { outages, numbered, ..Story::of(run.index(), last, focus, &key, length) }
     }
 
-    /// Chooses among the steps up to `last`. The `key` steps are sure to be drawn.
+    /// Chooses the steps to draw up to `last`. The `key` steps are always included.
     pub(super) fn of(
         index: &'a Index,
         last: usize,
@@ -121,7 +122,7 @@ impl<'a> Story<'a> {
         story
     }
 
-    /// Lists those of `steps` that are no repeats, up to one more than there is `room` for.
+    /// Lists the `steps` that are not repeats, at most `room + 1` of them.
     fn without_repeats(&self, steps: Range<usize>, room: usize) -> Vec<usize> {
         steps.filter(|step| !self.repeats.has(*step)).take(room + 1).collect()
     }
@@ -170,7 +171,7 @@ impl<'a> Story<'a> {
         self.steps.binary_search(&step).map_err(|at| self.steps.insert(at, step)).is_err()
     }
 
-    /// Tells whether there are so many steps that routine ones should recede.
+    /// Returns whether there are so many steps that routine steps should be drawn faintly.
     pub(super) fn is_dense(&self) -> bool {
         self.steps.len() > 64
     }
@@ -189,8 +190,8 @@ impl<'a> Story<'a> {
         places
     }
 
-    /// Puts each step as far left as the step before it, its message, the blocks that it ends and the last number allow.
-    /// The unit is the width of a request.
+    /// Places each step as far left as possible. The limits are the previous step, the sending of its message, the
+    /// blocks that it ends, and the previous key moment's number. The unit is the width of a request.
     fn measured(
         &self,
         focus: &Focus,
@@ -238,7 +239,7 @@ impl<'a> Story<'a> {
     }
 }
 
-/// Pixels for a message: with these, most labels fit; more are of no use.
+/// The width of a message at which most labels fit, in pixels. More than `WIDEST` is of no use.
 const ROOMY: f64 = 56.0;
 const WIDEST: f64 = 100.0;
 /// Pixels for the text of a block.

@@ -23,9 +23,9 @@ const MOST: usize = 32;
 const ROW: f64 = 16.5;
 /// The least distance between two names in a row.
 const GAP: f64 = 6.0;
-/// The furthest that the name of a fault or of damage stands from its sign, where others leave no room beside it.
+/// The maximum distance between a fault's or damage's name and its sign, when there is no room beside the sign.
 const REACH: f64 = 160.0;
-/// The most ways of sharing the rows that are followed.
+/// The most partial assignments of names to rows that the beam search keeps.
 const WAYS: usize = 6;
 
 /// Lists the steps that may have a mark: the news that are drawn, and the latest faults even where they are folded.
@@ -51,15 +51,15 @@ enum Priority {
     Routine,
 }
 
-/// A name that wants room at a place of the rail.
+/// A label to be placed near a point of the rail.
 struct Name<'a> {
     x: f64,
     priority: Priority,
     /// The short text and the full one.
     texts: [String; 2],
-    /// The text that has found room, and its width.
+    /// The index of the text that fits, and its width.
     chosen: Option<(usize, f64)>,
-    /// The distance that it may have from its place.
+    /// The maximum distance of the label from `x`.
     reach: f64,
     label: &'a mut Option<Label>,
 }
@@ -139,7 +139,7 @@ fn names<'a>(plan: &Plan<'_>, flags: &'a mut [Flag], marks: &'a mut [Mark]) -> V
     names
 }
 
-/// Says what happened at a mark, without and with whom it happened to.
+/// Returns a mark's priority and two labels: what happened, and the same with the affected node or wire.
 fn wording(plan: &Plan<'_>, mark: &Mark) -> Option<(Priority, [String; 2])> {
     let (lang, log) = (plan.words.lang, plan.timeline.branch().log());
     let (action, word) = (log[mark.step - 1].step.action, mark.texts.last()?.as_str());
@@ -179,14 +179,14 @@ fn wording(plan: &Plan<'_>, mark: &Mark) -> Option<(Priority, [String; 2])> {
     Some((priority, [what, full]))
 }
 
-/// Chooses a row for each of the names, one bit a name. `None` if the two rows cannot hold them all.
+/// Assigns each chosen name to a row, as one bit per name. Returns `None` if the two rows cannot hold all names.
 fn rows(plan: &Plan<'_>, names: &[Name<'_>]) -> Option<u64> {
-    // Each way has the right ends of both rows, and the rows chosen so far.
+    // Each partial assignment has the right ends of both rows, and the rows chosen so far.
     let mut ways = vec![([plan.left() + 4.0; 2], 0)];
     let chosen = names.iter().filter_map(|name| Some((name, name.chosen?.1)));
     for (bit, (name, w)) in chosen.enumerate() {
         for (ends, rows) in std::mem::take(&mut ways) {
-            // The first name stands above, so that no way mirrors another.
+            // The first name goes in the upper row, which rules out mirrored assignments.
             for row in 0..=bit.min(1) {
                 let (x, mut ends) = (name.leftmost(w, ends[row]), ends);
                 ends[row] = x + w + GAP;
@@ -201,7 +201,7 @@ fn rows(plan: &Plan<'_>, names: &[Name<'_>]) -> Option<u64> {
     ways.first().map(|(_, rows)| *rows)
 }
 
-/// Gives each chosen name its room.
+/// Returns the index and the area of each chosen name.
 fn arrange(plan: &Plan<'_>, names: &[Name<'_>]) -> Option<Vec<(usize, Rect)>> {
     let (rail, rows, mut rooms) = (plan.frame.rail(), rows(plan, names)?, Vec::new());
     let mut ends = [plan.left() + 4.0; 2];
@@ -212,7 +212,8 @@ fn arrange(plan: &Plan<'_>, names: &[Name<'_>]) -> Option<Vec<(usize, Rect)>> {
         ends[row] = x + w + GAP;
         rooms.push((nth, Rect { x, y: rail + [-ROW, ROW][row] - LINE / 2.0, w, h: LINE }));
     }
-    // All stand as far left as they can. Flags at their poles stay there, and the others move towards their middles.
+    // All names are now as far left as possible.
+    // Centre each on its point where there is room, except for a damage's name that is right beside its flag.
     let mut starts = [plan.right(); 2];
     for (nth, room) in rooms.iter_mut().rev() {
         let (name, start) = (&names[*nth], &mut starts[usize::from(room.y > rail)]);

@@ -10,11 +10,11 @@ use crate::engine::Index;
 use crate::kernel::Span;
 use crate::words::{Lang, Ui, narrate};
 
-/// Longer waits are drawn with a break.
+/// The shortest wait that is drawn with a break.
 pub(super) const LONG: Span = Span::ms(500);
-/// A zoom opens folded steps once each gets so many pixels.
+/// The pixels per step at which zooming unfolds folded steps.
 const OPENED: f64 = 14.0;
-/// The furthest that a shape reaches out of sight. Browsers draw each dash of a longer one.
+/// The limit on x coordinates. Browsers draw every dash of a line, even far outside the visible area.
 const FAR: f64 = 6_000.0;
 
 /// The part of a run that fills the axis.
@@ -22,9 +22,9 @@ const FAR: f64 = 6_000.0;
 pub enum Zoom {
     #[default]
     Whole,
-    /// From one share of the whole run's axis to another.
+    /// A range in fractions of the whole run's axis.
     Shares(f64, f64),
-    /// From one step to another. Unlike shares, these stay the same while a run grows.
+    /// A range of steps. Unlike fractions of the axis, it stays the same while a run grows.
     Steps(f64, f64),
 }
 
@@ -44,23 +44,24 @@ pub struct Track {
     pub is_whole: bool,
     /// The first visible step.
     pub first_visible: usize,
-    /// Steps and their places, in order. Those in between are folded.
+    /// Steps and their x coordinates, in order. Steps that are not listed are folded.
     places: Vec<(usize, f64)>,
-    /// The steps that are drawn, in order, between the two that bound what is in sight.
+    /// The drawn steps, in order. The first and the last bound the visible range.
     drawn: Vec<usize>,
-    /// Whether the last of them only bounds a fold.
+    /// Whether the last entry of `drawn` only ends a fold, and is not drawn itself.
     ends_folded: bool,
     last_step: usize,
     pub(super) repeats: Repeats,
-    /// The shares of the whole run's axis between which it lies.
+    /// The visible range, in fractions of the whole run's axis.
     pub(super) shares: (f64, f64),
     pub(super) is_zoomed: bool,
-    /// Whether routine steps recede.
+    /// Whether routine steps are drawn faintly.
     pub(super) is_dense: bool,
 }
 
 impl Track {
-    /// Lays out the steps up to `position`, of which the last ones fill `past` pixels. With `fit`, the whole run does.
+    /// Lays out the steps up to `position`.
+    /// The latest steps fill `past` pixels, or with `fit` the whole run fills them.
     pub fn of(index: &Index, position: usize, past: f64, fit: bool) -> Track {
         let (position, focus) = (position.min(index.len()), Focus::default());
         let story = Story::of(index, index.len(), &focus, &[], past);
@@ -133,7 +134,7 @@ impl Track {
         }
     }
 
-    /// Lists the drawn steps, each after the one before it.
+    /// Lists the drawn steps as pairs `(previous, step)`. The first step is paired with itself.
     pub fn steps(&self) -> impl Iterator<Item = (usize, usize)> {
         let before = self.drawn.iter().take(1).chain(&self.drawn);
         before.copied().zip(self.drawn.iter().copied())
@@ -153,22 +154,22 @@ impl Track {
         (self.drawn[after.saturating_sub(1)], self.drawn[after.min(self.drawn.len() - 1)])
     }
 
-    /// The first step of the layout.
+    /// Returns the first step of the layout.
     pub fn base(&self) -> usize {
         self.drawn[0]
     }
 
-    /// Returns a step's place. Folded steps share their fold evenly.
+    /// Returns a step's x coordinate. Folded steps are spread evenly over their fold.
     pub fn x(&self, step: usize) -> f64 {
         place(&self.places, step as f64).clamp(-FAR, FAR)
     }
 
-    /// Finds the step at a place, with the part of the way to the next.
+    /// Returns the fractional step at an x coordinate.
     pub(super) fn step_at(&self, x: f64) -> f64 {
         step_at(&self.places, x)
     }
 
-    /// Picks the changes of a value that are drawn. Of a fold that has many, only the last one is.
+    /// Picks the changes of a value to draw. If a fold has many changes, only its last change is drawn.
     pub(super) fn changes<'c, T>(&self, changes: &'c [(u32, T)]) -> Vec<&'c (u32, T)> {
         let until = |step| changes.partition_point(|(since, _)| *since as usize <= step);
         let mut seen: Vec<_> = changes[..until(self.base())].last().into_iter().collect();
@@ -180,7 +181,7 @@ impl Track {
         seen
     }
 
-    /// The place of the last step that is drawn.
+    /// Returns the x coordinate of the last drawn step.
     pub fn end(&self) -> f64 {
         self.x(self.last_step)
     }
@@ -194,7 +195,7 @@ fn step_at(places: &[(usize, f64)], x: f64) -> f64 {
     interpolated(places, x, |(step, x)| (*x, *step as f64))
 }
 
-/// Reads a value off the line through some points, which stays level beyond its ends.
+/// Interpolates linearly between points. Outside their range, returns the value of the nearest point.
 fn interpolated(places: &[(usize, f64)], at: f64, point: fn(&(usize, f64)) -> (f64, f64)) -> f64 {
     let after = places.partition_point(|place| point(place).0 <= at);
     let (from, low) = point(&places[after.saturating_sub(1)]);
@@ -210,10 +211,10 @@ pub(super) fn is_busy<T>(changes: &[(u32, T)], before: usize, step: usize) -> bo
     changes.get(first + 8).is_some_and(|(since, _)| (*since as usize) < step)
 }
 
-/// Later moments share the end of the axis.
+/// The time at the end of the future axis. Later times are clamped to it.
 const FURTHEST: Span = Span::s(120);
 
-/// Shorter waits are roughly linear on the logarithmic axis.
+/// The time below which the logarithmic axis is roughly linear.
 const BEND: Span = Span::ms(4);
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -223,13 +224,13 @@ pub struct Ahead {
 }
 
 impl Ahead {
-    /// The position of the moment after `span`.
+    /// Returns the x coordinate of the moment `span` from now.
     pub fn x(&self, span: Span) -> f64 {
         let reach = (1.0 + span.as_s() / BEND.as_s()).ln() / Self::bends();
         self.start + self.width * reach.min(1.0)
     }
 
-    /// The moment at a position, to two significant digits.
+    /// Returns the time from now at an x coordinate, to two significant digits.
     pub fn span(&self, x: f64) -> Span {
         let reach = ((x - self.start) / self.width).clamp(0.0, 1.0);
         rounded(((reach * Self::bends()).exp() - 1.0) * BEND.as_us() as f64)
@@ -240,7 +241,7 @@ impl Ahead {
     }
 }
 
-/// To two significant digits.
+/// Rounds microseconds to two significant digits.
 pub(super) fn rounded(us: f64) -> Span {
     if us < 1.0 {
         return Span::ZERO;
@@ -249,7 +250,7 @@ pub(super) fn rounded(us: f64) -> Span {
     Span::us(((us / unit).round() * unit) as u64)
 }
 
-/// To at most three significant digits: `24.9 s`.
+/// Formats a duration with at most three significant digits: `24.9 s`.
 pub fn duration(span: Span) -> String {
     let us = span.as_us();
     let (unit, name) = match us {
@@ -269,7 +270,7 @@ pub fn duration(span: Span) -> String {
     format!("{} {name}", decimal((us.saturating_add(part / 2) / part) as i64, places))
 }
 
-/// Tells the time since a run's start: to the millisecond at first, in larger units from ten minutes on.
+/// Formats the time since a run's start: to the millisecond at first, in larger units from ten minutes on.
 pub fn clock(lang: Lang, time: Span) -> String {
     if time >= Span::s(600) {
         return narrate::span(lang, time);
@@ -278,7 +279,7 @@ pub fn clock(lang: Lang, time: Span) -> String {
     (Ui::of(lang).clock)(&format!("{}.{:03}", ms / 1_000, ms % 1_000))
 }
 
-/// `125.678 s`; from ten minutes on, `12:05.678` or `24:04:08`.
+/// Formats a time as `125.678 s`, or from ten minutes on as `12:05.678` or `24:04:08`.
 pub fn moment(time: Span) -> String {
     let ms = time.as_us() / 1_000;
     let (minutes, s, ms) = (ms / 60_000, ms / 1_000 % 60, ms % 1_000);

@@ -1,4 +1,5 @@
-//! Draws a machine: its head, its memory and its disk. Paused it is frozen; crashed it is dark but for the disk.
+//! Draws a machine's card: head, memory and disk.
+//! A paused card looks frozen; a crashed card is dark except for its disk.
 
 use super::content::Piece;
 use super::items::{self, Column};
@@ -25,12 +26,12 @@ pub struct CardDrawing {
     pub class: String,
     /// Everything on the card, for screen readers and as a tooltip.
     pub spoken: String,
-    /// The layers from the ground up, each with its class.
+    /// The layers from back to front, each with its CSS class.
     pub layers: [(&'static str, Vec<Shape>); 5],
 }
 
 impl CardDrawing {
-    /// Draws every card as it is when some time has `passed` since a moment.
+    /// Draws every card as it looks at the time `passed` after `moment`.
     pub fn all(
         survey: &StageNeeds,
         layout: &Layout,
@@ -55,7 +56,7 @@ struct Painter<'a> {
     moment: &'a StageState,
     state: &'a NodeState,
     passed: Span,
-    /// The lower ends of the content that is drawn so far, and of the stage.
+    /// The bottom of the content drawn so far. `floor` is the bottom of the stage.
     filled: f64,
     floor: f64,
 }
@@ -131,7 +132,8 @@ impl Painter<'_> {
         self.pen.text("s-quiet", plain(13.5), (x, y + 8.5), room, &status);
     }
 
-    /// Draws a member of a ring: its name and its status, inside its next time-out. Its role stands below.
+    /// Draws a cluster member as a disc with its name and status, and its role below.
+    /// The rim counts down to its next time-out.
     fn disc(&mut self) {
         let CardAreas { node, head, memory, .. } = *self.place;
         let NodeState { role, status, timer, crown, health, clock, .. } = self.state;
@@ -145,7 +147,7 @@ impl Painter<'_> {
             }
             _ => self.pen.disc("s-patience", (x, y), radius - 3.0),
         }
-        // The name's last part is large, as it stands alone in the grid: `replica`, `A`.
+        // The name's last part is large, as the grid shows only that part: the `A` of `replica-a`.
         let (kind, initial) = (name.rsplit_once('-').unwrap_or_default().0, items::initial(name));
         self.pen.text("s-own", plain(12.5).centred(), (x, y - 19.0), head.w - 32.0, kind);
         self.pen.text("s-own s-name", bold(22.0).centred(), (x, y - 2.0), head.w, &initial);
@@ -173,7 +175,7 @@ impl Painter<'_> {
         self.filled = memory.y + memory.h;
     }
 
-    /// Draws the votes that a disc collects, in the place of the crown that they may win.
+    /// Draws a candidate's vote count above its disc, where the leader's crown will be.
     fn tally(&mut self) {
         let [Piece::Item(Item::Tally(tally))] = &self.state.memory[..] else { return };
         if self.state.health != Health::Down {
@@ -195,7 +197,7 @@ impl Painter<'_> {
         }
         let (long, short) = match (role, status, timer) {
             (Some(role), Some(status), _) => (format!("{role} · {status}"), role),
-            // A key gives way to its value: `= a1`.
+            // The short form of a key with a value is only the value: `= a1`.
             (Some(one), ..) | (_, Some(one), _) => {
                 let value = one[one.find("= ").unwrap_or(0)..].to_owned();
                 (one, value)
@@ -213,7 +215,7 @@ impl Painter<'_> {
     }
 
     fn ice(&mut self) {
-        /// Where an icicle hangs, as a share of the card's width, and its length.
+        /// Each icicle's position, as a fraction of the card's width, and its length.
         const ICICLES: [(f64, f64); 7] = [
             (0.1, 9.0),
             (0.15, 15.0),
@@ -291,7 +293,7 @@ impl Painter<'_> {
         self.past_tags(if is_round { card.x + card.w + 5.0 } else { right });
     }
 
-    /// Draws a hollow tag for each fault that is over, to the left of `right`: only its icon where room is short.
+    /// Draws a hollow tag for each past fault, to the left of `right`. A tag shows only its icon if room is short.
     fn past_tags(&mut self, mut right: f64) {
         let CardAreas { node, card, is_round, .. } = *self.place;
         let y = card.y + if is_round { 6.0 } else { -6.0 };
@@ -316,7 +318,7 @@ impl Painter<'_> {
         }
     }
 
-    /// Spells out the card's most serious mark, or its warning.
+    /// Draws the label for the card's most serious mark, or for its warning.
     fn damage(&mut self) {
         let CardAreas { node, card, memory, disk, is_round, .. } = *self.place;
         let Some((text, colour)) = self.moment.label(node) else { return };
@@ -325,11 +327,11 @@ impl Painter<'_> {
         if colour != WRONG {
             self.pen.say(&text);
         }
-        // In an empty memory, no envelope or neighbour gets in its way.
+        // Prefer an empty memory area, where no envelope or neighbouring card overlaps the label.
         let is_free = self.state.memory.is_empty() && disk.is_some() && memory.h > 40.0;
         let (area, filled) = if is_free { (memory, memory.y) } else { (card, self.filled) };
         let area = if is_round { Rect::around(card.centre(), 100.0, card.h) } else { area };
-        // A deadlock has its own label, on arrows that would cross this one.
+        // A deadlock has its own label, and its arrows would cross the card's label.
         if !self.moment.waits.iter().any(|wait| wait.waiter == node && wait.is_in_cycle) {
             damage::label(&mut self.pen, &text, area, filled, self.floor);
         }
@@ -354,7 +356,7 @@ impl Painter<'_> {
         }
     }
 
-    /// Returns the place of the disk: the memory's, for a disk that only shows after a crash.
+    /// Returns the disk's area. A disk that is shown only after a crash uses the memory's area.
     fn disk_area(&self) -> Option<Rect> {
         let memory = self.place.memory;
         let instead = Rect { y: memory.y - 8.0, h: memory.h + 8.0, ..memory };
@@ -387,7 +389,7 @@ impl Painter<'_> {
         self.pen.rect("s-tab", Rect { x, y: y - 6.5, w, h: 13.0 }, 6.5);
         self.pen.icon(paint, Icon::DISK, (x + 10.0, y), 10.0);
         self.pen.text(paint, plain(11.0), (x + 17.0, y), w, remark);
-        // A coordinator's disk is large, and long empty: its icon alone does not explain the area.
+        // A coordinator's disk is large and stays empty for a long time, so its icon alone does not explain the area.
         let is_down = self.state.health == Health::Down;
         if pieces.is_empty()
             && (is_down || self.survey.cast.kind(self.place.node) == Machine::Coordinator)

@@ -18,7 +18,7 @@ use crate::sorted;
 use crate::words::Lang;
 use crate::words::narrate::phrase;
 
-/// The letters in one line of a damage's label.
+/// The number of characters in one line of a damage label.
 const ONE_LINE: usize = 18;
 
 pub struct CloseUp {
@@ -28,7 +28,7 @@ pub struct CloseUp {
 }
 
 impl CloseUp {
-    /// Draws the two machines that tell most of a run's damage, and their namesakes in the run with the cure.
+    /// Draws the two machines that best show a run's damage, and the machines of the same names in the cured run.
     pub fn before_and_after(runs: &[Timeline; 2], lang: Lang) -> [CloseUp; 2] {
         let wanted: Vec<String> = runs.iter().flat_map(|run| most_relevant(run, lang)).collect();
         runs.each_ref().map(|run| {
@@ -67,7 +67,7 @@ fn without_grid(run: &Timeline, lang: Lang) -> StageNeeds {
     survey
 }
 
-/// Names two machines: those with damage first, then those that believe something false or had a fault, then the fullest.
+/// Names the two most relevant machines: by damage, then by false beliefs, then by faults, then by amount of content.
 fn most_relevant(run: &Timeline, lang: Lang) -> Vec<String> {
     let mut survey = without_grid(run, lang);
     let (moment, mut nodes) = (StageState::of(run, &mut survey), survey.cast.on_stage());
@@ -86,7 +86,7 @@ fn most_relevant(run: &Timeline, lang: Lang) -> Vec<String> {
     nodes.iter().take(2).map(|node| survey.name(*node).to_owned()).collect()
 }
 
-/// Leaves out a card's statement, and the room that it keeps for other steps.
+/// Removes a card's SQL statement, and the room that the card reserves for other steps.
 fn shrink(node: NodeId, moment: &mut StageState, survey: &mut StageNeeds) {
     // Only one line of a damage's label hangs below its card.
     let is_long = moment

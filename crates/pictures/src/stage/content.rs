@@ -1,4 +1,4 @@
-//! The content of a card: the protocol's items, and what follows from holding all cards and claims against each other.
+//! The content of a card: the protocol's items, and what is derived by comparing all cards and claims.
 
 use super::{Icon, StageNeeds};
 use crate::kernel::NodeId;
@@ -9,7 +9,7 @@ use crate::scene::claims::{ClaimStatus, Content, Contradiction};
 use crate::words::Text;
 use crate::words::stage as words;
 
-/// The most items in a memory or on a disk. A line counts the others.
+/// The most items shown in a memory or on a disk. One line gives the number of hidden items.
 const MOST_ITEMS: usize = 8;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -17,9 +17,9 @@ pub(super) enum Piece {
     Item(Item),
     /// An amount or a lock that the run is about.
     Large(Item),
-    /// A lock, as the thing that it is.
+    /// A lock, drawn as the file, znode or key that stores it.
     Record(Item, LockRecord),
-    /// A number that has the colour of the node that has proposed it.
+    /// A ballot number, drawn in its proposer's colour.
     Ballot(Item, NodeId),
     /// An item on disk that a crash could lose.
     Unsynced(Item),
@@ -37,7 +37,7 @@ pub(super) enum Piece {
     More(usize),
 }
 
-/// A node that is blocked by another one's lock.
+/// A node that is blocked by another node's lock.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Wait {
     pub(super) waiter: NodeId,
@@ -104,7 +104,8 @@ pub(super) fn memory(
         .iter()
         .filter(|(of, ..)| *of == node && !card.shows_claims)
         .filter_map(|it| claimed(it, names));
-    // A wait takes the place of the statement that waits, or of the values that it has yet to read.
+    // The wait replaces the blocked statement.
+    // If SQL is shown and nothing has been read yet, it replaces the values instead.
     let hides_code = wait.is_some() && !(*shows_sql && readings.is_empty());
     let mut pieces = readings;
     let items = card.memory.iter().filter(|item| !(hides_code && matches!(item, Item::Code(_))));
@@ -112,7 +113,7 @@ pub(super) fn memory(
     beliefs.dedup();
     pieces.append(&mut beliefs);
     pieces.extend(items.map(|item| sized(card, item)));
-    // It may hold one of several locks.
+    // A node without a claim may still hold one of several named locks.
     if pieces.is_empty() && !holders.contains(&node) {
         pieces.extend(card.vacant.map(Piece::Vacant));
     }
@@ -144,7 +145,7 @@ fn sized(card: &Card, item: &Item) -> Piece {
     if is_large { Piece::Large(item.clone()) } else { Piece::Item(item.clone()) }
 }
 
-/// Keeps the first pieces and the latest.
+/// Limits the list to `MOST_ITEMS`, by replacing its middle with a count.
 fn limited(mut pieces: Vec<Piece>) -> Vec<Piece> {
     if pieces.len() > MOST_ITEMS {
         let (first, hidden) = (MOST_ITEMS / 2, pieces.len() + 1 - MOST_ITEMS);

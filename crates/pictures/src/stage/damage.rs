@@ -1,6 +1,6 @@
-//! The labels of damage on the cards. A label has no room reserved, which would give the damage away.
+//! The damage labels on the cards. No room is reserved for them, as that would reveal the damage in advance.
 //!
-//! A label uses what is free on its card, or hangs below it.
+//! A label uses free space on its card, or hangs below the card.
 
 use super::Icon;
 use super::pen::{Pen, bold};
@@ -14,7 +14,7 @@ use crate::words::Text;
 
 const OLD_LEADER: Text = Text::new("answered as old leader", "旧领导者曾应答");
 
-/// A label of one line hangs at most so far below its card.
+/// The maximum distance by which a one-line label hangs below its card.
 pub(super) const OVERHANG: f64 = 15.0;
 
 /// Finds the replaced leader whose answer to a client broke a law, and labels it. By now it may look like any follower.
@@ -42,7 +42,7 @@ pub(super) fn label(pen: &mut Pen, text: &str, card: Rect, filled: f64, floor: f
     let lines = font.lines(text, room);
     let widest = lines.iter().map(|line| font.width(line)).fold(0.0, f64::max);
     let (w, h) = ((widest + 10.0).min(room) + icon + 6.0, font.size * lines.len() as f64 + 6.0);
-    // The tags of the card below stand on the right.
+    // Align left, because the tags of the card below are on the right.
     let x = card.x + if is_wide { inset } else { (card.w - w) / 2.0 };
     let y = filled.max(card.y + card.h - h - 6.0).min(floor - h);
     pen.rect("s-own s-damage", Rect { x, y, w, h }, 6.0);

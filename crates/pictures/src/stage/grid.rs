@@ -19,15 +19,15 @@ const LEGEND: Text = Text::new("filled: known committed", "实心：已知提交
 const TERMS: Text = Text::new("terms; filled: known committed", "数字是任期；实心：已知提交");
 const ENDS_AT: Text = Text::new("← ends at {}", "← 止于 {}");
 
-/// The room for the title and the indexes, for the replicas' initials, and for the fact beside a log.
+/// The height of the title and the indexes. `INITIALS` and `FACT` are the widths of the columns beside the logs.
 const HEAD: f64 = 39.0;
 const INITIALS: f64 = 28.0;
 const FACT: f64 = 58.0;
 const PADDING: f64 = 6.0;
-/// The least and the most distance between columns, and between rows.
+/// The minimum and maximum distance between columns. `ROW` is the same for rows.
 const COLUMN: Point = (29.0, 84.0);
 const ROW: Point = (22.0, 42.0);
-/// An overwritten entry is remembered for so many changes of the books.
+/// The number of changes of the books for which an overwritten entry stays visible.
 const REMEMBERED: usize = 120;
 
 /// A replica's disk, as the grid shows it.
@@ -36,12 +36,12 @@ pub(super) struct Row {
     is_unsynced: bool,
     /// A label and its value, such as a vote, and whether a crash could lose it.
     pub(super) fact: Option<(Phrase, Phrase, bool)>,
-    /// The payments that it has lost to other entries lately.
+    /// The payments in the log that other entries have recently overwritten.
     overwritten: Vec<Cell>,
 }
 
 impl Row {
-    /// Takes the log out of a disk's pieces, and the first fact with it.
+    /// Removes the log and the first fact from `disk`, and returns them as a row.
     pub(super) fn take(disk: &mut Vec<Piece>) -> Option<Row> {
         let mut take = |is_it: fn(&Item) -> bool| {
             let is_wanted =
@@ -62,7 +62,7 @@ impl Row {
         Some(Row { cells, is_unsynced, fact, overwritten: Vec::new() })
     }
 
-    /// Looks back for the last step in which the node dropped a payment from its log.
+    /// Fills `overwritten` from the last step in which the node dropped a payment from its log.
     pub(super) fn recall(&mut self, run: &Timeline, node: NodeId) {
         let changes = run.index().posting_changes();
         let past = &changes[..changes.partition_point(|(at, _)| *at as usize <= run.position())];
@@ -80,7 +80,7 @@ impl Row {
             _ => Vec::new(),
         });
         let is_replaced = |old: &Cell| {
-            // A snapshot, which has no term, keeps what it replaces.
+            // A snapshot, which has no term, includes the entries that it replaces, so they are not lost.
             let differs =
                 |now: &Cell| now.text != old.text && now.term.is_some() == old.term.is_some();
             self.at(old.index).is_none_or(differs)
@@ -97,7 +97,7 @@ impl Row {
     }
 }
 
-/// Returns the least size of a cast's grid and the largest: nothing if its logs tell nothing.
+/// Returns the grid's minimum and maximum size. Both are zero if no log has entries worth showing.
 pub(super) fn sizes(cast: &Cast) -> (Point, Point) {
     if cast.needs.iter().all(|need| !need.has_entries) {
         return Default::default();
@@ -121,14 +121,14 @@ fn fact_width(cast: &Cast) -> f64 {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct GridDrawing {
     pub shapes: Vec<Shape>,
-    /// All that it shows, for screen readers.
+    /// The grid's content as text, for screen readers.
     pub spoken: String,
-    /// The places in `shapes` that part one cell from the next.
+    /// The indices in `shapes` that separate the cells.
     bounds: Vec<usize>,
 }
 
 impl GridDrawing {
-    /// Groups its shapes by cell, empty ones too, so that a new entry changes no other group.
+    /// Groups the shapes by cell. Empty cells have a group too, so that a new entry changes no other group.
     pub fn parts(&self) -> impl Iterator<Item = &[Shape]> {
         self.bounds.windows(2).map(|pair| &self.shapes[pair[0]..pair[1]])
     }
@@ -208,7 +208,7 @@ impl GridDrawing {
 }
 
 impl Column<'_> {
-    /// Draws a cell with its term and its text, or in less room with one of them.
+    /// Draws a cell with its term and its text, or with only one of the two if room is short.
     fn grid_cell(&mut self, cell: &Cell, place: Rect) {
         if is_roomy(place) {
             return self.cell(cell, place, false);
@@ -230,7 +230,7 @@ impl Column<'_> {
         }
     }
 
-    /// Hangs the payment that a place once held at its corner, struck out.
+    /// Draws an overwritten payment, struck out, at the corner of its former cell.
     fn overwritten(&mut self, old: &Cell, place: Rect) {
         self.pen.colour = WRONG;
         let text = self.said(&old.text);
@@ -251,7 +251,7 @@ impl Column<'_> {
         self.pen.say(words::UNSYNCED.say(self.survey.lang));
     }
 
-    /// Draws a fact's value: a machine by its initial.
+    /// Draws a fact's value. A machine's name is drawn as its initial.
     fn fact(&mut self, (label, value, is_unsynced): &(Phrase, Phrase, bool), place: Rect) {
         let (label, value) = (self.said(label), self.said(value));
         self.pen.say(&label);

@@ -1,8 +1,8 @@
-//! The icons of the stage, as strokes in a square of 24.
+//! The icons of the stage, as strokes in a 24×24 square.
 
 use crate::protocols::card::Machine;
 
-/// The path of an icon.
+/// The SVG path of an icon.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Icon(pub &'static str);
 

@@ -1,4 +1,4 @@
-//! Draws the pieces of a memory or a disk, one below the other. The survey measures them by drawing them.
+//! Draws the pieces of a memory or a disk, one below the other. `StageNeeds` measures the pieces by drawing them.
 
 use super::content::Piece;
 use super::pen::{FAULT, Font, INHERITED, Pen, Point, WRONG, bold, countdown, plain};
@@ -12,12 +12,12 @@ use crate::scene::labels::Rect;
 use crate::words::narrate::phrase;
 use crate::words::stage as words;
 
-/// The height of a line of text, and of a further line.
+/// The height of a text's first line. Each further line adds `NEXT_LINE`.
 pub(super) const LINE: f64 = 21.0;
 const NEXT_LINE: f64 = 15.0;
 pub(super) const GAP: f64 = 3.0;
 const MOST_TICKETS: usize = 8;
-/// Every run begins at noon.
+/// The time of day at which every run begins: noon.
 const START_S: i64 = 12 * 3600;
 
 /// The place where the next piece is drawn.
@@ -28,24 +28,24 @@ pub(super) struct Column<'a> {
     pub(super) x: f64,
     pub(super) y: f64,
     pub(super) w: f64,
-    /// The lower end of the room for all pieces. Zero while they are measured.
+    /// The bottom of the area for all pieces, or zero while they are only measured.
     pub(super) floor: f64,
     /// The time since the step, by the node's clock.
     pub(super) passed: Span,
     /// The node's clock at the step, if its card shows it.
     pub(super) clock_ms: Option<i64>,
-    /// The sum of that clock's jumps.
+    /// The sum of the jumps of the node's clock.
     pub(super) set_ms: i64,
     /// The things on this card that break a law.
     pub(super) guilty: Vec<Subject>,
 }
 
-/// Returns the letter that tells a node from its like: `replica-b` is B.
+/// Returns the letter that distinguishes a node from others of its kind: `replica-b` is B.
 pub(super) fn initial(name: &str) -> String {
     name.rsplit('-').next().and_then(|it| it.get(..1)).unwrap_or("?").to_ascii_uppercase()
 }
 
-/// Prints how many have said yes, out of all voters.
+/// Formats the number of yes votes out of all voters.
 pub(super) fn count(tally: &Tally) -> String {
     let yes = tally.votes.iter().filter(|(_, vote)| *vote == Some(true)).count();
     format!("{yes}/{}", tally.votes.len())
@@ -164,7 +164,7 @@ impl<'a> Column<'a> {
             Item::Fact(label, value) => {
                 self.pair("s-ink", (0.0, 0.0), &self.said(label), &self.said(value))
             }
-            // A moment has turned it into a fact; the survey measures it like this.
+            // `StageState` turns a count into a fact before drawing, so this is reached only when measuring.
             Item::Count(label, _) => self.pair("s-ink", (0.0, 0.0), &self.said(label), "000"),
             Item::Space => LINE,
             Item::Plan(steps) => self.plan(steps),
@@ -187,7 +187,7 @@ impl<'a> Column<'a> {
         Rect { x: self.x - by, y: self.y - by, w: self.w + 2.0 * by, h: h + 2.0 * by }
     }
 
-    /// Writes a text in one line or two, so far `down`. Returns its height.
+    /// Draws a centred text in one or two lines, at the vertical offset `down`. Returns its height.
     pub(super) fn centred(
         &mut self,
         paint: &'static str,
@@ -246,7 +246,7 @@ impl<'a> Column<'a> {
         self.pen.colour = before;
     }
 
-    /// Draws a voter's yes. A mere initial could be taken for the vote: the N of `bank-north`.
+    /// Draws a yes vote. A tick replaces an initial that could be read as the vote, such as the N of `bank-north`.
     fn yes(&mut self, voter: NodeId, centre: Point) {
         let name = self.survey.name(voter);
         if name.rsplit('-').next().is_some_and(|last| last.len() == 1) {
@@ -292,7 +292,7 @@ impl<'a> Column<'a> {
         }
         h += edge;
         self.pen.behind(first, "s-tinted", self.area(h), (h / 2.0).min(self.w / 9.0));
-        // The dots lead to the head, and would cover a piece above.
+        // The bubble's dots point to the card's head, and would cover any piece above the bubble.
         if self.w > 140.0 && first == 0 {
             self.pen.disc("s-tinted", (self.x + 36.0, self.y - 0.5), 3.6);
             self.pen.disc("s-tinted", (self.x + 31.0, self.y - 6.5), 1.9);
@@ -370,8 +370,8 @@ impl<'a> Column<'a> {
         12.0
     }
 
-    /// Writes a label, and finds places for things of these widths after it, in as many lines as they need. Returns the
-    /// places and the height.
+    /// Draws a label, and lays out boxes of the given `widths` after it, wrapping as needed.
+    /// Returns the boxes and the total height.
     pub(super) fn flow(&mut self, label: &str, widths: &[f64]) -> (Vec<Rect>, f64) {
         self.pen.text("s-quiet", plain(13.5), (self.x, self.y + LINE / 2.0), self.w, label);
         let (mut x, mut y) = (plain(13.5).width(label) + 5.0, 0.0);

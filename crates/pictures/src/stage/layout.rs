@@ -1,8 +1,8 @@
-//! Places the cards in a window. Tiers are columns or rows, and a card's content is below its head or beside it:
-//! of all these arrangements, the one wins that can be drawn largest. Once chosen, tiers and their direction stay.
+//! Places the cards in a window. Tiers are columns or rows, and a card's content is below or beside its head.
+//! The arrangement that can be drawn largest wins.
 //!
-//! They are chosen once for a width of the stage, and outlast questions, faults and cures: see [`Layout::rearranged`]. A
-//! cluster has a [ring](super::ring) in their place.
+//! The tiers and their direction are chosen once for a width of the stage, and stay the same across questions, faults
+//! and cures: see [`Layout::rearranged`]. A cluster has a [ring](super::ring) instead of tiers.
 
 use super::needs::{Cast, WIDTHS};
 use super::pen::Point;
@@ -11,24 +11,24 @@ use super::wire::Wire;
 use crate::kernel::NodeId;
 use crate::scene::labels::Rect;
 
-/// Places in [`WIDTHS`].
+/// Indices into [`WIDTHS`].
 const NARROW: usize = 2;
 const MEDIUM: usize = 4;
 const WIDE: usize = 5;
-/// The head of a flat card, which has its disk, or else its memory, beside it.
+/// The width index for the head of a flat card. Such a card has its disk, or else its memory, beside its head.
 const SIDE: usize = 3;
 const MOST_ZOOM: f64 = 2.6;
-/// Up to this zoom, larger labels count for more than roomy cards.
+/// The zoom up to which larger labels matter more than roomy cards.
 pub(super) const AMPLE_ZOOM: f64 = 1.6;
-/// In a narrower row, texts would shrink by more than the zoom gains.
+/// The minimum width of a row. Below it, texts would shrink by more than the zoom gains.
 const NARROWEST_ROW: f64 = 390.0;
-/// Wires to a broader row run flat, and need more room.
+/// The row width above which wires run at a shallow angle, and need a larger gap.
 const BROAD_ROW: f64 = 640.0;
 /// The height of a card's head.
 const HEAD: f64 = 42.0;
-/// Cards change their shapes only if that reads better by this factor.
+/// The factor by which legibility must improve for cards to change their shapes.
 const WORTH_RESHAPING: f64 = 1.15;
-/// The same for a run that is shown only for a moment, such as that of a fix.
+/// The value of `WORTH_RESHAPING` for a run that is shown only briefly, such as a fix's run.
 const WORTH_RESHAPING_BRIEFLY: f64 = 1.5;
 
 /// The areas of a card.
@@ -40,7 +40,7 @@ pub struct CardAreas {
     pub(super) memory: Rect,
     pub(super) disk: Option<Rect>,
     pub(super) tier: usize,
-    /// Whether it is a disc, with a line below it.
+    /// Whether the card is a disc with a line of text below it.
     pub(super) is_round: bool,
 }
 
@@ -60,7 +60,7 @@ pub struct Layout {
     pub(super) radii: Point,
     /// The arrangement of the ring and the other parts.
     pub(super) shape: usize,
-    /// The place of the replicas' logs.
+    /// The area of the replicas' logs.
     pub grid: Option<Rect>,
 }
 
@@ -68,21 +68,21 @@ pub struct Layout {
 struct Arrangement {
     tiers: Vec<Tier>,
     in_rows: bool,
-    /// How well it reads at full size, up to 1.
+    /// The legibility at full size, where 1 is ideal.
     merit: f64,
 }
 
 struct Tier {
     cards: Vec<CardAreas>,
-    /// The least room between its cards, and after the tier for wires among them.
+    /// The minimum gap between the tier's cards. `bow` is the room after the tier for wires between these cards.
     between: f64,
     bow: f64,
-    /// The most wires of one of its cards.
+    /// The largest number of wires on any of the tier's cards.
     fan: usize,
 }
 
 impl CardAreas {
-    /// Sizes a card at the origin, as large as any of its kind in the tier needs to be.
+    /// Sizes a card at the origin, as large as the largest card of its kind in the tier. `width` indexes `WIDTHS`.
     pub(super) fn sized(
         cast: &Cast,
         tier: &[NodeId],
@@ -147,7 +147,7 @@ fn heights(cast: &Cast, tier: &[NodeId], node: NodeId, width: usize) -> [f64; 2]
     [0, 1].map(|part| most(kin.clone().map(|it| cast.needs[it.index()].heights[width][part])))
 }
 
-/// Returns the width that the cards of a tier would like: a log runs across its card, and customers are small.
+/// Returns the index of the preferred width for a tier's cards: wide for logs, and narrow for customers.
 fn widest(cast: &Cast, tier: &[NodeId], usual: usize) -> usize {
     match tier.iter().map(|it| cast.needs[it.index()].cells).max() {
         Some(1..=3) => WIDE + 1,
@@ -206,7 +206,7 @@ impl Arrangement {
         all
     }
 
-    /// Arranges tiers as columns. Those that would be higher than `highest` get flat cards.
+    /// Arranges tiers as columns. A column that would be taller than `highest` gets flat cards.
     fn columns(cast: &Cast, tiers: &Tiers, usual: usize, highest: f64) -> Arrangement {
         let mut merit = match usual {
             WIDE => 1.0,
@@ -299,7 +299,7 @@ impl Arrangement {
             let mut across = (breadth - self.breadth(tier, between)) / 2.0;
             for card in &tier.cards {
                 let (deep, wide) = self.extent(card);
-                // The outer tiers keep close to their wires.
+                // Align the cards of the outer tiers towards their wires.
                 let inset = (self.depth(tier) - deep) * (1.0 - nth as f64 / gaps.max(1.0));
                 places.push(card.moved(turned(self.in_rows, (along + inset, across)), nth));
                 across += wide + between;
@@ -311,7 +311,7 @@ impl Arrangement {
 }
 
 impl Layout {
-    /// Lays the machines out in a window of so many pixels.
+    /// Lays the machines out in a window of `room` pixels.
     pub fn of(cast: &Cast, room: Point) -> Layout {
         if !cast.ring().is_empty() {
             return Layout::of_ring(cast, room, None);
@@ -334,12 +334,12 @@ impl Layout {
         self.reshaped_if_better_by(WORTH_RESHAPING, cast, room)
     }
 
-    /// Rearranges for a passing run. Cards rather shrink than change their shapes.
+    /// Rearranges for a run that is shown only briefly. Prefers shrinking the cards to changing their shapes.
     pub fn rearranged_briefly(&self, cast: &Cast, room: Point) -> Layout {
         self.reshaped_if_better_by(WORTH_RESHAPING_BRIEFLY, cast, room)
     }
 
-    /// Rearranges with the shapes that suit the room best, whatever they were.
+    /// Rearranges with the card shapes that suit `room` best, ignoring the current shapes.
     pub fn reshaped(&self, cast: &Cast, room: Point) -> Layout {
         self.reshaped_if_better_by(1.0, cast, room)
     }

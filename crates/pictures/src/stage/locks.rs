@@ -59,7 +59,7 @@ impl Column<'_> {
         30.0 + 17.0 * lock.waiting.len().max(1) as f64
     }
 
-    /// Draws a lock as a file, a znode or a key with its owner, tied to the time after which it ends.
+    /// Draws a lock as a file, a znode or a key, with its owner and the time until it expires.
     #[inline(never)]
     pub(super) fn lock_record(&mut self, lock: &LockState, record: &LockRecord) -> f64 {
         let (icon, absent, ends) = match record.kind {

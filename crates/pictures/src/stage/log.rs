@@ -1,5 +1,5 @@
-//! Draws a log: a cell for each entry, in the colour of its term. It is hollow until the node knows that it is committed,
-//! and then filled. A lone server has its log on its card, and replicas have theirs in the [grid](super::grid).
+//! Draws a log: a cell for each entry, in the colour of its term. A cell is hollow until the node knows that the entry
+//! is committed. A single server has its log on its card; replicas' logs are in the [grid](super::grid).
 
 use super::items::{Column, GAP, LINE};
 use super::pen::{WRONG, bold, plain};
@@ -7,14 +7,14 @@ use crate::protocols::card::Cell;
 use crate::scene::labels::Rect;
 use crate::words::stage as words;
 
-/// A longer log shows its end.
+/// The most cells on a card. A longer log shows only its last entries.
 pub(super) const MOST_CELLS: usize = 5;
-/// The least distance between cells across a card at which their texts are whole.
+/// The minimum horizontal distance between cells at which their texts are not truncated.
 const LEAST_APART: f64 = 68.0;
 const TERMS: [&str; 4] = ["s-term-0", "s-term-1", "s-term-2", "s-term-3"];
 
 impl Column<'_> {
-    /// Draws a log, across a wide card and down a narrow one. Returns its height.
+    /// Draws a log, horizontally on a wide card and vertically on a narrow card. Returns its height.
     #[inline(never)]
     pub(super) fn log(&mut self, cells: &[Cell]) -> f64 {
         let shown = &cells[cells.len().saturating_sub(MOST_CELLS)..];
@@ -78,7 +78,7 @@ impl Column<'_> {
         }
     }
 
-    /// Draws a cell without its words, and returns the paint for those.
+    /// Draws a cell's background, and returns the CSS class for its text.
     pub(super) fn cell_ground(&mut self, cell: &Cell, place: Rect) -> &'static str {
         let term = cell.term.map_or(0, |(_, term)| term);
         let is_guilty = self.guilty.iter().any(|subject| subject.is_cell(cell));

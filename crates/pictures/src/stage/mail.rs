@@ -1,6 +1,6 @@
-//! Envelopes: the messages under way, and the one that has just arrived or was lost.
+//! Envelopes: the messages in flight, and the message that has just arrived or was lost.
 //!
-//! An envelope rests where its state puts it, not the clock: a millisecond and a minute would not fit on one wire.
+//! An envelope's position depends on its state, not on time: no scale fits both a millisecond and a minute on one wire.
 
 use super::pen::{FAULT, Font, Pen, Point, Shape, around, bold, countdown, plain, shared};
 use super::{Icon, Layout, StageNeeds, StageState};
@@ -22,51 +22,52 @@ const REMARK: f64 = 14.0;
 /// The font and the height of the tag with an envelope's value.
 const VALUE: Font = bold(12.5);
 const TAG: f64 = 15.0;
-/// Further messages in one direction of a wire join the stack of the last.
+/// The most separate envelopes in one direction of a wire. Further messages are stacked on the last envelope.
 const MOST_APART: u16 = 3;
-/// With more messages under way, each direction has one stack.
+/// The number of messages in flight above which each direction has only one stack.
 const CROWD: usize = 5;
-/// An envelope that takes longer says when it is due.
+/// The remaining time from which an envelope shows when it is due.
 const SLOW: Span = Span::ms(200);
 
 /// The state of an envelope.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Delivery {
     Travelling,
-    /// It waits at the door of a paused node.
+    /// The message waits at a paused node.
     Unread,
-    /// Its wire is cut.
+    /// The message's wire is cut.
     Blocked,
-    /// It arrived in this step, and lies open at the door: a still picture shows cause and effect.
+    /// The message arrived in this step. It stays beside its receiver, so that a still picture shows cause and effect.
     Read,
     Lost(Fate),
 }
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Envelope {
-    /// Its place in [`Index::messages`](crate::engine::Index::messages).
+    /// The message's index in [`Index::messages`](crate::engine::Index::messages).
     pub number: u32,
     pub at: InFlight,
     pub delivery: Delivery,
     pub short: String,
     pub wire: String,
     pub colour: &'static str,
-    /// Whether its link delivers in order, and so never twice.
+    /// Whether the link delivers in order, and thus never delivers a message twice.
     pub fifo: bool,
-    /// The share of its wire that is behind it.
+    /// The envelope's position, as a fraction of the wire from the sender.
     pub share: f64,
-    /// The messages in its stack.
+    /// The number of messages in the envelope's stack.
     pub(crate) count: usize,
     pub remaining: Span,
-    /// Whether it has its sender's colour. An answer has its receiver's, as an outline.
+    /// Whether the envelope is filled with its sender's colour.
+    /// If the sender is grey, it is outlined in its receiver's.
     is_solid: bool,
-    /// Whether there is room only for its name, in smaller letters.
+    /// Whether the envelope is drawn without its icon and in smaller letters, for lack of room.
     is_small: bool,
-    /// Whether it is only a dot: a crowd of messages among replicas would hide the damage.
+    /// Whether the envelope is only a dot, because many messages among replicas would hide the damage.
     is_minor: bool,
-    /// The way from its place on the wire to where it rests, if there is no room on the wire.
+    /// The envelope's offset from the wire, if there is no room on the wire.
     pub aside: Point,
-    /// Whether a viewer has seen its like before, as with a heartbeat.
+    /// Whether the message repeats an earlier message, as a heartbeat does.
     pub is_routine: bool,
 }
 
@@ -109,7 +110,7 @@ pub(super) fn envelopes(run: &Timeline, survey: &StageNeeds, has_damage: bool) -
         } else {
             Delivery::Travelling
         };
-        // Nodes that send while they first start do so before any step.
+        // A message sent at a node's first start precedes all steps, and has no number.
         let number = numbers.number(at).unwrap_or(u32::MAX - all.len() as u32);
         let stacks =
             at.nth >= if is_crowded || delivery == Delivery::Blocked { 1 } else { MOST_APART };
@@ -137,7 +138,8 @@ pub(super) fn envelopes(run: &Timeline, survey: &StageNeeds, has_damage: bool) -
     all
 }
 
-/// Lists the ways that take an area to the edges of the taken ones. If any place is free, one of these is.
+/// Lists the offsets that move `area` just past the edges of the `taken` areas.
+/// If any position is free, one of these offsets leads to a free position.
 fn avoiding_offsets(area: Rect, taken: &[Rect]) -> impl Iterator<Item = Point> {
     let past = |(own, length): Point, (other, others): Point| {
         [0.0, other - own - length - 0.5, other + others - own + 0.5]
@@ -148,8 +150,8 @@ fn avoiding_offsets(area: Rect, taken: &[Rect]) -> impl Iterator<Item = Point> {
 }
 
 impl Envelope {
-    /// Slides each envelope of a moment along its wire to a free place. Without one it gets smaller, joins a stack, or rests
-    /// beside its wire.
+    /// Slides each envelope along its wire to a free position.
+    /// If there is none, the envelope shrinks, joins a stack, or moves beside its wire.
     pub fn placed(layout: &Layout, moment: &StageState) -> Vec<Envelope> {
         let placed = Envelope::slide(layout, moment, false);
         if placed.iter().all(|envelope| envelope.aside == (0.0, 0.0)) {
@@ -171,7 +173,7 @@ impl Envelope {
         for envelope in &moment.mail {
             let InFlight { from, to, .. } = envelope.at;
             let Some(wire) = layout.wire(from, to) else { continue };
-            // The answer tells more than the opened request beside it.
+            // Omit an opened request if its answer is on the same wire, as the answer is more informative.
             if envelope.delivery == Delivery::Read
                 && placed.iter().any(|it| (it.at.from, it.at.to) == (to, from))
             {
@@ -236,7 +238,7 @@ impl Envelope {
         placed
     }
 
-    /// Measures the room that it needs around the origin, with its value and its remark.
+    /// Returns the area that the envelope needs around the origin, including its value and its remark.
     fn room(&self, is_small: bool) -> Rect {
         if self.is_minor {
             return around((0.0, 0.0), SMALL, SMALL);
@@ -261,7 +263,7 @@ impl Envelope {
         self.delivery == Delivery::Travelling && self.remaining >= SLOW
     }
 
-    /// Splits a label such as `Accept 2b · deposit 1` into a name and a value. Also wraps one that is too long.
+    /// Splits a label such as `Accept 2b · deposit 1` into a name and a value. Also splits a label that is too long.
     fn parts(&self) -> (&str, &str) {
         let fits = |name: &str| bold(14.0).fits(name, 87.0);
         let wrapped = || {

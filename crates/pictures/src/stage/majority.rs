@@ -25,7 +25,7 @@ pub(super) struct Majority {
 }
 
 impl Majority {
-    /// Finds those of the run's current step. Of one round, only the furthest counts.
+    /// Finds the majorities at the run's current step. For each winner, only the latest phase counts.
     pub(super) fn all(run: &Timeline, cards: &[Card], survey: &StageNeeds) -> Vec<Majority> {
         let backs = |(node, card): (NodeId, &Card)| match survey.cast.formation {
             Formation::Masters if survey.cast.kind(node) == Machine::Server => {
@@ -93,13 +93,14 @@ impl Majority {
         winner: NodeId,
         survey: &StageNeeds,
     ) -> Majority {
-        // The label stands at the last member that has room.
+        // Sort the winner last, since the label goes next to the last member that has room.
         crate::sorted::sort_by_key(&mut members, |member| *member == winner);
         Majority { members, label: phrase(survey.lang, label), colour: survey.colour(winner) }
     }
 }
 
-/// Counts the members whose answers are on their way to a winner that is itself a voter, and keeps a tally.
+/// Counts the members whose answers are still in flight to `winner`.
+/// Returns 0 unless `winner` keeps a tally that includes its own vote.
 fn unheard(run: &Timeline, card: &Card, winner: NodeId, members: &[NodeId]) -> usize {
     if !Count::all_on(card).iter().any(|count| count.voters.contains(&winner)) {
         return 0;
@@ -129,7 +130,7 @@ pub struct MajorityDrawing {
 impl MajorityDrawing {
     pub(super) fn of(all: &[Majority], layout: &Layout, covered: &[Rect]) -> MajorityDrawing {
         let (mut outlines, mut labels, mut areas) = (Pen::default(), Pen::default(), Vec::new());
-        // The wires between a ring's neighbours are short, and their envelopes need them.
+        // Keep labels off the wires between a ring's neighbours, which are short and needed for envelopes.
         let neighbours = layout.ring.iter().zip(layout.ring.iter().cycle().skip(1));
         let middles =
             neighbours.filter_map(|(one, next)| Some(layout.wire(*one, *next)?.at(*one, 0.5)));

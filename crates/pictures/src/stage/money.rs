@@ -6,7 +6,7 @@ use crate::ledger::Cents;
 use crate::protocols::wording::Phrase;
 use crate::words::stage as words;
 
-/// The most coins beside an amount, and in a wallet's own line.
+/// The most coins beside an amount. `MOST_IN_WALLET` is the limit for a wallet's row of coins.
 const MOST_COINS: i64 = 10;
 const MOST_IN_WALLET: i64 = 30;
 
@@ -72,7 +72,7 @@ impl Column<'_> {
         46.0
     }
 
-    /// Returns an amount, or what it was at the start if that is more.
+    /// Returns the larger of `amount` and the opening amount under the same label.
     fn fullest(&self, label: &Phrase, amount: Cents) -> Cents {
         let mut openings = self.survey.scales[self.node.index()].opening.iter();
         openings.find(|(known, _)| known == label).map_or(amount, |(_, first)| amount.max(*first))

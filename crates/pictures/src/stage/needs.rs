@@ -1,7 +1,6 @@
-//! A look through a run before it is drawn: who talks to whom, and how much room each card needs at most.
+//! A survey of a run before it is drawn: who talks to whom, and how much room each card needs at most.
 //!
-//! A survey only grows. So cards keep their places while a run plays, and when it goes back.
-//!
+//! The measured sizes never shrink, so cards keep their positions while a run plays or rewinds.
 //! Only a new fault, or a run beyond [`MOST_STEPS`], can make a card grow.
 
 use super::content::{self, Piece};
@@ -25,12 +24,12 @@ use crate::words::Lang;
 /// The widths that a card's content can have. The survey measures it at each.
 pub(super) const WIDTHS: [f64; 8] = [70.0, 88.0, 118.0, 150.0, 182.0, 226.0, 300.0, 430.0];
 
-/// Steps that are looked at beforehand. Later ones are measured when they are shown.
+/// The number of steps that are measured in advance. Later steps are measured when they are shown.
 const MOST_STEPS: usize = 400;
-/// Steps of the run without faults, which shows what the cards are for.
+/// The number of steps of the fault-free run that are measured, to find the cards' usual content.
 const USUAL_STEPS: u32 = 80;
 
-/// A statement of more characters gets a wide card.
+/// The statement length above which a server gets a wide card.
 const LONG_SQL: usize = 60;
 
 /// The room for a card.
@@ -38,14 +37,14 @@ const LONG_SQL: usize = 60;
 pub(super) struct Need {
     /// The heights of memory and disk at each of the [`WIDTHS`].
     pub(super) heights: [[f64; 2]; WIDTHS.len()],
-    /// The length of its log, or of one that is as wide as its tables or statements.
+    /// The number of log cells to make room for. A table or a long statement counts as 1, to get a wide card.
     pub(super) cells: usize,
     pub(super) takes_part: bool,
-    /// Whether the grid shows a fact beside its log.
+    /// Whether the grid shows a fact beside the node's log.
     pub(super) has_fact: bool,
-    /// Whether its log has more than the first entries of a few leaders.
+    /// Whether the node's log has a payment or more than two entries, and so more than new leaders' first entries.
     pub(super) has_entries: bool,
-    /// Whether its card shows anything but a tally.
+    /// Whether the card shows anything other than a tally.
     has_more: bool,
 }
 
@@ -56,14 +55,14 @@ impl Need {
     }
 }
 
-/// The part of a survey that decides the layout.
+/// The part of `StageNeeds` that determines the layout.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Cast {
     pub machines: Vec<Machine>,
     pub(super) formation: Formation,
     pub(super) names: Vec<String>,
     pub(super) needs: Vec<Need>,
-    /// Pairs of nodes, the lower one first.
+    /// The pairs of nodes that exchange messages, with the lower id first.
     pairs: Vec<(NodeId, NodeId)>,
 }
 
@@ -108,7 +107,7 @@ impl Cast {
     }
 }
 
-/// The yardsticks of one node's rings and coins.
+/// The reference values for one node's lease rings and coins.
 #[derive(Default)]
 pub(super) struct Scales {
     pub(super) longest_lease: Span,
@@ -126,13 +125,13 @@ pub struct StageNeeds {
     timers: Vec<(NodeId, String, Span)>,
     /// Whether replicas have their logs in a grid, and not on their cards.
     pub(super) has_grid: bool,
-    /// Whether servers show their statements. A lesson has its code for that.
+    /// Whether servers show their statements. In a lesson, the listing shows them instead.
     pub(super) shows_sql: bool,
     /// The worth of a coin.
     pub(super) coin: Cents,
     /// The memory and disk of each node that were measured last.
     measured: Vec<[Vec<Piece>; 2]>,
-    /// The branch that was looked through, and how often somebody had interfered with it.
+    /// The branch that was last measured, and the number of the user's actions in it.
     followed: Option<(usize, usize)>,
     /// The history of what servers have read, for a run of SQL.
     pub(super) tracker: Option<Tracker>,
@@ -183,14 +182,15 @@ impl StageNeeds {
 
     fn filled(mut survey: StageNeeds, run: &Timeline) -> StageNeeds {
         let mut usual = run.undisturbed(0, run.setup().seed);
-        // It may end sooner.
+        // Ignore the error, as the run may end sooner.
         let _ = usual.play(Until::Steps(USUAL_STEPS));
         survey.look_through(&usual);
         survey.follow(run);
         survey
     }
 
-    /// Looks through the run again if it has taken another course, and plays a copy of it on.
+    /// Measures the run again if its branch or the user's actions have changed.
+    /// Plays a copy ahead to include future steps.
     pub fn follow(&mut self, run: &Timeline) {
         let first = run.branch().log().iter().take(MOST_STEPS);
         let by_hand = first.filter(|it| matches!(it.by, By::Hand { .. })).count();
@@ -204,7 +204,7 @@ impl StageNeeds {
         let mut ahead = run.clone();
         ahead.seek(run.len());
         ahead.limit(MOST_STEPS);
-        // It may never be quiet.
+        // Ignore the error, as the run may never become quiet.
         let _ = ahead.play(Until::Quiet);
         self.look_through(&ahead);
     }
@@ -252,7 +252,7 @@ impl StageNeeds {
         }
     }
 
-    /// Notes what is left of a timer, and returns its full length.
+    /// Records a timer's remaining time. Returns the longest time seen for that timer, which serves as its full length.
     pub(super) fn whole(&mut self, node: NodeId, timer: &str, left: Span) -> Span {
         let Some((.., whole)) = self.timers.iter_mut().find(|it| it.0 == node && it.1 == timer)
         else {

@@ -16,13 +16,13 @@ const RECENT: usize = 100;
 
 #[derive(Default)]
 pub struct Past {
-    /// The nodes that have come back, and from what.
+    /// The nodes that are running again, each with its earlier state: down or paused.
     absences: Vec<(NodeId, Health)>,
-    /// The numbers, such as a promised ballot, that crashes have taken from disks.
+    /// The numbers, such as a promised ballot, that were lost from disks in crashes.
     forgotten: Vec<(NodeId, Phrase)>,
     /// The partitions that have healed, the latest last.
     partitions: Vec<Partition>,
-    /// The links that were cut, and are whole now.
+    /// The links that were cut and have since healed.
     cuts: Vec<Cut>,
 }
 
@@ -62,7 +62,7 @@ impl Past {
         past
     }
 
-    /// Lists what a node has been through, except for what it suffers again now.
+    /// Lists the tags for a node's past faults. Omits a crash or pause if the node is in that state again `now`.
     pub(super) fn tags(&self, node: NodeId, now: Health) -> Vec<(Icon, Phrase)> {
         let was = |health| health != now && self.absences.contains(&(node, health));
         let was_cut_off = self.partitions.iter().any(|partition| partition.0[0].contains(&node));
@@ -94,7 +94,7 @@ impl Past {
     }
 }
 
-/// Words the number that a node had not synced when it crashed in `step`.
+/// Describes the number, such as a ballot, that a node had not synced when it crashed in `step`.
 #[inline(never)]
 fn forgotten(run: &Timeline, node: NodeId, step: usize) -> Option<Phrase> {
     run.branch().cached_record(step)?.changes.iter().find(|change| change.on_disk)?;

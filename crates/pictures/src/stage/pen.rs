@@ -9,14 +9,14 @@ use crate::scene::labels::{Face, Rect, TEXT, shorten, width};
 
 /// The colour of whatever the shape is part of.
 pub(super) const INHERITED: &str = "";
-/// Red: something is not as it should be.
+/// Red, for something that is wrong.
 pub(super) const WRONG: &str = "s-wrong";
 /// Amber in place of red, while no law is broken yet.
 pub(super) const DANGER: &str = "s-danger";
-/// Amber: somebody has interfered.
+/// Amber, for an injected fault.
 pub(super) const FAULT: &str = "s-fault";
 
-/// A text shrinks to this share of its size before it is cut.
+/// The smallest scale to which a text shrinks before it is truncated.
 const LEAST: f64 = 0.7;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -113,7 +113,7 @@ pub(super) fn shared(one: &Rect, other: &Rect) -> f64 {
     w.max(0.0) * ((one.y + one.h).min(other.y + other.h) - one.y.max(other.y)).max(0.0)
 }
 
-/// Prints a time that is running out, with no more digits than one can follow.
+/// Formats a countdown, with few enough digits to be read while it runs.
 pub(super) fn countdown(span: Span) -> String {
     match span.as_ms() {
         ms @ 0..1_000 => duration(Span::ms(ms)),
@@ -122,7 +122,7 @@ pub(super) fn countdown(span: Span) -> String {
     }
 }
 
-/// Prints points for an SVG path.
+/// Formats points for an SVG path.
 pub(super) fn coordinates(points: &[Point]) -> String {
     points.iter().fold(String::new(), |all, (x, y)| all + &tenths(*x) + " " + &tenths(*y) + " ")
 }
@@ -145,7 +145,7 @@ impl Pen {
         self.draw(paint, Figure::Box { rect, radius });
     }
 
-    /// Draws a box behind all shapes since the `first`, whose height was not known before.
+    /// Inserts a box behind the shapes from index `first` on, for content whose height is known only after drawing.
     pub(super) fn behind(&mut self, first: usize, paint: &'static str, rect: Rect, radius: f64) {
         self.shapes.insert(
             first,
@@ -179,7 +179,7 @@ impl Pen {
         self.draw(paint, Figure::Arc { centre, radius, share: (share * 200.0).round() / 200.0 });
     }
 
-    /// Draws the head of an arrow that comes `from` there.
+    /// Draws an arrowhead at `(x, y)` that points away from `from`.
     pub(super) fn arrowhead(&mut self, from: Point, (x, y): Point) {
         let length = (x - from.0).hypot(y - from.1).max(0.01);
         let (dx, dy) = (5.0 * (x - from.0) / length, 5.0 * (y - from.1) / length);
@@ -187,7 +187,7 @@ impl Pen {
         self.polygon("s-own", &[(x, y), (back_x - dy, back_y + dx), (back_x + dy, back_y - dx)]);
     }
 
-    /// Writes a line whose middle is at the height of `at`: smaller if it is wider than `room`, and then cut.
+    /// Draws a line of text, vertically centred on `at`. A text wider than `room` is shrunk, and then truncated.
     pub(super) fn text(
         &mut self,
         paint: &'static str,

@@ -1,5 +1,5 @@
 //! Places a cluster: its members in a ring with straight wires through the middle, their logs in a grid, and customers
-//! and other machines at the side. Of a few arrangements, the one wins that can be drawn largest.
+//! and other machines at the side. The arrangement that can be drawn largest wins.
 
 use std::f64::consts::TAU;
 
@@ -14,7 +14,7 @@ use crate::protocols::descriptor::Formation;
 use crate::scene::labels::Rect;
 use crate::sorted;
 
-/// The ways to put the parts together: see [`arranged`].
+/// The number of ways to put the parts together: see [`arranged`].
 const SHAPES: usize = 4;
 /// The ratios of a ring's width to its height that are tried.
 const ASPECTS: [f64; 5] = [0.8, 1.0, 1.3, 1.7, 2.3];
@@ -25,9 +25,9 @@ const MARGIN: Point = (6.0, 15.0);
 #[derive(Clone)]
 enum Block {
     Card(CardAreas),
-    /// The members, and the least radii at which they leave each other room.
+    /// The ring's members, and the minimum radii that keep them apart.
     Ring(Vec<CardAreas>, Point),
-    /// The least size, and the largest.
+    /// The grid's minimum and maximum size.
     Grid(Point, Point),
     Line {
         is_column: bool,
@@ -50,7 +50,7 @@ impl Cast {
     }
 }
 
-/// Returns the point of a circle of radius 1 at a share of a turn, clockwise from the top.
+/// Returns the point on the unit circle at a fraction of a turn, clockwise from the top.
 fn at_turn(share: f64) -> Point {
     let (sin, cos) = (share * TAU).sin_cos();
     (sin, -cos)
@@ -60,7 +60,7 @@ fn corners(count: usize) -> impl Iterator<Item = Point> {
     (0..count).map(move |nth| at_turn(nth as f64 / count as f64))
 }
 
-/// Measures the middles of so many members on a circle of radius 1.
+/// Returns the width and height spanned by `count` evenly spaced points on the unit circle.
 fn span(count: usize) -> Point {
     (2.0 * most(corners(count).map(|it| it.0)), 1.0 + most(corners(count).map(|it| it.1)))
 }
@@ -68,7 +68,7 @@ fn span(count: usize) -> Point {
 impl Block {
     fn ring(members: Vec<CardAreas>, aspect: f64) -> Block {
         let CardAreas { card, is_round, .. } = members[0];
-        // Neighbours in a small ring have most of its traffic between them.
+        // A small ring needs wider gaps, as most of its traffic is between neighbours.
         let gap = match (is_round, members.len()) {
             (true, ..=4) => (84.0, 22.0),
             (true, _) => (18.0, 4.0),
@@ -113,7 +113,7 @@ impl Block {
         }
     }
 
-    /// Returns its claim to spare room.
+    /// Returns the block's weight when spare room is distributed.
     fn weight(&self) -> f64 {
         match self {
             Block::Card(_) => 1.0,
@@ -155,7 +155,7 @@ impl Block {
                 let turn = |point| turned(*is_column, point);
                 let ((mut along, across), room) = (turn((area.x, area.y)), turn((area.w, area.h)));
                 let weights: f64 = parts.iter().map(Block::weight).sum();
-                // Cards alone stay together, in the middle.
+                // A line that has only cards keeps them together, in the middle.
                 let all_spare = room.0 - turn(self.size()).0;
                 let spare = if self.weight() > 1.0 { all_spare } else { all_spare.min(50.0) };
                 along += (all_spare - spare) / 2.0;
@@ -170,7 +170,7 @@ impl Block {
     }
 }
 
-/// Puts the parts together in one of the [`SHAPES`], with cards of a place in the widths.
+/// Puts the parts together in one of the [`SHAPES`]. `width` is the cards' index into `WIDTHS`.
 fn arranged(cast: &Cast, shape: usize, width: usize, aspect: f64) -> Block {
     let members = cast.ring();
     let is_round = members.iter().all(|node| cast.needs[node.index()].is_only_a_log());
@@ -205,7 +205,7 @@ fn arranged(cast: &Cast, shape: usize, width: usize, aspect: f64) -> Block {
 }
 
 impl Layout {
-    /// Lays a cluster out in a window, in the shape that it has `kept` or else in the best.
+    /// Lays a cluster out in a window. Uses the shape `kept` if given, and otherwise the best shape.
     #[inline(never)]
     pub(super) fn of_ring(cast: &Cast, room: Point, kept: Option<usize>) -> Layout {
         let mut best = (0.0, 0.0, 0, Block::line(false, []));
@@ -239,7 +239,7 @@ impl Layout {
         layout
     }
 
-    /// Returns the point at a share of a turn around the ring, and at a share of its radii from the middle.
+    /// Returns the point at the fraction `turn` around the ring, and at `out` times its radii from the centre.
     pub(super) fn on_ring(&self, turn: f64, out: f64) -> Point {
         let (x, y) = at_turn(turn);
         (self.centre.0 + x * out * self.radii.0, self.centre.1 + y * out * self.radii.1)

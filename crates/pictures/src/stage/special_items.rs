@@ -1,4 +1,4 @@
-//! Draws the items that stand for a protocol's own idea: a plan of steps, payment pages, a crowd and a hash ring.
+//! Draws the items that only some protocols have: a plan of steps, payment pages, a crowd and a hash ring.
 
 use std::f64::consts::TAU;
 
@@ -12,7 +12,7 @@ use crate::scene::GREY;
 use crate::scene::labels::Rect;
 use crate::words::Text;
 
-/// The colours of a hash ring's nodes. Two application servers have those before them.
+/// The colours of a hash ring's nodes. The two application servers use `of-1` and `of-2`.
 pub(super) const SHARDS: [&str; 3] = ["of-3", "of-4", "of-5"];
 const STAMPS: [(Stamp, Icon, Text); 3] = [
     (Stamp::Open, Icon::DOTS, Text::new("under way", "进行中")),
@@ -89,7 +89,7 @@ impl Column<'_> {
         area.h
     }
 
-    /// Draws so many people below their label and their number. They stand closer as they get more.
+    /// Draws a label and `count`, with a row of people below. The more people there are, the closer they stand.
     #[inline(never)]
     pub(super) fn crowd(&mut self, label: &Phrase, count: usize) -> f64 {
         const MOST: usize = 20;
@@ -106,7 +106,8 @@ impl Column<'_> {
         h + 20.0
     }
 
-    /// Draws the keys at their hashes, each with its node's letter. Where the place decides, each arc has its node's colour.
+    /// Draws the keys at their hashes, each with its node's letter.
+    /// With consistent hashing, each arc has its node's colour.
     #[inline(never)]
     pub(super) fn hash_ring(&mut self, ring: &HashRing) -> f64 {
         let radius = (self.w / 2.0 - 10.0).min(38.0);

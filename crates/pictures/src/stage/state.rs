@@ -1,4 +1,4 @@
-//! Everything that the stage shows after one step, before it has a place.
+//! Everything that the stage shows after one step, without positions.
 
 use super::content::{self, Locking, Piece, Wait};
 use super::grid::Row;
@@ -41,28 +41,28 @@ pub struct StageState {
 
 pub struct NodeState {
     pub health: Health,
-    /// The time at which its health last changed.
+    /// The time at which the node's health last changed.
     pub(super) since: Span,
     pub(super) role: Option<Phrase>,
     pub(super) status: Option<Phrase>,
     /// The timer that ends next, and its full length.
     pub(crate) timer: Option<(TimerView, Span)>,
-    /// `Some` for a leader: whether another has taken over.
+    /// For a leader, whether another node has taken over. `None` for other nodes.
     pub(super) crown: Option<bool>,
     pub(super) clock: Clock,
-    /// For a crashed node, what it has lost.
+    /// The content of the memory. For a crashed node, the content that was lost.
     pub(super) memory: Vec<Piece>,
     pub(super) disk: Vec<Piece>,
-    /// The part of its disk that stands in the grid.
+    /// The part of the disk that is shown in the grid.
     pub(super) row: Option<Row>,
 }
 
 /// A node's clock. Worlds hold no dates, so it is worked out from the run's faults.
 #[derive(Clone, Copy)]
 pub(super) struct Clock {
-    /// The sum of its jumps.
+    /// The sum of the clock's jumps.
     pub(super) set_ms: i64,
-    /// The time that it has gained by running fast.
+    /// The time that the clock has gained by running fast; negative if it has run slow.
     pub(super) gained_ms: i64,
     pub(super) rate: Rate,
 }
@@ -131,14 +131,14 @@ impl StageState {
         self.partitions.iter().map(|it| Wall::of(layout, it)).collect()
     }
 
-    /// Lists the cuts that no wall stands for.
+    /// Lists the cuts that are not part of a partition.
     pub fn lone_cuts(&self) -> Vec<Cut> {
         let is_walled =
             |(from, to): &Cut| self.partitions.iter().any(|it| it.separates(*from, *to));
         self.cuts.iter().copied().filter(|it| !is_walled(it)).collect()
     }
 
-    /// Reads the run where it stands, and has the survey make room for that.
+    /// Reads the run's state at its current step, and grows `survey` to fit that state.
     pub fn of(run: &Timeline, survey: &mut StageNeeds) -> StageState {
         let (world, step) = (run.world(), run.position());
         let (cards, claims) = (cards(world), claims(run.index(), step));
@@ -162,7 +162,7 @@ impl StageState {
             let mut row = survey.take_row(node, &mut disk);
             row.iter_mut().for_each(|row| row.recall(run, node));
             survey.measure(node, Some(health), [&memory, &disk]);
-            // A lease has its own ring, and the timers of a server only tidy up.
+            // Show no timer for a lease, which has its own ring, or for a server, whose timers only clean up.
             let is_server = matches!(survey.cast.kind(node), Machine::Server | Machine::Cache);
             let has_lease = content::locks(&card).any(|lock| lock.left.is_some());
             let timer = world.timers(node).into_iter().min_by_key(|it| it.remaining);
@@ -209,7 +209,7 @@ impl StageState {
     }
 }
 
-/// Fills in how often a node has done what its card counts.
+/// Replaces each `Item::Count` on a card with the number of such events at the node so far.
 fn count(run: &Timeline, node: NodeId, card: &mut Card) {
     for item in card.memory.iter_mut().chain(&mut card.disk) {
         if let Item::Count(label, verb) = item {
@@ -223,7 +223,7 @@ fn count(run: &Timeline, node: NodeId, card: &mut Card) {
 /// Lists what a node had in memory at the last step before its crash.
 fn lost(run: &Timeline, node: NodeId, step: usize, survey: &mut StageNeeds) -> Vec<Piece> {
     let mut card = Card { vacant: None, ..run.branch().world(step).card(node).unwrap_or_default() };
-    // The step in which it crashed has counted further.
+    // Hide the tally, which is outdated: the node counted further votes in the step in which it crashed.
     if run.record(step + 1).is_some_and(|record| record.crashed_mid_step().is_some()) {
         card.memory.retain(|item| !matches!(item, Item::Tally(_)));
     }

@@ -16,16 +16,17 @@ use crate::words::{Text, stage as words};
 
 /// The height of a statement, and of its button.
 const HEIGHT: f64 = 32.0;
-/// The most values that each get a bubble. Among more, only the untrue ones do.
+/// The most values that each get a bubble. If there are more, only stale values get a bubble.
 const MOST_BUBBLES: usize = 2;
 const MOST_SQL_LINES: usize = 4;
 /// The beginnings of the clauses that keep a statement safe.
 const GUARDS: [&str; 4] = [" AND ", " FOR UPDATE", " ON CONFLICT", " HAVING "];
-/// The variable that a listing has for the rows that the last statement changed.
+/// The listing's variable for the number of rows that the last statement changed.
 const ROW_COUNT: &str = "ROW_COUNT()";
 
 impl StageNeeds {
-    /// Lists the values that a server has after a step, as its listing judges them. Other machines have their remarks.
+    /// Lists the values that a server has read by `step`, marking stale values.
+    /// For a machine that runs no SQL, lists its remarks instead.
     pub(super) fn readings(
         &mut self,
         run: &Timeline,
@@ -73,12 +74,12 @@ impl StageNeeds {
 }
 
 impl Column<'_> {
-    /// Returns the statement's place. It is at the foot of the memory, so that its button stays under the pointer.
+    /// Returns the statement's area. It is at the bottom of the memory, so that its button stays under the pointer.
     fn foot(&self) -> Rect {
         Rect { y: self.y.max(self.floor - HEIGHT - GAP - 5.0), ..self.area(HEIGHT) }
     }
 
-    /// Draws how far a call has come. While the server can go on, its button covers this.
+    /// Draws a call's progress. While the server can run its next statement, a button covers this text.
     #[inline(never)]
     pub(super) fn statement(&mut self, Code { progress, sql }: &Code) -> f64 {
         let above = if self.survey.shows_sql && sql.contains(' ') { self.sql(sql) } else { 0.0 };

@@ -9,11 +9,12 @@ use crate::words::stage as words;
 
 const ROW: f64 = 17.0;
 const MOST_ROWS: usize = 8;
-/// A narrower card has no room for the notes beside rows.
+/// The minimum card width for showing notes beside rows.
 const WIDE: f64 = 200.0;
 
 impl Column<'_> {
-    /// Draws a table. Of many rows it shows those that somebody has locked or sees otherwise, and the first ones.
+    /// Draws a table. If there are too many rows, prefers rows that are locked or that a
+    /// transaction sees differently, and then the first rows.
     #[inline(never)]
     pub(super) fn table(&mut self, Table { name, columns, rows }: &Table) -> f64 {
         let is_plain = |row: &TableRow| row.note.is_none() && row.holders.is_empty();

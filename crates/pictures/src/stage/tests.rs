@@ -18,7 +18,7 @@ use crate::scene::labels::Rect;
 use crate::scripts::{self, BUILT_IN};
 use crate::words::Lang;
 
-/// The stage's place on a desktop and on a phone.
+/// The stage's size on a desktop and on a phone.
 const DESKTOP: Point = (1440.0, 520.0);
 const PHONE: Point = (390.0, 378.0);
 
@@ -53,7 +53,7 @@ impl Show {
         CardDrawing::all(&self.survey, &self.layout, moment, Span::ZERO)
     }
 
-    /// Reads out cards and envelopes, a line each.
+    /// Returns the text of the cards, the grid and the envelopes, one line each.
     fn told(&self, moment: &StageState) -> String {
         let cards = self.cards(moment).into_iter().map(|it| it.spoken + "\n");
         let envelopes = Envelope::placed(&self.layout, moment).into_iter();
@@ -68,7 +68,7 @@ impl Show {
         GridDrawing::of(&self.survey, &self.layout, moment)
     }
 
-    /// Asserts that scenes follow each other. In a scene, all its texts are on the stage at once.
+    /// Asserts that the `scenes` occur in order. A scene is a list of texts that are on the stage at the same time.
     #[track_caller]
     fn plays(&mut self, scenes: &[&[&str]]) {
         let told: Vec<String> = self.moments().iter().map(|it| self.told(it)).collect();

@@ -12,8 +12,8 @@ impl Cast {
         self.machines[node.index()]
     }
 
-    /// Tells whether a wire joins two nodes. Workers and replicas can stand in for each other, so each has the wires of
-    /// its like: a missing one would give away how the run ends.
+    /// Returns whether a wire joins two nodes. Workers and replicas can replace each other, so each
+    /// gets the wires of all nodes of its kind. A missing wire would reveal how the run ends.
     pub(super) fn is_wired(&self, one: NodeId, other: NodeId) -> bool {
         let is_idle = |node: NodeId| !self.needs[node.index()].takes_part;
         let would_talk = |one: NodeId, other: NodeId| match (self.kind(one), self.kind(other)) {
@@ -30,7 +30,7 @@ impl Cast {
         one != other && (self.talks(one, other) || would_talk(one, other) || would_talk(other, one))
     }
 
-    /// Returns how many places apart two wired nodes of a tier are at most.
+    /// Returns the largest difference in position between two wired nodes of a tier.
     pub(super) fn longest_wire(&self, tier: &[NodeId]) -> Option<usize> {
         (1..tier.len())
             .rfind(|apart| tier.iter().zip(&tier[*apart..]).any(|(a, b)| self.is_wired(*a, *b)))
@@ -40,7 +40,8 @@ impl Cast {
         (0..self.machines.len() as u8).map(NodeId)
     }
 
-    /// Lists the ways to sort the machines, the plain one first. In the others, one kind stands two tiers nearer.
+    /// Lists the ways to sort the machines into tiers, the default first.
+    /// Each alternative moves one machine two tiers nearer to the customer.
     pub(super) fn tierings(&self) -> Vec<Tiers> {
         let plain = self.tiers();
         let mut all = vec![plain.clone()];
@@ -59,8 +60,8 @@ impl Cast {
         all
     }
 
-    /// Sorts the machines as their namesakes stood before. If others take part, or a wire would skip a tier or
-    /// loop needlessly, it returns the tiering in which the fewest change their tier.
+    /// Sorts the machines into the tiers that their names have in `before`. If the machines differ, or a wire would
+    /// skip a tier or loop needlessly, returns the tiering in which the fewest machines change tier.
     pub(super) fn tiers_like(&self, before: &[Vec<String>]) -> Tiers {
         let known =
             |names: &Vec<String>| names.iter().filter_map(|name| self.named(name)).collect();
@@ -92,7 +93,7 @@ impl Cast {
         matches!(self.kind(node), Machine::Phone | Machine::Shop)
     }
 
-    /// Lists the machines by their kinds. Customers who never ask and watchers who never look would only take room.
+    /// Lists the machines to show, sorted by kind. Omits idle customers and watchers, which would only take room.
     pub(super) fn on_stage(&self) -> Vec<NodeId> {
         let is_silent = self.needs.iter().all(|it| !it.takes_part);
         let is_needed = |node: &NodeId| {
@@ -106,7 +107,7 @@ impl Cast {
     }
 
     fn tiers(&self) -> Tiers {
-        // A bank that customers talk to themselves stands with them, outside the system.
+        // A bank that customers contact directly goes in their tier, outside the system.
         let serves_phones =
             |node| self.nodes().any(|it| self.kind(it) == Machine::Phone && self.talks(it, node));
         let asks = |node: &NodeId| match self.kind(*node) {
@@ -127,7 +128,7 @@ impl Cast {
             }
             let (mut tier, others): (Vec<_>, _) =
                 rest.iter().partition(|it| kinds.contains(&self.kind(**it)));
-            // One who talks to both others stands between them.
+            // A node that talks to both other nodes goes between them.
             if let [a, b, c, ..] = tier[..]
                 && self.is_wired(a, c)
                 && !self.is_wired(b, c)

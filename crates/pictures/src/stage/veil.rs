@@ -7,9 +7,9 @@ use crate::engine::Timeline;
 use crate::kernel::{Fate, NodeId, Span};
 
 impl StageState {
-    /// Takes away what `own` cannot know: faults, damage, and the messages that have not reached it.
+    /// Removes what the node `own` cannot know: faults, damage, and the messages that have not reached it.
     ///
-    /// If its next step in the `whole` run reads a message that is due now, that one lies unread at its door.
+    /// If the node's next step in the `whole` run reads a message that is due now, that message is shown as unread.
     pub fn veil(&mut self, own: NodeId, whole: &Timeline) {
         let index = whole.index();
         let next = (self.step + 1..=whole.len()).find(|step| index.node(*step) == Some(own));

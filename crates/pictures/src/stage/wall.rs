@@ -9,9 +9,9 @@ use crate::protocols::card::Machine;
 use crate::scene::labels::Rect;
 use crate::sorted;
 
-/// A wall reaches so far beyond cards and wires.
+/// The distance by which a wall extends beyond cards and wires.
 const MARGIN: f64 = 12.0;
-/// A stroke also divides cards whose middles are so far beyond its ends.
+/// The distance beyond a stroke's ends within which it still divides cards, measured to their centres.
 const REACH: f64 = 40.0;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -21,7 +21,8 @@ pub struct Wall {
 }
 
 impl Wall {
-    /// Draws straight lines between the groups where there is a way, and otherwise around each card of the smaller one.
+    /// Creates straight lines between the groups if possible, and otherwise a box around each card
+    /// of the smaller group.
     pub(super) fn of(layout: &Layout, partition: &Partition) -> Wall {
         if partition.0.iter().flatten().all(|node| layout.ring.contains(node)) {
             return Wall { partition: partition.clone(), lines: wedges(layout, &partition.0[0]) };
@@ -38,7 +39,7 @@ impl Wall {
         Wall { partition: partition.clone(), lines }
     }
 
-    /// Returns the share of a wire, from one end, at which it meets the wall.
+    /// Returns the fraction of a wire, measured from the node `from`, at which the wire meets the wall.
     pub(super) fn stops(&self, wire: &Wire, from: NodeId) -> Option<f64> {
         let is_walled = self.partition.separates(wire.ends[0], wire.ends[1]);
         let shares = self.lines.iter().filter_map(|line| wire.crossing(from, *line));
@@ -78,7 +79,7 @@ fn straight(cards: &[Vec<Rect>; 2], wires: &[Point], upright: bool) -> Option<Ve
     between.collect()
 }
 
-/// Cuts each run of neighbours out of the ring, like a piece of cake.
+/// Returns a wedge around each sequence of adjacent members of `group` in the ring.
 fn wedges(layout: &Layout, group: &[NodeId]) -> Vec<[Point; 2]> {
     let count = layout.ring.len();
     let is_in = |nth: usize| group.contains(&layout.ring[nth % count]);
@@ -107,8 +108,8 @@ fn fence(&Rect { x, y, w, h }: &Rect) -> [[Point; 2]; 4] {
 }
 
 impl Layout {
-    /// Divides the cards beside a stroke by its sides, if that makes a partition. A stroke through a ring divides all
-    /// of its members, and nobody else.
+    /// Splits the cards near a stroke by the side that they are on, if that makes a partition.
+    /// A stroke through a ring splits all of the ring's members, and no other nodes.
     pub fn divided(&self, [from, to]: [Point; 2], machines: &[Machine]) -> Option<Partition> {
         let length = (to.0 - from.0).hypot(to.1 - from.1);
         let (dx, dy) = ((to.0 - from.0) / length, (to.1 - from.1) / length);

@@ -9,7 +9,7 @@ use crate::protocols::card::Machine;
 use crate::protocols::descriptor::Formation;
 use crate::scene::GREY;
 
-/// The straight pieces that stand in for a curve where it is hit.
+/// The number of line segments that approximate a curve in hit tests.
 const PIECES: u8 = 32;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -17,12 +17,13 @@ pub struct Wire {
     pub ends: [NodeId; 2],
     /// A cubic Bézier curve.
     curve: [Point; 4],
-    /// Whether it is drawn only while it matters: one of the many from a customer to a cluster, or one behind a card.
+    /// Whether the wire is drawn only while it matters.
+    /// This applies to the many wires from customers to a cluster, and to wires behind a card.
     pub is_spoke: bool,
 }
 
 impl CardAreas {
-    /// Returns the share of a way from its middle that lies within its disc or card.
+    /// Returns the fraction of the vector `(dx, dy)`, starting at the centre, that lies within the disc or card.
     fn leaving(&self, (dx, dy): Point) -> f64 {
         match self.is_round {
             true => (self.head.w / 2.0 + 3.0) / dx.hypot(dy),
@@ -39,7 +40,7 @@ impl Wire {
     /// The least room for a straight wire between neighbours in a row.
     pub(super) const SHORTEST: f64 = 56.0;
 
-    /// Returns how far a wire swings out between cards of one tier that are so many places apart.
+    /// Returns how far a wire curves out between two cards of a tier whose positions differ by `apart`.
     pub(super) fn bow(apart: usize, in_rows: bool) -> f64 {
         (apart as f64).sqrt() * if in_rows { 60.0 } else { 170.0 }
             - if in_rows { 25.0 } else { 85.0 }
@@ -56,7 +57,7 @@ impl Wire {
         Wire { ends: [one.node, other.node], curve, is_spoke }
     }
 
-    /// Bows a straight wire as little as takes it past the cards between its ends, within a window.
+    /// Curves a straight wire just enough to avoid other cards, within the window. If that fails, makes it a spoke.
     pub(super) fn avoiding(self, places: &[CardAreas], size: Point) -> Wire {
         let [from, .., to] = self.curve;
         let bowed = |by: f64| {
@@ -82,7 +83,7 @@ impl Wire {
         format!("M{}C{}", coordinates(&self.curve[..1]), coordinates(&self.curve[1..]))
     }
 
-    /// Returns the point at a share of the way from one end.
+    /// Returns the point at the fraction `share` of the wire, measured from the node `from`.
     pub fn at(&self, from: NodeId, share: f64) -> Point {
         let u = if from == self.ends[0] { share } else { 1.0 - share };
         let v = 1.0 - u;
@@ -111,7 +112,7 @@ impl Wire {
         self.crossing(self.ends[0], [from, to]).is_some()
     }
 
-    /// Returns the share of the way from one end at which a straight line crosses the wire.
+    /// Returns the fraction of the wire, measured from `end`, at which a straight line crosses it.
     pub(super) fn crossing(&self, end: NodeId, [from, to]: [Point; 2]) -> Option<f64> {
         let is_left =
             |a: Point, b: Point, c: Point| (b.0 - a.0) * (c.1 - a.1) > (b.1 - a.1) * (c.0 - a.0);
@@ -123,7 +124,7 @@ impl Wire {
         Some(if end == self.ends[0] { share } else { 1.0 - share })
     }
 
-    /// Finds the scissors of a cut wire: an end from which nothing passes, and the share of the way from there.
+    /// Locates the scissors on a cut wire: returns a blocked sender, and the fraction of the wire from that sender.
     pub(super) fn cut_at(&self, cuts: &[(NodeId, NodeId)]) -> Option<(NodeId, f64)> {
         match self.directions().map(|it| cuts.contains(&it)) {
             [false, false] => None,
@@ -152,7 +153,7 @@ impl Wire {
         self.at(from, 0.8)
     }
 
-    /// Draws a clock near the end that a slow direction leads to.
+    /// Draws a clock near the receiver, to show that messages from `from` are slow.
     pub fn clock(&self, from: NodeId) -> Vec<Shape> {
         let (mut pen, centre) = (Pen { colour: FAULT, ..Pen::default() }, self.clock_at(from));
         pen.disc("s-own", centre, 10.5);
@@ -201,7 +202,7 @@ impl Layout {
         }
     }
 
-    /// Finds where the wire to another card leaves a card, so that the wires of a fan do not cross.
+    /// Finds where the wire to `other` leaves the card `own`, so that the card's wires do not cross.
     fn port(&self, cast: &Cast, own: usize, other: usize) -> f64 {
         let (place, tier) = (&self.places[own], self.places[other].tier);
         let rank =
@@ -248,8 +249,8 @@ impl Layout {
             .collect()
     }
 
-    /// Makes a curve between two cards of a tier: forwards on its far side, back on its near side. So a cycle is a loop,
-    /// as it is by itself in a ring.
+    /// Creates a curve between two cards of a tier: forwards on the tier's far side, and back on its near side, so that
+    /// a cycle looks like a loop. In a ring, straight lines already form a loop.
     pub(super) fn detour(&self, from: NodeId, to: NodeId) -> Option<Wire> {
         if !self.ring.is_empty() {
             return Some(Wire::straight(self.place(from)?, self.place(to)?, false));

@@ -46,7 +46,7 @@ pub fn kind(fault: SpotFault) -> Text {
     }
 }
 
-/// Names a fault's length: `of 40 s`. `None` if its kind has none.
+/// Names a fault's length: `of 40 s`. Returns `None` if this kind of fault has no length.
 pub fn length(lang: Lang, fault: SpotFault) -> Option<String> {
     let text = match fault {
         SpotFault::CrashForGood => return Some(say(lang, "for good", "不再重启", &[])),
@@ -69,7 +69,7 @@ pub fn question(lang: Lang, fault: SpotFault) -> String {
     fill(QUESTION.say(lang), &[named(lang, fault)])
 }
 
-/// Says what is done at a spot: `Pause worker-a`.
+/// Describes the fault at a spot: `Pause worker-a`.
 pub fn fault_at(lang: Lang, baseline: &Baseline, fault: SpotFault, spot: Spot) -> String {
     let (run, names) = (&baseline.run, narrate::spoken_names(lang, baseline.run.world()));
     let node = &names[usize::from(spot.node)];
@@ -174,12 +174,12 @@ pub(super) fn ending(
     (ending, harm)
 }
 
-/// Tells a mark: `Pause worker-a after step 5: Order 42 charged twice.`
+/// Describes a mark: `Pause worker-a after step 5: Order 42 charged twice.`
 pub fn mark(lang: Lang, mark: &SpotMark) -> String {
     window(lang, &SpotWindow(vec![mark]))
 }
 
-/// Tells a window: `Pause worker-a after steps 4 to 6: Order 42 charged twice.`
+/// Describes a window: `Pause worker-a after steps 4 to 6: Order 42 charged twice.`
 pub fn window(lang: Lang, window: &SpotWindow) -> String {
     let (mark, [first, last]) = (
         window.likeliest(),
@@ -201,7 +201,7 @@ pub fn window(lang: Lang, window: &SpotWindow) -> String {
     )
 }
 
-/// Says the width of a window, to two or three digits.
+/// Formats the width of a window, to two or three digits.
 pub fn width(lang: Lang, width: Span) -> String {
     match width.as_ms() {
         _ if width.is_zero() => say(lang, "an instant", "一瞬间", &[]),
@@ -216,7 +216,7 @@ pub fn width(lang: Lang, width: Span) -> String {
     }
 }
 
-/// Says the width of a window of the run itself. One that is open at the map's last step has no known end.
+/// Formats the width of a window in the first row. A window that is open at the map's last step has no known end.
 pub fn width_in(lang: Lang, plan: &SpotPlan, window: &SpotWindow) -> String {
     match window.last().spot.after == *plan.steps.end() {
         true => say(lang, "from here on", "从此以后", &[]),
@@ -231,7 +231,7 @@ pub fn faultless(lang: Lang, plan: &SpotPlan) -> Option<String> {
     Some(say(lang, "Without any fault: {}.", "没有任何故障也会出事：{}。", &[&ending]))
 }
 
-/// Says what a map shows first: harm that needs no fault, or else what its marks have found.
+/// Returns the map's main finding: harm that needs no fault, or else what the marks have found.
 pub fn finding(lang: Lang, plan: &SpotPlan, map: &SpotMap) -> String {
     plan.unmapped_harm().and(faultless(lang, plan)).unwrap_or_else(|| marks(lang, plan, map))
 }
@@ -299,7 +299,7 @@ pub fn marks(lang: Lang, plan: &SpotPlan, map: &SpotMap) -> String {
     }
 }
 
-/// Says how the mapped run differs from a plain one, and from the one that was asked about.
+/// Describes how the mapped run differs from a run without faults, and from the user's run.
 pub fn premise(lang: Lang, plan: &SpotPlan) -> String {
     let baseline = &plan.baseline;
     let is_moved =
@@ -401,7 +401,7 @@ fn victim_names(lang: Lang, plan: &SpotPlan, map: &SpotMap) -> Option<String> {
     Some(narrate::list(lang, &names))
 }
 
-/// Says what the fixes are put to.
+/// Describes the fault and the machines with which the fixes are tested.
 pub fn victims(lang: Lang, plan: &SpotPlan, map: &SpotMap) -> Option<String> {
     let text = match plan.fault {
         _ if plan.unmapped_harm().is_some() => {

@@ -19,7 +19,7 @@ pub(crate) const GAVE_UP: Text =
     Text::new("none found, but the search did not finish", "未发现，但搜索没有完成");
 pub(crate) const ONLY_THIS: Text = Text::new("closes only this window", "只消除了这一个窗口");
 
-// These sentences get the faults of a run, and then its harm.
+// The arguments of these templates are a run's faults and then its harm.
 pub(crate) const MOVED: Text = Text::new("only moves it: {0}", "只是换了触发条件：{0}");
 pub(crate) const FAILS: Text = Text::new("fails with {}: {}", "遇到{}仍会出事：{}");
 pub(crate) const CLOSES_BUT: Text =
@@ -31,7 +31,7 @@ pub(crate) const REMAINS: Text =
 
 const SEARCHING: Text = Text::new("none found yet; searching…", "暂未发现，正在搜索……");
 
-/// Asks the question that the fixes answer.
+/// Returns the question that heads the list of fixes.
 pub fn fixes_question(plan: &SpotPlan) -> Text {
     match plan.unmapped_harm() {
         Some(_) => Text::new("Does a fix cure that?", "修复后还有这个问题吗？"),
@@ -90,8 +90,8 @@ pub fn fix(lang: Lang, plan: &SpotPlan, nth: usize) -> (String, String) {
     (title, remarks.join(" · "))
 }
 
-/// Returns the verdict on one of a plan's fixes, which is neutral while it is under attack. Returns `None` while its
-/// marks are being painted.
+/// Returns the verdict on the plan's `nth` fix, which is `Undecided` while the search is running.
+/// Returns `None` until the fix's marks are complete.
 pub fn verdict(lang: Lang, map: &SpotMap, nth: usize) -> Option<FixVerdict> {
     let is_painted = map.is_painted || nth + 2 < map.rows.len();
     let searching =
@@ -108,7 +108,7 @@ pub(crate) fn harmed_anyway(lang: Lang, baseline: &Baseline, law: Option<Law>) -
     }
 }
 
-/// Says what is left of a window. Compares its size with the one `before` the fix only if both break the same law.
+/// Describes the window that a fix leaves. Compares its size with `before` only if both break the same law.
 pub(crate) fn window_left(
     lang: Lang,
     fault: SpotFault,
@@ -171,7 +171,7 @@ pub(crate) fn holds(lang: Lang, has_window: bool) -> String {
 
 /// Names the faults of a run that refutes a fix, and the settings in which the run differs from the fix.
 pub(crate) fn cause(lang: Lang, run: &Timeline, fix: &Setup) -> String {
-    // The run ends at its damage, so a fault that has not ended by then need not be for good.
+    // The run ends at its damage, so a fault that has not ended by then need not be permanent.
     let name = |fault: &RunFault| match (fault.kind(run), fault.action) {
         (SpotFault::DelayedMessage(_), _) if fault.lasts < Some(run.now()) => {
             named(lang, fault.kind(run))

@@ -1,4 +1,4 @@
-//! Reasons that lie in a setting: the same faults do harm without it.
+//! Reasons that credit a setting: without the setting, the same faults do harm.
 
 use super::{HarmlessInquiry, HarmlessReason, MOST_REPLAYED};
 use crate::engine::news::is_refusal;

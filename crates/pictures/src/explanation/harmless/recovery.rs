@@ -1,4 +1,4 @@
-//! Reasons that lie in what the machines did about a fault: it does harm if they are kept from doing that.
+//! Reasons that credit the machines' recovery: the fault does harm if that recovery is prevented.
 
 use super::{HarmlessInquiry, HarmlessReason, MOST_REPLAYED, end_of};
 use crate::engine::interference::{Interference, Source};
@@ -12,10 +12,11 @@ use crate::protocols::commit::event::{ABORTS, COMMITS};
 use crate::protocols::simulation::Health;
 use crate::words::{narrate, say};
 
-/// A replay counts as stuck if its customer still waits so long after the end of the real run.
+/// The time after the end of the real run at which a replay counts as stuck, if its customer still waits.
 const OVERDUE: Span = Span::s(10);
 
-/// Finds the repeat of a lost or late message, or of the request that it answers, and cuts that wire.
+/// Finds the retry of a lost or late message, or of the request that it answers.
+/// Confirms the reason by cutting the retry's wire.
 pub(super) fn retry(inquiry: &HarmlessInquiry, fault: &RunFault) -> Option<HarmlessReason> {
     let facts = inquiry.facts();
     let missed = missed_message(&facts, fault)?;
@@ -63,7 +64,8 @@ pub(super) fn retry(inquiry: &HarmlessInquiry, fault: &RunFault) -> Option<Harml
     })
 }
 
-/// Finds a repeat of the run's first request, which may go to another machine, and cuts all wires from its sender.
+/// Finds a retry of the run's first request, possibly to another machine.
+/// Confirms the reason by cutting all wires from the sender.
 pub(super) fn asked_again(inquiry: &HarmlessInquiry, fault: &RunFault) -> Option<HarmlessReason> {
     let facts = inquiry.facts();
     let asker = facts.index.messages().first()?.from;
@@ -106,7 +108,7 @@ pub(super) fn asked_again(inquiry: &HarmlessInquiry, fault: &RunFault) -> Option
     })
 }
 
-/// Tells whether fewer payments go through than without the fault. No retry has made up for it then.
+/// Returns whether fewer payments succeed than without the fault. If so, no retry has made up for the fault.
 fn costs_a_payment(run: &Timeline, faultless: &Timeline) -> bool {
     let done = |run: &Timeline| {
         run.world().books().payments.iter().filter(|payment| payment.times() > 0).count()
@@ -128,7 +130,7 @@ fn missed_message(facts: &RunFacts<'_>, fault: &RunFault) -> Option<usize> {
     })
 }
 
-/// Finds a decision that a timer forced, and stops its machine just before it.
+/// Finds a decision that a timer forced. Confirms the reason by pausing the machine just before it decides.
 pub(super) fn time_out(inquiry: &HarmlessInquiry, fault: &RunFault) -> Option<HarmlessReason> {
     let (run, lang) = (&inquiry.run, inquiry.lang);
     let (step, event) =
@@ -153,7 +155,8 @@ fn is_decision(run: &Timeline, step: usize) -> bool {
     KeyMoment::at(run, step).is_some_and(|moment| moment.kind == KeyKind::Decision)
 }
 
-/// Crashes more machines of the victim's kind, until that does a harm that it does not do without the fault.
+/// Credits the remaining machines of the victim's kind, if crashing some of them does harm only
+/// together with the fault.
 pub(super) fn others_were_left(
     inquiry: &HarmlessInquiry,
     fault: &RunFault,
@@ -213,7 +216,7 @@ pub(super) fn others_were_left(
     Some(HarmlessReason::new(headline, proof, Vec::new()))
 }
 
-/// Tries the fault without an end.
+/// Credits the end of the fault, if the same fault does harm when it is permanent.
 pub(super) fn came_back(inquiry: &HarmlessInquiry, fault: &RunFault) -> Option<HarmlessReason> {
     let (run, lang) = (&inquiry.run, inquiry.lang);
     let (end, length) = (end_of(run, fault)?, narrate::span(lang, fault.lasts?));

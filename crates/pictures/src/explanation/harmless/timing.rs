@@ -10,12 +10,12 @@ use crate::kernel::{Action, NodeId, Span};
 use crate::ledger::Claimed;
 use crate::words::{narrate, say};
 
-/// A longer fault lasts twice as long, and at least this long.
+/// The minimum length of a lengthened fault, which otherwise lasts twice as long as the original.
 const LONG: Span = Span::s(60);
 /// The most steps by which a fault is moved.
 const FARTHEST: usize = 4;
 
-/// Tries a longer fault.
+/// Credits the fault's short length, if a longer fault does harm.
 pub(super) fn ended_in_time(inquiry: &HarmlessInquiry, fault: &RunFault) -> Option<HarmlessReason> {
     let (run, lang) = (&inquiry.run, inquiry.lang);
     let (length, end) = (fault.whole().length()??, end_of(run, fault)?);
@@ -62,8 +62,8 @@ pub(super) fn ended_in_time(inquiry: &HarmlessInquiry, fault: &RunFault) -> Opti
     Some(HarmlessReason::new(headline, proof, vec![end]))
 }
 
-/// Tries the longer fault without the cure that hides all others, if the fault itself does no harm without it. Names
-/// that setting and the harm.
+/// Tries the longer fault without the cure that masks all other mistakes, such as fencing.
+/// Returns the changed setting and the harm, unless the original fault also does harm without that cure.
 fn harm_without_last_guard(
     inquiry: &HarmlessInquiry,
     fault: &RunFault,

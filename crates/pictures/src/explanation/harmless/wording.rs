@@ -1,4 +1,4 @@
-//! Words a harmless run, and chooses the steps of its figure.
+//! Describes a harmless run, and chooses the steps of its figure.
 
 use super::HarmlessInquiry;
 use crate::engine::weak_spots::SpotOutcome;
@@ -15,8 +15,8 @@ use crate::words::{Lang, Text, narrate, say};
 
 const MOST_SENTENCES: usize = 4;
 
-/// Tells a run up to its playhead. It has an `inquiry` if it has ended well. Without a reason, the headline states only
-/// the fault and the outcome.
+/// Explains a run up to its playhead.
+/// `inquiry` is `Some` if the run has ended well. Without a reason, the headline states only the fault and the outcome.
 pub(super) fn explanation(
     facts: &RunFacts<'_>,
     faults: &[RunFault],
@@ -54,7 +54,7 @@ pub(super) fn explanation(
     outline.finish(&headline, reason.is_some())
 }
 
-/// States how the run stands at its playhead.
+/// Describes the run's state at its playhead.
 fn outcome(run: &Timeline, has_ended_well: bool, lang: Lang) -> String {
     let (news, _) = narrate::news_of_run(lang, run, None);
     if let Some(paused) = narrate::still_paused(lang, run) {
@@ -66,13 +66,13 @@ fn outcome(run: &Timeline, has_ended_well: bool, lang: Lang) -> String {
     }
 }
 
-/// Lists the steps that tell the rest of the run, the most telling first.
+/// Lists the steps that summarise the rest of the run, the most important first.
 fn context(run: &Timeline) -> Vec<usize> {
     let mut moments = KeyMoment::up_to(run, run.position());
     let is_result =
         |(step, news): &&(u32, News)| *step as usize <= run.position() && *news == News::Money;
     let result = run.index().news().iter().rfind(is_result).map(|(step, _)| *step as usize);
-    // Told without the release before it, a later holder would read like a second one.
+    // The release is not mentioned, so a later holder would seem to hold the lock at the same time.
     moments.retain(|moment| {
         moment.kind != KeyKind::Holder || result.is_none_or(|paid| moment.step < paid)
     });
@@ -84,7 +84,7 @@ fn context(run: &Timeline) -> Vec<usize> {
     moments.iter().map(|moment| moment.step).chain(result).collect()
 }
 
-/// Names a step by the last message that it sends, or else by the one that it gets, as a clause.
+/// Returns a clause that names a step by the last message sent, or else by the message received.
 pub(super) fn deed(facts: &RunFacts<'_>, step: usize) -> Option<String> {
     Some(match facts.index.sent_between(step, step).next_back() {
         Some(message) => facts.about(message, "{1} sends {0}", "{1} 发出{0}", &[]),

@@ -1,4 +1,4 @@
-//! A node forgets in a crash.
+//! Patterns in which a node loses state in a crash.
 
 use super::{Damage, Outline};
 use crate::engine::why::Part;
@@ -38,7 +38,7 @@ pub(super) fn lost_write(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Opti
     ))
 }
 
-/// Finds a decisive request that a node sent before its crash, and a like one that is sent after it.
+/// Finds a decisive request that a node sent before its crash, and a request with the same effect sent after the crash.
 pub(super) fn repeated_after_a_crash(
     damage: &Damage<'_>,
     outline: &mut Outline<'_>,
@@ -83,7 +83,7 @@ pub(super) fn repeated_after_a_crash(
     Some(facts.about(first, en, zh, &[facts.name(successor)]))
 }
 
-/// Finds a crash that itself takes away something that the law counts on.
+/// Finds a crash that directly erases a payment.
 pub(super) fn lost_memory(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Option<String> {
     let facts = damage.facts;
     let mut crashes = damage.faults.iter().filter_map(crashed);

@@ -1,4 +1,4 @@
-//! The parts of one transfer end differently.
+//! Patterns in which the parts of one transfer end differently.
 
 use super::{Damage, Outline};
 use crate::key_moments::KeyKind;
@@ -40,7 +40,7 @@ pub(super) fn opposite_decisions(damage: &Damage<'_>, outline: &mut Outline<'_>)
     ))
 }
 
-/// Finds a bank that is to undo a credit which its customer has spent.
+/// Finds a bank that has to undo a credit which its customer has spent.
 pub(super) fn spent_before_the_undo(
     damage: &Damage<'_>,
     outline: &mut Outline<'_>,

@@ -1,4 +1,4 @@
-//! A fault keeps a message from ever arriving.
+//! The pattern in which a fault keeps a message from arriving.
 
 use super::{Damage, Outline};
 use crate::engine::rerun::patience;
@@ -9,14 +9,15 @@ use crate::key_moments::KeyKind;
 /// The most messages of the replay that are looked for in the run.
 const MOST_COMPARED: usize = 24;
 
-/// Replays the run without its last needed fault. Finds a message that makes news there, and that nobody gets here.
+/// Replays the run without its last necessary fault.
+/// Finds a message that has an effect in the replay, but never arrives in the run.
 pub(super) fn message_that_never_came(
     damage: &Damage<'_>,
     outline: &mut Outline<'_>,
 ) -> Option<String> {
     let (facts, fault) = (damage.facts, damage.faults.last()?);
     let is_blocked = damage.account.law.is_of_the_end;
-    // Damage that a later deed does is not explained by what was left undone.
+    // A missing message does not explain damage that is caused by a later action.
     let is_later_deed = |step: &usize| {
         damage.trigger(*step) > Some(fault.step)
             && facts

@@ -17,7 +17,7 @@ mod tests;
 use super::damage::Damage;
 use super::outline::Outline;
 
-/// A function that returns the headline, and adds its sentences, if the damage has come about in its way.
+/// A function that recognises one cause of damage. On a match, it adds its sentences and returns the headline.
 type Pattern = fn(&Damage<'_>, &mut Outline<'_>) -> Option<String>;
 
 /// The patterns, the most specific first.

@@ -1,4 +1,4 @@
-//! Messages arrive twice, or in an unlucky order.
+//! Patterns in which messages arrive twice or out of order.
 
 use super::{Damage, Outline};
 use crate::engine::why::with_later_arrival;
@@ -25,7 +25,8 @@ pub(super) fn duplicate(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Optio
     ))
 }
 
-/// Finds a message that takes effect after a later one of its sender. In a replay with the two in order, the law holds.
+/// Finds a message that is overtaken by a later message from the same sender.
+/// Confirms by a replay that the law holds if the two arrive in order.
 pub(super) fn overtaken(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Option<String> {
     let facts = damage.facts;
     let deed = |step| facts.index.events_between(step, step).first().map(|(_, event)| event.verb);

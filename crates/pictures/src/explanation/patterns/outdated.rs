@@ -1,4 +1,4 @@
-//! A node acts on what was true once.
+//! Patterns in which a node acts on stale information.
 
 use super::{Damage, Outline};
 use crate::engine::why::with_later_arrival;
@@ -7,13 +7,13 @@ use crate::key_moments::KeyKind;
 use crate::ledger::Claimed;
 use crate::protocols::card::Machine;
 
-/// The most questions of one node that are tried at a later time, and that may follow an answer that it acts on.
+/// The limit on a node's requests that are replayed later, and on its requests between an answer and its action.
 const MOST_QUESTIONS: usize = 3;
 
-/// Finds an answer that another step made untrue, and a later decisive request of the node that got it.
+/// Finds an answer that another step made stale, and a later decisive request by the answer's receiver.
 pub(super) fn old_answer(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Option<String> {
     let facts = damage.facts;
-    // A vote is no answer that becomes old.
+    // Replicas exchange votes, which do not go stale.
     if damage.account.law.is_of_the_end || facts.machines.contains(&Machine::Replica) {
         return None;
     }
@@ -47,12 +47,12 @@ pub(super) fn old_answer(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Opti
     Some(facts.about(answer, en, zh, &[&facts.time_between(given, acted), &facts.label(act)]))
 }
 
-/// Finds an answer that the sender of `act` has got. In a replay in which that node asks only after the step `change`,
-/// the answer must be another one, the node must act differently, and the law must hold.
+/// Finds a stale answer that the sender of `act` received. A replay in which that node asks only after the step
+/// `change` must confirm it: the answer differs, the node acts differently, and the law holds.
 fn outdated_by(damage: &Damage<'_>, change: usize, act: usize) -> Option<usize> {
     let facts = damage.facts;
     let (client, server) = (facts.line(act).from, facts.index.node(change)?);
-    // A change of a copy makes nothing untrue.
+    // A cache holds only a copy, so changing it makes no answer stale.
     if facts.machines[server.index()] == Machine::Cache {
         return None;
     }
@@ -88,7 +88,7 @@ fn outdated_by(damage: &Damage<'_>, change: usize, act: usize) -> Option<usize> 
     })
 }
 
-/// Finds the last answer like `answer` that the sender of `request` has got before it.
+/// Finds the last message with the sender and label of `answer` that a node received before it sent `request`.
 fn last_like(facts: &RunFacts<'_>, answer: usize, request: usize) -> Option<usize> {
     let mut heard = facts.heard(facts.line(request).from, 1, facts.sent(request)).into_iter();
     heard.rfind(|other| {
@@ -97,15 +97,15 @@ fn last_like(facts: &RunFacts<'_>, answer: usize, request: usize) -> Option<usiz
     })
 }
 
-/// Finds the first message that follows `answer` on the wire of `last`. With it, a node begins to act on the answer.
+/// Finds the message with which a node begins to act on `answer`: its next message on the same wire as `last`.
 fn first_request(facts: &RunFacts<'_>, answer: usize, last: usize) -> Option<usize> {
     let wire = |message| (facts.line(message).from, facts.line(message).to);
     let mut later = facts.index.sent_between(facts.handled(answer)?, facts.sent(last));
     later.find(|message| wire(*message) == wire(last))
 }
 
-/// Tells `answer`, or a like one, as the sender of `last` has got it. Also draws how that node begins to act on it,
-/// and what it last tells another server before `last`, such as an early unlock.
+/// Adds `answer`, or the matching answer that the sender of `last` received, to the outline. Also draws that node's
+/// first reaction, and its last message to another server before `last`, such as an early unlock.
 fn tell_exchange(damage: &Damage<'_>, outline: &mut Outline<'_>, answer: usize, last: usize) {
     let facts = damage.facts;
     let Some(own) = last_like(facts, answer, last) else { return };
@@ -121,7 +121,7 @@ fn tell_exchange(damage: &Damage<'_>, outline: &mut Outline<'_>, answer: usize, 
     [own, first].into_iter().chain(aside).for_each(|message| outline.draw_message(message));
 }
 
-/// Finds a worker that goes on believing in a lock that its server has taken away.
+/// Finds a worker that still believes it holds a lock that the server has taken away.
 pub(super) fn lost_lock(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Option<String> {
     let (facts, index) = (damage.facts, damage.facts.index);
     let (second, (won, lost)) = (damage.second_holder()?, damage.lock_won_and_lost()?);
@@ -135,7 +135,7 @@ pub(super) fn lost_lock(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Optio
     ))
 }
 
-/// Finds a step on the way to the damage that a leader takes although a later term has its leader.
+/// Finds a step leading to the damage in which a leader acts although a later term already has a leader.
 pub(super) fn old_leader(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Option<String> {
     let (facts, index) = (damage.facts, damage.facts.index);
     let leaders = |step: usize| {

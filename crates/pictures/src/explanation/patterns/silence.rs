@@ -1,4 +1,4 @@
-//! A node takes silence for failure.
+//! Patterns in which a node mistakes a missing answer for a failure.
 
 use super::{Damage, Outline};
 use crate::kernel::Action;
@@ -8,7 +8,7 @@ use crate::ledger::Claimed;
 /// Finds a time-out that leads to the damage, although the request that it waited for had its decisive effect.
 pub(super) fn taken_for_failure(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Option<String> {
     let facts = damage.facts;
-    // A lock is there to make a retry safe, so two holders are the lock's failure.
+    // The lock should make a retry safe, so with two holders the lock is to blame.
     if damage.account.law.is_of_the_end || damage.second_holder().is_some() {
         return None;
     }

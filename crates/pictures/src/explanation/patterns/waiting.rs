@@ -1,4 +1,4 @@
-//! A node waits for one that will not answer.
+//! Patterns in which a node waits for another node that will not answer.
 
 use super::{Damage, Outline};
 use crate::faults::RunFault;
@@ -9,7 +9,7 @@ use crate::protocols::card::{Item, LockState};
 use crate::protocols::lock::event::WAITS;
 use crate::words::Text;
 
-/// Lists who waits for a lock when the law breaks, each with the lock's holder and its server.
+/// Lists the waits for locks when the law breaks, each as `[waiter, holder, server]`.
 fn queued(damage: &Damage<'_>) -> Vec<[NodeId; 3]> {
     let world = damage.facts.run.branch().world(damage.step);
     let mut queued = Vec::new();
@@ -27,7 +27,7 @@ fn queued(damage: &Damage<'_>) -> Vec<[NodeId; 3]> {
 /// Finds a cycle of nodes that wait for each other's locks.
 pub(super) fn deadlock(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Option<String> {
     let (facts, mut waits) = (damage.facts, queued(damage));
-    // Only cycles are left once every wait has one before it and one after it.
+    // Remove waits that lack a predecessor or a successor, until only cycles are left.
     for _ in 0..waits.len() {
         let all = waits.clone();
         waits.retain(|[waiter, holder, _]| {
@@ -97,7 +97,8 @@ fn waiting_after(
     let headline = |en, zh, nodes: &[NodeId]| {
         facts.say(en, zh, &[&facts.list(nodes), facts.name(gone), state.say(facts.lang)])
     };
-    // The lanes that have had such a claim about the node ever since it was away, each with the claim's first step.
+    // Lists the nodes whose claim of these `kinds` about `gone` began before the fault ended and
+    // still holds, and the step at which each claim began.
     let claiming = |kinds: &[Claimed]| -> (Vec<NodeId>, Vec<usize>) {
         let mut claims = index.claims(damage.step).clone();
         claims.retain(|claim| {
@@ -132,7 +133,7 @@ fn waiting_after(
     if is_back {
         return None;
     }
-    // A reply to the node is no sign that anybody waits for it, and a store sends little else.
+    // Skip replies, as they do not show that anybody waits for the node. A store sends little but replies.
     let mut unheard: Vec<usize> = index.sent_between(1, damage.step).collect();
     unheard.retain(|message| {
         let line = facts.line(*message);
@@ -195,7 +196,7 @@ pub(super) fn for_an_orphaned_lock(
     ))
 }
 
-/// Tells the `grant` of a lock, and how the next worker asks its server in vain.
+/// Describes the `grant` of a lock, and the next worker's unsuccessful request for that lock.
 fn tell_held_lock(
     damage: &Damage<'_>,
     outline: &mut Outline<'_>,

@@ -43,7 +43,7 @@ impl Causes<'_> {
         lanes
     }
 
-    /// Tells whether two nodes meet the same faults, and make the same claims in the same order.
+    /// Returns whether two nodes have the same faults, and make the same claims in the same order.
     fn fare_alike(&self, one: NodeId, other: NodeId) -> bool {
         let index = self.run.index();
         let history = |node: NodeId| {
@@ -81,7 +81,7 @@ impl Causes<'_> {
         })
     }
 
-    /// Tells whether two messages are one broadcast to some `servers`, or their equal replies to one.
+    /// Returns whether two messages belong to one broadcast to `servers`, or are equal replies to such a broadcast.
     fn are_parallel(&self, one: usize, other: usize, servers: &[NodeId]) -> bool {
         let index = self.run.index();
         let [a, b] = [one, other].map(|number| &index.messages()[number]);
@@ -93,7 +93,7 @@ impl Causes<'_> {
             && short_phrase(self.run, one) == short_phrase(self.run, other)
     }
 
-    /// Labels a reply from a shared lane with the number of its like that have arrived by then: `3× OK`.
+    /// Labels a reply from a shared lane with the number of equal replies that have arrived by then: `3× OK`.
     pub(super) fn counted(&self, number: usize, text: &str) -> String {
         let lines = self.run.index().messages();
         let is_earlier_twin = |twin: &usize| {
@@ -106,7 +106,7 @@ impl Causes<'_> {
         }
     }
 
-    /// Keeps the last of some parallel messages, and one of the steps that a lane's servers all take.
+    /// Keeps only the last message of each parallel group, and only one copy of a step that all servers of a lane take.
     pub(super) fn drop_parallels(&mut self) {
         let (index, all) = (self.run.index(), std::mem::take(&mut self.messages));
         let (mut needed, mut spare) = (Vec::new(), Vec::new());

@@ -1,4 +1,4 @@
-//! Places the texts of the figure. Unlike on a whole timeline, every arrow has one, and numbers stand on the lanes.
+//! Places the texts of the figure. Unlike on a whole timeline, every arrow has a label, and numbers are on the lanes.
 
 use super::Causes;
 use crate::engine::MessageLine;
@@ -22,7 +22,7 @@ impl Causes<'_> {
             .arrows
             .iter()
             .for_each(|arrow| space.shapes.take(Rect::around(arrow.route.end, 8.0, 8.0)));
-        // On a phone, an amount does without its owner's name.
+        // On a phone, prefer the amount without its owner's name.
         for mark in items.marks.iter_mut().filter(|mark| mark.is_money && plan.frame.is_narrow()) {
             mark.texts.reverse();
         }
@@ -53,7 +53,7 @@ impl Causes<'_> {
             };
             if !items.marks.iter().any(names_it) {
                 let text = self.counted(arrow.number as usize, &arrow.short);
-                // In a crowd, a request does with its name.
+                // In a crowded figure, a request shows only its name.
                 let name = if is_crowded { request_name(arrow) } else { None };
                 arrow.label = space.near(&arrow.route, name.unwrap_or(&text));
             }
@@ -69,7 +69,7 @@ impl Causes<'_> {
         (numbers, flags(plan))
     }
 
-    /// Words what a step does, unless an arrow or a block tells it.
+    /// Returns the candidate labels for a step, or none if an arrow or a block already describes the step.
     fn deed(&self, plan: &Plan<'_>, mark: &Mark) -> Vec<String> {
         let Some(record) = plan.record(mark.step) else { return Vec::new() };
         let mut texts = mark.texts.clone();
@@ -104,7 +104,8 @@ impl Causes<'_> {
         }
     }
 
-    /// Says at the end of a lane what is wrong there, unless the step that breaks the law does.
+    /// Adds a mark for the damage at the end of each affected lane, unless the step that breaks the
+    /// law already shows it.
     fn mark_damage(&self, plan: &Plan<'_>, marks: &mut Vec<Mark>) {
         for damage in &self.damage {
             let at = (plan.track.end(), plan.frame.line(damage.node));
@@ -135,7 +136,7 @@ impl Causes<'_> {
     }
 }
 
-/// Tells whether a step sends again what its node has sent last.
+/// Returns whether a step resends its node's previous message.
 fn is_retry(plan: &Plan<'_>, step: usize) -> bool {
     let lines = plan.index.messages();
     let wire = |line: &MessageLine| {

@@ -1,6 +1,6 @@
 //! The figure of Why?: a timeline with only the causes.
 //!
-//! This module chooses its steps, messages and lanes. The code of every timeline then lays them out.
+//! This module chooses the figure's steps, messages and lanes. The ordinary timeline code then lays them out.
 
 mod alike;
 mod lettering;
@@ -29,15 +29,15 @@ pub(super) struct Causes<'a> {
     pub(super) messages: Vec<usize>,
     /// The faults that get a block.
     pub(super) outages: Vec<RunFault>,
-    /// The nodes of each lane, from the top. The first one stands for the others.
+    /// The nodes of each lane, from the top. A lane's first node represents the others.
     lanes: Vec<Vec<NodeId>>,
     damage: Vec<damage::Mark>,
     last: usize,
 }
 
 impl Scene {
-    /// Lays out the figure of an explanation for a place of so many pixels, with type as large as its content allows.
-    /// Also returns the factor by which it is to be enlarged. A height of 0 stands for the natural one.
+    /// Lays out an explanation's figure in `width` by `height` pixels, with text as large as the content allows.
+    /// Also returns the scale factor to draw it with. A height of 0 means the natural height.
     #[doc(hidden)]
     #[inline(never)]
     pub fn of_causes(
@@ -118,7 +118,7 @@ impl<'a> Causes<'a> {
         causes
     }
 
-    /// Goes on to the step that breaks a law, if the sentences tell of damage, and finds the nodes at which it shows.
+    /// Extends the figure to the step that breaks a law, if a sentence mentions damage, and finds the damaged nodes.
     fn add_damage(&mut self) {
         if self.explanation.sentences.iter().any(|sentence| sentence.kind == KeyKind::Damage)
             && self.run.index().standing_breaks(self.last).next().is_none()
@@ -131,7 +131,8 @@ impl<'a> Causes<'a> {
         self.damage = crate::breaches::marks(&then, usize::MAX);
     }
 
-    /// Adds the steps on the lanes that break other laws, such as a second debit: their names stand above the figure.
+    /// Adds the steps on the lanes that break other laws, such as a second debit, as these laws are
+    /// named above the figure.
     fn add_breaches(&mut self) {
         let (index, involved) = (self.run.index(), self.involved());
         for step in index.standing_breaks(self.last).map(|(_, step)| *step as usize) {
@@ -166,7 +167,7 @@ impl<'a> Causes<'a> {
         self.messages.iter().any(|number| self.ends(*number).contains(&step))
     }
 
-    /// Completes the faults among the steps: with both ends of each outage, and with each message that is hit.
+    /// Adds the start and end of each drawn fault, and the message that the fault hits.
     fn add_faults(&mut self) {
         let (run, told) = (self.run, self.steps.clone());
         self.steps.extend(told.iter().filter_map(|step| run.strikes_at(*step)));
@@ -190,7 +191,7 @@ impl<'a> Causes<'a> {
         }
     }
 
-    /// Returns the steps at which a message is sent and ends. One that is still under way has the first twice.
+    /// Returns the steps at which a message is sent and ends. For a message in flight, both are the sending step.
     fn ends(&self, number: usize) -> [usize; 2] {
         let line = &self.run.index().messages()[number];
         [line.sent, line.ended.map_or(line.sent, |(step, _)| step)].map(|step| step as usize)
@@ -208,7 +209,7 @@ impl<'a> Causes<'a> {
         for line in self.messages.iter().map(|number| &index.messages()[*number]) {
             nodes.extend([line.from, line.to]);
         }
-        // A link's block stands at the end that has more of the fault's links.
+        // A link's block is drawn at the node that has more of the fault's links.
         for RunFault { links, .. } in &self.outages {
             let count = |node| links.iter().filter(|link| link.0 == node || link.1 == node).count();
             for &(from, to) in links {
@@ -224,7 +225,7 @@ impl<'a> Causes<'a> {
         self.lanes.iter().find(|nodes| nodes.contains(&node)).map_or(&[], Vec::as_slice)
     }
 
-    /// Keeps the bars that hold at a drawn step. A state that the last step brings about gets the room after it.
+    /// Keeps the bars that span a drawn step. A bar that begins at the last step extends to the right edge.
     #[inline(never)]
     pub(super) fn trim(&self, plan: &Plan<'_>, bars: &mut Vec<Bar>) {
         let has_record = plan.is_served && bars.iter().any(|bar| bar.kind == BarKind::Record);
@@ -234,7 +235,7 @@ impl<'a> Causes<'a> {
                 bar.w = plan.right() - bar.x;
             }
             let holds = |step: &usize| (bar.x..bar.x + bar.w + 2.1).contains(&plan.track.x(*step));
-            // A right belief only repeats the record.
+            // A correct belief only repeats the service's record.
             let is_repeated = has_record && bar.kind == BarKind::Belief;
             let is_routine = bar.payment.is_some()
                 && bar.kind == BarKind::Promised

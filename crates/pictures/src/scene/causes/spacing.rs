@@ -1,4 +1,4 @@
-//! The horizontal axis of the figure: each cause gets the room that its text needs, and long waits are measured.
+//! The horizontal axis of the figure: each cause gets the room that its text needs, and long waits show their length.
 
 use super::Causes;
 use crate::kernel::Span;
@@ -13,7 +13,7 @@ use crate::words::diagram::diagram;
 const STEP: f64 = 20.0;
 const WAIT: f64 = 64.0;
 const BLOCK: f64 = 110.0;
-/// In a longer run, the lanes' states are read only at the drawn steps.
+/// The number of steps above which the lanes' states are read only at the drawn steps.
 const MOST_READ: usize = 600;
 
 impl Causes<'_> {
@@ -28,7 +28,7 @@ impl Causes<'_> {
         steps
     }
 
-    /// Returns the least wait that is measured. Beside the longest one, a much shorter one says nothing.
+    /// Returns the shortest wait that gets a label. Waits much shorter than the longest wait are not informative.
     fn long_wait(&self) -> Span {
         let waits = self.steps.windows(2).map(|pair| self.time_between(pair[0], pair[1]).as_us());
         Span::us(waits.max().unwrap_or(0) / 10).clamp(LONG, Span::s(5))
@@ -42,7 +42,8 @@ impl Causes<'_> {
         has_claim(step - 1) && !has_claim(step)
     }
 
-    /// Spreads the steps over `length` pixels. Those that are not drawn stand between the others by their time.
+    /// Spreads the steps over `length` pixels.
+    /// Hidden steps are interpolated, by time in a long wait and otherwise evenly.
     pub(super) fn track(&self, length: f64, lang: Lang) -> Track {
         let (mut spans, stations) = (Vec::new(), self.stations());
         for &number in &self.messages {
@@ -85,7 +86,7 @@ impl Causes<'_> {
         )
     }
 
-    /// Measures the long waits between drawn steps.
+    /// Creates a labelled break for each long wait between drawn steps.
     pub(super) fn waits(&self, plan: &Plan<'_>) -> Vec<Break> {
         let (mut waits, mut placer) = (Vec::new(), Placer::default());
         for pair in self.stations()[1..].windows(2) {

@@ -13,7 +13,7 @@ use crate::scene::*;
 use crate::scripts::BUILT_IN;
 use crate::words::Lang;
 
-/// Under the stage, alone, and on a phone.
+/// The timeline's viewports: under the stage, alone, and on a phone.
 const PLACES: [Viewport; 3] = [
     Viewport { width: 1070.0, height: 236.0, lang: Lang::En, fit: true },
     Viewport { width: 1080.0, height: 680.0, lang: Lang::Zh, fit: true },
@@ -27,7 +27,7 @@ fn focused(timeline: &Timeline, place: Viewport, focus: &Focus) -> Scene {
     )
 }
 
-/// Checks every script in every place: at its end, and at each stop with the steps since the last in focus.
+/// Checks every script in every viewport: at its end, and at each stop with the steps since the previous stop in focus.
 fn holds(check: impl Fn(&Timeline, &Focus, &Scene) -> Option<String>) {
     let mut failures = Vec::new();
     for script in sweep(BUILT_IN) {

@@ -1,4 +1,4 @@
-//! The classic failures, as a reader of their figures meets them.
+//! Tests of what the timelines of the classic failures show.
 
 use super::legibility;
 use crate::engine::Script;
@@ -14,7 +14,7 @@ pub(super) fn played(script: &str) -> Timeline {
     Script::parse(&format!("{script}\nplay until quiet")).unwrap().play().timeline
 }
 
-/// Shows a whole run in the Playground's place at 1440×900.
+/// Shows a whole run at the size that the Playground has in a window of 1440×900.
 fn sight(run: &Timeline) -> Sight {
     Sight::up_to(run.len(), Viewport::enlarged((1095.0, 690.0), Lang::En).0)
 }

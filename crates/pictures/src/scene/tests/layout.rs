@@ -44,7 +44,7 @@ fn first_flight(timeline: &Timeline) -> InFlight {
     timeline.world().flights()[0].at
 }
 
-/// With a pause, a crash, a cut, a lost, a duplicated and a delayed message.
+/// Plays a run with a pause, a crash, a cut, and a lost, a duplicated and a delayed message.
 fn disturbed() -> Timeline {
     let mut timeline = run();
     let pay = first_flight(&timeline);
@@ -64,7 +64,7 @@ fn disturbed() -> Timeline {
     timeline
 }
 
-/// Every step of the disturbed run in every viewport.
+/// Calls `check` for every step of the disturbed run in every viewport.
 fn every_scene(mut check: impl FnMut(&Timeline, &Scene)) {
     let mut timeline = disturbed();
     for viewport in VIEWPORTS {
@@ -188,7 +188,7 @@ fn the_layout_is_the_same_wherever_the_playhead_stands() {
     }
 }
 
-/// A run of this many steps that never becomes quiet.
+/// Plays a run of at least `steps` steps that never becomes quiet.
 fn long_run(steps: usize) -> Timeline {
     let mut timeline = run();
     while timeline.len() < steps {
@@ -258,7 +258,7 @@ fn every_story_can_be_read() {
     }
 }
 
-/// Minutes of heartbeats are one gap.
+/// Minutes of heartbeats are folded into one break of the axis.
 #[test]
 fn what_repeats_takes_no_room() {
     let raft = Setup::of(catalog::find("agree", "raft").unwrap());

@@ -1,4 +1,4 @@
-//! The timeline of every part of every lesson can be read, in the places that the page gives it.
+//! The timeline of every part of every lesson is legible at the sizes that the page gives it.
 
 use std::sync::Arc;
 
@@ -14,10 +14,10 @@ use crate::scene::*;
 use crate::words::Lang;
 use crate::words::diagram::diagram;
 
-/// In the stage's place: on a desktop, a projector, a small laptop and a phone.
+/// The timeline's sizes when it replaces the stage: on a desktop, a projector, a small laptop and a phone.
 const SIZES: [(f64, f64); 4] = [(1100.0, 400.0), (960.0, 340.0), (1366.0, 330.0), PHONE];
 const PHONE: (f64, f64) = (390.0, 370.0);
-/// Below the stage.
+/// The timeline's size below the stage.
 const LOW: (f64, f64) = (960.0, 240.0);
 
 /// Opens a lesson at the end of a part.

@@ -1,4 +1,4 @@
-//! A run is told in words that are true of its protocol.
+//! A run is described in terms that fit its protocol.
 
 use crate::engine::Script;
 use crate::scene::{Scene, Viewport};

@@ -25,7 +25,7 @@ impl Show {
         self.cards(&moment)
     }
 
-    /// Reads out the cards' red labels.
+    /// Lists the texts of the cards' red labels.
     fn damage(&mut self) -> Vec<String> {
         let label = |card: &CardDrawing| {
             let (_, said) = card.spoken.split_once("damage: ")?;

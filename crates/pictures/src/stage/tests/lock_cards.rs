@@ -28,7 +28,7 @@ pub(super) fn story<T: PartialEq>(
     story
 }
 
-/// Picks a queue as its label and its tickets: `waiting 1 2`.
+/// Formats a queue as its label and its tickets: `waiting 1 2`.
 pub(super) fn queue(item: Item) -> Option<String> {
     let Item::Queue(label, tickets) = item else { return None };
     let words = std::iter::once(label).chain(tickets.into_iter().map(|(text, _)| text));

@@ -26,7 +26,7 @@ fn a_candidate_votes_for_itself_and_counts_out_of_all_replicas() {
     .plays(&[&["replica-a, candidate, term 1, votes 1/5", "replica-a, voted for, replica-a"]]);
 }
 
-/// Lists the left edges of a grid's cells, by the heights of their rows.
+/// Lists the left edges of a grid's cells, row by row from the top.
 fn cells(grid: &GridDrawing) -> Vec<Vec<i32>> {
     let mut rows = std::collections::BTreeMap::<i32, Vec<i32>>::new();
     for shape in grid.shapes.iter().filter(|shape| shape.colour.starts_with("s-term")) {

@@ -1,4 +1,4 @@
-//! What protocols show of their own ideas, and that envelopes leave it in sight.
+//! Tests of protocol-specific items, and that envelopes do not cover them.
 
 use super::*;
 
