@@ -16,7 +16,6 @@ pub struct Challenge {
     pub lesson: &'static str,
     /// The law to break.
     pub law: Law,
-    /// Its run.
     pub run: Run,
     /// The fewest faults that win, once known.
     pub par: Option<u32>,
@@ -26,12 +25,12 @@ pub struct Challenge {
 pub struct Standing {
     /// Faults up to the current step.
     pub faults: u32,
-    /// The step that won.
+    /// The step that broke the law, if the run has reached it.
     pub won: Option<u32>,
 }
 
 impl Challenge {
-    /// Begins before the first step, without the script's faults.
+    /// Starts the lesson's challenge before the first step, without the script's faults.
     pub fn begin(lesson: &Lesson) -> Option<Challenge> {
         let (law, script) = (lesson.script.task.challenge?, &lesson.script);
         let asks =
@@ -45,7 +44,7 @@ impl Challenge {
         lessons::find(self.lesson)
     }
 
-    /// The score at the run's current step.
+    /// Returns the score at the run's current step.
     pub fn standing(&self) -> Standing {
         let run = self.run.look();
         let here = run.position();
@@ -59,7 +58,8 @@ impl Challenge {
     }
 }
 
-/// The laws that do not hold at the end of a run. `None`: it has not ended, or its lesson does not tell yet how it ends.
+/// Returns the laws that do not hold at the end of `run`, or `None` if the run has not ended or its
+/// lesson has not yet revealed the ending.
 pub fn broken_at_the_end(run: &Run) -> Option<Vec<Law>> {
     if run.seen() < usize::MAX {
         return None;

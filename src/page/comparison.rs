@@ -28,7 +28,7 @@ use crate::words::{Lang, Text, Ui, narrate};
 /// The word in a link between the lower run and the upper one.
 pub(super) const VERSUS: &str = "/versus/";
 
-/// The most faults in the name of a run.
+/// The maximum number of faults listed in a run's name.
 const MOST_FAULTS: usize = 2;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -46,14 +46,14 @@ pub(crate) enum CompareMessage {
     Close,
 }
 
-/// The way in which the upper run is related to the user's.
+/// The relation of the upper run to the user's run.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum RivalKind {
     Before,
     Unrelated,
     /// A run with the user's faults under another setup.
     Variant,
-    /// A variant in which one of those faults has no counterpart.
+    /// A variant in which one of the user's faults has no counterpart.
     PartialVariant,
 }
 
@@ -91,16 +91,16 @@ pub(crate) struct RunComparison {
     pub(super) rival: Run,
     kind: RivalKind,
     shown: Run,
-    /// A copy of that, at its end.
+    /// A copy of `shown`, at its last step.
     result: Run,
-    /// The screen and the tryout that it belongs to.
+    /// The route and the `tryout_number` at which the comparison was opened.
     home: (Route, Option<usize>),
-    /// The link to both runs, unless they are too large for one.
+    /// The link to both runs, or `None` if they are too large for a link.
     pub(super) link: Option<String>,
 }
 
 impl RunComparison {
-    /// Names the upper run (0) or the lower by what it has otherwise.
+    /// Names the upper run (`side` 0) or the lower run (1) by how it differs from the other.
     pub(super) fn name(&self, side: usize, lang: Lang) -> String {
         let runs = [self.rival.look(), self.result.look()];
         let (run, own, other) = (&runs[side], runs[side].setup(), runs[1 - side].setup());
@@ -128,7 +128,7 @@ impl RunComparison {
         differences.join(" · ")
     }
 
-    /// Says how the upper run (0) or the lower one ends.
+    /// Returns the outcome of the upper run (`side` 0) or the lower run (1).
     pub(super) fn outcome(&self, side: usize, lang: Lang) -> RunOutcome {
         let runs = [self.rival.look(), self.result.look()];
         let (run, other) = (&runs[side], &runs[1 - side]);
@@ -152,7 +152,7 @@ fn joined_link(mine: &str, kind: RivalKind, rival: &str) -> String {
 }
 
 impl State {
-    /// Tells whether a changed setting, a fault or a fix has left a run behind.
+    /// Returns whether there is an earlier run to compare with, from before a changed setting, a fault or a fix.
     pub(crate) fn has_left_a_run(&self) -> bool {
         self.run().can_undo() || self.attempts().is_some_and(|attempts| attempts.chosen.is_some())
     }
@@ -198,26 +198,26 @@ impl State {
         self.show_comparison(Run::new(rival.run), kind);
     }
 
-    /// Copies the shown run, and plays it to its end. A lesson's ends where the lesson does.
+    /// Copies the shown run and plays the copy to its end. A lesson's run ends where the lesson does.
     fn finished_copy(&self) -> Timeline {
         let mut copy = match self.run().lecture() {
             Some(lecture) if lecture.is_on_its_way() => lecture.scripted_run().clone(),
             _ => self.run().look().clone(),
         };
         copy.seek(copy.len());
-        // An endless run would grow with each rival.
+        // An endless run would otherwise grow with each new comparison.
         if !self.follows_lesson() && self.comparison.is_none() {
             copy.play_out_within(MOST_PLAYED);
         }
         copy
     }
 
-    /// Tells whether the shown run is a lesson's, without a fault of the learner's.
+    /// Returns whether the shown run belongs to a lesson and the learner has added no fault.
     fn follows_lesson(&self) -> bool {
         self.run().lecture().is_some_and(|lecture| lecture.is_on_its_way())
     }
 
-    /// Shows a run above all the steps of the shown one.
+    /// Moves the shown run to its last step, and displays `rival` above it.
     pub(super) fn show_comparison(&mut self, rival: Run, kind: RivalKind) {
         self.make_way();
         self.close_weak_spots();
@@ -237,7 +237,7 @@ impl State {
         }));
     }
 
-    /// Closes the comparison. A lesson returns to the step that it tells of.
+    /// Closes the comparison. A lesson returns to the step of its current part.
     pub(super) fn close_comparison(&mut self) {
         if self.comparison.take().is_some() && self.follows_lesson() {
             self.come_back();

@@ -18,7 +18,7 @@ const OPEN: Text = Text::new("Open the cured run", "打开修复后的运行");
 /// The finished run of one cure.
 struct CuredRun {
     timeline: Timeline,
-    /// The cure, the run's result, and what that leaves open.
+    /// A line with the cure, the run's result, and any caveats.
     summary: String,
     lacks_a_fault: bool,
 }

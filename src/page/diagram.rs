@@ -43,18 +43,18 @@ use spoken::SpokenSteps;
 pub struct DiagramProps {
     pub timeline: Run,
     pub lang: Lang,
-    /// Of its place at first, in pixels.
+    /// The container's initial size, in pixels.
     pub size: (i32, i32),
     pub fit: bool,
     #[prop_or_default]
     pub selected: Option<Selection>,
-    /// All other steps are faded.
+    /// The steps to highlight. All other steps are faded.
     #[prop_or_default]
     pub causes: Option<Vec<usize>>,
     pub act: Callback<Act>,
 }
 
-/// The timeline outside the player: it ends at the playhead, and has the menu of what is selected.
+/// Draws a timeline outside the player, up to the playhead and with the selection's menu.
 #[component]
 pub fn Diagram(props: &DiagramProps) -> Html {
     let DiagramProps { timeline, lang, size, fit, selected, causes, act } = props;
@@ -68,16 +68,16 @@ pub fn Diagram(props: &DiagramProps) -> Html {
 pub(crate) struct TimelineProps {
     pub(crate) run: Run,
     pub(crate) lang: Lang,
-    /// The size of its place, until its own room is measured.
+    /// The size to use until the container has been measured.
     pub(crate) size: (i32, i32),
-    /// Whether it opens on the whole run, and not on the latest steps.
+    /// Whether the timeline initially shows the whole run rather than the latest steps.
     pub(crate) fit: bool,
     pub(crate) act: Callback<Act>,
     #[prop_or_default]
     pub(crate) selected: Option<Selection>,
     #[prop_or_default]
     pub(crate) causes: Option<Vec<usize>>,
-    /// Whether it is the player's, which has buttons, and shows what has been played beyond the playhead.
+    /// Whether this is the player's timeline, which has buttons and also shows recorded steps beyond the playhead.
     #[prop_or_default]
     pub(crate) is_live: bool,
     #[prop_or_default]
@@ -93,11 +93,11 @@ pub(crate) struct TimelineProps {
 pub(crate) struct ExplainedSteps {
     pub(crate) explanation: Rc<Explanation>,
     pub(crate) last_step: usize,
-    /// Whether the steps that are no causes are drawn, too.
+    /// Whether steps other than the causes are drawn, too.
     pub(crate) shows_all: bool,
 }
 
-/// Draws a scene without a playhead, as its lines and its texts, for a picture that has something between them.
+/// Draws a scene without a playhead as two layers, lines and texts, so that the caller can draw between them.
 pub(super) fn under_and_over(scene: &Rc<Scene>, lang: Lang) -> [Html; 2] {
     let layer = |layer| html! { <Figure scene={Rc::clone(scene)} {layer} {lang} causes={None} is_own=false /> };
     [
@@ -107,7 +107,7 @@ pub(super) fn under_and_over(scene: &Rc<Scene>, lang: Lang) -> [Html; 2] {
 }
 
 thread_local! {
-    /// Counts the timelines, to keep their ids apart.
+    /// A counter that gives each timeline a unique id.
     static TIMELINES: Cell<u32> = const { Cell::new(0) };
 }
 

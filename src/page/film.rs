@@ -6,15 +6,15 @@ use crate::words::{Lang, Text};
 
 pub(super) struct Film {
     pub(super) lesson: &'static str,
-    /// The text of its button.
+    /// The text of the film's button.
     pub(super) label: Text,
     beats: &'static [Beat],
 }
 
 pub(super) struct Beat {
-    /// The step after which it begins. The next beat ends it, or else the damage.
+    /// The step after which the beat begins. A beat lasts until the next beat, and the last beat until the damage.
     from: usize,
-    /// The beat's length. A draining lease adds to it.
+    /// The beat's duration. Showing a lease expire can take additional time.
     ms: u16,
     pub(super) words: Text,
 }
@@ -67,14 +67,14 @@ impl Film {
         FILMS.iter().find(|film| film.lesson == lesson)
     }
 
-    /// Lists the words of its beats, each with the step after which it begins.
+    /// Lists the film's captions, each with the step after which it appears.
     pub(super) fn captions(&self, lang: Lang) -> impl Iterator<Item = (usize, String)> {
         self.beats.iter().map(move |beat| (beat.from, beat.words.say(lang).into()))
     }
 }
 
 impl State {
-    /// Finds the film of the cover that is shown. A trainer has other words for it.
+    /// Returns the film of the lesson cover that is shown. A presentation has no film, because the trainer narrates.
     pub(super) fn film(&self) -> Option<&'static Film> {
         if self.guise == DisplayMode::Presented || self.screen.is_home {
             return None;
@@ -82,7 +82,7 @@ impl State {
         Film::of(self.run().lecture().filter(|it| it.number() == 0)?.lesson().id)
     }
 
-    /// Finds the beat that the film has come to, with its steps and its milliseconds.
+    /// Returns the film's current beat, its number of steps and its duration in milliseconds.
     pub(super) fn beat(&self) -> Option<(&'static Beat, usize, f64)> {
         let (beats, lecture) = (self.film()?.beats, self.run().lecture()?);
         let next = beats.partition_point(|beat| beat.from <= lecture.position());
@@ -92,12 +92,12 @@ impl State {
         is_on.then(|| (beat, end - beat.from, beat.ms.into()))
     }
 
-    /// Tells whether a film rests on its damage.
+    /// Returns whether a film has reached the damage at which it stops.
     pub(super) fn has_film_ended(&self) -> bool {
         self.film().is_some() && !self.is_short_of_its_beat()
     }
 
-    /// Plays the run from its start: in a lesson up to the part that is open.
+    /// Plays the run from its start. In a lesson, playback stops at the current part.
     pub(super) fn play_film(&mut self) {
         self.change(|run| run.seek(0));
         let is_lesson = self.run().lecture().is_some();

@@ -1,4 +1,4 @@
-//! Finds lessons, recipes, protocols, terms and tables by the words that people bring.
+//! Finds lessons, recipes, protocols, terms and tables that match the user's query.
 
 mod known;
 mod query;
@@ -22,18 +22,18 @@ pub(crate) use topics::SYMPTOMS;
 
 #[derive(Default)]
 pub struct Found {
-    /// Products that are not here themselves, by name.
+    /// Products that are not simulated themselves, each with the name that matched.
     pub known: Vec<(&'static Known, &'static str)>,
     pub lessons: Vec<&'static Arc<Lesson>>,
     pub recipes: Vec<&'static Arc<Lesson>>,
     pub protocols: Vec<(&'static Entry, &'static Name)>,
-    /// With their meanings.
+    /// Glossary terms, each with its meaning.
     pub terms: Vec<(&'static str, &'static str)>,
-    /// If nothing has these words: a name that is spelt almost like them.
+    /// A spelling suggestion, if nothing matched.
     pub meant: Option<&'static str>,
 }
 
-/// Finds whatever has all of these words, in any language, and the lessons about a symptom. The best come first.
+/// Finds the items that match all of `words` in any language, and the lessons about a symptom, best match first.
 pub fn find(words: &str, lang: Lang) -> Found {
     let mut query = Query::typed(words);
     if query.words.is_empty() {
@@ -59,7 +59,7 @@ pub(crate) fn find_tables(words: &str) -> Vec<&'static Chapter> {
     tables::asked_for(&Query::typed(words))
 }
 
-/// Lists the terms that a comparison names, with their meanings.
+/// Lists the glossary terms that `query` mentions, with their meanings.
 fn terms_mentioned(query: &Query, lang: Lang) -> Vec<(&'static str, &'static str)> {
     let is_mentioned = |name: &&str| !name.is_empty() && query.mentions(name);
     (terms::all().iter())
@@ -72,7 +72,7 @@ fn search(query: &Query, lang: Lang) -> Found {
     // The last word of a product's name is often a common one: "queue" does not ask for Solid Queue.
     let is_asked_for = |name: &&&str| {
         let first = if query.words.len() == 1 { name.split(' ').next() } else { None };
-        // So is any part of an idea's name: "cache" does not ask for cache penetration.
+        // A concept needs its full name: "cache" does not ask for cache penetration.
         let is_product = name.starts_with(|letter: char| letter.is_ascii_uppercase());
         query.mentions(name) || is_product && query.is_among(&[first.unwrap_or(name)])
     };
@@ -129,7 +129,7 @@ mod tests {
 
     use super::*;
 
-    /// What is offered first: the nearest protocol of a product, or a protocol by its name.
+    /// Returns the first protocol found: the closest to a known product, or else a match by name.
     fn protocol(words: &str) -> Option<String> {
         let found = find(words, Lang::En);
         let known = found.known.first().map(|(known, _)| known.nearest.to_owned());

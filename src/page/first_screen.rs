@@ -1,9 +1,10 @@
-//! The page's first screen as HTML, for its index.html: the damage is in sight before the program has loaded.
+//! Pre-renders the first screen for `index.html`, so that the damage is visible before the program has loaded.
 //!
-//! The page's own components write it, in each language. The stage depends on the size of its place, which
-//! nobody knows yet. So it is there for some sizes, and static/skeleton.js keeps the nearest.
+//! The page's own components render the HTML in each language. The stage's layout depends on its
+//! container's size, which is unknown at build time. So the stage is rendered in several sizes, and
+//! `static/skeleton.js` keeps the closest.
 //!
-//! `faultline first-screen` puts it into the file. The program then draws the same, after `view::warm_up`.
+//! `faultline first-screen` writes the HTML into the file. The program draws the same screen after `view::warm_up`.
 
 use yew::Callback;
 
@@ -13,10 +14,10 @@ use super::view::app::{App, AppProps};
 use super::view::written;
 use crate::words::Lang;
 
-/// The stage's place on a phone, a tablet, a laptop and a desktop.
+/// The stage's size on a phone, a tablet, a laptop and a desktop.
 const STAGES: [(i32, i32); 4] = [(390, 470), (820, 700), (1366, 340), (1440, 520)];
 
-/// In every language.
+/// Renders the first screen in every language.
 pub fn screens() -> String {
     Lang::ALL.map(screen).concat()
 }

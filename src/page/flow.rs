@@ -1,7 +1,8 @@
-//! The flow of time in Play. It is a way of showing a run's steps, and changes none.
+//! The timing of playback, which affects how a run's steps are shown but never changes them.
 //!
-//! The run stands at a step, and the stage glides through the [`Leg`] that follows: a wait, or the flight of the messages
-//! that are under way together. At its end the leg's steps are taken. So a fault meets the world that is in sight.
+//! The run stays at a step while the stage animates the next [`Leg`]: a wait, or the flight of
+//! messages that travel together. The leg's steps are taken only when the animation ends, so a
+//! fault applies to the state that the user sees.
 
 use super::pace::SHORTEST_MS;
 use crate::catalog::Setup;
@@ -11,51 +12,51 @@ use crate::key_moments::KeyMoment;
 use crate::protocols::card::{Item, Machine};
 use crate::protocols::simulation::Simulation;
 
-/// A shorter wait drains no ring visibly.
+/// The shortest wait that visibly changes a timer's ring.
 pub(super) const NOTICED: Span = Span::ms(20);
-/// Messages that arrive further apart do not travel together.
+/// The maximum gap between the arrivals of messages that are animated together.
 const TOGETHER: Span = Span::ms(100);
-/// One leg has at most so many steps.
+/// The maximum number of steps in a leg, unless the pacing needs more.
 const MOST_STEPS: usize = 64;
-/// A lease that runs out drains for so long, whatever its length.
+/// The playback time of a lease that expires, whatever its simulated length.
 const LEASE_MS: f64 = 4_400.0;
-/// A cluster's waits take so many times as long as they are, so that its timers drain evenly.
+/// The factor by which a cluster's waits are slowed. It is constant so that timers count down evenly.
 const CLUSTER_SLOWER: f64 = 9.0;
 const LONGEST_WAIT_MS: f64 = 5_000.0;
-/// A cluster's messages get faster after so many legs without a wait, as when a log is repaired.
+/// The number of legs without a wait after which a cluster's messages speed up, as during log repair.
 const CALM_LEGS: u32 = 8;
 
-/// The time for the leg after a key moment, whose sentence stays until the next one, and after other steps.
+/// The duration of the leg after a key moment, whose sentence stays until the next key moment.
 const KEY_MOMENT_MS: f64 = 1_000.0;
 const NEWS_MS: f64 = 500.0;
 const ROUTINE_MS: f64 = 320.0;
 
-/// The way from the current step to the next picture.
+/// One animated stretch of playback, which covers one or more steps after the current step.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Leg {
     pub(super) steps: usize,
-    /// The simulated time until its first step, and until its last.
+    /// The simulated time until the leg's first step. `wait` is the time until its last step.
     first_wait: Span,
     pub(super) wait: Span,
-    /// The message of its first step, which a script may deliver early.
+    /// The message that the leg's first step delivers, which a script may deliver early.
     pub(super) first: Option<InFlight>,
-    /// Whether it stands for many repeats, and so ends at the first step that is none.
+    /// Whether the leg skips over repeated steps, and so ends at the first step that is not a repeat.
     pub(super) is_hurried: bool,
-    /// The leg's length at the usual speed.
+    /// The leg's duration at normal speed.
     pub(super) ms: f64,
-    /// The share of it that was done at a time of day, and its speed since.
+    /// The fraction that was complete at the wall-clock time `since_ms`. `tempo` is the speed since then.
     done: f64,
     since_ms: f64,
     pub(super) tempo: f64,
 }
 
-/// A slower flow, while somebody chooses a fault.
+/// A slowdown of playback while the user chooses a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Hold {
-    /// The mouse is about to catch an envelope.
+    /// The mouse is near an envelope.
     Near,
     Slow,
-    /// An envelope would arrive meanwhile.
+    /// Playback stops, because the chosen envelope would otherwise arrive.
     Stop,
 }
 
@@ -64,16 +65,16 @@ pub(crate) enum Hold {
 pub(super) enum Pacing {
     /// Step by step, with time to read what matters.
     Watched,
-    /// The same for a cluster that goes on for ever. It has this long for a flight.
+    /// For an endless cluster, with the duration of a message's flight in milliseconds.
     Live(f64),
-    /// So many steps are to take so long in all. Only a lease may add to that.
+    /// `steps` steps take `ms` in total. Showing a lease expire can take additional time.
     Timed { steps: usize, ms: f64 },
 }
 
 /// The planner of legs. It remembers the leases and the waits that it has seen.
 #[derive(Clone, Default, PartialEq)]
 pub(super) struct Pacer {
-    /// The most that was left of each lease under this setup.
+    /// The leases seen under `setup`, each with the longest remaining time observed.
     leases: Vec<Lease>,
     setup: Option<Setup>,
     legs_since_wait: u32,
@@ -84,15 +85,15 @@ pub(super) struct Pacer {
 #[derive(Clone, PartialEq)]
 struct Lease {
     node: NodeId,
-    /// The name of its timer, or empty for one on a card.
+    /// The name of the lease's timer; empty for a lease that was read from a card.
     name: String,
     left: Span,
-    /// Whether it runs out, as last found for an end, a branch and its length.
+    /// The cached result of `runs_out`, keyed by expiry time, branch and branch length.
     outlook: Option<((Span, BranchId, usize), Option<bool>)>,
 }
 
 impl Leg {
-    /// Finds the steps that the next picture stands for: at `least` so many, and at `most`.
+    /// Groups between `least` and `most` of the next steps into a leg.
     fn of(run: &Timeline, least: usize, most: usize) -> Leg {
         let flights = run.world().world().network().flights();
         let mut flying: Vec<_> = flights.map(|(at, flight)| (at, flight.remaining)).collect();
@@ -135,7 +136,7 @@ impl Leg {
         Leg { ms, ..Leg::of(run, 1, 1) }
     }
 
-    /// Returns the share that is done at a time of day.
+    /// Returns the fraction of the leg that is complete at the wall-clock time `now_ms`.
     pub(super) fn share(&self, now_ms: f64) -> f64 {
         (self.done + (now_ms - self.since_ms) * self.tempo / self.ms).clamp(0.0, 1.0)
     }
@@ -145,18 +146,19 @@ impl Leg {
         Span::us((self.wait.as_us() as f64 * self.share(now_ms)) as u64)
     }
 
-    /// Returns the wait before a fault that is made now: none during a flight, so that it follows its cue.
+    /// Returns the simulated wait before a fault that is injected now. A very short wait, as during a message's flight,
+    /// becomes zero, so that the fault directly follows the step that prompted it.
     pub(super) fn wait_for_fault(&self, now_ms: f64) -> Span {
         let passed = Span::ms(self.passed(now_ms).min(self.first_wait).as_ms());
         if passed < NOTICED { Span::ZERO } else { passed }
     }
 
-    /// Returns the milliseconds from its last change of speed to its end. `None` while it stands.
+    /// Returns the milliseconds from the leg's last change of speed to its end, or `None` while it is paused.
     pub(super) fn left_ms(&self) -> Option<u32> {
         (self.tempo > 0.0).then(|| ((1.0 - self.done) * self.ms / self.tempo) as u32)
     }
 
-    /// Returns the simulated seconds that pass in a real one.
+    /// Returns the simulated seconds per real second.
     pub(super) fn rate(&self) -> f64 {
         self.wait.as_s() * 1000.0 * self.tempo / self.ms
     }
@@ -171,7 +173,7 @@ impl Leg {
 }
 
 impl Pacer {
-    /// Plans the next leg, of at `most` so many steps.
+    /// Plans the next leg, with at most `most` steps.
     pub(super) fn leg(&mut self, run: &Timeline, pacing: Pacing, most: usize) -> Leg {
         let (repeats, shortest) = (run.index().repeats(run.position()), f64::from(SHORTEST_MS));
         let lease = self.expiring_lease(run, repeats);
@@ -182,7 +184,7 @@ impl Pacer {
         };
         let most = most.clamp(1, MOST_STEPS.max(least));
         let mut leg = Leg::of(run, least.clamp(1, most), most);
-        // A lease is to be seen draining, whatever repeats itself meanwhile.
+        // Shorten the leg so that a lease visibly counts down, even during repeated steps.
         while leg.steps > 1 && lease.is_some_and(|whole| leg.wait.as_us() > whole.as_us() / 8) {
             leg = Leg::of(run, leg.steps / 2, leg.steps / 2);
         }
@@ -204,7 +206,7 @@ impl Pacer {
         };
         let drained =
             lease.map_or(0.0, |whole| LEASE_MS * (leg.wait.as_s() / whole.as_s()).min(1.0));
-        // A lease sets the pace of the waits that it outlasts, so it drains evenly.
+        // An expiring lease sets the pace of the waits within it, so that it counts down evenly.
         let is_even = drained >= 2.0 * shortest && leg.first.is_none() && !is_at_key_moment;
         leg.ms = if is_even { drained } else { usual.max(drained).max(shortest) };
         leg.is_hurried = matches!(pacing, Pacing::Watched) && least > 1;
@@ -224,7 +226,8 @@ impl Pacer {
             });
             let whole = lease.left.max(self.leases[at].left);
             self.leases[at].left = whole;
-            // Nobody knows yet whether it will, but one that was renewed for long will hardly do so.
+            // If the recorded steps do not decide it, assume that the lease expires, unless it has
+            // been renewed for a long time.
             let asked = (run.now() + lease.left, run.current(), run.len());
             let known = &mut self.leases[at].outlook;
             known.take_if(|(question, _)| *question != asked);
@@ -243,7 +246,8 @@ impl Lease {
         (self.node, &self.name) == (other.node, &other.name)
     }
 
-    /// Tells whether it is neither renewed nor given back, if the run's steps reach that far.
+    /// Returns whether the lease expires without being renewed or released, or `None` if the
+    /// recorded steps end too early to tell.
     fn runs_out(&self, run: &Timeline, whole: Span) -> Option<bool> {
         let end = run.now() + self.left;
         let step = run.index().first_after(end.minus(Span::us(1))) - 1;
@@ -257,7 +261,7 @@ impl Lease {
     }
 }
 
-/// Lists the leases that run: timers that end one, and whatever a card shows as running out.
+/// Lists the active leases: timers that end a lease, and items on cards that show a remaining time.
 fn leases(world: &Simulation) -> Vec<Lease> {
     let mut all = Vec::new();
     for (node, machine) in (0..).map(NodeId).zip(world.machines()) {
@@ -268,7 +272,7 @@ fn leases(world: &Simulation) -> Vec<Lease> {
             left: timer.remaining,
             outlook: None,
         }));
-        // A replica's card has its whole log, and its leases are timers.
+        // Skip replicas: building a card would copy the whole log, and their leases are timers anyway.
         let card = (machine != Machine::Replica).then(|| world.card(node)).flatten();
         for item in card.into_iter().flat_map(|card| card.memory.into_iter().chain(card.disk)) {
             let left = match item {

@@ -11,7 +11,7 @@ pub struct Focus {
     pub writing: bool,
     /// A slider or a select, which uses the arrow keys, Home and End.
     pub moving: bool,
-    /// Only the slide clicker goes on from here: a number field, or the invitation of a class.
+    /// A number field or the class invitation, where only the slide clicker's keys are shortcuts.
     pub clicking: bool,
     /// A button, which uses Space.
     pub pressing: bool,

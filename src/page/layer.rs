@@ -1,13 +1,13 @@
-//! The screens that lie on top of each other, and their order.
+//! The stack of open screens, and its order.
 //!
-//! Escape, Next, the address, the focus and the views all read [`State::layers`], and rank nothing themselves.
+//! Escape, Next, the address, the focus and the views all take the order from [`State::layers`].
 
 use super::comparison::CompareMessage;
 use super::learn::fix::FixMessage;
 use super::state::{DisplayMode, LabAct, State};
 use super::table::TableSubject;
 
-/// A screen, or a part of one that opens and closes. The uppermost comes first.
+/// A screen, or a panel that opens and closes. The variants are ordered from top to bottom.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Layer {
     /// A table of designs or protocols.
@@ -19,13 +19,13 @@ pub(crate) enum Layer {
     WeakSpots,
     /// The list of Compare with….
     RivalList,
-    /// A fault in the hand.
+    /// A fault that the user is dragging.
     Hand,
     /// The menu of the selected machine, message or step.
     Menu,
     Comparison,
     Why,
-    /// An answer of the worker, in the story's place.
+    /// A result from the web worker, shown instead of the story.
     Sheet,
     /// A run that was opened from a map of weak spots.
     RunFromMap,
@@ -39,7 +39,7 @@ pub(crate) enum Layer {
 }
 
 impl Layer {
-    /// Tells whether it has the whole window and its own address, and hides the layers below.
+    /// Returns whether the layer fills the window, has its own address, and hides the layers below.
     fn fills_window(self) -> bool {
         matches!(
             self,
@@ -104,7 +104,7 @@ impl State {
         }
     }
 
-    /// Tells whether the open place has the lesson. Only a presentation leads back to one in another place.
+    /// Returns whether a lesson is open in the current place. While presenting, a lesson in any place counts.
     fn has_lesson_at_hand(&self) -> bool {
         self.lesson_at().is_some_and(|at| {
             self.runs[at].place == self.screen.place || self.guise == DisplayMode::Presented

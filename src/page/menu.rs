@@ -23,7 +23,7 @@ use crate::words::{Lang, Text, gesture, narrate, stage as words};
 
 const TIME_OUT: Text = Text::new("Time out now", "立即超时");
 const RESTART: Text = Text::new("Restart {}", "重启 {}");
-/// A node's next message is looked for in so many steps.
+/// The number of steps to look ahead for a node's next message.
 const FORESEEN: usize = 40;
 const JUMP: Span = Span::s(10);
 
@@ -32,9 +32,9 @@ pub(super) struct MenuChoice {
     pub(super) icon: Icon,
     pub(super) text: String,
     pub(super) act: Act,
-    /// The step after which it is made, if not at the playhead.
+    /// The step after which the choice applies, or `None` for the playhead.
     step: Option<usize>,
-    /// Whether it takes the length that is chosen in the menu.
+    /// Whether the fault uses the duration that is chosen in the menu.
     is_timed: bool,
 }
 
@@ -87,7 +87,7 @@ impl FaultMenu<'_> {
         self.run.lecture()?.solution()
     }
 
-    /// Returns the length that a fault has unless another is chosen.
+    /// Returns the default duration of a fault.
     pub(super) fn a_while(&self, longest_timer: Span) -> Span {
         match self.wanted() {
             Some(Action::Delay(_, by)) => by,
@@ -137,7 +137,7 @@ impl FaultMenu<'_> {
             Some(act) => MenuChoice { act, ..self.choice(Icon::SCISSORS, words::CUT_OFF, "", &[]) },
             None => self.reconnect(&partition),
         });
-        // A replica's wait for a leader.
+        // Offer to fire a replica's election timeout.
         let timers = cluster::time_out(world, node);
         if world.health(node) == Some(Health::Up) && !timers.is_empty() {
             choices.push(MenuChoice {
@@ -148,8 +148,10 @@ impl FaultMenu<'_> {
         choices
     }
 
-    /// Offers the fault that a lesson waits for, where a card has no such button: that of a clock on every card, since the
-    /// victim is the learner's choice; and a cut, since envelopes may cover all of a wire on a phone.
+    /// Returns a choice for the fault that a lesson waits for, if a card has no button for that fault.
+    ///
+    /// A clock fault is offered on every card, since the learner chooses the node. A cut is offered
+    /// because envelopes can cover a whole wire on a phone.
     fn for_lesson(&self, node: NodeId) -> Option<MenuChoice> {
         let action = match self.wanted()? {
             Action::Jump(_, jump) => Action::Jump(node, jump),
@@ -187,7 +189,7 @@ impl FaultMenu<'_> {
         choices
     }
 
-    /// Offers the crashes in the middle of a step by name. They are armed before it.
+    /// Lists a named choice for each crash point within `step`. The crash must be armed before that step.
     fn within_step(&self, run: &Timeline, step: usize) -> Vec<MenuChoice> {
         let choice = |sends| {
             let crash = Action::CrashSending { node: run.index().node(step)?, sends };
@@ -200,7 +202,8 @@ impl FaultMenu<'_> {
         run.crash_points(step).into_iter().filter_map(choice).collect()
     }
 
-    /// Offers the crashes within the next step in which a node sends, or else one after its next message.
+    /// Lists the crashes within the next step in which `node` sends. If none is found, offers a
+    /// crash after the node's next message.
     fn within_next_step(&self, node: NodeId) -> Vec<MenuChoice> {
         let mut ahead = self.run.look().clone();
         if ahead.world().health(node) != Some(Health::Up) {
@@ -240,7 +243,7 @@ impl FaultMenu<'_> {
         if !down.is_empty() && is_blocked() { down } else { Vec::new() }
     }
 
-    /// Offers to fire the timers of a node that runs, or only the one of this name.
+    /// Lists choices that fire the timers of a running node. `only` restricts the list to the timer with that name.
     fn for_timers(&self, node: NodeId, only: Option<&str>) -> Vec<MenuChoice> {
         let (run, said) = (self.run.look(), diagram(self.lang));
         let mut timers = run.world().timers(node);

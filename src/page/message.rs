@@ -1,4 +1,4 @@
-//! The page's messages, and the reducer that takes them. It has no side effects: `view::store` performs those.
+//! The page's messages and their reducer. The reducer has no side effects; `view::store` performs them.
 //!
 //! The handlers that the first screen does not need are `#[inline(never)]`, which keeps them out of the first download.
 
@@ -53,11 +53,11 @@ pub(crate) enum Message {
     InspectNode(NodeId),
     /// Show or hide the whole code.
     ToggleCode,
-    /// Leave it to the lesson again which code is shown.
+    /// Let the lesson decide again which code is shown.
     ResetCode,
     /// Show or hide a lesson's paragraphs.
     ToggleMore,
-    /// Choose the pictures, or leave that to the lesson and the window.
+    /// Choose which pictures are shown. With `None`, the lesson and the window's size decide.
     View(Option<View>),
     Playground(Choice),
     Table(TableMessage),
@@ -66,17 +66,17 @@ pub(crate) enum Message {
     Hand(HandMessage),
     Length(LengthMessage),
     WeakSpots(SpotsMessage),
-    /// Play these faults in the place of the run's own, to their result.
+    /// Replay the run to its result, with these faults instead of its own.
     Replay(Vec<Interference>),
     Teach(TeachMessage),
     Homework(HomeworkMessage),
-    /// A fault is being chosen on the stage, or no longer.
+    /// The user has started (`Some`) or stopped (`None`) choosing a fault on the stage.
     Hold(Option<Hold>),
-    /// The tab has gone out of sight, or come back.
+    /// The browser tab has become hidden or visible.
     Hidden(bool),
     /// Return to the last step, and play on.
     Live,
-    /// Begin again with a cluster of so many members.
+    /// Restart with a cluster of this size.
     Resize(u64),
     /// Begin or end steady deposits.
     ToggleStream,
@@ -87,7 +87,7 @@ pub(crate) enum Message {
 }
 
 impl Message {
-    /// Wraps the act of a button. The page answers Why? itself, where a caller of the library gets a sheet.
+    /// Wraps a button's act. Why? becomes the page's own explanation; only callers of the library get a sheet for it.
     pub(crate) fn of_act(act: Act) -> Message {
         match act {
             Act::Lab(LabAct::Ask(Command::Why(law), found)) => {
@@ -99,7 +99,7 @@ impl Message {
 }
 
 impl State {
-    /// Takes a message. Every change of the state comes this way.
+    /// Handles a message. Every change of state goes through this method.
     pub(crate) fn update(&mut self, message: Message) {
         let before = (self.route(), self.slide_position);
         let (step, was_playing) = (self.run().look().position(), self.playing);
@@ -173,10 +173,10 @@ impl State {
         }
     }
 
-    /// Draws the consequences of any change. Each group reads what those above it have changed, and changes nothing
-    /// that they read. So one pass is enough, and a second changes nothing.
+    /// Updates the derived state after any change. Each group of calls depends only on the groups above it and does not
+    /// change their inputs. So one pass is enough, and a second pass changes nothing.
     pub(super) fn settle(&mut self) {
-        // Which run is shown, and where it stands.
+        // Decide which run is shown, and at which step.
         self.leave_hidden_exercise();
         self.end_hold();
         self.end_order();
@@ -189,7 +189,7 @@ impl State {
         self.renew_weak_spots();
         self.renew_why();
         self.end_stale_hand();
-        // What the worker is to compute for that.
+        // Ask the worker for what the screen needs.
         self.renew_form();
         self.renew_sliders();
         self.renew_length_slider();
@@ -197,14 +197,14 @@ impl State {
         self.ask_for_table();
         self.ask_for_dots();
         self.ask_for_interpreter();
-        // What is remembered of it. A review that is won counts as done at its stop.
+        // Record progress. `note_review` precedes `note_stop`, so that a solved review is recorded as done.
         self.keep_sheet();
         self.note_presented();
         self.note_review();
         self.note_homework();
         self.note_stop();
         self.note_run();
-        // The clocks. A leg is planned for the run as it is now, and any later change would void it.
+        // Update the clocks last: any later change to the run would invalidate the planned leg.
         self.start_countdown();
         self.update_rush_clock();
         self.keep_flowing();

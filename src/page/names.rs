@@ -6,15 +6,15 @@ use crate::words::{Lang, narrate};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part<'t> {
     Text(&'t str),
-    /// The node's number, and how the text calls it.
+    /// The node's index, and its name as written in the text.
     Name(usize, &'t str),
 }
 
-/// What nodes are called in Chinese.
+/// Chinese node names, each with the node's name in scripts.
 const CHINESE: [(&str, &str); 3] =
     [("银行", "bank"), ("网关", "gateway"), ("支付平台", "provider")];
 
-/// Lists the nodes' names in scripts, and then their spoken names in each language. Every round has all nodes in order.
+/// Lists the nodes' names in scripts, and then their spoken names in each language. Each group has all nodes in order.
 pub(crate) fn with_spoken(world: &Simulation) -> Vec<String> {
     let mut names = world.names();
     for lang in Lang::ALL {
@@ -27,7 +27,7 @@ pub fn parts<'t>(names: &[String], text: &'t str) -> Vec<Part<'t>> {
     let mut parts = Vec::new();
     let (mut said, mut at) = (0, 0);
     while let Some(letter) = text[at..].chars().next() {
-        // Within a word there is no name.
+        // A name must start at a word boundary.
         let begins = !text[..at].ends_with(|it: char| it.is_ascii_alphanumeric() || it == '-');
         if begins && let Some((node, length)) = name_at(names, &text[at..]) {
             parts.extend([Part::Text(&text[said..at]), Part::Name(node, &text[at..at + length])]);
@@ -42,13 +42,13 @@ pub fn parts<'t>(names: &[String], text: &'t str) -> Vec<Part<'t>> {
     parts
 }
 
-/// The node whose name the text begins with, and the name's length.
+/// Returns the index of the node whose name starts `text`, and the name's length in bytes.
 fn name_at(names: &[String], text: &str) -> Option<(usize, usize)> {
     let node = |name: &str| names.iter().position(|one| one == name);
     if let Some((said, name)) = CHINESE.iter().find(|(said, _)| text.starts_with(said)) {
         return Some((node(name)?, said.len()));
     }
-    // That is the database product, and no node.
+    // Capitalised, this is the database product rather than a node.
     if text.starts_with("Oracle") {
         return None;
     }

@@ -5,10 +5,10 @@ use crate::engine::{Anchor, Instruction, Rule, Timeline, Trigger};
 use crate::kernel::{Action, NodeId, Span};
 
 pub const FIRST_LESSON: &str = "the-lock-that-expired";
-/// Selected at first: the worker that pauses.
+/// The initially selected node: the worker that pauses.
 pub const FIRST_SELECTED: NodeId = NodeId(1);
 
-/// An order is submitted, and the worker that takes it pauses.
+/// Returns a run in which an order is submitted and the worker that acquires its lock pauses.
 pub fn first() -> Timeline {
     let submit = Rule {
         trigger: Trigger::At(Span::ZERO),

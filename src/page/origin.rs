@@ -8,16 +8,16 @@ use crate::engine::script::{Halt, Task};
 use crate::engine::undone::Undone;
 use crate::lessons::{Lesson, LessonState};
 
-/// Of a run that is no lesson.
+/// The source script of a run that is not shown as a lesson.
 pub struct Origin {
     pub lesson: Arc<Lesson>,
-    /// Where the script's moves lead to.
+    /// The step at which the script's moves end.
     end: usize,
     aftermath: OnceLock<Vec<Undone>>,
 }
 
 impl Origin {
-    /// Whether a run is still what the script makes of it.
+    /// Returns whether `run` still has the script's setup, a single branch, and the script's final position.
     pub fn is_of(&self, run: &Timeline) -> bool {
         run.branches().len() == 1
             && run.position() == self.end
@@ -31,10 +31,11 @@ impl Origin {
 }
 
 impl Run {
-    /// `timeline` is what the script leads to. A script with texts or questions becomes a lesson.
+    /// Creates a run from a script and the `timeline` that playing it produced. A script with texts
+    /// or questions becomes a lesson.
     ///
     /// # Errors
-    /// A move of a later run is not possible.
+    /// Fails if one of the script's later runs has an impossible move.
     pub fn of_script(lesson: Lesson, timeline: Timeline) -> Result<Run, Halt> {
         let script = &lesson.script;
         if !script.task.parts.is_empty() {
@@ -46,7 +47,7 @@ impl Run {
             }
             return Ok(Run::of_lesson(lecture));
         }
-        // A fault that never happened is named by its line, so its script stays.
+        // Keep the script if a fault never happened, because the warning cites the fault's line.
         let says_all = script.title.is_empty()
             && !timeline.undone().iter().any(|fault| fault.is_final(&timeline))
             && script.task == Task::default()
@@ -55,7 +56,7 @@ impl Run {
         Ok(if says_all { Run::new(timeline) } else { Run::with_origin(lesson, timeline) })
     }
 
-    /// A run that keeps the title and the task of the script that it comes from.
+    /// Creates a run that keeps the title and the task of its script.
     pub fn with_origin(lesson: Arc<Lesson>, timeline: Timeline) -> Run {
         let end = timeline.position();
         let mut run = Run::new(timeline);
@@ -63,13 +64,13 @@ impl Run {
         run
     }
 
-    /// The user's own script that it belongs to.
+    /// Returns the user's own script that the run was opened from.
     pub fn script(&self) -> Option<Arc<Lesson>> {
         let lecture = self.lecture().map(|it| Arc::clone(it.lesson())).filter(|it| it.is_own());
         lecture.or_else(|| self.origin.as_ref().map(|it| Arc::clone(&it.lesson)))
     }
 
-    /// The script whose mistake is to be found and cured.
+    /// Returns the run's script if its task is to find and cure a mistake.
     pub fn script_to_cure(&self) -> Option<Arc<Lesson>> {
         self.script().filter(|it| it.script.task.is_to_be_cured)
     }

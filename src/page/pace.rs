@@ -1,8 +1,8 @@
-//! Playback speed, and the time that a single step takes on the stage. Play has its own `flow`.
+//! Playback speed, and the time that a single step takes on the stage. Continuous playback is timed by `flow`.
 
 use crate::kernel::Span;
 
-/// Nobody could follow pictures that come faster.
+/// The minimum time between pictures that a viewer can still follow.
 pub(super) const SHORTEST_MS: u32 = 100;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
@@ -47,7 +47,7 @@ impl Speed {
         f64::from(self.eighths()) / 8.0
     }
 
-    /// Milliseconds for watching a step that comes after `wait`.
+    /// Returns how many milliseconds to show a step that comes after `wait`.
     pub fn pause_ms(self, wait: Span) -> u32 {
         let decades = (wait.as_ms() + 1).ilog2().min(16);
         (660 + 50 * decades) * 8 / self.eighths()

@@ -32,7 +32,7 @@ pub(super) fn split_link(link: &str) -> (&str, &str) {
     link.split_at(picture.unwrap_or(link.len()))
 }
 
-/// Writes the link to all steps of a run. It is not compressed, since the browser does that only asynchronously.
+/// Returns a link with all steps of `run`. The link is not compressed, because browsers compress only asynchronously.
 pub(super) fn played_link(run: &Run) -> Option<String> {
     let (text, end) = scripts::shared(&run.copy_at_last_step());
     scripts::link(&text, None, &end)
@@ -50,7 +50,7 @@ impl State {
     }
 
     pub(super) fn follow_picture_address(&mut self, route: &str, link: &str) {
-        // Back, from a mark's run, is Undo.
+        // In a run that was opened from a map of weak spots, Back acts as Undo.
         if self.is_map_behind_undo(link) {
             return self.undo();
         }
@@ -69,7 +69,7 @@ impl State {
         }
     }
 
-    /// Shows the run at a route that has exactly this script. Returns whether there is one.
+    /// Shows the run at `route` whose script equals `script`. Returns whether such a run exists.
     fn return_to_script(&mut self, route: &Route, script: &str) -> bool {
         let has_script = |run: &Run| scripts::shared(&run.copy_at_last_step()).0 == script;
         if matches!(route, Route::Lesson { .. }) {
@@ -83,7 +83,7 @@ impl State {
         true
     }
 
-    /// Opens over the shown run the picture that the rest of its link names.
+    /// Opens a picture over the shown run. `picture` is the link's suffix, as `split_link` returns it.
     pub(super) fn open_picture(&mut self, picture: &str) {
         if let Some(address) = picture.strip_prefix(WHY) {
             return self.follow_to_why(address);

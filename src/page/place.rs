@@ -1,7 +1,7 @@
-//! The four places, and going from one to another.
+//! The four places, and navigation between them.
 //!
-//! There is one player, [`State`]. Each open run belongs to a place, and a place that is left keeps on its [`PlaceState`] what
-//! the player showed there.
+//! There is one player, [`State`]. Each open run belongs to a place. When the user leaves a place,
+//! a [`PlaceState`] stores what the player showed there.
 
 use serde::{Deserialize, Serialize};
 
@@ -76,7 +76,7 @@ pub(crate) struct Screen {
     pub(crate) is_home: bool,
 }
 
-/// A place as it was left.
+/// The state of a place at the time when the user left it.
 #[derive(Clone, PartialEq)]
 pub(crate) struct PlaceState {
     pub(crate) screen: Screen,
@@ -128,12 +128,12 @@ impl State {
         title.unwrap_or(protocol_title(lang, entry.arena, entry.id)).into()
     }
 
-    /// Tells whether [`State::run`] belongs to the open place, which may have none yet.
+    /// Returns whether [`State::run`] belongs to the open place, which may have no run yet.
     pub(crate) fn shows_own_run(&self) -> bool {
         self.run().place == self.screen.place
     }
 
-    /// Lists the ways to the four places: to each as it was left, and to the home of the open one.
+    /// Returns a route for each of the four places: the home of the open place, and the last screen of the others.
     pub(crate) fn ways(&self) -> [Route; 4] {
         let mut visited =
             self.desks.iter().map(|desk| desk.screen.place).chain([self.screen.place]);
@@ -144,7 +144,7 @@ impl State {
                     self.desks.iter().find(|desk| desk.screen == Screen { place, is_home: false });
                 let run =
                     desk.and_then(|desk| Some(&self.runs[self.index_of(desk.run.as_ref()?)?]));
-                // At a lesson's cover there is nothing to go on with.
+                // A lesson that is still at its cover has no progress to resume.
                 let is_begun =
                     |run: &&Run| run.lecture().is_none_or(|lecture| lecture.number() > 0);
                 let is_left = place == Place::Playground && place != self.screen.place;
@@ -215,7 +215,7 @@ impl State {
         }
     }
 
-    /// Puts the open place on its desk, and takes up another as it was left.
+    /// Stores the state of the open place, and restores `place` as the user left it.
     pub(crate) fn enter_place(&mut self, place: Place) {
         if place == self.screen.place {
             return;
@@ -248,13 +248,13 @@ impl State {
             self.slide_position = desk.slide_position;
             self.resume_lab(desk.lab);
         } else {
-            // The run that was shown may be closed, while the place's lesson still stands at a question.
+            // The run that was shown may have been closed while the place's lesson is still at a question.
             self.note_stage(Stage::Begun);
         }
         self.deselect();
     }
 
-    /// Stops a run that goes out of sight. A lesson stops where it was going.
+    /// Stops playback of a run that is about to be hidden. A lesson jumps to the step that it was playing to.
     pub(crate) fn stop_playing(&mut self) {
         if self.is_under_way() {
             self.runs[self.at].teach(lessons::LessonState::arrive);

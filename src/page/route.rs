@@ -38,14 +38,14 @@ pub(crate) enum Route {
         part: String,
     },
     Run(Place, &'static Entry),
-    /// A run's weak spots for a fault, which may be wrong or empty.
+    /// A run's weak spots for a fault. The fault's name may be invalid or empty.
     WeakSpots(Place, &'static Entry, String),
     Table(&'static Chapter),
     /// The table of all protocols of an arena.
     Protocols(&'static Arena),
-    /// A protocol and options, as `RushHour::read` takes them. They may be wrong.
+    /// A protocol and options in the format of `RushHour::read`, not yet validated.
     Rush(String),
-    /// The short names of exercises. They may be wrong.
+    /// The short names of exercises, not yet validated.
     Homework(String),
 }
 
@@ -66,14 +66,15 @@ impl Route {
         Route::Rush(plan.text())
     }
 
-    /// Writes the fragment that opens a lecture's part for others. An own lesson has none: they lack its text.
+    /// Returns a shareable fragment for the lesson's current part, or `None` for the user's own
+    /// lesson, whose text other browsers lack.
     pub(crate) fn link_to(lecture: &LessonState) -> Option<String> {
         let lesson = lecture.lesson();
         let (id, part) = (lesson.id.into(), lecture.part_name());
         (!lesson.is_own()).then(|| Route::Lesson { place: Place::Learn, id, part }.to_string())
     }
 
-    /// Returns the route to a run as it stands.
+    /// Returns the route to `run`, including the current part if it is a lesson.
     pub(crate) fn of_run(place: Place, run: &Run) -> Route {
         match run.lecture().filter(|lecture| !lecture.lesson().id.is_empty()) {
             Some(lecture) => {
@@ -84,7 +85,8 @@ impl Route {
         }
     }
 
-    /// Reads a fragment, also with other case, spare slashes or encoded ones. Its lesson may not exist.
+    /// Parses a fragment, ignoring case and accepting extra or percent-encoded slashes. Does not
+    /// check that a lesson exists.
     pub(crate) fn parse(fragment: &str) -> Option<Route> {
         let unescaped = |text: String, (escape, sign): (&str, &str)| text.replace(escape, sign);
         let fragment = ESCAPES.into_iter().fold(fragment.to_ascii_lowercase(), unescaped);
@@ -136,7 +138,7 @@ impl Route {
         }
     }
 
-    /// Finds the route to a part that has gone to another lesson.
+    /// Returns the route to a part that has moved to another lesson.
     fn moved(place: Place, id: &str, part: &str) -> Option<Route> {
         let (id, part) = lessons::released::moved(id, part)?.elsewhere?;
         Some(Route::Lesson { place, id: id.into(), part: part.into() })
@@ -166,7 +168,8 @@ impl Route {
         }
     }
 
-    /// Leaves out a lesson's part, a map's fault or a rush hour's options, which share one entry in the browser's history.
+    /// Removes a lesson's part, a map's fault or a rush hour's options. Routes that differ only in
+    /// these share one entry in the browser's history.
     pub(crate) fn without_part(mut self) -> Route {
         match &mut self {
             Route::Lesson { part, .. } | Route::WeakSpots(.., part) => part.clear(),
@@ -180,7 +183,7 @@ impl Route {
         self
     }
 
-    /// Returns the fragment for the address bar, where the first screen has none.
+    /// Returns the fragment for the address bar, which is empty for the first screen.
     pub(crate) fn in_bar(&self) -> String {
         if *self == Route::lesson(FIRST_LESSON) { String::new() } else { self.to_string() }
     }

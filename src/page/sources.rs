@@ -4,8 +4,8 @@
 use super::tokens::{self, Excerpt};
 use crate::catalog::Entry;
 
-/// The files with the rules of a protocol and its arena, from the arena's folder. The protocol's come first: its `acquire` is
-/// meant, not the worker's that calls it.
+/// Lists the source files of a protocol and its arena, relative to the arena's folder. The protocol's files come first,
+/// so that a lookup finds the protocol's `acquire` rather than the worker's.
 pub fn files(entry: &Entry) -> impl Iterator<Item = &'static str> {
     entry.sources.iter().chain(entry.arena.sources).copied()
 }
@@ -13,7 +13,7 @@ pub fn files(entry: &Entry) -> impl Iterator<Item = &'static str> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sources {
     pub of: &'static str,
-    /// In the order of [`files`].
+    /// The files' contents, in the order of [`files`].
     pub texts: Vec<String>,
 }
 
@@ -25,8 +25,8 @@ pub struct Found {
 }
 
 impl Sources {
-    /// Takes a protocol's files from its arena's, in which a form feed and its name stand before each. Returns `None` if
-    /// one is missing.
+    /// Extracts a protocol's files from `joined`, where each file follows a form feed and its name.
+    /// Returns `None` if a file is missing.
     pub(crate) fn read(entry: &Entry, joined: &str) -> Option<Sources> {
         let text = |file: &str| {
             let mut parts = joined.split('\x0c');
@@ -35,7 +35,7 @@ impl Sources {
         Some(Sources { of: entry.id, texts: files(entry).map(text).collect::<Option<_>>()? })
     }
 
-    /// `None` if there is no such rule, or if these are the sources of another protocol.
+    /// Finds a rule's source. Returns `None` if there is no such rule, or if these sources belong to another protocol.
     pub fn find(&self, entry: &Entry, rule: &str) -> Option<Found> {
         if self.of != entry.id {
             return None;

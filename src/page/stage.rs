@@ -39,12 +39,12 @@ use touch::{Target, Touch};
 pub(crate) struct StageViewProps {
     pub(crate) run: Run,
     pub(crate) lang: Lang,
-    /// The size of its place, in pixels.
+    /// The container's size, in pixels.
     pub(crate) size: (i32, i32),
-    /// The size that its place has in the rest of the lesson, if that is another. The machines are ordered for that one.
+    /// The container's size in the rest of the lesson, if different. The machines are arranged for that size.
     #[prop_or_default]
     pub(crate) usual_size: Option<(i32, i32)>,
-    /// The time that the move to this step takes; 0 for a jump.
+    /// The duration of the animation to this step; 0 for a jump.
     pub(crate) motion_ms: u32,
     pub(crate) act: Callback<Act>,
     /// The leg that follows the run's step, if one has begun.
@@ -52,17 +52,17 @@ pub(crate) struct StageViewProps {
     pub(crate) leg: Option<Leg>,
     #[prop_or_default]
     pub(crate) is_playing: bool,
-    /// The share of the move at which a film holds it, whatever the time.
+    /// The fraction at which the animation is frozen for a film's frame, regardless of the clock.
     #[prop_or_default]
     pub(crate) held_at: Option<f64>,
-    /// While a fault is in the hand: the codes of its possible targets, and whether it is over each. The run then changes
-    /// with each place, and is not surveyed.
+    /// The codes of a dragged fault's possible targets, each with whether the fault is over it.
+    /// Each position of the fault makes a new run, for which the stage keeps its layout.
     #[prop_or_default]
     pub(crate) targets: Option<Vec<(String, bool)>>,
 }
 
 impl StageViewProps {
-    /// Returns the classes that a held fault adds to a machine or an envelope.
+    /// Returns the CSS classes that a dragged fault adds to a machine or an envelope.
     fn target_classes(&self, target: Target) -> &'static str {
         match self.targets.iter().flatten().find(|(code, _)| *code == target.code()) {
             Some((_, true)) => " s-target s-aimed",
@@ -127,7 +127,7 @@ pub(crate) fn StageView(props: &StageViewProps) -> Html {
         let layers = card.layers.into_iter().map(|(class, shapes)| layer(class, shapes));
         target.button(card.class, card.spoken, layers.collect(), next == Some(target))
     });
-    // Where wires cross, a touch meets the last one.
+    // Where wires cross, the last wire drawn receives the touch.
     let mut wires: Vec<_> = layout.wires.iter().enumerate().collect();
     if let Some(Target::Wire(asked)) = next {
         wires[asked..].rotate_left(1);
@@ -180,7 +180,7 @@ pub(crate) fn StageView(props: &StageViewProps) -> Html {
                     <line class="s-stroke" x1={tenths(from.0)} y1={tenths(from.1)} x2={tenths(to.0)} y2={tenths(to.1)} />
                 }
             </svg>
-            // Always nodes: Yew would else build the drawing anew, and lose its focus.
+            // Always render both nodes, or Yew would rebuild the drawing and lose its focus.
             { props.leg.as_ref().map(|leg| clock::clock(props.lang, leg, moment.time + frame.passed)).unwrap_or_default() }
             { menu::menu(&touch, &motion, &props.run.look(), &send).unwrap_or_default() }
         </>
@@ -249,7 +249,7 @@ fn WireButton(
     Target::Wire(*nth).button(class.clone(), label.clone(), lines, *is_next)
 }
 
-/// Ties an envelope that rests beside its wire to its place on it.
+/// Draws a line from an envelope beside its wire to its position on the wire.
 fn thread(MovingEnvelope { envelope, at: (x, y), .. }: &MovingEnvelope) -> Option<Html> {
     let (dx, dy) = Some(envelope.aside).filter(|aside| *aside != (0.0, 0.0))?;
     Some(

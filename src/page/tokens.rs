@@ -59,7 +59,7 @@ impl Syntax {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Excerpt {
     pub line: usize,
-    /// Without the indentation.
+    /// The source, without the function's indentation.
     pub text: String,
 }
 
@@ -93,7 +93,7 @@ fn indent(line: &str) -> usize {
     line.len() - line.trim_start().len()
 }
 
-/// Whether the function ends with this line: `margin` is its indentation.
+/// Returns whether `line` ends a function that is indented by `margin`.
 fn ends(line: &str, margin: usize) -> bool {
     indent(line) == margin && (line.trim() == "}" || (line.contains("fn ") && line.ends_with('}')))
 }
@@ -155,7 +155,7 @@ fn word_kind(word: &str, after: &str, syntax: Syntax) -> Kind {
     }
 }
 
-/// Includes the closing quote.
+/// Returns the length of the string literal that starts `text`, including both quotes.
 fn string_length(text: &str, quote: char) -> usize {
     let mut escaped = false;
     for (at, c) in text.char_indices().skip(1) {
@@ -168,7 +168,7 @@ fn string_length(text: &str, quote: char) -> usize {
     text.len()
 }
 
-/// `None` for a lifetime.
+/// Returns the length of the character literal that starts `text`, or `None` for a lifetime.
 fn char_length(text: &str) -> Option<usize> {
     let body = text.get(1..)?;
     let skip = if body.starts_with('\\') { 2 } else { body.chars().next()?.len_utf8() };

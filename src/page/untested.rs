@@ -1,6 +1,7 @@
-//! The faults of somebody's own script that have not happened. The run says nothing about them, so it gets no tick.
+//! Finds the faults in a user's script that have not happened. The run has not tested them, so it gets no tick.
 //!
-//! Built-in lessons are left alone: the user has not written their lines. In free play, only a crash can be left to strike.
+//! Built-in lessons are not checked, since the user did not write them. In free play, only an armed
+//! crash can be pending.
 
 use super::place::{Editor, Place};
 use super::run::Run;
@@ -12,7 +13,7 @@ use crate::lessons::{Lesson, Side};
 use crate::words::text::{fill, labelled};
 use crate::words::{Lang, Text, narrate};
 
-/// The editor plays so many steps of each run after a key, which takes a browser about 50 ms.
+/// The maximum number of steps that the editor plays per run after a keystroke: about 50 ms in a browser.
 const MOST_STEPS_WHILE_TYPING: usize = 1_000;
 
 const WITH_CURE: Text = Text::new("With the cure, {}", "修复后，{}");
@@ -23,7 +24,7 @@ pub(crate) struct Untested {
     pub(crate) line: usize,
     /// The line's fault, and the reason why it has not happened.
     pub(crate) what: String,
-    /// Whether it can no longer happen.
+    /// Whether the fault can no longer happen.
     pub(crate) is_final: bool,
 }
 
@@ -64,7 +65,7 @@ impl Run {
     }
 }
 
-/// Lists the crashes that were armed by hand, and have not struck.
+/// Lists the crashes that the user has armed and that have not happened.
 fn pending_crashes(lang: Lang, run: &Timeline) -> Vec<Untested> {
     let is_armed =
         |fault: &Undone| matches!(fault.instruction, Instruction::Do(Action::CrashSending { .. }));
@@ -104,7 +105,7 @@ pub(crate) fn in_script(lang: Lang, lesson: &Lesson) -> Vec<Untested> {
     all
 }
 
-/// Lists what `cured` lacks of `first`, the first run of `script`.
+/// Lists the faults, requests and chosen steps of `first`, the first run of `script`, that `cured` lacks.
 fn omitted(lang: Lang, script: &Script, first: &Timeline, cured: &Timeline) -> Vec<Untested> {
     let untested = |omission: Omission| Untested {
         line: omission.line as usize,
@@ -114,7 +115,8 @@ fn omitted(lang: Lang, script: &Script, first: &Timeline, cured: &Timeline) -> V
     script.omissions(first, cured).into_iter().map(untested).collect()
 }
 
-/// Plays a script as far as it goes. `None` if it has a program, whose interpreter may not be loaded yet.
+/// Plays a script for at most `MOST_STEPS_WHILE_TYPING` steps. Returns `None` if the script has a
+/// program, whose interpreter may not be loaded yet.
 fn played(script: &Script) -> Option<Timeline> {
     if script.setup.entry.knobs.language().is_some() {
         return None;
@@ -127,7 +129,8 @@ fn played(script: &Script) -> Option<Timeline> {
     Some(run)
 }
 
-/// `written` are the rules with the user's line numbers: a restored run has those of its saved script.
+/// Lists the faults that have not happened and that `aftermath` does not excuse. `written` supplies
+/// the user's line numbers, because a restored run has the line numbers of its saved script.
 fn list(lang: Lang, run: &Timeline, written: &[Rule], aftermath: &[Undone]) -> Vec<Untested> {
     let untested = |fault: &Undone| {
         let mut pairs = run.rules().iter().zip(written);

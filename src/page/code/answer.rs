@@ -43,12 +43,12 @@ pub(super) struct EditorAnswer {
     /// The text that was asked about.
     pub(super) text: String,
     pub(super) run: Run,
-    /// The sheet as it last stood beside the editor. In the player, it may be closed or give way to another.
+    /// The sheet that was last shown beside the editor. The player may close or replace its own copy.
     pub(super) sheet: Lab,
 }
 
 impl Editors {
-    /// Follows a run that takes the place of another.
+    /// Redirects the answers and the exercise from run `old` to run `new`.
     pub(crate) fn replace_run(&mut self, old: &Run, new: &Run) {
         let answered = self.answers.iter_mut().flatten().map(|answer| &mut answer.run);
         for run in answered.chain(&mut self.exercise).filter(|run| run.is(old)) {
@@ -85,7 +85,8 @@ impl State {
         }
     }
 
-    /// Shows a run in the player. If `exercise` has a program to cure, the run's program meets the same faults.
+    /// Shows `run` in the player. If `exercise` has a program to cure, replays the exercise's
+    /// faults with the program of `run` instead.
     pub(crate) fn bring(&mut self, run: Run, exercise: Option<Run>) {
         let program = |run: &Run| run.look().setup().settings.program_in(Language::Python).cloned();
         let exercise =
@@ -104,7 +105,7 @@ impl State {
         self.screen.is_home = true;
         let answer =
             EditorAnswer { text: opened.text, run: self.run().clone(), sheet: Lab::default() };
-        // Runs would pile up otherwise, one for each press.
+        // Close the previous answer's run, or each press would add a run.
         if let Some(old) = self.editors.answers[opened.editor as usize].replace(answer) {
             let is_exercise = self.editors.exercise.as_ref().is_some_and(|run| run.is(&old.run));
             let shown = self.run().clone();
@@ -114,7 +115,7 @@ impl State {
         self.show_answer();
     }
 
-    /// Puts the answer beside the editor that is shown, and asks the laboratory if it has no sheet yet.
+    /// Shows the open editor's answer, and asks the laboratory if the answer has no sheet yet.
     pub(crate) fn show_answer(&mut self) {
         let Some(editor) = self.editor_shown() else { return };
         let Some(EditorAnswer { run, sheet, .. }) = self.answer_in(editor).cloned() else { return };
@@ -136,7 +137,7 @@ impl State {
         self.keep_sheet();
     }
 
-    /// Notes the sheet that stands beside an editor.
+    /// Stores the current sheet in the open editor's answer.
     pub(crate) fn keep_sheet(&mut self) {
         if let Some(editor) = self.editor_shown()
             && let Some(answer) = &mut self.editors.answers[editor as usize]

@@ -19,7 +19,7 @@ pub(super) struct Example {
     pub(super) text: &'static str,
 }
 
-/// Lists an editor's examples. It opens with the first.
+/// Lists an editor's examples. The editor opens with the first.
 pub(super) fn examples(editor: Editor, lang: Lang) -> Vec<Example> {
     let example = |title: Text, text| Example { title: title.say(lang), text };
     match editor {

@@ -1,6 +1,6 @@
-//! Your code: an editor each for SQL, Python and scripts, and its answer beside it.
+//! Your code: an editor each for SQL, Python and scripts, with its answer beside it.
 //!
-//! An answer belongs to the text that was asked about. It outlasts what is typed afterwards, and what is done in the player.
+//! An answer belongs to the text that was submitted. Later edits and actions in the player do not remove the answer.
 
 mod answer;
 mod examples;
@@ -27,14 +27,14 @@ pub(crate) use answer::Opened;
 pub(crate) struct Editors {
     /// The typed SQL.
     pub(crate) sql: Option<String>,
-    /// For each editor, the text of a run, which it shows until somebody types.
+    /// Each editor's text copied from a run, which is shown until the user types.
     copies: [Option<String>; 3],
-    /// For each editor, the settings that came with a twin.
+    /// Each editor's settings from a twin, the runnable code of a built-in protocol.
     settings: [Vec<Setting>; 3],
     answers: [Option<EditorAnswer>; 3],
     /// The run whose Python program is to be cured.
     exercise: Option<Run>,
-    /// A link that is opened once the parser for its SQL has loaded.
+    /// A link to open once its SQL parser or interpreter has loaded.
     pub(crate) waiting_link: Option<String>,
 }
 
@@ -42,7 +42,7 @@ pub(crate) struct Editors {
 pub(crate) enum CodeMessage {
     /// Put an example into an editor, and keep what was typed there.
     Example(Editor, &'static str),
-    /// Put a paste with its new markers into the SQL editor, and keep the paste.
+    /// Put SQL with added markers into the editor, and keep the original as a spare text.
     Mark(String),
     /// Show the answer beside the editor.
     Ask(Opened),
@@ -52,7 +52,7 @@ pub(crate) enum CodeMessage {
     /// Open the twin of the current run in its editor, and keep what was typed there.
     EditTwin,
     DefaultSettings(Editor),
-    /// Open the lesson that was made of a run. It is empty if none could be made.
+    /// Open the lesson script generated from a run. The script is empty if generation failed.
     OpenLesson(String),
     /// Keep the script as a lesson, and present it.
     Present,
@@ -61,7 +61,7 @@ pub(crate) enum CodeMessage {
 impl Editor {
     const ALL: [Editor; 3] = [Editor::Sql, Editor::Python, Editor::Script];
 
-    /// Returns its name in [`Act::Dialog`] and [`State::spare`].
+    /// Returns the dialog that identifies this editor in [`Act::Dialog`] and [`State::spare`].
     pub(crate) fn dialog(self) -> Dialog {
         match self {
             Editor::Sql => Dialog::Sql,
@@ -70,7 +70,7 @@ impl Editor {
         }
     }
 
-    /// Returns the act that changes its text.
+    /// Returns the act that sets this editor's text.
     pub(crate) fn write(self, text: String) -> Act {
         match self {
             Editor::Sql => Act::Sql(text),
@@ -79,7 +79,7 @@ impl Editor {
         }
     }
 
-    /// Returns the language that has to be loaded before its text can run.
+    /// Returns the language that must be loaded before this editor's text can run.
     fn language(self) -> Option<Language> {
         match self {
             Editor::Sql => Some(Language::Sql),
@@ -88,7 +88,7 @@ impl Editor {
         }
     }
 
-    /// Returns its question to the laboratory. A script's answer is its run.
+    /// Returns the laboratory command for this editor's text, or `None` for a script, whose answer is its run.
     pub(crate) fn question(self) -> Option<Command> {
         match self {
             Editor::Sql => Some(Command::Grid),

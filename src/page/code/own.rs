@@ -1,4 +1,4 @@
-//! Somebody's own worker or SQL: whether it can run, and which of its lines did.
+//! Checks that the user's Python worker or SQL can run, and finds the lines that ran.
 
 use crate::engine::Timeline;
 use crate::engine::grid::{all_at_once, is_foreign, refusals};
@@ -20,7 +20,8 @@ const FAILS: Text = Text::new(
     "还没有出任何故障，就已经违反了“{}”。pay(order) 里扣款了吗？",
 );
 
-/// The run of a program without faults, if it pays the order. One that never pays would pass every search.
+/// Runs a program without faults. Fails unless the program pays the order, because a program that
+/// never pays would pass every search.
 pub fn open(lang: Lang, program: &str) -> Result<Run, Trouble> {
     open_python(lang, program, &[])
 }
@@ -51,13 +52,13 @@ pub(super) fn open_python(lang: Lang, program: &str, settings: &[Setting]) -> Re
     }
 }
 
-/// Opens a run of SQL in which every call has begun, if one of the engines reads it.
+/// Opens a run of `sql` in which every call has begun. Fails if the database engine rejects the SQL.
 pub(crate) fn open_sql(lang: Lang, sql: &str, settings: &[Setting]) -> Result<Run, Vec<Trouble>> {
     let (mut setup, mut fixed) = (script_of_sql(sql).setup, Vec::new());
     for setting in settings {
         let before = setup.clone();
         _ = setup.settings.set(setting.name, &setting.value.to_string());
-        // A schema keeps its own engine, whichever the last run had.
+        // Ignore an engine setting that contradicts the schema's own engine.
         if setting.name == wallet::ENGINE.name && is_foreign(&setup) {
             setup = before;
         } else {
@@ -78,7 +79,7 @@ pub(crate) fn open_sql(lang: Lang, sql: &str, settings: &[Setting]) -> Result<Ru
     Err(troubles.collect())
 }
 
-/// The line that ran last, up to the current step, and on which node.
+/// Returns the last line that ran up to the current step, and the name of its node.
 pub fn line_that_ran(run: &Timeline) -> Option<(u32, String)> {
     let (line, node) = (1..=run.position())
         .rev()
@@ -91,7 +92,7 @@ pub fn in_line(lang: Lang, line: usize) -> String {
     fill(LINE.say(lang), &[&line.to_string()])
 }
 
-/// The exception of the current step.
+/// Returns the exception raised in the current step.
 pub fn exception(run: &Timeline) -> Option<Raised> {
     program::exception(run, run.position())
 }

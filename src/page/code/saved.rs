@@ -1,4 +1,4 @@
-//! Your code in a session. Typed texts have records of their own, and a sheet is asked for again.
+//! The saved state of Your code. Typed texts have their own records, and sheets are recomputed.
 
 use serde::{Deserialize, Serialize};
 
@@ -8,7 +8,7 @@ use crate::page::place::Editor;
 use crate::page::run::Run;
 use crate::page::state::{Dialog, Lab, State};
 
-/// The lists have an item for each editor. Numbers are the places of runs.
+/// The editors' saved state. Each array has one item per editor, and the numbers are run indices.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct SavedEditors {
     copies: [Option<String>; 3],
@@ -19,7 +19,7 @@ pub(crate) struct SavedEditors {
 }
 
 impl SavedEditors {
-    /// `None` if there is nothing to save.
+    /// Captures the editors' state, or returns `None` if there is nothing to save.
     pub(crate) fn of(state: &State) -> Option<SavedEditors> {
         let answer = |editor| {
             let answer = state.answer_in(editor)?;
@@ -42,7 +42,7 @@ impl SavedEditors {
         (saved != SavedEditors::default()).then_some(saved)
     }
 
-    /// Tells whether an editor showed the text of a run, so that all its typed texts are spare ones.
+    /// Returns whether an editor showed a text copied from a run. All its saved texts are then spare texts.
     pub(crate) fn shows_copy(&self, dialog: Dialog) -> bool {
         Editor::ALL
             .iter()
@@ -50,7 +50,7 @@ impl SavedEditors {
             .any(|(editor, copy)| editor.dialog() == dialog && copy.is_some())
     }
 
-    /// `run` finds a saved run among the open ones.
+    /// Restores the editors. `run` maps a saved run's index to the open run.
     pub(crate) fn restore(self, run: impl Fn(usize) -> Option<Run>, state: &mut State) {
         let answer = |(text, at)| Some(EditorAnswer { text, run: run(at)?, sheet: Lab::default() });
         state.editors.settings =

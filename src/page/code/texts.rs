@@ -1,4 +1,4 @@
-//! The editors' texts. A typed text that another replaces becomes a spare one, which its editor offers.
+//! The editors' texts. When typed text is replaced, it is kept as a spare text, which its editor offers to restore.
 
 use super::Opened;
 use super::examples::{examples, is_built_in};
@@ -16,7 +16,7 @@ pub(super) struct SpareText {
     /// The text's index in [`State::spare`].
     pub(super) nth: usize,
     pub(super) lines: usize,
-    /// The line by which its author will know it.
+    /// A distinctive line by which the author can recognise the text.
     pub(super) own_line: String,
 }
 
@@ -34,7 +34,8 @@ impl State {
         }
     }
 
-    /// Lists an editor's spare texts, the latest first. Most begin like an example, or like each other.
+    /// Lists an editor's spare texts, newest first. Each is labelled by a distinctive line, because
+    /// most begin like an example or like each other.
     pub(super) fn offers(&self, editor: Editor) -> Vec<SpareText> {
         const MOST_LINES: usize = 300;
         let examples = examples(editor, self.lang);
@@ -70,7 +71,7 @@ impl State {
         }
     }
 
-    /// Puts a text into an editor, and keeps the one that somebody has typed there.
+    /// Puts `text` into an editor, and keeps any typed text as a spare text.
     pub(crate) fn swap_text(&mut self, editor: Dialog, text: String) {
         self.replace_typed(editor, Some(text.clone()));
         self.spare.retain(|spare| (spare.0, &spare.1) != (editor, &text));
@@ -101,7 +102,7 @@ impl State {
         if run.place != self.screen.place {
             self.run_with(editor, Vec::new());
         }
-        // The runs that a search finds for a cure belong to its exercise.
+        // Keep the exercise when editing a run that a search has found for the user's cure.
         let is_to_cure = run.script_to_cure().is_some();
         if editor == Editor::Python && (is_to_cure || run.place != self.screen.place) {
             self.editors.exercise = is_to_cure.then_some(run);
@@ -115,7 +116,7 @@ impl State {
         }
     }
 
-    /// Shows a text that nobody has typed, and keeps the one that somebody has.
+    /// Shows a generated or copied text in an editor, and keeps any typed text as a spare text.
     pub(super) fn copy_into(&mut self, editor: Editor, text: String) {
         if text.trim() != self.text_in(editor).trim() {
             self.learn.fixes.release(editor);
@@ -124,7 +125,7 @@ impl State {
         }
     }
 
-    /// Returns what an editor can show of the current run.
+    /// Returns the current run's SQL, Python or script for `editor`, if the run has such a text.
     pub(crate) fn text_of_run(&self, editor: Editor) -> Option<String> {
         let setup = self.run().look().setup().clone();
         match editor {

@@ -1,4 +1,4 @@
-//! Opens the twin of a built-in protocol in its editor, with the settings of the run that it came from.
+//! Opens a built-in protocol's twin, its runnable Python or SQL, in an editor with the settings of the current run.
 
 use crate::catalog::{self, Setup};
 use crate::listings::twin::twin;
@@ -34,7 +34,7 @@ impl State {
         self.go_home(Place::Code(editor));
     }
 
-    /// Chooses the settings that an editor's text runs with. An answer under other settings goes.
+    /// Sets the settings that an editor's text runs with. Discards the answer if they change.
     pub(super) fn run_with(&mut self, editor: Editor, settings: Vec<Setting>) {
         if self.editors.settings[editor as usize] != settings {
             self.editors.settings[editor as usize] = settings;

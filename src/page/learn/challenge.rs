@@ -5,7 +5,7 @@ use crate::page::place::Place;
 use crate::page::state::State;
 
 impl State {
-    /// Opens a lesson's one challenge: the closing one, or else that of its `challenge` line.
+    /// Opens a lesson's closing challenge if it has one, or else the challenge of its `challenge` line.
     #[inline(never)]
     pub(crate) fn take_challenge(&mut self, id: &'static str) {
         if lessons::find(id).is_some_and(|lesson| lesson.closing().is_some()) {
@@ -15,7 +15,7 @@ impl State {
         }
     }
 
-    /// Starts a challenge in a new run, restarts it in its run, or ends it.
+    /// Starts the challenge of `lesson`, reusing the run if that challenge is already open. `None` ends the challenge.
     pub(crate) fn set_challenge(&mut self, lesson: Option<&'static str>) {
         let old = self.challenge.take();
         let lesson = lesson.and_then(lessons::find);
@@ -36,12 +36,12 @@ impl State {
         self.ask_for_par();
     }
 
-    /// The challenge, if its run is shown.
+    /// Returns the challenge if its run is shown.
     pub fn challenge_shown(&self) -> Option<&Challenge> {
         self.challenge.as_ref().filter(|taken| taken.run.is(self.run()))
     }
 
-    /// Asks for the fewest faults, unless they are known.
+    /// Asks the laboratory for the fewest faults that win the challenge, unless the number is known.
     pub(crate) fn ask_for_par(&mut self) {
         let unknown = self.challenge.as_ref().filter(|taken| taken.par.is_none());
         let at = |taken: &Challenge| self.index_of(&taken.run);

@@ -1,14 +1,14 @@
-//! A course that a learner takes alone: where its link goes on, and the score.
+//! A course that a learner takes alone: where it resumes, and the score.
 
 use crate::page::place::Place;
 use crate::page::route::Route;
 use crate::page::state::{DisplayMode, State};
 
-/// A lesson's id, the right answers in it, and its questions.
+/// A lesson's id, the number of right answers, and the number of questions.
 pub(crate) type Score = (String, usize, usize);
 
 impl State {
-    /// Notes the score of the lesson whose end is shown. To read it again without answering changes nothing.
+    /// Records the score of the lesson whose end is shown. Rereading a lesson without answering keeps the old score.
     pub(super) fn note_score(&mut self, id: &str) {
         let scored = self.run().lecture().map(|lecture| {
             let asking =
@@ -19,7 +19,7 @@ impl State {
         let has_changed = self.run().lecture().is_some_and(|lecture| lecture.has_retired_answers());
         match self.learn.scores.iter_mut().find(|(lesson, ..)| lesson == id) {
             Some(_) if answered == 0 => {}
-            // Points for questions that are gone are not taken back.
+            // Keep the points for questions that have since been removed.
             Some(score) if has_changed && right <= score.1 => {}
             Some(score) => {
                 score.1 = right;
@@ -29,19 +29,21 @@ impl State {
         }
     }
 
-    /// Returns the right answers and the questions of a finished lesson.
+    /// Returns the numbers of right answers and of questions in a finished lesson.
     pub(super) fn score_in(&self, id: &str) -> Option<(usize, usize)> {
         let score = self.learn.scores.iter().find(|(lesson, ..)| lesson == id);
         score.map(|&(_, right, questions)| (right, questions))
     }
 
-    /// Tells whether Learn has shown a lesson's end. A tick says less: presenting gives one, and starting over keeps it.
+    /// Returns whether Learn has shown the lesson's end. This is stricter than `has_done`, which
+    /// presenting also sets and starting over does not clear.
     pub(super) fn has_finished(&self, id: &str) -> bool {
         self.score_in(id).is_some()
             || self.learn.stops.0.iter().any(|stop| stop.id == id && stop.part.is_empty())
     }
 
-    /// Chooses the course's lesson to go on with: the one left last, or else the first unfinished one.
+    /// Returns the course's lesson to resume: the last visited lesson if it is unfinished and the
+    /// course `was_followed`, or else the first unfinished lesson.
     pub(super) fn next_in_course(&self, was_followed: bool) -> Option<&'static str> {
         let mut lessons = self.plan.lessons.iter().copied();
         let mut stops = self.learn.stops.0.iter().rev();
@@ -72,7 +74,7 @@ impl State {
         self.learn.scores.retain(|(id, ..)| is_other(id));
     }
 
-    /// Tells whether the open lesson is one of the followed course.
+    /// Returns whether the open lesson belongs to the course that the learner follows.
     pub(crate) fn follows_course(&self) -> bool {
         self.run().lecture().is_some_and(|lecture| self.plan.number(lecture.lesson()).is_some())
     }

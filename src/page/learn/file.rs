@@ -11,7 +11,7 @@ use crate::words::{Lang, Text};
 use crate::{json, lessons};
 
 pub(super) const NAME: &str = "faultline-progress.json";
-/// Ten times what all lessons take.
+/// The maximum file size: ten times the size of the progress in all lessons.
 pub(super) const MOST_BYTES: usize = 64 * 1024;
 const FORMAT: &str = "faultline-progress";
 const VERSION: u32 = 1;
@@ -44,7 +44,7 @@ pub(super) enum FileError {
 pub(super) struct Added {
     pub(super) done: usize,
     pub(super) begun: usize,
-    /// Lessons that this page does not have. Their progress is kept all the same.
+    /// The number of lessons that this page lacks. Their progress is still kept.
     pub(super) unknown: usize,
 }
 

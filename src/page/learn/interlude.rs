@@ -6,8 +6,8 @@ use crate::page::teach::class::Stage;
 use crate::page::teach::turning::SlidePosition;
 
 impl State {
-    /// Goes on from a run that the learner has made in an interlude, or back to before it. `false`: the press leads
-    /// elsewhere.
+    /// Handles Next or Previous at a run that the learner has made in an interlude. Returns whether
+    /// the press was handled.
     pub(crate) fn turn_from_attempt(&mut self, onward: bool) -> bool {
         let Some(lecture) = self.run().lecture() else { return false };
         let has_tried = lecture.interlude().is_some() && lecture.shows_own_try();
@@ -27,7 +27,7 @@ impl State {
         true
     }
 
-    /// Turns to the part's next screen, or the one before. `false`: the press leads out of these screens.
+    /// Goes to the part's next or previous screen. Returns `false` if the press leaves the part.
     pub(crate) fn turn_within_part(&mut self, onward: bool) -> bool {
         let is_covered = self.dialog.is_some() || self.slide_position != SlidePosition::Lesson;
         let Some(lecture) = self.run().lecture() else { return false };

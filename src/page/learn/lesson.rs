@@ -11,7 +11,8 @@ use crate::page::state::State;
 use crate::page::teach::class::{Phase, Stage};
 use crate::page::teach::turning::SlidePosition;
 
-/// A lesson at its prologue: playing to the damage, or still, with the damage done.
+/// Creates a lesson's run at its cover, or at its first part if it has no cover. With `still`, the
+/// run jumps to that screen's step.
 pub(crate) fn begin(id: &str, still: bool) -> Option<Run> {
     let mut lecture = LessonState::new(Arc::clone(lessons::find(id)?)).ok()?;
     lecture.turn_to(usize::from(!lecture.lesson().has_cover()));
@@ -22,7 +23,7 @@ pub(crate) fn begin(id: &str, still: bool) -> Option<Run> {
 }
 
 impl State {
-    /// The index of the lesson's run, if one is open.
+    /// Returns the index of the lesson's run, if a lesson is open.
     pub fn lesson_at(&self) -> Option<usize> {
         if self.run().lecture().is_some() {
             return Some(self.at);
@@ -37,7 +38,8 @@ impl State {
             .find_map(lesson_in)
     }
 
-    /// Where the whole run is in sight, only news are drawn.
+    /// Returns whether the lesson needs every message drawn. A timeline fitted to the whole run
+    /// draws only notable steps.
     fn needs_messages_drawn(&self) -> bool {
         self.run().lecture().is_some_and(|it| it.number() > 0 && it.lesson().is_about_messages())
             && !self.calls_timeline()
@@ -47,22 +49,22 @@ impl State {
         self.run().lecture().is_some_and(|lecture| lecture.calls_timeline())
     }
 
-    /// Whether nothing more is said in this lesson.
+    /// Returns whether the lesson has reached its last screen.
     pub(crate) fn is_at_end(&self) -> bool {
         self.run().lecture().is_some_and(|it| it.arrived() && it.ends())
     }
 
-    /// Whether the damage is shown that a lesson explains.
+    /// Returns whether the lesson is at its cover, which shows the damage to be explained.
     pub fn is_at_prologue(&self) -> bool {
         self.run().lecture().is_some_and(|lecture| lecture.number() == 0)
     }
 
-    /// Whether the current run is playing to the end of the lesson's beat.
+    /// Returns whether the current run is playing to the end of the lesson's beat.
     pub fn is_under_way(&self) -> bool {
         self.playing && self.to_beat && self.is_short_of_its_beat()
     }
 
-    /// Whether the run is elsewhere than where its lesson stops.
+    /// Returns whether the run is away from the step at which its lesson stops.
     pub fn is_short_of_its_beat(&self) -> bool {
         self.run().lecture().is_some_and(|lecture| !lecture.arrived())
     }
@@ -102,7 +104,7 @@ impl State {
             self.runs[at].teach(|lecture| {
                 let side = lecture.side();
                 lecture.show_question(stage != Stage::Begun);
-                // Older sessions have not begun the cured run at its question.
+                // In sessions of earlier releases, the cured run has not started yet at its question.
                 if lecture.side() != side && lecture.position() == 0 {
                     lecture.arrive();
                 }
@@ -110,7 +112,7 @@ impl State {
         }
     }
 
-    /// To the next or previous page. While playing, to the end of this one.
+    /// Goes to the next or previous page. During playback, Next skips to the end of the current page instead.
     pub(crate) fn turn(&mut self, onward: bool) {
         let Some(at) = self.lesson_at() else { return };
         if onward && self.is_under_way() && !self.is_at_prologue() {
@@ -131,7 +133,8 @@ impl State {
         self.play_to_screen(plays == Some(true));
     }
 
-    /// Brings the shown run to its screen's moment: step by step if it `may_play`, and if that can be seen.
+    /// Moves the shown run to the current screen's step. Plays there if `may_play` and the motion
+    /// is visible, and jumps otherwise.
     pub(in crate::page) fn play_to_screen(&mut self, may_play: bool) {
         let may_play = may_play && !self.still;
         let plays = self.runs[self.at].teach(|lecture| {
@@ -148,13 +151,13 @@ impl State {
         self.note_turn();
     }
 
-    /// Follows the lesson to another part.
+    /// Updates the timeline's zoom and the progress after the lesson has moved to another part.
     pub(super) fn note_turn(&mut self) {
         self.fit = self.calls_timeline() || self.fit && !self.needs_messages_drawn();
         self.note_done();
     }
 
-    /// Whether the lesson is done, for the list of lessons.
+    /// Marks the lesson as done if it has reached its end. Reviews are marked by `note_review`.
     pub(super) fn note_done(&mut self) {
         let ended =
             self.run().lecture().filter(|lecture| lecture.ends() && lecture.review.is_none());
@@ -164,7 +167,7 @@ impl State {
         }
     }
 
-    /// Back to the lesson's current beat.
+    /// Returns to the lesson's current beat.
     pub(crate) fn come_back(&mut self) {
         let Some(at) = self.lesson_at() else { return };
         self.show_run(at);
@@ -185,7 +188,7 @@ impl State {
         }
     }
 
-    /// One step towards the end of the beat.
+    /// Takes one step towards the end of the beat.
     pub(crate) fn approach(&mut self) {
         let at = self.at;
         let there = self.runs[at].teach(|lecture| {
@@ -195,7 +198,7 @@ impl State {
         self.playing = there == Some(false);
     }
 
-    /// Whether a question of the lesson waits for an answer.
+    /// Returns whether the lesson shows an unanswered question.
     pub(crate) fn is_asking(&self) -> bool {
         self.run().lecture().is_some_and(|it| {
             let is_answered =
@@ -207,7 +210,7 @@ impl State {
         })
     }
 
-    /// Goes to a part of a lesson, and opens the lesson if the place has another.
+    /// Goes to a part of a lesson, opening the lesson first if necessary.
     pub(crate) fn open_part(&mut self, id: &str, number: usize) {
         self.enter_lessons();
         match self.listed_lesson(id).filter(|(_, open)| *open == id) {
@@ -238,7 +241,7 @@ impl State {
         }
     }
 
-    /// Keeps the answers in a lesson of Learn that is closed, for Back and Continue.
+    /// Stores the answers of a lesson in Learn before it closes, for Back and Continue.
     fn keep_answers(&mut self, at: usize) {
         if self.screen.place != Place::Learn {
             return;
@@ -251,7 +254,7 @@ impl State {
         }
     }
 
-    /// Hands the shown lesson the bookmark that Learn has kept for it.
+    /// Calls `take` with the shown lesson and the bookmark that Learn has stored for it, if any.
     fn recall_answers(&mut self, id: &str, take: fn(&mut LessonState, &Bookmark)) {
         let kept = self.learn.answers.iter().find(|(lesson, _)| lesson == id);
         if self.screen.place == Place::Learn
@@ -261,7 +264,7 @@ impl State {
         }
     }
 
-    /// Makes way for a lesson: in Teach if that is open, or else in Learn.
+    /// Switches to Learn unless Teach is open, and closes whatever would cover a lesson.
     fn enter_lessons(&mut self) {
         if self.screen.place != Place::Teach {
             self.enter_place(Place::Learn);
@@ -269,7 +272,8 @@ impl State {
         self.make_way();
     }
 
-    /// Finds the index and id of the open place's lesson. A released session with a recipe has two, and `wanted` goes first.
+    /// Returns the index and id of the open place's lesson. A session of an earlier release may
+    /// have both a lesson and a recipe open; `wanted` is then preferred.
     pub(super) fn listed_lesson(&self, wanted: &str) -> Option<(usize, &'static str)> {
         let own = self.runs.iter().enumerate().filter(|(_, run)| run.place == self.screen.place);
         own.filter_map(|(at, run)| Some((at, run.lecture()?.lesson().id)))
@@ -282,7 +286,7 @@ impl State {
             self.notice = Some(Notice::NothingFurther);
             return;
         };
-        // A cover that plays would give its goal away. Only the first screen's films are for watching.
+        // Playing the cover would reveal the goal's solution. The first screen's films are the exception.
         let is_film = Film::of(id).is_some() && self.film().is_some();
         run.teach_aside(|lecture| (!is_film && lecture.tells_solution()).then(|| lecture.arrive()));
         self.enter_lessons();
@@ -294,7 +298,7 @@ impl State {
         match self.listed_lesson(id) {
             Some((at, _)) => {
                 self.keep_answers(at);
-                // What the learner did there stays, as runs of the Playground.
+                // Keep the runs that the learner made in the replaced lesson, as runs of the Playground.
                 let own = self.runs[at].teach_aside(LessonState::take_own_runs).unwrap_or_default();
                 self.replace_run(at, run);
                 self.runs.splice(at + 1..at + 1, own.into_iter().map(Run::new));

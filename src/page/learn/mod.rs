@@ -31,7 +31,7 @@ use crate::lessons::Bookmark;
 pub(crate) struct Learn {
     pub(crate) map: Map,
     pub(crate) stops: progress::Stops,
-    /// The answers in lessons that have given way to another, by lesson.
+    /// The answers given in closed lessons, by lesson id.
     pub(crate) answers: Vec<(String, Bookmark)>,
     pub(crate) scores: Vec<course::Score>,
     pub(crate) fixes: fix::AttemptsByLesson,
@@ -46,7 +46,7 @@ pub(crate) struct Learn {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Map {
     query: String,
-    /// The ids of the chapters and appendices that show all that they have.
+    /// The ids of the expanded chapters and appendices.
     unfolded: Vec<String>,
 }
 
@@ -61,9 +61,9 @@ pub(crate) enum LearnMessage {
     OpenProgress(Option<Vec<u8>>),
     Grip(your_turn::Grip),
     DragLease(Span),
-    /// Show a goal's map, or put it away.
+    /// Show or hide a goal's hint.
     Hint(bool),
-    /// Play a mark of one of the screen's maps.
+    /// Play the run of a spot on the map of weak spots with this index.
     Mark(usize, Spot),
     /// Open the lesson's closing challenge in the Playground.
     TakeClosing,

@@ -31,7 +31,7 @@ impl Learner {
         self.0.update(Message::Learn(message));
     }
 
-    /// Lets the run play for so many legs at most.
+    /// Plays at most `legs` legs of the run.
     fn watches(&mut self, legs: usize) {
         for _ in 0..legs {
             if self.0.playing {

@@ -15,7 +15,7 @@ use crate::page::state::{Act, State};
 #[serde(try_from = "String", into = "String")]
 pub(super) struct Stop {
     pub(super) id: String,
-    /// Empty after the lesson's end: it then opens at its cover again.
+    /// The part's name. Empty after the lesson's end, so that the lesson reopens at its cover.
     pub(super) part: String,
 }
 
@@ -66,7 +66,7 @@ impl Stops {
         self.0.iter().find(|stop| stop.id == id && !stop.part.is_empty())
     }
 
-    /// Adds the stops of another browser. In a lesson that both have begun, the further one counts.
+    /// Adds the stops of another browser. For a lesson begun in both browsers, keeps the further stop.
     pub(super) fn add(&mut self, theirs: Stops) {
         let reach = |stop: &Stop| (stop.part.is_empty(), stop.number());
         for stop in theirs.0 {
@@ -94,7 +94,7 @@ impl State {
         self.listed_lesson(id).is_some_and(|(_, open)| open == id)
     }
 
-    /// Notes the part that Learn shows. A look at a lesson's cover does not begin it.
+    /// Records the part that Learn shows. Viewing a cover does not count as beginning the lesson.
     pub(in crate::page) fn note_stop(&mut self) {
         let Screen { place, is_home } = self.screen;
         if !is_home || place != Place::Learn {
@@ -103,7 +103,7 @@ impl State {
         let Route::Lesson { place: Place::Learn, id, part } = self.route() else { return };
         let ends = self.run().lecture().is_some_and(|lecture| lecture.ends());
         if ends {
-            // The query has found its lesson, and would hide the map with the new tick.
+            // Clear the finder, whose results would hide the map with the new tick.
             self.learn.map.query.clear();
         }
         if !part.is_empty() {
@@ -129,7 +129,8 @@ impl State {
         if chapters::position(lesson.id).is_none() {
             return AS_PUBLISHED.iter().skip_while(|recipe| recipe.id != lesson.id).nth(1);
         }
-        // The first screen's lesson is in the middle of the map. Whoever began there goes on at the beginning.
+        // The first screen's lesson is in the middle of the map. A learner who began there
+        // continues at the map's start.
         let mut earlier = chapters::all().take_while(|listed| listed.id != lesson.id);
         if lesson.id == FIRST_LESSON && !earlier.any(|listed| self.has_done(listed.id)) {
             return lessons::find(chapters::all().next()?.id);
@@ -158,7 +159,7 @@ impl State {
         self.done.is_empty() && self.learn.stops.is_empty()
     }
 
-    /// Returns the act that leads from the shown run to the lesson that it comes from, if it comes from one.
+    /// Returns the act that goes back to the lesson that the shown run came from, if any.
     pub(crate) fn back_to_lesson(&self) -> Option<Act> {
         let open = self.lesson_at().map(|at| &self.runs[at]);
         let open_id = open.and_then(|run| Some(run.lecture()?.lesson().id));
@@ -167,7 +168,7 @@ impl State {
             Some(id) if Some(id) == open_id => Some(Act::LessonHere),
             Some(id) => Some(Act::Follow(self.way_into(lessons::find(id)?.id).to_string())),
             None if self.table_of_run().is_some() => None,
-            // The runs that a lesson's tools find open in the lesson's place.
+            // A run found by a lesson's tools belongs to the same place as the lesson.
             None => (open?.place == self.run().place).then_some(Act::LessonHere),
         }
     }

@@ -1,4 +1,5 @@
-//! "Your turn": the scripted gesture leads on, and any other is played and judged. A fault may be held.
+//! "Your turn": the scripted gesture advances the lesson, and any other gesture is played and
+//! judged. Some faults last while a button is held.
 
 use crate::engine::{Instruction, turns};
 use crate::kernel::{Action, Span};
@@ -6,7 +7,7 @@ use crate::lessons::LessonState;
 use crate::page::run::Run;
 use crate::page::state::{Act, PlayAct, State};
 
-/// A shorter hold is a plain press: the fault then lasts as long as the lesson's.
+/// The shortest press that counts as a hold. After a shorter press, the fault lasts as long as in the lesson.
 const PRESS_MS: f64 = 400.0;
 
 /// An event of the button that holds a fault.
@@ -14,7 +15,7 @@ const PRESS_MS: f64 = 400.0;
 pub(crate) enum Grip {
     Down,
     Up,
-    /// A click, which a key makes without the other two.
+    /// A click. The keyboard sends it without `Down` and `Up`.
     Press,
 }
 
@@ -44,7 +45,7 @@ impl State {
         self.playback.gripped_ms.is_some()
     }
 
-    /// Ends a held fault when its run has stopped: at the next part, or wherever somebody has stopped it.
+    /// Ends a held fault once playback has stopped, at the next part or by the user.
     pub(crate) fn end_hold(&mut self) {
         if !self.playing && self.run().lecture().is_some_and(|lecture| lecture.is_holding()) {
             self.runs[self.at].teach(LessonState::end_hold);
@@ -53,14 +54,15 @@ impl State {
         }
     }
 
-    /// Judges an order of statements whose rest has run by itself.
+    /// Judges the learner's order of statements once the remaining statements have run automatically.
     pub(crate) fn end_order(&mut self) {
         if self.run().lecture().is_some_and(|lecture| lecture.is_scheduling()) && self.has_ended() {
             self.runs[self.at].teach(|lecture| lecture.try_own(&|_| Ok(())));
         }
     }
 
-    /// Takes an act as the answer to a lesson's task. `false`: it is none, and is still to be carried out.
+    /// Handles `act` as the answer to a lesson's task. Returns `false` if it is not an answer, and
+    /// the caller must still perform it.
     pub(crate) fn answer_your_turn(&mut self, act: &Act) -> bool {
         let (gesture, lasts) = match act {
             Act::Give(all, lasts) => (all.clone(), *lasts),
@@ -93,7 +95,7 @@ impl State {
         true
     }
 
-    /// Keeps a try on which the learner has gone on working, as a run of the Playground.
+    /// Moves tries that the learner has changed further into the Playground.
     pub(crate) fn keep_changed_try(&mut self) {
         if self.run().lecture().is_some_and(|lecture| !lecture.changed_tries.is_empty()) {
             let changed =
@@ -102,7 +104,7 @@ impl State {
         }
     }
 
-    /// Puts the learner's own try away, if one is shown.
+    /// Closes the learner's own try, if one is shown.
     pub(crate) fn end_own_try(&mut self) {
         if self.run().lecture().is_some_and(|lecture| lecture.shows_own_try()) {
             self.runs[self.at].teach(LessonState::end_own_try);

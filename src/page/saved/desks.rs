@@ -1,4 +1,4 @@
-//! The places in a session: the open one, and how the others were left.
+//! Saves and restores the state of each place.
 
 use super::format::{SavedDesk, SlidesTurned, Workspace};
 use crate::kernel::NodeId;
@@ -18,7 +18,8 @@ pub(super) fn save(state: &State) -> Vec<SavedDesk> {
     state.desks.iter().map(saved).collect()
 }
 
-/// Visits the places in the order in which they were left. `index` finds a saved run among the open ones.
+/// Restores the places by entering them in the order in which they were left. `index` maps a saved
+/// run's index to its current index.
 pub(super) fn restore(
     saved: &Workspace,
     index: impl Fn(usize) -> Option<usize>,
@@ -49,7 +50,7 @@ pub(super) fn restore(
     match (saved.screen, index(saved.shown)) {
         (Some(screen), run @ Some(_)) => desks.push(SavedDesk { screen, run, ..open }),
         (Some(_), None) => desks.push(showing(0)),
-        // A session without places has one stage, that of its lesson.
+        // A session from before places existed has a single `Stage`, which belongs to its lesson.
         (None, shown) => {
             desks.extend(state.lesson_at().into_iter().chain([shown.unwrap_or(0)]).map(showing))
         }

@@ -1,7 +1,7 @@
 //! The text of a session: JSON Lines, one [`Record`] a line.
 //!
-//! Each line is read by itself, so damage costs only that line. The first one lists the others, so a line that is
-//! missing is noticed. A field that is added later must be an `Option` or have a default.
+//! Each line is parsed independently, so corruption loses only that line. The first line lists the others, so a missing
+//! line is detected. A field that is added later must be an `Option` or have a default.
 
 use serde::{Deserialize, Serialize};
 
@@ -32,7 +32,7 @@ use crate::words::Lang;
 
 const VERSION: u32 = 3;
 
-/// A line of a session. Numbers are the places of runs, from 0.
+/// A line of a session. The numbers are run indices, from 0.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(super) enum Record {
@@ -40,7 +40,8 @@ pub(super) enum Record {
     Progress {
         done: Vec<String>,
         plan: String,
-        /// The link of the trainer's own course, and its minutes for each lesson. Without it, `plan` is that course too.
+        /// The link of the trainer's own course, and its minutes per lesson. If `None`, `plan` is
+        /// also the trainer's course.
         planned: Option<(String, usize)>,
         #[serde(default, skip_serializing_if = "Stops::is_empty")]
         stops: Stops,
@@ -48,7 +49,7 @@ pub(super) enum Record {
         coursework: Box<Coursework>,
     },
     Preferences(Preferences),
-    /// The text of an editor. Further ones are spare.
+    /// The text of the script editor. For each editor, records after the first are spare texts.
     Draft(String),
     Code(String),
     Sql(String),
@@ -86,7 +87,7 @@ impl Coursework {
 }
 
 impl Record {
-    /// Gives it to the run at another place, if it belongs to one.
+    /// Sets the record's run index to `place`, if the record belongs to a run.
     pub(super) fn of_run(mut self, place: usize) -> Record {
         if let Record::Script(at, _) | Record::Run(at, _) | Record::OtherSide(at, _) = &mut self {
             *at = place;
@@ -113,7 +114,7 @@ impl Record {
 
 macro_rules! preferences {
     ($($field:ident: $type:ty,)*) => {
-        /// The fields of [`State`] that are saved as they are. One that a session lacks stays as on a first visit.
+        /// The fields of [`State`] that are saved unchanged. A field that a session lacks keeps its default.
         #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
         pub(crate) struct Preferences {
             $(pub $field: Option<$type>,)*
@@ -152,7 +153,7 @@ pub(super) struct Workspace {
     pub shown: usize,
     pub node: Option<u8>,
     pub challenge: Option<SavedChallenge>,
-    /// Only released sessions have one.
+    /// The open recipe. Only sessions of earlier releases have this field set.
     pub recipe: Option<SavedRecipe>,
     /// Whether the lesson has gone on from its part's text to the question.
     #[serde(default)]
@@ -198,12 +199,12 @@ pub(super) struct Workspace {
     pub recent_runs: Vec<usize>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rush_hour: Option<SavedRush>,
-    /// The address of the table or the homework that is shown in the place of a home.
+    /// The address of the table or homework that is shown instead of a place's home.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub over_map: Option<String>,
 }
 
-/// A [`SlidePosition`] as it is stored: the number of slides after the lesson, or one of two marks.
+/// A stored [`SlidePosition`]: the number of slides after the lesson, or the sentinel `TITLE` or `OPENING`.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub(super) struct SlidesTurned(u32);
@@ -282,7 +283,7 @@ impl Session {
         lines.join("\n")
     }
 
-    /// Reads as much as it can, and plays nothing.
+    /// Parses every readable record, without replaying any run.
     pub(super) fn read(text: &str) -> Result<Session, Unreadable> {
         let first = text.lines().next().unwrap_or_default();
         match json::read(first).map(|Version { version }| version).or(version2::version(text)) {

@@ -9,8 +9,8 @@ use crate::page::notice::Part;
 use crate::page::teach::results::Tally;
 use crate::sorted;
 
-/// Returns what all tabs share after one has saved: its session `mine`, and whatever others have added to the `shared` one.
-/// `base` is the session that this tab had before, so what it has closed or changed since does not come back.
+/// Returns the new shared session: this tab's session `mine`, plus what other tabs have added to `shared`. `base` is
+/// this tab's previous session, so that what the tab has closed or changed since does not come back.
 pub(crate) fn merge(base: &str, shared: &str, mine: &str) -> String {
     let read = |text| Session::read(text).unwrap_or_default();
     if base == shared {
@@ -35,7 +35,7 @@ pub(crate) fn merge(base: &str, shared: &str, mine: &str) -> String {
         match (record, own) {
             _ if mine.records.contains(record) => {}
             (Record::Draft(_) | Record::Code(_) | Record::Sql(_), _) => {
-                // The editor opens with the first.
+                // The editor opens with the first record of its kind.
                 let at = own.map_or(mine.records.len(), |at| at + usize::from(!is_unchanged));
                 mine.records.insert(at, record.clone());
             }
@@ -94,7 +94,7 @@ pub(crate) fn merge(base: &str, shared: &str, mine: &str) -> String {
     mine.write()
 }
 
-/// Returns the trainer's course as a tab would save it that has not changed it since `base`.
+/// Returns the trainer's course as a tab would save it if the course is unchanged since `base`.
 fn planned_in(base: &Session) -> (String, usize) {
     let empty = Plan::default();
     let saved = base.records.iter().find_map(|record| match record {
@@ -122,7 +122,8 @@ fn add_votes(base: &Session, theirs: &[Tally], own: &mut Vec<Tally>) {
     }
 }
 
-/// Returns a session with the runs of an older one: these could not be played, and must not be cut short.
+/// Returns `mine` with the runs and workspace of `older`, so that runs which could not be replayed
+/// are not saved truncated.
 pub(crate) fn with_runs_of(older: &str, mine: &str) -> String {
     let is_of_runs = |it: &Record| it.part().run().is_some() || it.part() == Part::Workspace;
     let mut mine = Session::read(mine).unwrap_or_default();
@@ -141,7 +142,7 @@ fn runs(session: &Session) -> Vec<Vec<&Record>> {
     places.into_iter().map(of).collect()
 }
 
-/// Writes a run without its place.
+/// Serialises a run's records without its index, for comparison.
 fn content(run: &[&Record]) -> String {
     run.iter().map(|it| json::write(&(*it).clone().of_run(0))).collect()
 }

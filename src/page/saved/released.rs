@@ -30,7 +30,7 @@ impl From<AnyLesson> for SavedLesson {
 }
 
 impl Record {
-    /// Gives stored votes the name of their question, if they have its number.
+    /// Replaces question numbers in stored votes with the questions' names.
     pub(super) fn with_named_votes(mut self) -> Record {
         if let Record::Results(results) = &mut self {
             for tally in results {
@@ -44,7 +44,7 @@ impl Record {
 }
 
 impl Session {
-    /// Makes one lesson of an open recipe's two runs. Both keep their branches and their step.
+    /// Joins the two runs of an open recipe into one lesson. Both keep their branches and position.
     pub(super) fn join_recipe(&mut self) -> Option<()> {
         let workspace = self.workspace()?;
         let SavedRecipe { id, published, cured } = workspace.recipe.clone()?;

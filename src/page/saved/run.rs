@@ -1,4 +1,4 @@
-//! A saved run: every branch as a script, and how far its lesson has come.
+//! A saved run: every branch as a script, and the position in its lesson.
 
 use std::sync::Arc;
 
@@ -18,9 +18,9 @@ pub(super) struct SavedRun {
     pub timeline: SavedTimeline,
     #[serde(default, skip_serializing_if = "Guide::is_empty")]
     pub guide: Guide,
-    /// Without one, a lesson belongs to Learn and any other run to the Playground.
+    /// The run's place. If `None`, a lesson belongs to Learn and any other run to the Playground.
     pub place: Option<Place>,
-    /// The run before each of its last changes, the latest first.
+    /// The undo history: the run before each recent change, newest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub undo: Vec<SavedTimeline>,
     /// The run of the fix that was chosen last.
@@ -32,7 +32,7 @@ pub(super) struct SavedRun {
     /// The run of the interlude that is open.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub interlude: Option<SavedTimeline>,
-    /// The tries at the lesson's goal, and the run that has won it.
+    /// The learner's tries at the lesson's goal. `win` is the run that reached the goal.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub tries: Vec<GoalTry>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -42,7 +42,7 @@ pub(super) struct SavedRun {
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 #[serde(from = "AnyLesson")]
 pub(super) struct SavedLesson {
-    /// Empty for the user's own script.
+    /// The lesson's id; empty for the user's own script.
     pub id: String,
     pub bookmark: Bookmark,
 }
@@ -65,7 +65,7 @@ pub(crate) struct SavedBranch {
     pub script: String,
 }
 
-/// The share of a run's moves that could be made again. After a correction of its model, some may not fit.
+/// The extent to which a run's moves could be replayed. After a correction of its model, some moves may not fit.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Replayed {
     Partly,
@@ -102,10 +102,10 @@ impl SavedRun {
         Some(&self.timeline.branches.get(self.timeline.current)?.script)
     }
 
-    /// Plays the run again. `own` is the user's script that it was opened from.
+    /// Replays the run. `own` is the user's script that the run was opened from.
     ///
-    /// A lesson whose settings have changed goes on with today's run. The saved one joins `displaced`, if the learner
-    /// has changed it.
+    /// A lesson whose settings have changed since saving uses its current run. The saved run is
+    /// then added to `displaced`, if the learner had changed it.
     pub(super) fn restore(
         &self,
         own: Option<Arc<Lesson>>,
@@ -115,7 +115,7 @@ impl SavedRun {
         let mut undo = &self.undo[..];
         let mut lecture = self.restore_lesson(own.as_ref());
         let lesson_setup = lecture.as_mut().map(|lecture| lecture.narrated_mut().setup().clone());
-        // If the lesson is gone, the run is still good.
+        // A run whose lesson no longer exists is restored without the lesson.
         let mut run = match (lecture, own) {
             (Some(mut lecture), _) if lesson_setup.as_ref() != Some(timeline.setup()) => {
                 if has_own_moves(&timeline, lecture.timeline()) {
@@ -163,7 +163,7 @@ impl SavedRun {
     }
 }
 
-/// Tells whether a saved run has more in it than a lesson's run.
+/// Returns whether `saved` has extra branches, or more manual moves than the lesson's run.
 fn has_own_moves(saved: &Timeline, lessons: &Timeline) -> bool {
     let by_hand = |run: &Timeline| {
         run.branch().log().iter().filter(|entry| matches!(entry.by, By::Hand { .. })).count()
@@ -172,7 +172,7 @@ fn has_own_moves(saved: &Timeline, lessons: &Timeline) -> bool {
 }
 
 fn save_undo(run: &Run) -> Vec<SavedTimeline> {
-    /// More would leave too little of the browser's storage for the runs themselves.
+    /// The size limit of a run's undo history, which leaves browser storage for the runs themselves.
     const MOST_BYTES: usize = 16 * 1024;
     let mut bytes = 0;
     let latest = run.earlier.iter().rev().take_while(|earlier| {
@@ -182,7 +182,7 @@ fn save_undo(run: &Run) -> Vec<SavedTimeline> {
     latest.map(|earlier| SavedTimeline::clone(earlier)).collect()
 }
 
-/// Saves the one of a lesson's two runs that its part does not tell of.
+/// Saves the lesson's other run, which the current part is not about.
 pub(super) fn save_other_side(run: &Run) -> Option<SavedTimeline> {
     run.teach_aside(|lecture| lecture.aside_mut().map(save_timeline))?
 }
@@ -250,7 +250,7 @@ fn parse(branch: &SavedBranch) -> Option<Script> {
     Script::parse(&branch.script).ok()
 }
 
-/// The moves of a script after its first `steps` steps.
+/// Returns the moves of a script after its first `steps` steps.
 fn moves_after(script: Script, steps: usize) -> Vec<Move> {
     let mut skip = u32::try_from(steps).unwrap_or(u32::MAX);
     let moves = script.moves.into_iter().filter_map(|one| match one.what {

@@ -12,7 +12,7 @@ use crate::page::pace::Speed;
 use crate::page::state::{Tab, Theme};
 use crate::words::Lang;
 
-/// No user has opened more runs: a larger count is damage.
+/// The largest plausible number of runs. A larger count means that the text is corrupt.
 const MOST_RUNS: usize = 1_000;
 
 pub(super) fn version(text: &str) -> Option<u32> {

@@ -23,7 +23,7 @@ fn position(page: &State) -> usize {
     page.run().look().position()
 }
 
-/// Plays until the run rests. Lists each leg's first step, its last, and its milliseconds.
+/// Plays until playback stops. Returns each leg's first step, last step and milliseconds.
 fn watch(page: &mut State) -> Vec<(usize, usize, u32)> {
     let mut legs = Vec::new();
     while page.playing {
@@ -141,7 +141,7 @@ fn a_lease_that_runs_out_in_a_lesson_takes_at_least_4_seconds() {
             };
             let sets = |step: &usize| {
                 let earlier = run.record(*step).unwrap();
-                // One that a clock's jump ends has not run out.
+                // Skip a lease that ended early because a clock jumped.
                 let length = run.index().time(end).minus(run.index().time(*step));
                 let is_it = |(timer, change): &(_, _)| {
                     timer == lease && *change == TimerChange::Set(length) && !length.is_zero()
@@ -160,7 +160,7 @@ fn a_lease_that_runs_out_in_a_lesson_takes_at_least_4_seconds() {
     assert!(seen >= by_tier(1, 10) && hasty.is_empty(), "of {seen}: {hasty:#?}");
 }
 
-/// The first film, a second into the long wait of its lease.
+/// Returns the first film, one second into the long wait for its lease to expire.
 fn draining() -> State {
     let mut page = at("");
     while position(&page) < 6 {

@@ -1,4 +1,4 @@
-//! Nothing is said of a run for longer than it is true, and nothing that was done is lost.
+//! Tests that outdated results and notices are marked or removed, and that the user's work is kept.
 
 use super::tests::crash;
 use super::*;
@@ -13,7 +13,7 @@ fn page() -> State {
     page
 }
 
-/// Lets the laboratory do what the page asks, to the end.
+/// Runs the page's pending requests to completion, and delivers the last answer.
 fn work(page: &mut State) {
     let mut runner = Runner::default();
     let mut last = None;

@@ -5,7 +5,7 @@ use crate::page::layer::Layer;
 use crate::page::teach::goal::GoalSlide;
 use crate::page::teach::turning::SlidePosition;
 
-/// The control behind a Next or a Previous.
+/// The control with which Next or Previous was pressed.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum PressedBy {
     /// The lesson's own button, or its key.
@@ -15,7 +15,7 @@ pub(super) enum PressedBy {
 }
 
 impl State {
-    /// Goes one screen on, or back. `was_warned`: the last press has stopped at a question without an answer.
+    /// Goes one screen forward or back. `was_warned` means that the previous press stopped at an unanswered question.
     pub(super) fn go_next(&mut self, onward: bool, by: PressedBy, was_warned: bool) {
         for layer in self.layers() {
             match layer {

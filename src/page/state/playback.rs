@@ -10,42 +10,44 @@ use crate::page::place::Place;
 use crate::page::playground::cluster;
 use crate::page::run::{self, Run};
 
-/// The way to a lesson's next part lasts this long at most, however many steps it has. Only a lease adds to that.
+/// The maximum playback time to a lesson's next part, for any number of steps. Showing a lease
+/// expire can take additional time.
 const TO_NEXT_PART_MS: f64 = 3_000.0;
-/// The most for one step of that way.
+/// The maximum playback time per step on the way to a lesson's next part.
 const STEP_OF_PART_MS: f64 = 700.0;
-/// The flight of a cluster's messages, and the same while deposits stream in.
+/// The playback time of a message's flight in a cluster. `BUSY_FLIGHT_MS` applies while deposits stream in.
 const FLIGHT_MS: f64 = 450.0;
 const BUSY_FLIGHT_MS: f64 = 280.0;
-/// After so many repeats, a cluster hurries to the end of a fault that lasts long.
+/// The number of repeated steps after which a cluster fast-forwards to the end of a long fault.
 const SEEN_REPEATS: usize = 24;
-/// The speed of time while a fault's menu is open.
+/// The playback speed while a fault's menu is open.
 const SLOWED: f64 = 0.05;
 /// The speed of free play while the mouse is near an envelope.
 const NEARING: f64 = 0.2;
-/// A cluster plays so many steps: hours at the usual speed. A reload has to take them all again.
+/// The maximum number of steps that a cluster plays, which is hours at normal speed. A reload has to replay them all.
 const MOST_LIVE_STEPS: usize = 50_000;
 
 /// The state of playback between two steps.
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct Playback {
-    /// The time of day at the last message.
+    /// The wall-clock time of the last message.
     pub(crate) now_ms: f64,
-    /// The leg that is under way or paused, and the run as it was when that began.
+    /// The playing or paused leg, and the version of the run that it was planned for.
     leg: Option<(Leg, Run)>,
     pacer: Pacer,
     hold: Option<Hold>,
     pub(crate) is_hidden: bool,
-    /// Whether somebody has paused, or goes step by step. The run then waits after a fault, too.
+    /// Whether the user has paused or is single-stepping. Playback then does not resume after a fault.
     pub(crate) is_paused: bool,
-    /// Whether deposits come by themselves.
+    /// Whether deposits are submitted automatically.
     pub(crate) streams: bool,
-    /// The time of day since which the button of a held fault is down.
+    /// The wall-clock time at which the user began holding down a fault's button.
     pub(crate) gripped_ms: Option<f64>,
 }
 
 impl State {
-    /// Milliseconds until the next step of playback. At rest, the time that the stage takes to show the last one.
+    /// Returns the milliseconds until the next step of playback. While paused, returns the duration
+    /// of the last step's animation.
     pub fn pause_ms(&self) -> u32 {
         let run = self.run().look();
         let pause = self.speed.pause_ms(run::last_wait(&run));
@@ -61,12 +63,12 @@ impl State {
         self.playback.leg.as_ref().filter(|(_, run)| run == self.run()).map(|(leg, _)| leg)
     }
 
-    /// Counts the steps that the leg which is being shown will take.
+    /// Returns the number of steps in the leg that is playing, or 0 while paused.
     pub(crate) fn steps_under_way(&self) -> usize {
         if self.playing { self.leg().map_or(0, |leg| leg.steps) } else { 0 }
     }
 
-    /// Returns the time since the current step at which a fault or a request comes now.
+    /// Returns the simulated time between the current step and a fault or request that is made now.
     pub(crate) fn wait_for_fault(&self) -> Span {
         match self.leg() {
             Some(leg) if !self.still => leg.wait_for_fault(self.playback.now_ms),
@@ -74,7 +76,7 @@ impl State {
         }
     }
 
-    /// Plans the next leg if the run plays, and sets its speed. It follows every message.
+    /// Plans the next leg if the run is playing, and sets the leg's speed. Runs after every message.
     pub(in crate::page) fn keep_flowing(&mut self) {
         if self.leg().is_none() {
             let (run, pacing, most) = (self.run().clone(), self.pacing(), self.steps_to_beat());
@@ -98,7 +100,7 @@ impl State {
 
     fn pacing(&self) -> Pacing {
         let part = if self.to_beat { self.run().lecture() } else { None };
-        // An attack is new to the learner, and has no text.
+        // An attack gets more time, because it is new to the learner and has no text.
         let most = if self.watches_attack() { 2.0 * TO_NEXT_PART_MS } else { TO_NEXT_PART_MS };
         match (self.beat(), part.map(|lecture| lecture.steps())) {
             (Some((_, steps, ms)), _) => Pacing::Timed { steps, ms },
@@ -135,12 +137,13 @@ impl State {
             && if self.is_endless() { run.next_in().is_none() } else { run.is_quiet() }
     }
 
-    /// Tells whether the run goes on by itself when something was done to it. In Wallet, the learner schedules.
+    /// Returns whether the run plays on automatically after a user's action. In Wallet it does not,
+    /// because the learner schedules the steps.
     pub(crate) fn is_alive(&self) -> bool {
         (self.is_free() || self.film().is_some()) && !self.run().look().world().interleaves()
     }
 
-    /// Starts what has just come into sight, if it plays by itself: a film, or free play that no script tells.
+    /// Starts playback if the screen that has just opened plays automatically: a film, or free play without a script.
     pub(crate) fn begin_playing(&mut self) {
         if self.still
             || self.screen.is_home
@@ -152,7 +155,7 @@ impl State {
         if self.has_film_ended() {
             return self.play_film();
         }
-        // A reload may have come in the middle of it.
+        // A reload may have interrupted the film.
         let is_before_damage = |it: &LessonState| it.is_on_its_way() && it.position() < it.target();
         if self.film().is_some() && self.run().lecture().is_some_and(|it| is_before_damage(&it)) {
             self.playing = true;
@@ -169,7 +172,7 @@ impl State {
         }
     }
 
-    /// Goes on after a fault or a request, unless that has broken a law.
+    /// Resumes playback after a fault or a request, unless the action broke a law.
     pub(in crate::page) fn react(&mut self) {
         let is_narrated =
             self.run().lecture().is_some_and(|lecture| lecture.review_task().is_none())
@@ -186,7 +189,7 @@ impl State {
         self.playback.is_paused = false;
     }
 
-    /// Slows free play down, or lets it go on. Anything else is paused: a touch takes over.
+    /// Sets or clears the slowdown. Outside free play, a touch pauses playback instead.
     pub(in crate::page) fn hold(&mut self, hold: Option<Hold>) {
         self.playback.hold = hold;
         self.playing &= matches!(hold, None | Some(Hold::Near)) || self.is_free();
@@ -211,7 +214,7 @@ impl State {
         self.travel(run::step_back);
     }
 
-    /// Goes to the next key moment or the previous one, and after the last to the run's end or start.
+    /// Goes to the next or previous key moment, or to the run's end or start if there is none.
     pub(in crate::page) fn go_to_key_moment(&mut self, onward: bool) {
         self.playback.is_paused = true;
         self.stepped = false;
@@ -222,7 +225,7 @@ impl State {
 
     pub(super) fn go_to_end(&mut self) {
         self.playing = false;
-        // A suggestion is recorded only up to its last fault, which is not its end.
+        // A suggested run is recorded only up to its last fault, so play on from there.
         if self.run().guide.task.is_some() && self.run().look().index().breaks().is_empty() {
             self.change(|run| run.seek(run.len()));
         }

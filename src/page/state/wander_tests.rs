@@ -1,4 +1,4 @@
-//! Whatever somebody does at the page, in whatever order, nothing panics and nothing is lost.
+//! Tests that no sequence of user actions panics or loses state.
 
 mod random_messages;
 
@@ -59,7 +59,7 @@ fn after_every_lesson_every_protocol_opens_with_its_own_work() {
                     (scripts::whole(&playground::opening(entry)), &None)
                 );
             }
-            // A restored lesson is rehearsed again, which takes the time here.
+            // Reload only a sample: restoring a lesson replays its runs, which is slow.
             if is_carried || (nth + other) % 10 == 0 {
                 reloaded(&page);
             }

@@ -10,11 +10,12 @@ use crate::words::Lang;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Class {
-    /// How many have asked lately.
+    /// The number of phones that have polled recently.
     pub phones: u32,
-    /// Where students find the class, as `host:port` or a whole URL. None: the server has begun another class since.
+    /// The addresses at which students join, as `host:port` or a whole URL. Empty if the server has
+    /// since begun another class.
     pub students: Vec<String>,
-    /// No further phone is let in.
+    /// Whether new phones are refused.
     pub closed: bool,
 }
 
@@ -23,7 +24,7 @@ pub(crate) fn site_at(address: &str) -> String {
     if address.ends_with('/') { address.into() } else { format!("http://{address}/") }
 }
 
-/// How far a trainer or a learner is at a part of the lesson, which may answer one question and ask another.
+/// The progress within a lesson's part, which may answer one question and ask another.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Stage {
@@ -49,7 +50,7 @@ pub enum Phase {
 }
 
 impl Phase {
-    /// In messages to the phones.
+    /// Returns the phase's name in messages to the phones.
     pub const fn name(self) -> &'static str {
         match self {
             Phase::Reading => "reading",
@@ -77,16 +78,16 @@ impl Bilingual {
     }
 }
 
-/// The trainer's screen, for the phones. It always says everything, so a repeated message does no harm.
+/// The trainer's screen, as sent to the phones. Each message holds the complete state, so repeating it is harmless.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Shown {
-    /// Tells questions apart.
+    /// The question's id.
     pub(crate) question: String,
     pub(crate) phase: Phase,
     /// The fragment of an address that opens this part of the lesson.
     pub(crate) link: String,
-    /// The same for the whole course; empty if there is none.
+    /// The fragment that opens the whole course; empty without a course.
     #[serde(default)]
     pub(crate) course: String,
     /// The id of the exercise or goal whose slide is shown, or empty.
@@ -101,33 +102,33 @@ pub struct Shown {
     pub(crate) text: Bilingual,
     pub(crate) asks: Bilingual,
     pub(crate) choices: Vec<Bilingual>,
-    /// The places of the right choices, once the run has answered.
+    /// The indices of the right choices, once the run has answered.
     pub(crate) truth: Vec<usize>,
     pub(crate) why: Bilingual,
-    /// Those that the trainer has counted, for each choice.
+    /// The number of raised hands that the trainer has counted for each choice.
     pub(crate) hands: Vec<u32>,
     /// Whether this slide closes the course. A server that starts after it begins a new class.
     #[serde(default)]
     pub(crate) ends: bool,
-    /// Whether the trainer lets no further phone in.
+    /// Whether the trainer has closed the class to new phones.
     pub(crate) closed: bool,
 }
 
 /// The server's answer to the trainer's page.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct ClassReport {
-    /// The id that tells the server's class from the one before.
+    /// The id that distinguishes the server's current class from earlier classes.
     #[serde(default)]
     pub(crate) server: String,
     pub(crate) counted: VoteCounts,
     pub(crate) standing: Option<SolutionCounts>,
     /// The addresses at which students find the class.
     pub(crate) students: Vec<String>,
-    /// The URL of a lasting copy of the site.
+    /// The URL of a permanent copy of the site.
     pub(crate) take_home: Option<String>,
 }
 
-/// The phones that are here, and their votes on the current question.
+/// The number of connected phones, and their votes on the current question.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct VoteCounts {
     pub(crate) phones: u32,

@@ -7,14 +7,14 @@ use crate::lessons::plan::Slide;
 use crate::page::state::State;
 
 const MINUTE_MS: u64 = 60_000;
-/// A slide that comes back so long after its time is up begins again.
+/// The time past a countdown's end after which returning to its slide restarts it.
 const STALE_MS: u64 = 10 * MINUTE_MS;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Countdown {
-    /// Tells the slides apart, so that a look at another one does not start it again.
+    /// The slide's id, so that returning from another slide does not restart the countdown.
     slide: String,
-    /// In the browser's time.
+    /// The end, in milliseconds on the browser's clock.
     pub(super) ends_ms: u64,
 }
 
@@ -52,7 +52,7 @@ impl State {
         self.teach.countdown.take_if(|countdown| now_ms >= countdown.ends_ms + STALE_MS);
     }
 
-    /// Starts the countdown of a slide that has just come.
+    /// Starts the shown slide's countdown, unless it has already started.
     pub(crate) fn start_countdown(&mut self) {
         let now_ms = self.playback.now_ms as u64;
         if let Some((slide, minutes)) = self.timed_slide()
@@ -63,7 +63,7 @@ impl State {
         }
     }
 
-    /// Gives the class a minute more, or takes one.
+    /// Lengthens or shortens the countdown by a minute.
     pub(super) fn shift_countdown(&mut self, is_longer: bool) {
         let now_ms = self.playback.now_ms as u64;
         if let Some(Countdown { ends_ms, .. }) = &mut self.teach.countdown {

@@ -19,7 +19,7 @@ use crate::page::state::{Dialog, DisplayMode, State};
 use crate::page::{say, scripts};
 use crate::words::{Lang, Text, narrate};
 
-/// Stands before the text of each own lesson in a course's link.
+/// The separator before the title and before each of the trainer's own lessons in a course's link.
 const WITH: char = '~';
 
 const TITLE: Text = Text::new("How payment systems lose money", "支付系统是怎样丢钱的");
@@ -31,7 +31,7 @@ const NO_LESSON: Text = Text::new(
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CourseAct {
-    /// Keep a script among the trainer's own lessons. It takes the place of one with the same title.
+    /// Add a script to the trainer's own lessons, replacing any lesson with the same title.
     Keep(String),
     Remove(&'static str),
     /// Put a lesson's text into the editor.
@@ -46,7 +46,7 @@ pub enum CourseAct {
 /// The minutes that a course may give each lesson.
 pub(super) const LESSON_MINUTES: RangeInclusive<usize> = 5..=90;
 
-/// Sets the minutes for each lesson to the nearest that are allowed.
+/// Sets the plan's minutes per lesson, clamped to `LESSON_MINUTES` unless they are `AS_NEEDED`.
 pub(crate) fn paced(plan: Plan, minutes: usize) -> Plan {
     let allowed = minutes.clamp(*LESSON_MINUTES.start(), *LESSON_MINUTES.end());
     Plan { minutes: if minutes == AS_NEEDED { minutes } else { allowed }, ..plan }
@@ -64,7 +64,7 @@ pub(super) struct AgendaRow {
     pub(super) title: String,
     /// The planned time, from the course's beginning.
     pub(super) minutes: Range<usize>,
-    /// Whether a trainer who is late can skip it.
+    /// Whether a trainer who is running late can skip the row.
     pub(super) is_optional: bool,
 }
 
@@ -88,7 +88,7 @@ pub(super) fn agenda(plan: &Plan, lang: Lang) -> Vec<AgendaRow> {
     rows
 }
 
-/// Makes the link to a course. It has its title, and the texts of the own lessons, each as `deflate` gives it.
+/// Builds a course's link, including its title and the trainer's own lessons, each compressed by `deflate`.
 pub(crate) fn course_link(
     plan: &Plan,
     title: &str,
@@ -190,7 +190,7 @@ impl State {
         }
     }
 
-    /// Keeps a lesson. One with a mistake goes into the editor.
+    /// Adds `text` to the trainer's own lessons, or opens it in the editor if it has a mistake.
     fn keep(&mut self, text: String) {
         let lesson = match check(self.lang, &text) {
             Ok(lesson) => lesson,
@@ -243,7 +243,8 @@ impl State {
         }
     }
 
-    /// Takes a lesson out of the list and the courses. The editor still offers its text.
+    /// Replaces lesson `old` by `new`, or removes it, in the trainer's list and all courses. The
+    /// editor still offers the old text.
     fn replace_lesson(&mut self, old: &str, new: Option<&'static str>) {
         let Teach { own, planned, presented, .. } = &mut self.teach;
         for ids in [own, &mut planned.lessons, &mut presented.lessons, &mut self.plan.lessons] {
@@ -253,7 +254,7 @@ impl State {
         self.spare.extend(lessons::find(old).map(|it| (Dialog::Script, it.source.to_string())));
     }
 
-    /// Opens a course, and keeps the lessons that come with it. `false`: it is no link to one.
+    /// Opens a course's link, and keeps the lessons that it carries. Returns `false` if `fragment` is not such a link.
     pub(crate) fn open_course(&mut self, fragment: &str) -> bool {
         let fragment = fragment.replace("%7E", "~").replace("%7e", "~");
         let (ids, texts) = fragment.split_once(WITH).unwrap_or((&fragment, ""));
@@ -317,7 +318,7 @@ impl State {
         hardest_first(&self.teach.results, &self.teach.cohort).len().div_ceil(ROWS_PER_SLIDE)
     }
 
-    /// Returns the place of the shown slide among those of the results, from 0.
+    /// Returns the shown slide's index among the result slides.
     pub(super) fn result_slide(&self) -> usize {
         self.slide_position.turned().saturating_sub(self.slides().len() + 1 - self.result_slides())
     }

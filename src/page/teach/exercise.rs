@@ -1,7 +1,7 @@
-//! A class's exercise on the page: the trainer sets it and plays its solutions, and a student's page offers one.
+//! A class's exercise: the trainer sets it and plays its solutions, and each student's page submits a solution.
 //!
-//! The server judges and groups the solutions. A solution on the projector is a run of its own beside the lesson's, and
-//! is closed as soon as anything else is shown. Addresses and sessions name the exercise's slide in its place.
+//! The server judges and groups the solutions. A solution on the projector is a separate run beside the lesson's, and
+//! closes as soon as anything else is shown. Addresses and sessions refer to the exercise's slide instead of that run.
 
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
@@ -27,9 +27,10 @@ const SOLUTION: Text = Text::new("From the class: {}. {}", "学员的解法：{}
 /// The server's count of the latest exercise or goal.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct SolutionCounts {
-    /// The [`Exercises::round`] in which it was set.
+    /// The [`Exercises::round`] in which the exercise was set.
     pub(crate) round: u32,
-    /// The groups of solutions as right choices, the largest first. The last choice is for those who have only begun.
+    /// A tally with one right choice per group of solutions, largest first. The last choice counts
+    /// the students who have only begun.
     pub(crate) tally: Tally,
     /// A script for each group that has a name.
     pub(crate) runs: Vec<String>,
@@ -61,17 +62,18 @@ pub(crate) struct Work {
     /// The name of the fix that was tried first.
     pub(crate) first_pick: String,
     pub(crate) hints: usize,
-    /// A script or the name of a fix; empty before it is solved.
+    /// A script or the name of a fix; empty until the exercise is solved.
     pub(crate) solution: String,
 }
 
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct Exercises {
-    /// An exercise outside the course's plan. Its slide covers the one at which it was set.
+    /// An exercise outside the course's plan. Its slide covers the slide at which the trainer set it.
     pub(crate) unplanned: Option<Exercise>,
-    /// The number of classes that were begun, by which one server tells their solutions apart.
+    /// The number of classes begun so far, with which the server keeps their solutions apart.
     pub(crate) round: u32,
-    /// The exercise whose groups of solutions show their names. Earlier, those would help the students who still work.
+    /// The exercise whose solution names are revealed. They are hidden at first, since they would
+    /// help students who are still working.
     pub(super) named: Option<Exercise>,
     standing: Option<SolutionCounts>,
     pub(crate) watched: Option<ProjectedRun>,
@@ -85,11 +87,11 @@ impl Exercises {
     }
 }
 
-/// A run on the projector beside the course: a student's solution, the review's own, or a part's variation.
+/// A run on the projector beside the course: a student's solution, the review's sample solution, or a part's variation.
 #[derive(Clone, PartialEq)]
 pub(crate) struct ProjectedRun {
     pub(super) story: Bilingual,
-    /// The place of the variation that it is.
+    /// The variation's index, if the run is a variation.
     pub(super) variation: Option<usize>,
     run: Run,
     /// The lesson to come back to.
@@ -115,7 +117,7 @@ impl State {
         standing.as_ref().filter(|known| known.round == *round && known.tally.question == id)
     }
 
-    /// Takes the server's count into the results, also that of solutions which come after the slide.
+    /// Adds the server's counts to the results, including solutions that arrive after the slide was left.
     pub(super) fn receive_solution_counts(&mut self, standing: Option<SolutionCounts>) {
         let before = std::mem::replace(&mut self.teach.exercises.standing, standing.clone());
         // After a reload, the first count may be yesterday's.
@@ -143,7 +145,7 @@ impl State {
         Some(())
     }
 
-    /// Plays a variation of the open part: that at a place, or else the one after the last.
+    /// Plays variation `nth` of the open part, or the next variation if `nth` is `None`.
     pub(super) fn vary(&mut self, nth: Option<usize>) -> Option<()> {
         let shown = self.teach.exercises.watched.as_ref().and_then(|watched| watched.variation);
         let variations = self.variations();
@@ -156,7 +158,7 @@ impl State {
         Some(())
     }
 
-    /// Lists the variations of the part that is shown, or whose variation is.
+    /// Lists the variations of the current part, also while one of them is shown.
     pub(crate) fn variations(&self) -> Vec<Variation> {
         let is_at_part = self.slide_position == SlidePosition::Lesson
             && self.teach.exercises.unplanned.is_none();
@@ -184,7 +186,7 @@ impl State {
         self.fit = true;
     }
 
-    /// Returns the run that is shown, or for a solution its lesson.
+    /// Returns the shown run, or the lesson's run while a solution or variation is on the projector.
     pub(crate) fn addressed_run(&self) -> &Run {
         match &self.teach.exercises.watched {
             Some(ProjectedRun { run, lesson, .. }) if run.is(self.run()) => lesson,
@@ -192,14 +194,14 @@ impl State {
         }
     }
 
-    /// Returns the page at the exercise's slide, while a solution is on the projector.
+    /// Returns a copy of the state with the projected solution closed, or `None` if no solution is projected.
     pub(crate) fn without_solution(&self) -> Option<State> {
         let mut page = self.teach.exercises.watched.as_ref().map(|_| self.clone())?;
         page.close_solution();
         Some(page)
     }
 
-    /// Tells whether the slide names its solutions. `None`: it has none.
+    /// Returns whether the slide reveals its solutions' names, or `None` if there are no solutions.
     pub(super) fn names_solutions(&self) -> Option<bool> {
         self.standing()?.runs.first().map(|_| self.teach.exercises.named == self.exercise())
     }
@@ -214,7 +216,7 @@ impl State {
         self.teach.exercises.watched.as_ref().is_some_and(|watched| watched.variation.is_some())
     }
 
-    /// Closes the solution on the projector. `false`: there is none.
+    /// Closes the solution on the projector. Returns whether one was open.
     pub(crate) fn close_solution(&mut self) -> bool {
         let shown = self.addressed_run().clone();
         let Some(ProjectedRun { run, .. }) = self.teach.exercises.watched.take() else {
@@ -230,7 +232,8 @@ impl State {
         true
     }
 
-    /// Turns between an exercise, its named groups and a solution. `false`: the press is for a screen below.
+    /// Handles Next or Previous between an exercise, its named groups and a solution. Returns
+    /// whether the press was handled.
     pub(crate) fn turn_from_exercise(&mut self, onward: bool) -> bool {
         if self.dialog.is_some() {
             return false;
@@ -260,7 +263,8 @@ impl State {
         self.teach.exercises.unplanned = None;
     }
 
-    /// Closes them if presenting has ended, or another run is shown, and leaves the slides of a hidden goal.
+    /// Closes the solution and the unplanned exercise if presenting has ended or another run is
+    /// shown. Also resets the slides of a goal that is no longer shown.
     pub(crate) fn leave_hidden_exercise(&mut self) {
         let has_left = self.guise != DisplayMode::Presented && !self.shows_variation();
         let watched = self.teach.exercises.watched.as_ref();

@@ -28,7 +28,7 @@ const NO_TRIES: Text = Text::new("Nobody has tried.", "没有人尝试。");
 const OF_STUDENT: Text = Text::new("A winning run from the class.", "这是学员的成功做法。");
 const OF_SCRIPT: Text = Text::new("The lesson’s own solution.", "这是本课的参考做法。");
 
-/// The slides of a goal in a class, in their order. Only the first takes tries.
+/// The slides of a goal in a class, in order. Tries are accepted only on the first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum GoalSlide {
@@ -68,7 +68,7 @@ impl GoalSlide {
 #[serde(rename_all = "snake_case")]
 pub(crate) enum GoalMove {
     Fault(Spot),
-    /// The node that runs each statement.
+    /// The node that runs each statement, in order.
     Order(Vec<u8>),
 }
 
@@ -82,7 +82,8 @@ impl GoalMove {
         GoalMove::Order(turns.collect())
     }
 
-    /// Finds the script's order, or the winning place nearest to the script's. The goal's hint has to be open.
+    /// Returns the script's order of statements, or the winning spot nearest to the script's fault.
+    /// The goal's hint must be open.
     fn of_script(lecture: &mut LessonState) -> Option<GoalMove> {
         if lecture.asks_for_order() {
             return Some(GoalMove::order_in(&lecture.goal_texts()?.play(), lecture.goal()?));
@@ -103,7 +104,7 @@ impl GoalMove {
     }
 }
 
-/// Lets each node run one statement, and leaves the playhead before the first.
+/// Runs one statement for each entry of `nodes`, and rewinds the playhead to where it was.
 pub(crate) fn take_turns(run: &mut Timeline, nodes: &[u8]) -> Result<(), Refusal> {
     let start = run.position();
     nodes.iter().try_for_each(|node| turns::take_turn(run, NodeId(*node)))?;
@@ -124,7 +125,7 @@ pub(crate) struct GoalCounts {
     pub(crate) winner: Option<GoalMove>,
 }
 
-/// The trainer's place among the slides of the open goal.
+/// The trainer's position among the slides of the open goal.
 #[derive(Clone, Default, PartialEq)]
 pub(super) struct PresentedGoal {
     id: Option<String>,
@@ -132,8 +133,8 @@ pub(super) struct PresentedGoal {
     plays_student: bool,
 }
 
-/// Returns the open goal's name in messages and results, which is also its address in Learn. A server knows only the
-/// built-in lessons.
+/// Returns the open goal's id in messages and results, which is also its address in Learn. The
+/// user's own lessons have no such id, because the server does not know them.
 fn goal_id(lecture: &LessonState) -> Option<String> {
     (lecture.goal().is_some() && !lecture.lesson().is_own())
         .then(|| lecture.vote_id(&lecture.part_name()))
@@ -146,7 +147,7 @@ impl State {
         goal_id(&*self.addressed_run().lecture()?)
     }
 
-    /// Returns that goal's slide, unless another covers it.
+    /// Returns the current slide of the class's goal, unless another slide covers it.
     pub(super) fn goal_slide(&self) -> Option<GoalSlide> {
         let exercises = &self.teach.exercises;
         self.class_goal()?;
@@ -158,7 +159,7 @@ impl State {
         self.standing()?.goal.as_ref()
     }
 
-    /// Turns among the slides of a class's goal. `false`: the press leads elsewhere.
+    /// Handles Next or Previous among the slides of a class's goal. Returns whether the press was handled.
     #[inline(never)]
     pub(crate) fn turn_at_class_goal(&mut self, onward: bool) -> bool {
         let Some(slide) = self.goal_slide() else { return false };
@@ -207,7 +208,7 @@ impl State {
         self.play_to_screen(may_play);
     }
 
-    /// Begins each goal at its first slide, and keeps the first tries on the lanes of the later ones.
+    /// Resets to the first slide when the goal changes. On later slides, marks the class's first tries on the timeline.
     #[inline(never)]
     pub(super) fn follow_class_goal(&mut self) {
         let id = self.class_goal();
@@ -243,11 +244,12 @@ impl State {
         Some(fill(text.say(lang), &Vec::from_iter(counts.iter().map(u64::to_string))))
     }
 
-    /// Puts the open goal on the phones.
+    /// Fills in the phones' screen for the open goal.
     pub(super) fn shown_goal(&self, lecture: &LessonState, shown: Shown) -> Option<Shown> {
         let goal = lecture.goal_texts()?;
         Some(Shown {
-            // The last question may be answered after the goal. The server keeps the votes while its id stays.
+            // The previous question may be answered after the goal. The server keeps its votes as
+            // long as this id is unchanged.
             question: lecture.question_id(lecture.number() - 1).unwrap_or_default(),
             exercise: self.class_goal().unwrap_or_default(),
             round: self.teach.exercises.round,

@@ -1,6 +1,7 @@
-//! Replays a student's solution. Only what the replay has done is named and printed, never the text that was sent.
+//! Judges a student's solution by replaying it. Names and scripts are generated from the replay,
+//! never copied from the submitted text.
 //!
-//! A class's server and the page that collects homework share it.
+//! Both the class's server and the page that collects homework use this module.
 
 use serde::{Deserialize, Serialize};
 
@@ -17,15 +18,15 @@ use crate::lessons::{self, Lesson, break_it};
 use crate::words::{Lang, Text, narrate};
 
 pub(crate) const MOST_BYTES: usize = 4 << 10;
-/// Several times the length of any review's run.
+/// The step limit of a replay: several times the length of any review's run.
 const MOST_STEPS: usize = 1_000;
-/// The faults that a group's name lists.
+/// The maximum number of faults listed in a group's name.
 const MOST_NAMED: usize = 3;
 
 const ORDER: Text = Text::new("another order, without a fault", "不用故障，只换执行顺序");
 const MORE: Text = Text::new("more", "其他故障");
 
-/// A solution that has stood its replay.
+/// A solution that its replay has confirmed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Solution {
     /// The solution's faults or fix. Solutions with the same name are a group.
@@ -34,8 +35,8 @@ pub(crate) struct Solution {
     pub(crate) run: String,
 }
 
-/// Judges a script that is to break the exercise's goal, or the name of a fix. `None`: it is no solution.
-/// `works` tells whether a fix stands its attack.
+/// Judges `text`, which is a script that should break the exercise's goal, or the name of a fix.
+/// Returns `None` if it is not a solution. `works` decides whether a fix withstands the attack.
 pub(crate) fn judge(
     exercise: Exercise,
     text: &str,
@@ -60,7 +61,7 @@ pub(super) fn judge_on_page(work: &Work) -> Option<Solution> {
     judge(Exercise::with_id(&work.exercise)?, &work.solution, is_known_to_work)
 }
 
-/// Takes the answer of a built-in fix from its script. A test holds each against the search.
+/// Returns whether the script expects a built-in fix to work. A test checks each expectation against the search.
 pub(crate) fn is_known_to_work(fix: &Fix) -> bool {
     matches!(fix.expected, Some(Expected::Holds | Expected::Remains))
 }
@@ -79,7 +80,7 @@ fn judge_run(review: &Lesson, goal: Law, text: &str) -> Option<Solution> {
 fn read_moves(start: &Timeline, text: &str) -> Option<Vec<Move>> {
     let print = |moves| Script::new(start.setup().clone(), start.rules().into(), moves).to_string();
     let own = text.strip_prefix(&print(Vec::new()))?;
-    // Not even the parser may see a program.
+    // Reject an embedded program before it reaches the parser.
     if !own.is_ascii() || own.to_ascii_lowercase().contains("program") {
         return None;
     }
@@ -89,7 +90,7 @@ fn read_moves(start: &Timeline, text: &str) -> Option<Vec<Move>> {
     (moves.iter().all(is_counted) && print(moves.clone()) == text).then_some(moves)
 }
 
-/// Names a run's faults, whatever their order, moments and lengths.
+/// Names a run's faults, ignoring their order, timing and duration.
 fn name_faults(run: &Timeline) -> Bilingual {
     let mut faults: Vec<Bilingual> = interference::list(run, run.position())
         .iter()

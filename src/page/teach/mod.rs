@@ -43,26 +43,29 @@ pub(crate) struct Teach {
     pub(crate) own: Vec<&'static str>,
     /// Whether a lesson was kept that the home has not scrolled to yet.
     has_new_lesson: bool,
-    /// The lasting copy of the site that the class's server names.
+    /// The URL of the site's permanent copy, as given by the class's server.
     take_home: Option<String>,
     /// The answers of all classes.
     pub(crate) results: Vec<Tally>,
     /// The class whose votes are counted now.
     pub(crate) cohort: Cohort,
-    /// That class's responses in the lessons that it has left, for going back. They are not stored.
+    /// The current class's responses in the lessons that it has left, for going back. They are not
+    /// saved in the session.
     responses: Vec<(&'static str, Responses)>,
     pub(crate) exercises: exercise::Exercises,
     pub(crate) titles: titles::Titles,
     pub(crate) countdown: Option<countdown::Countdown>,
     pub(crate) marking: homework::marking::Marking,
-    /// Whether the window has presented since it showed the home. It may be on a projector, so it keeps the notes closed.
+    /// Whether the window has presented since it last showed a home. If so, it may be on a
+    /// projector, and the notes stay hidden.
     pub(crate) is_projected: bool,
     /// The local date. The view sets it before each message.
     pub(crate) today: String,
 }
 
 impl Teach {
-    /// Gives a course from a link the times of the trainer's own course, or of the ready one, with the same lessons.
+    /// Returns the trainer's own or a built-in course with the same lessons as `linked`, for its
+    /// timing. Falls back to `linked`.
     pub(crate) fn timed(&self, linked: Plan) -> Plan {
         if self.planned.lessons == linked.lessons {
             return self.planned.clone();
@@ -97,17 +100,17 @@ pub(crate) enum TeachMessage {
     NewLessonShown,
     /// Set an exercise at the lesson that is presented.
     SetExercise(ExerciseKind),
-    /// Play a solution of the group at this place.
+    /// Play a solution of the group with this index.
     WatchSolution(usize),
-    /// Play the open part's variation at this place, or else the next one.
+    /// Play the open part's variation with this index, or the next variation if `None`.
     Vary(Option<usize>),
-    /// Add a minute to the countdown, or take one.
+    /// Lengthen (`true`) or shorten the countdown by a minute.
     ShiftCountdown(bool),
     /// Name the trainer's own course.
     Title(String),
-    /// Add a slide with this heading and text to that course.
+    /// Add a slide with this heading and text to the trainer's own course.
     AddSlide(String, String),
-    /// Open a built-in lesson in the editor, to keep it as an own one.
+    /// Open a built-in lesson in the editor, so that the trainer can keep a copy.
     Copy(&'static str),
 }
 

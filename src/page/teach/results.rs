@@ -8,14 +8,14 @@ use crate::sorted;
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
-/// One class on one day. Votes that earlier releases have stored belong to the default.
+/// One class on one day. Votes stored by earlier releases belong to the default cohort.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Cohort {
     /// The id of the server at which phones have last voted, if any.
     pub(crate) server: String,
     /// The class's number in this browser, from 1. It is 0 until the first vote.
     pub(crate) number: u32,
-    /// The local date of its votes, as `2026-03-31`.
+    /// The local date of the class's votes, as `2026-03-31`.
     pub(crate) date: String,
 }
 
@@ -33,7 +33,7 @@ impl Cohort {
         fill(Text::new("Class {}, {}", "第 {} 班，{}").say(lang), &self.cells())
     }
 
-    /// Returns its number and date.
+    /// Returns the class's number and date as table cells.
     fn cells(&self) -> [String; 2] {
         [if self.number == 0 { String::new() } else { self.number.to_string() }, self.date.clone()]
     }
@@ -44,12 +44,12 @@ impl Cohort {
 pub(crate) struct Tally {
     #[serde(default, skip_serializing_if = "Cohort::is_unknown")]
     pub(crate) cohort: Cohort,
-    /// Tells questions apart.
+    /// The question's id.
     pub(crate) question: String,
     pub(crate) title: Bilingual,
     pub(crate) asks: Bilingual,
     pub(crate) choices: Vec<Bilingual>,
-    /// The places of the right choices; none in a poll.
+    /// The indices of the right choices; empty in a poll.
     pub(crate) truth: Vec<usize>,
     pub(crate) votes: Vec<u32>,
 }
@@ -64,7 +64,7 @@ pub(crate) const HEADS: [Text; 5] = [
 
 pub(crate) const GROUP: Text = Text::new("{} × {}", "{} 人：{}");
 
-/// Stands between right choices, of which a voter picks one.
+/// The separator between alternative right choices.
 const OR: Text = Text::new(", or: ", "，或：");
 
 /// The rows that fit on a slide, at three lines each.
@@ -92,7 +92,7 @@ impl Tally {
         chosen.collect::<Vec<_>>().join(" · ")
     }
 
-    /// Writes the question and its choices that have votes, on one line. It is empty without any.
+    /// Formats the question and the choices that have votes on one line. Returns an empty string if there are no votes.
     pub(super) fn counted(&self, lang: Lang) -> String {
         match self.chosen(lang) {
             none if none.is_empty() => none,
@@ -112,7 +112,7 @@ impl Tally {
         (100 * self.right_votes() + self.voters() / 2).checked_div(self.voters())
     }
 
-    /// Returns its cells under [`HEADS`]. The right answer of an exercise is its most common solution.
+    /// Returns the tally's cells under [`HEADS`]. The right answer of an exercise is its most common solution.
     pub(crate) fn row(&self, lang: Lang) -> [String; 5] {
         let truth =
             self.truth.iter().filter_map(|at| Some(self.choices.get(*at)?.say(lang).to_owned()));
@@ -140,7 +140,7 @@ pub(crate) fn cohorts(results: &[Tally]) -> Vec<&Cohort> {
     all
 }
 
-/// Lists the questions of a class with the fewest right votes first, and polls last.
+/// Lists a class's questions by ascending share of right votes, with polls last.
 pub(crate) fn hardest_first<'r>(results: &'r [Tally], cohort: &Cohort) -> Vec<&'r Tally> {
     let mut all: Vec<&Tally> = results.iter().filter(|tally| tally.cohort == *cohort).collect();
     sorted::sort_by_key(&mut all, |it| it.right().unwrap_or(u64::MAX));

@@ -1,4 +1,4 @@
-//! What the speaker reads on a screen of their own, while the class looks at the projector.
+//! The notes that the speaker reads on a separate screen while the class looks at the projector.
 
 use crate::lessons::LessonState;
 use crate::lessons::plan::Slide;
@@ -36,7 +36,8 @@ pub(super) const SOLUTION: Text = Text::new("A solution", "参考解法");
 pub(super) const HINTS: Text = Text::new("The hints, in their order", "提示（按顺序）");
 const NO_LESSON: Text = Text::new("No lesson is open.", "没有打开的课程。");
 
-/// The language, what takes the lesson back and on, the title, and then headings with a text each.
+/// Returns the texts of the speaker's window: the language tag, the labels of Previous and Next,
+/// the title, and then pairs of heading and text.
 pub fn prompt(state: &State) -> Vec<String> {
     let (lang, ui) = (state.lang, Ui::of(state.lang));
     let head = |title: &str| [lang.tag(), ui.previous, ui.next, title].map(str::to_owned).to_vec();

@@ -8,17 +8,17 @@ use super::Teach;
 use crate::lessons::plan::Plan;
 
 pub(super) const LONGEST_TITLE: usize = 80;
-/// The titles of so many courses besides the planned one are remembered.
+/// The maximum number of remembered titles, besides the planned course's.
 const MOST_KNOWN: usize = 8;
-/// Stands before the title in a course's link.
+/// The prefix of the title in a course's link.
 const PREFIX: &str = "title-";
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct Titles {
-    /// Of the trainer's own course.
+    /// The title of the trainer's own course.
     pub(super) planned: String,
-    /// Of the courses that were presented or opened, by their links. The latest comes last.
+    /// The links and titles of the courses that were presented or opened, most recent last.
     known: Vec<(String, String)>,
 }
 
@@ -54,7 +54,8 @@ pub(super) fn pack(title: &str) -> String {
     format!("{PREFIX}{}", URL_SAFE_NO_PAD.encode(title))
 }
 
-/// Reads a part of a link, if it is a title. One that is cut off is empty.
+/// Decodes a title from a part of a link. Returns `None` if the part is not a title, and an empty
+/// string if it cannot be decoded.
 pub(super) fn unpack(part: &str) -> Option<String> {
     let bytes = URL_SAFE_NO_PAD.decode(part.strip_prefix(PREFIX)?).unwrap_or_default();
     Some(String::from_utf8(bytes).unwrap_or_default())

@@ -8,31 +8,31 @@ use crate::page::learn::fix::FixSlide;
 use crate::page::place::Place;
 use crate::page::state::{DisplayMode, State};
 
-/// The place of the shown slide, seen from the open lesson.
+/// The position of the shown slide, relative to the open lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum SlidePosition {
     /// The course's title, before its first lesson.
     Title,
-    /// The opening of a course's lesson that has no cover to stand in for.
+    /// The title slide of a course's lesson that has no cover. In other lessons, the title slide replaces the cover.
     Opening,
     Lesson,
-    /// The plan's slide at this place after the lesson's end, from 0.
+    /// The plan's slide with this index after the lesson's end.
     After(usize),
 }
 
 impl SlidePosition {
-    /// Finds the position after so many of the plan's slides.
+    /// Returns the position that is `slides` slides past the lesson's end.
     pub(crate) fn past(slides: usize) -> SlidePosition {
         slides.checked_sub(1).map_or(SlidePosition::Lesson, SlidePosition::After)
     }
 
-    /// Counts the plan's slides that were turned to.
+    /// Returns how many slides past the lesson's end this position is.
     pub(crate) fn turned(self) -> usize {
         if let SlidePosition::After(nth) = self { nth + 1 } else { 0 }
     }
 }
 
-/// A row of the agenda: a lesson's place in the course, and a slide at that lesson.
+/// A row of the agenda: a lesson's index in the course, and a slide relative to that lesson.
 pub(crate) type Item = (usize, SlidePosition);
 
 impl State {
@@ -46,7 +46,8 @@ impl State {
         self.shows_slides() && self.slide_position == SlidePosition::Title && self.slide().is_none()
     }
 
-    /// Tells whether the slide only names the course or the lesson. A lesson's cover would answer its questions.
+    /// Returns whether the slide shows only the title of the course or lesson. It replaces the
+    /// lesson's cover, which would give away answers.
     pub(crate) fn is_at_opening(&self) -> bool {
         let opens = matches!(self.slide_position, SlidePosition::Title | SlidePosition::Opening)
             || self.is_at_prologue();
@@ -62,7 +63,7 @@ impl State {
         Some((self.course().number(self.run().lecture()?.lesson())? - 1, slide))
     }
 
-    /// Returns to the slide from a dialog, or from where the trainer has taken the run. `true`: that uses up the press.
+    /// Closes any dialog, or else returns the run to the slide's step. Returns whether this consumes the press.
     pub(crate) fn return_to_slide(&mut self, onward: bool) -> bool {
         if self.dialog.take().is_some() {
             return true;
@@ -105,7 +106,7 @@ impl State {
         }
     }
 
-    /// Tells whether the lesson is one of the course, and more than slides of text.
+    /// Returns whether the lesson gets a title slide: it belongs to the course and is not plain text.
     fn has_opening(&self) -> bool {
         self.agenda_item().is_some() && !self.shows_text()
     }
@@ -114,7 +115,7 @@ impl State {
         self.run().lecture().is_some_and(|lecture| lecture.lesson().is_text())
     }
 
-    /// Goes to the opening of the lesson, which is at its beginning.
+    /// Shows the title slide of a lesson that is at its beginning.
     pub(crate) fn show_opening(&mut self) {
         let needs_slide = !self.is_at_prologue() && self.has_opening();
         self.slide_position =
@@ -147,14 +148,14 @@ impl State {
         }
     }
 
-    /// Goes to the end of the open lesson, and on by at most so many of the plan's slides.
+    /// Goes to the end of the open lesson, and then forward by at most `slides` of the plan's slides.
     fn finish_lesson(&mut self, slides: usize) {
         let last = self.run().lecture().map_or(0, |lecture| lecture.count());
         self.finish_part(last);
         self.slide_position = SlidePosition::past(slides.min(self.slides().len()));
     }
 
-    /// Finds the course's previous lesson. Without a course, finds the one that has led here.
+    /// Returns the course's previous lesson or, outside a course, the lesson that was presented before.
     fn lesson_before(&self) -> Option<&'static str> {
         if let Some((at, _)) = self.agenda_item() {
             return Some(self.course().lessons[at.checked_sub(1)?]);
@@ -194,7 +195,7 @@ impl State {
         }
     }
 
-    /// Begins presenting. From a run that a tool has opened in Teach, that returns to the lesson.
+    /// Begins presenting. If Teach shows a run that a tool has opened, first returns to the lesson.
     pub(crate) fn begin_presenting(&mut self) {
         let is_astray = self.screen.place == Place::Teach && self.teach.is_projected;
         if is_astray && self.addressed_run().lecture().is_none() {

@@ -1,4 +1,4 @@
-//! The class votes, the votes stand there, the run answers: one press each.
+//! Voting in a class. Successive presses open the vote, show the votes, and play the answer.
 
 use super::class::{Bilingual, Class, ClassReport, Phase, Shown, Stage, VoteCounts};
 use super::course::course_link;
@@ -15,7 +15,8 @@ use crate::page::route::Route;
 use crate::page::state::{Dialog, State};
 use crate::words::Lang;
 
-/// The longest link to a course that phones get with its own lessons. The server takes 64 KiB in all.
+/// The size limit of a course link for the phones. A longer link omits the trainer's own lessons,
+/// since the server accepts 64 KiB in all.
 const LONGEST_LINK: usize = 48 << 10;
 
 fn tally(lecture: &LessonState, page: usize, cohort: &Cohort) -> Option<Tally> {
@@ -37,7 +38,7 @@ fn tally(lecture: &LessonState, page: usize, cohort: &Cohort) -> Option<Tally> {
     })
 }
 
-/// Writes an exercise's code for the phones, which take an indented line for code.
+/// Returns an exercise's code, indented because the phones format indented lines as code.
 fn indented_code(exercise: Exercise, lang: Lang) -> String {
     let roles =
         lessons::find(exercise.review).map(|review| Listings::of(&review.script.setup).roles);
@@ -46,12 +47,12 @@ fn indented_code(exercise: Exercise, lang: Lang) -> String {
 }
 
 impl State {
-    /// Whether somebody leads a class through the questions.
+    /// Returns whether a class votes, by phone or by hand.
     pub fn leads(&self) -> bool {
         self.class.is_some() || self.counts
     }
 
-    /// `None`: nobody leads a class, or the run is on its way to where the lesson stops.
+    /// Returns the voting phase, or `None` if no class votes or the run is not at the lesson's step.
     pub fn phase(&self) -> Option<Phase> {
         if self.leads()
             && let Some(attempts) = self.attempts()
@@ -72,7 +73,7 @@ impl State {
         })
     }
 
-    /// On or back by one press of the slide clicker. `was_warned`: the last press has stopped at the open vote.
+    /// Handles a press of the slide clicker. `was_warned` means that the previous press stopped at the open vote.
     pub(crate) fn lead(&mut self, onward: bool, was_warned: bool) {
         if self.dialog.take().is_some() {
             return; // the invitation
@@ -97,7 +98,8 @@ impl State {
         self.enter(stage);
     }
 
-    /// Takes in the server's [`ClassReport`]. Anything else means that it has begun another class.
+    /// Handles the server's [`ClassReport`]. An empty or unreadable report means that the server
+    /// has begun another class.
     pub(crate) fn receive_class_report(&mut self, report: &str) {
         let ClassReport { server, counted, standing, students, take_home } =
             json::read(report).unwrap_or_default();
@@ -115,7 +117,8 @@ impl State {
         if is_first_report && let Some(counts) = self.goal_counts() {
             self.show_goal_slide(counts.slide, false);
         }
-        // The last votes may arrive when the run is answering them. A server that has just begun knows none.
+        // Late votes may arrive while the run plays the answer. Ignore empty counts then: a
+        // restarted server knows no votes.
         let page = self.run().lecture().and_then(|it| {
             (1..=it.count()).find(|page| it.question_id(*page).as_ref() == Some(&asked))
         });
@@ -131,14 +134,14 @@ impl State {
         }
     }
 
-    /// Begins a new class with the invitation, unless the server's class has voted before, in another tab.
+    /// Begins a new class and shows the invitation, unless this server's class has already voted in another tab.
     fn meet_server(&mut self, server: String) {
         if let Some(known) = self.teach.results.iter().rfind(|tally| tally.cohort.server == server)
         {
             self.teach.cohort = known.cohort.clone();
             return;
         }
-        // A course that has not ended stays where it is: the server may have lost its class in the middle of it.
+        // Restart only a finished course: the server may have lost its class partway through.
         let lesson = self.run().lecture().map(|lecture| lecture.lesson().id);
         if self.is_at_end() && lesson == self.course().lessons.last().copied() {
             self.open_lesson(self.course().lessons[0]);
@@ -150,7 +153,7 @@ impl State {
         self.dialog = Some(Dialog::Class);
     }
 
-    /// Keeps the next votes apart from those before.
+    /// Begins a new class, whose votes are stored separately from earlier votes.
     pub(super) fn begin_class(&mut self) {
         self.teach.responses.clear();
         self.teach.exercises.begin_round();
@@ -162,7 +165,7 @@ impl State {
         self.teach.results.iter().any(|tally| tally.cohort == self.teach.cohort)
     }
 
-    /// Copies the votes on a question into the results: on that of a page from 1, or of the open one.
+    /// Copies the votes on the question of `page` (from 1), or of the current page, into the results.
     pub(crate) fn note_votes(&mut self, run: usize, page: Option<usize>) {
         let tally = self.runs[run].lecture().and_then(|lecture| {
             tally(&lecture, page.unwrap_or(lecture.number()), &self.teach.cohort)
@@ -173,7 +176,7 @@ impl State {
     }
 
     pub(crate) fn note_tally(&mut self, mut tally: Tally) {
-        // To come back to a question takes no votes away, and to hear yesterday's again adds none.
+        // Revisiting a question must not erase its votes, and receiving yesterday's votes again must not add them.
         if tally.votes.iter().all(|count| *count == 0) || self.teach.results.contains(&tally) {
             return;
         }
@@ -222,7 +225,7 @@ impl State {
             });
         }
         if let Some(slide) = self.slide() {
-            // The results are the trainer's.
+            // Phones do not see the class's results.
             let slide = if slide == Slide::Results { Slide::Tomorrow } else { slide };
             let title = Bilingual::of(|lang| slide.title().say(lang).to_owned());
             let advice = |lang| self.course().advising().map(move |lesson| lesson.advice(lang));

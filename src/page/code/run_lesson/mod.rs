@@ -28,7 +28,7 @@ fn has_damage(run: &Timeline) -> bool {
     run.index().standing_breaks(run.len()).next().is_some()
 }
 
-/// Returns the run as it was before its last change, if that changed the setup and kept the faults.
+/// Returns the run from before the last change, if the change altered the setup but not the number of faults.
 fn before_change_of_setup(run: &Run) -> Option<Run> {
     let old = Script::parse(&run.earlier.last()?.branches.first()?.script).ok()?;
     if old.setup == *run.look().setup() {

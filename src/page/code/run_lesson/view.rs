@@ -12,7 +12,7 @@ use crate::page::view::context::{use_lang, use_send};
 use crate::page::view::{busy, worker};
 use crate::words::Text;
 
-/// The label where the whole one has no room.
+/// The label for when the full label does not fit.
 const SHORT: Text = Text::new("+ Lesson", "做成一课");
 
 #[derive(Properties, PartialEq)]

@@ -78,7 +78,7 @@ fn guide(editor: Editor, lang: Lang) -> Html {
     }
 }
 
-/// Draws a text in which code stands between backticks.
+/// Draws a paragraph, formatting text between backticks as code.
 pub(super) fn paragraph(text: &str) -> Html {
     html! { <p>{ with_code(text) }</p> }
 }

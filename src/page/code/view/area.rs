@@ -18,7 +18,7 @@ thread_local! {
 
 #[derive(Properties, PartialEq)]
 pub struct CodeAreaProps {
-    /// Gets the text area.
+    /// The reference that is bound to the text area.
     pub area: NodeRef,
     /// `sql`, `python` or `script`.
     pub language: &'static str,
@@ -35,7 +35,7 @@ pub struct CodeAreaProps {
 pub fn CodeArea(props: &CodeAreaProps) -> Html {
     use_effect_with((), |_| {
         if !IS_EDITOR_REQUESTED.replace(true) {
-            // If it does not load, the text area stays.
+            // If the editor fails to load, the plain text area stays.
             let _ = run_script("static/editor.js");
         }
     });
@@ -61,7 +61,7 @@ pub(super) fn select_line(area: &HtmlTextAreaElement, line: usize) {
     let units = |text: &str| text.encode_utf16().count() as u32;
     let start: u32 = before.map(units).sum();
     let length = text.lines().nth(line.saturating_sub(1)).map_or(0, units);
-    // Neither fails on a text area.
+    // Neither call fails on a text area.
     let _ = area.focus();
     let _ = area.set_selection_range(start, start + length);
 }

@@ -58,7 +58,7 @@ pub(super) struct EditorFrameProps {
     pub(super) lesson: Option<(String, Route)>,
     /// The address of a lesson that is under way.
     pub(super) way_back: Option<Route>,
-    /// The step at which a script's run stands beside it, or 0.
+    /// The current step of the script's run beside the editor, or 0.
     pub(super) step: usize,
     /// The answer.
     pub(super) children: Html,
@@ -95,7 +95,7 @@ pub(super) fn EditorFrame(props: &EditorFrameProps) -> Html {
             accepted.set(None);
             send.emit(CodeMessage::Ask(opened));
             if let Some(answer) = answer.cast::<HtmlElement>() {
-                // On a phone, it is below the editor.
+                // On a phone, the answer is below the editor.
                 answer.scroll_into_view();
                 answer.set_scroll_top(0);
             }
@@ -164,7 +164,7 @@ struct Refusal {
     troubles: Vec<Trouble>,
 }
 
-/// Handles a press that runs the text. A mistake is selected in it.
+/// Returns a click handler that runs the text, or selects its first mistake.
 fn open(
     props: &EditorFrameProps,
     lang: Lang,
@@ -177,7 +177,7 @@ fn open(
         // The properties may lag behind the text area by a letter.
         let Some(area) = area.cast::<HtmlTextAreaElement>() else { return };
         let text = area.value();
-        // Running it may take a moment, in which nothing is saved.
+        // Save first: running the text may block the page for a moment.
         memory::keep_changes();
         match Opened::new(editor, lang, &text, &settings) {
             Ok(opened) => {
@@ -192,7 +192,7 @@ fn open(
     })
 }
 
-/// Handles a press that keeps the text as a lesson. A mistake is selected in it.
+/// Returns a click handler that keeps the text as a lesson, and selects its first mistake if there is one.
 fn keep(lang: Lang, area: NodeRef, act: &Callback<Act>) -> Callback<MouseEvent> {
     let act = act.clone();
     Callback::from(move |_| {
@@ -215,7 +215,7 @@ fn use_shortcut() -> NodeRef {
     let button = use_node_ref();
     use_effect_with(button.clone(), |button| {
         let (button, document) = (button.clone(), gloo::utils::document());
-        // Before CodeMirror, which would insert a line.
+        // Listen in the capture phase, before CodeMirror inserts a line.
         let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
         let listener =
             EventListener::new_with_options(&document, "keydown", options, move |event| {

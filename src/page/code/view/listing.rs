@@ -1,4 +1,4 @@
-//! Somebody's own worker beside its run: its buttons, errors and faults.
+//! The panel beside a run of the user's Python worker: buttons, errors and faults.
 
 use yew::prelude::*;
 

@@ -1,4 +1,4 @@
-//! The line that says that an editor's interpreter or parser is not there yet.
+//! The status line for an interpreter or parser that is loading or has failed to load.
 
 use yew::prelude::*;
 

@@ -1,4 +1,5 @@
-//! The offer to add the markers that a paste of SQL lacks, and what to check afterwards. The parser brings the words.
+//! The offer to add missing markers to pasted SQL, and the notes on what to check afterwards. The
+//! parser supplies the texts.
 
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;

@@ -1,4 +1,4 @@
-//! The lesson that a script makes, beside its text.
+//! An outline of the lesson that a script defines, shown beside the editor.
 
 use std::sync::Arc;
 
@@ -33,7 +33,7 @@ pub(super) struct OutlineProps {
     pub text: AttrValue,
 }
 
-/// The run is played only while somebody looks.
+/// Draws the collapsible outline. The script is played only while the outline is open.
 #[component]
 pub(super) fn Outline(props: &OutlineProps) -> Html {
     let (lang, is_open) = (use_lang(), use_state(|| false));
@@ -72,7 +72,7 @@ pub(super) fn Outline(props: &OutlineProps) -> Html {
     }
 }
 
-/// Draws a part, with what its run has done by then and whether that is damage.
+/// Draws a part of the lesson. `headline` is the run's result so far, and whether that result is damage.
 fn part(lang: Lang, one: &Outlined, headline: Option<&(String, bool)>) -> Html {
     html! {
         <li>

@@ -1,4 +1,4 @@
-//! Lines that one can put into a script, with what they do.
+//! Snippets to insert into a script, each with a description.
 
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -68,7 +68,7 @@ const TEXTS: [(&str, Text); 9] = [
 /// The number of a run's first steps that are searched for an event.
 const MOST_STEPS: u32 = 60;
 
-/// Finds the protocol that a script names, also while it has mistakes.
+/// Finds the protocol that a script names, even if the script has mistakes.
 fn protocol(script: &str) -> Option<&'static Entry> {
     script.lines().map(words).find_map(|line| match &line[..] {
         [run, id] if run == "run" => playground::find(id),
@@ -131,7 +131,8 @@ fn lines(entry: &'static Entry) -> Vec<(String, Text)> {
     lines
 }
 
-/// Adds a text at a step of a script's first run. A move that passes the step is divided, so the run stays the same.
+/// Inserts a `say` line at `step` of a script's first run. A move that spans the step is split, so
+/// the run stays the same.
 fn with_stop_at(text: &str, step: usize) -> Option<String> {
     let script = Script::parse(text).ok()?;
     let played = script.play();

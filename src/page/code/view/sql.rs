@@ -50,7 +50,7 @@ pub(crate) fn actions(state: &State, act: &Callback<Act>) -> Html {
             }
             _ => return None,
         };
-        // With a cure, somebody may have to wait, so the moves alone do not reach the end.
+        // With a cure, a transaction may block, so replaying the moves alone does not reach the end.
         let act = act.clone();
         let onclick = move |_| [does.clone(), Act::ToEnd].into_iter().for_each(|it| act.emit(it));
         Some(html! { <button type="button" {onclick}>{ label }</button> })

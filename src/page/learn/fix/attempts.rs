@@ -14,21 +14,22 @@ use crate::page::place::{Editor, Place};
 use crate::protocols::program::Program;
 use crate::words::Lang;
 
-/// The name of the learner's own fix. No fix of a script has it.
+/// The name of the learner's own fix, which no fix in a script can have.
 pub(super) const OWN: &str = "";
-/// So many lessons of a place keep their answers. In the others, the picks are judged again.
+/// The number of recent lessons per place whose verdicts are kept. Fixes in older lessons are judged again.
 const LESSONS_WITH_ANSWERS: usize = 4;
 
 /// The attempts in all lessons, the latest lesson last.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct AttemptsByLesson(Vec<Attempts>);
 
-/// A lesson in a place: a trainer's class must not see what the trainer tried in Learn.
+/// The key under which attempts are stored. It includes the place, so that a class does not see
+/// what its trainer tried in Learn.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct Subject {
     place: Place,
     lesson: String,
-    /// A hash of the lesson's text and the release. An answer holds only for these.
+    /// A hash of the lesson's text and the release. Verdicts are valid only while the hash is unchanged.
     edition: u32,
 }
 
@@ -36,7 +37,7 @@ pub(super) struct Subject {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Attempts {
     pub(super) subject: Subject,
-    /// In the order in which they were first chosen.
+    /// The tried fixes, in the order in which they were first chosen.
     pub(crate) tried: Vec<Attempt>,
     /// The name of the fix that is on the stage.
     pub(crate) chosen: Option<String>,
@@ -46,13 +47,13 @@ pub(crate) struct Attempts {
     pub(super) draft_in: Option<Editor>,
     #[serde(default)]
     pub(super) ballot: Ballot,
-    /// The lesson's fixes, in the order of the ballot. Without them, those of [`released`] count.
+    /// The names of the lesson's fixes, in ballot order. If empty, the names from [`released`] apply.
     #[serde(default)]
     offered: Vec<String>,
     /// The fixes that the lesson has gained since the first pick.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) new: Vec<String>,
-    /// The picks that the lesson no longer offers. They keep their answers.
+    /// The tried fixes that the lesson no longer offers. Their verdicts are kept.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) retired: Vec<String>,
     /// The script of the watched run, while the chosen fix is judged again.
@@ -68,7 +69,7 @@ pub(crate) struct Attempt {
     pub(crate) name: String,
     /// The text of the learner's own fix.
     pub(super) program: Option<String>,
-    /// The answers to the lesson's attack, and then to the harder one. `None` is awaited.
+    /// The verdicts for the lesson's attack and then for the harder attack. `None` means pending.
     pub(crate) rounds: Vec<Option<FixAnswer>>,
 }
 
@@ -98,13 +99,14 @@ impl AttemptsByLesson {
         self.0.iter_mut().find(|attempts| attempts.subject == *subject)
     }
 
-    /// Tells whether a fix has stood its attack, in whichever edition of the lesson.
+    /// Returns whether a fix has withstood the attack, in any edition of the lesson.
     pub(super) fn has_fixed(&self, subject: &Subject) -> bool {
         let attempts = self.0.iter().find(|attempts| attempts.subject.is_edition_of(subject));
         attempts.is_some_and(|attempts| attempts.tried.iter().any(Attempt::works))
     }
 
-    /// Makes a lesson the latest, and brings its attempts up to date with it.
+    /// Returns a lesson's attempts, creating them or migrating them to its current edition, and
+    /// marks them as the most recent.
     pub(super) fn open(&mut self, place: Place, lecture: &LessonState) -> &mut Attempts {
         let subject = Subject::new(place, lecture.lesson());
         let known = self.0.iter().position(|old| old.subject.is_edition_of(&subject));
@@ -139,7 +141,7 @@ impl AttemptsByLesson {
         &mut self.0[at]
     }
 
-    /// Notes that an editor has got another program.
+    /// Records that `editor` no longer holds the draft of a fix.
     pub(crate) fn release(&mut self, editor: Editor) {
         for attempts in &mut self.0 {
             attempts.draft_in.take_if(|had| *had == editor);
@@ -174,7 +176,7 @@ impl Attempts {
         self.earlier_attack = None;
     }
 
-    /// Counts a fix among those tried. Another program has no answers yet.
+    /// Adds a fix to the tried fixes. A changed program discards the fix's earlier verdicts.
     pub(super) fn add(&mut self, name: &str, program: Option<String>) {
         let new = Attempt { name: name.into(), program, rounds: vec![None] };
         match self.tried.iter_mut().find(|old| old.name == name) {
@@ -184,7 +186,7 @@ impl Attempts {
         }
     }
 
-    /// Notes the answer of a round, or that it is awaited.
+    /// Records a round's verdict, or `None` for pending, and discards later rounds.
     pub(super) fn note(&mut self, name: &str, round: usize, answer: Option<FixAnswer>) {
         if let Some(attempt) = self.tried.iter_mut().find(|attempt| attempt.name == name) {
             attempt.rounds.truncate(round);
@@ -204,7 +206,7 @@ impl Attempts {
         picks.for_each(|attempt| attempt.rounds = vec![None]);
     }
 
-    /// Moves each vote to its fix's place among today's, and notes which fixes are new.
+    /// Reorders the votes to match the current fixes, `today`, and records which fixes are new.
     fn follow_fixes(&mut self, today: &[String]) {
         if self.offered.is_empty() {
             self.offered = released::fixes(&self.subject.lesson);
@@ -219,7 +221,8 @@ impl Attempts {
         }
     }
 
-    /// Awaits new answers for the picks that a changed lesson still offers. The stage stays as it is meanwhile.
+    /// Resets the verdicts of the tried fixes that a changed lesson still offers. The stage keeps
+    /// its run until the new verdict arrives.
     fn judge_again(&mut self, lecture: &LessonState) {
         let gone = self.tried.iter().filter(|attempt| attempt.setup(lecture).is_none());
         self.retired = gone.map(|attempt| attempt.name.clone()).collect();
@@ -231,7 +234,7 @@ impl Attempts {
         self.await_answers();
     }
 
-    /// Replaces the earlier attack on a fix by that of its new answer. Returns whether the stage needs another run.
+    /// Drops `earlier_attack` once the chosen fix has a new verdict. Returns whether the stage needs another run.
     pub(super) fn renew_attack(&mut self, name: &str) -> bool {
         if self.chosen.as_deref() != Some(name) {
             return false;
@@ -255,12 +258,13 @@ impl Attempt {
         matches!(&self.rounds[..], [Some(first), ..] if first.grade == Grade::Fails)
     }
 
-    /// Tells whether the fix has stood the lesson's attack.
+    /// Returns whether the fix has withstood the lesson's attack.
     pub(crate) fn works(&self) -> bool {
         matches!(&self.rounds[..], [Some(first), ..] if first.grade.works())
     }
 
-    /// Returns the round that the learner may start: an undecided one again, or the harder one after a fix has worked.
+    /// Returns the round that the learner may start: a repeat of an undecided round, or the harder
+    /// round after the fix has worked.
     pub(crate) fn next_round(&self) -> Option<usize> {
         match &self.rounds[..] {
             [Some(first)] if first.grade.works() => Some(1),

@@ -1,4 +1,4 @@
-//! Fix it in front of a class: the vote, then each fix by its votes, then all answers.
+//! Fix it in front of a class: the vote, then each fix in order of votes, then all verdicts.
 
 use serde::{Deserialize, Serialize};
 
@@ -23,7 +23,7 @@ const QUESTION: Text = Text::new("Which fix do you trust?", "你信得过哪个�
 pub(super) struct Ballot {
     pub(super) hands: Vec<u32>,
     phones: Vec<u32>,
-    /// The phase of the list. Voting is closed as well while a fix is on the stage.
+    /// The voting phase while the list of fixes is shown. Voting is also closed while a fix is on the stage.
     phase: Phase,
 }
 
@@ -40,7 +40,8 @@ impl Ballot {
         hands.saturating_add(phones)
     }
 
-    /// Moves the votes from one list of fixes to another. Those for a fix that is gone stay only in the class's results.
+    /// Reorders the votes from the fixes `before` to the fixes `now`. Votes for a removed fix
+    /// remain only in the class's results.
     pub(super) fn reorder(&mut self, before: &[String], now: &[String]) {
         for counts in [&mut self.hands, &mut self.phones] {
             if !counts.is_empty() {
@@ -55,7 +56,7 @@ impl Ballot {
     }
 }
 
-/// One stop of the slide clicker.
+/// A slide of Fix it.
 #[derive(Clone, PartialEq)]
 pub(crate) enum FixSlide {
     List(Phase),
@@ -87,7 +88,7 @@ impl Attempts {
         }
     }
 
-    /// Lists the slides. Of fixes with equal votes, one that the trainer has picked comes first.
+    /// Lists the slides, with the fixes in order of votes. Ties go to the fix that the trainer picked first.
     fn slides(&self, fixes: &[Fix]) -> Vec<FixSlide> {
         let mut ranked: Vec<(usize, &Fix)> = fixes.iter().enumerate().collect();
         sorted::sort_by_key(&mut ranked, |(nth, fix)| {
@@ -109,7 +110,7 @@ impl State {
         self.leads() || self.guise == DisplayMode::Presented
     }
 
-    /// Finds the next or previous slide of a Fix it that has an audience. `None`: the press leaves Fix it.
+    /// Returns the next or previous slide of Fix it, or `None` if there is no audience or the press leaves Fix it.
     pub(crate) fn fix_slide(&self, onward: bool) -> Option<FixSlide> {
         if !self.has_audience() || self.dialog.is_some() {
             return None;
@@ -120,7 +121,7 @@ impl State {
         slides.get(if onward { here + 1 } else { here.checked_sub(1)? }).cloned()
     }
 
-    /// Takes a press of the slide clicker. `was_warned`: the last one has stopped at the open vote.
+    /// Handles a press of the slide clicker. `was_warned` means that the previous press stopped at the open vote.
     pub(crate) fn lead_fix(&mut self, slide: FixSlide, onward: bool, was_warned: bool) {
         let is_unanswered =
             |attempts: &Attempts| attempts.phase() == Phase::Open && attempts.ballot.voters() == 0;
@@ -138,7 +139,7 @@ impl State {
         self.change_attempts(&|attempts, fixes| match &slide {
             FixSlide::List(phase) => {
                 if *phase == Phase::Answered {
-                    // The trainer may have skipped some.
+                    // The trainer may have skipped some fixes.
                     fixes.iter().for_each(|fix| attempts.add(&fix.name, None));
                 }
                 attempts.ballot.phase = *phase;
@@ -171,7 +172,7 @@ impl State {
         self.note_fix_votes();
     }
 
-    /// Takes the phones' votes, if they are on the open Fix it.
+    /// Records the phones' votes if `question` identifies the open Fix it.
     pub(crate) fn count_fix_phones(&mut self, question: &str, counts: &[u32]) {
         if self.fix_tally().is_some_and(|tally| tally.question == question) {
             self.change_attempts(&|attempts, _| attempts.ballot.phones = counts.to_vec());
@@ -187,14 +188,16 @@ impl State {
         }
     }
 
-    /// Sums up the vote. Every fix that works is right, and it is a poll until that is known of all.
+    /// Tallies the vote. Every fix that works is a right answer, but no answer is marked right
+    /// until all verdicts are known.
     fn fix_tally(&self) -> Option<Tally> {
         let (attempts, lecture) = (self.attempts()?, self.run().lecture()?);
         let (lesson, fixes) = (lecture.lesson(), &lecture.fix_it()?.fixes);
         let works = |fix: &Fix| match attempts.answer(fix) {
             Some(answer) => Some(answer.grade.works()),
             None if lesson.is_own() => None,
-            // A test holds these against the search, so a trainer in a hurry still gets results.
+            // Use the script's expectation, so that skipped fixes still get results. A test checks
+            // it against the search.
             None => Some(matches!(fix.expected?, Expected::Remains | Expected::Holds)),
         };
         let is_known = fixes.iter().all(|fix| works(fix).is_some());

@@ -1,4 +1,4 @@
-//! Asks the worker for the answers that are awaited, one after the other.
+//! Requests pending verdicts from the worker, one at a time.
 
 use std::rc::Rc;
 
@@ -13,7 +13,7 @@ pub(crate) struct Judging {
     pub(crate) request: Option<Rc<str>>,
     number: u32,
     case: Option<Case>,
-    /// The states that the search has seen so far.
+    /// The number of states that the search has visited so far.
     pub(super) states: u64,
     /// Whether the worker could not be started. Nothing is asked then until the learner tries again.
     pub(super) has_failed: bool,
@@ -44,7 +44,7 @@ impl State {
         self.judging.request.as_deref()
     }
 
-    /// Asks for an answer that the open Fix it awaits, first for that of the fix on the stage.
+    /// Requests the next pending verdict of the open Fix it, starting with the fix on the stage.
     pub(crate) fn judge_next(&mut self) {
         if self.judging.has_failed {
             return;
@@ -81,7 +81,7 @@ impl State {
         ))
     }
 
-    /// Takes a report of the worker. Its lesson may have been left meanwhile.
+    /// Handles a report from the worker. The user may have left its lesson since the request.
     pub(crate) fn receive_fix_report(&mut self, report: FixReport) {
         if report.number != self.judging.number {
             return;
@@ -96,7 +96,8 @@ impl State {
             if attempts.renew_attack(&attempt.name) {
                 self.reload_fix_run(&subject);
             }
-            // Only there does an answer change the results. Elsewhere an earlier day's ballot would count again.
+            // A verdict changes the results only in the user's own lessons. In other lessons, this
+            // would count an earlier day's ballot again.
             if self.run().lecture().is_some_and(|lecture| lecture.lesson().is_own()) {
                 self.note_fix_votes();
             }

@@ -1,8 +1,9 @@
-//! Fix it: the learner chooses a fix, the stage plays it under their attack or else the lesson's, and the search attacks it.
-//! A run that breaks the fix follows on the stage, so the last picture is always that of the verdict.
+//! Fix it: the learner chooses a fix, and the search attacks it. The stage first plays the fix
+//! under the learner's attack, or else under the lesson's faults. Any run that breaks the fix plays
+//! next, so the last picture always matches the verdict.
 //!
-//! The [`Attempts`] are all that is stored. The run on the stage and the request to the worker follow from them, so a
-//! reload goes on with a search that it has interrupted.
+//! Only the [`Attempts`] are stored. The run on the stage and the request to the worker are derived
+//! from them, so an interrupted search restarts after a reload.
 
 mod attempts;
 mod class;
@@ -28,7 +29,7 @@ pub(crate) use judging::Judging;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum FixMessage {
-    /// Try the fix at this place in the list. The learner's own comes last.
+    /// Try the fix at this index in the list. The learner's own fix comes last.
     Choose(usize),
     /// Play the run that the search has found in this round.
     Watch(usize),
@@ -58,7 +59,7 @@ impl State {
         self.learn.fixes.get(&Subject::new(run.place, lecture.lesson()))
     }
 
-    /// Tells whether one of the fixes tried in a lesson has stood its attack.
+    /// Returns whether any fix tried in `lesson` has withstood the attack.
     pub(crate) fn has_fixed(&self, lesson: &Lesson) -> bool {
         self.learn.fixes.has_fixed(&Subject::new(self.run().place, lesson))
     }
@@ -68,7 +69,8 @@ impl State {
         self.attempts().is_some_and(|attempts| attempts.watched.is_some())
     }
 
-    /// Names the fix with which a built-in lesson goes on after Fix it. A class has tried them all.
+    /// Returns the name of the learner's fix with which a built-in lesson continues after Fix it.
+    /// Applies only in Learn, because a class tries all fixes.
     fn working_fix(&self, at: usize) -> Option<String> {
         let (place, lecture) = (self.runs[at].place, self.runs[at].lecture()?);
         let is_told = !lecture.lesson().is_own() && lecture.review.is_none();
@@ -78,7 +80,8 @@ impl State {
         Some(self.learn.fixes.get(&Subject::new(place, lecture.lesson()))?.working()?.name.clone())
     }
 
-    /// Stages the run that the answers call for: after Fix it that of a working fix, and in it that of the verdict.
+    /// Updates the staged run from the verdicts: within Fix it, to the run that shows the verdict;
+    /// after Fix it, to the run of a working fix.
     #[inline(never)]
     pub(crate) fn follow_fix_answers(&mut self) {
         let working = self.working_fix(self.at);
@@ -202,7 +205,7 @@ impl State {
         self.fit = true;
     }
 
-    /// Gives a lesson the run of its chosen fix. Returns the run before, if the learner has changed it.
+    /// Stages the chosen fix in the lesson at index `at`. Returns the replaced run if the learner had changed it.
     fn stage_attempt(&mut self, at: usize) -> Option<Timeline> {
         let working = self.working_fix(at);
         let (place, notebook) = (self.runs[at].place, &mut self.learn.fixes);
@@ -212,7 +215,7 @@ impl State {
         })?
     }
 
-    /// Gives a lesson the run of its chosen fix again, also while the learner is elsewhere.
+    /// Stages the chosen fix of `subject` again, even if that lesson is not shown.
     fn reload_fix_run(&mut self, subject: &Subject) {
         let is_it =
             |run| self.attempts_in(run).is_some_and(|attempts| attempts.subject == *subject);
@@ -237,7 +240,7 @@ impl State {
         self.runs.extend(displaced.flatten().map(Run::new));
     }
 
-    /// Opens the lesson's program in its editor, unless that has the learner's draft.
+    /// Opens the lesson's program in its editor, unless the editor already has the learner's draft.
     fn write_own(&mut self) {
         let Some(lesson) = self.run().lecture().map(|lecture| lecture.lesson().clone()) else {
             return;

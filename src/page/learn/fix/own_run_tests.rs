@@ -13,10 +13,11 @@ use crate::page::state::{Act, State};
 use crate::words::Lang;
 
 const LOCK: &str = "the-lock-that-expired";
-/// Its goal cuts a machine off for good, which no fix outlasts.
+/// A lesson whose goal cuts a machine off permanently, which no fix survives.
 const CUT_FOR_GOOD: &str = "found-the-next-morning";
 
-/// Wins a lesson's goal at the first place of its hint, and opens Fix it. `None`: the goal hands out no fault.
+/// Wins a lesson's goal by trying the hinted spots in order, and opens Fix it. Returns `None` if
+/// the goal has no fault to place.
 fn winner(id: &str) -> Option<State> {
     let mut page = at(&format!("learn/{id}/fix"));
     page.runs[page.at].teach(|lecture| {

@@ -10,23 +10,24 @@ use crate::lessons::{LessonState, Side};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum AttackResult {
     Stopped,
-    /// `is_like_lesson`: it has the lesson's settings and kinds of faults, so the script's reason is true of it.
+    /// The attack does damage. `is_like_lesson` means that it has the lesson's settings and kinds
+    /// of faults, so the script's explanation applies.
     Harms {
         is_like_lesson: bool,
     },
-    /// Its fault finds no target under the fix.
+    /// The attack's fault has no target under the fix.
     Misses,
 }
 
 impl Attempts {
-    /// Finds the fix that the lesson goes on with: the chosen one if it works, or else the latest that does.
+    /// Returns the fix that the lesson continues with: the chosen fix if it works, or else the latest fix that works.
     pub(super) fn working(&self) -> Option<&Attempt> {
         let mut picks = self.on_stage().into_iter().chain(self.tried.iter().rev());
         picks.find(|pick| pick.works() && !self.retired.contains(&pick.name))
     }
 
-    /// Gives the lesson the run of its working fix, or else of the chosen one. Returns the run before, if the learner has
-    /// changed it.
+    /// Stages the run of the lesson's working fix, or else of the chosen fix. Returns the replaced
+    /// run if the learner had changed it.
     #[inline(never)]
     pub(super) fn stage(&mut self, lecture: &mut LessonState) -> Option<Timeline> {
         let working = lecture.working_fix.as_ref().and_then(|name| self.named(name));
@@ -50,13 +51,14 @@ impl Attempts {
         lecture.try_out(run)
     }
 
-    /// Tells whether the chosen fix works, and the learner's attack harms all the same: its fault is beyond the search's.
+    /// Returns whether the chosen fix works but the learner's attack still does damage, because its
+    /// fault is outside the search's bounds.
     pub(super) fn is_attack_out_of_bounds(&self) -> bool {
         matches!(self.own_attack, Some(AttackResult::Harms { .. }))
             && self.on_stage().is_some_and(Attempt::works)
     }
 
-    /// Finds the round whose breaking run has to follow the chosen fix's `first` run.
+    /// Returns the round whose breaking run should play after `first`, the chosen fix's first run.
     pub(super) fn attack_to_come(&self, first: &Timeline) -> Option<usize> {
         let rounds = &self.on_stage()?.rounds;
         let last = rounds.last()?.as_ref()?;

@@ -215,7 +215,7 @@ fn a_changed_lesson_keeps_all_picks_and_judges_again_those_that_it_still_offers(
     assert_eq!(page.grades(), [None, Some(Fails)]);
 }
 
-/// Opens the lesson as a script of one's own, at Fix it.
+/// Opens `LESSON` as the user's own script, at Fix it.
 fn own_script_at_fix() -> State {
     let mut page = State::new(Lang::En, true);
     page.act(Act::Open(OpenRun(scripts::open(Lang::En, LESSON).ok().unwrap().0)));

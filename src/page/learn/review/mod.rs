@@ -16,7 +16,7 @@ pub(crate) enum ReviewMessage {
     Hint,
     /// Begin the healthy run again.
     Restart,
-    /// Begin it again, and go to the moment that the hints name.
+    /// Restart the run, and go to the step that the hints name.
     GoToMoment,
 }
 
@@ -65,7 +65,7 @@ impl State {
         (!self.course().lessons.contains(&id)).then_some(Route::Table(chapter))
     }
 
-    /// Notes what the latest message has won.
+    /// Records that the review's goal was broken, and marks the review as done once all three steps are won.
     pub(crate) fn note_review(&mut self) {
         let Some([_, has_broken, _]) = self.review_wins() else { return };
         if !has_broken && self.run().breaks_review() {

@@ -155,11 +155,12 @@ fn progress_survives_a_reload_and_another_lesson() {
     assert_eq!(progress, (vec![line], 1, true));
 }
 
-/// Searches a review's setup with one fault of any kind, and returns a script with the smallest run's fault as the stage offers it.
+/// Searches a review's setup with one fault, and returns a script of the smallest breaking run. The
+/// fault is rewritten in the form that the stage offers.
 fn script_found(review: &Lesson) -> String {
     let (setup, goal) = (&review.script.setup, review.fix_it().unwrap().goal.law);
     let mut bounds = Bounds { within: Bounds::outlasting(setup), ..Bounds::timed(1) };
-    // The chapter's lessons have shown holders that are late, and the class's exercise is to find something else.
+    // The chapter's lessons already show late lock holders, so the exercise is to find a different failure.
     if review.id == "review-locks" {
         bounds = bounds.with(Fault::Pause, 0).with(Fault::Cut, 0).with(Fault::Delay, 0);
     }
@@ -171,7 +172,7 @@ fn script_found(review: &Lesson) -> String {
     let script = found.small_script(&from, law, "").unwrap().to_string();
     // Without an event to follow, the script has its fault at a step.
     let Some(rule) = rule_at_event(&script) else { return script };
-    // The stage pauses for 40 s. To stop a machine for good, it crashes it.
+    // On the stage, a timed pause lasts 40 s, and a permanent stop is a crash.
     let rule = match rule.split_once(" pause ").map(|(cue, pause)| (cue, pause.split_once(' '))) {
         Some((cue, Some((node, _)))) => format!("{cue} pause {node} 40s"),
         _ => rule.replace(" pause ", " crash "),
@@ -203,7 +204,7 @@ fn the_hints_are_those_of_the_run_that_a_fresh_search_finds() {
 fn no_lesson_and_none_of_its_fixes_shows_the_code_of_a_review() {
     let code = |setup: &Setup| -> Vec<String> {
         let lines = Listings::of(setup).roles.into_iter().flat_map(|role| role.lines);
-        // Another time-out does not make it new code.
+        // Code that differs only in a timeout is not new.
         lines.map(|line| line.code.replace(char::is_numeric, "")).collect()
     };
     let unseen: Vec<_> = reviews().map(|review| code(&review.script.setup)).collect();

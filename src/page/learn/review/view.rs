@@ -77,9 +77,9 @@ pub(crate) fn next_label(lang: Lang, lecture: &LessonState) -> &'static str {
     if is_unsolved(lecture) { SKIP.say(lang) } else { Ui::of(lang).next }
 }
 
-/// Draws the open task of a review. It takes the focus, so that one Enter too many skips nothing.
+/// Draws a review's open task. The task takes the focus, so that an extra Enter does not skip it.
 ///
-/// `is_stepping`: that a step's caption has the place of the sentence with the goal.
+/// `is_stepping` means that a step's caption has replaced the sentence with the goal.
 pub(crate) fn task(lang: Lang, lecture: &LessonState, is_stepping: bool) -> Option<Html> {
     let (review, task) = (lecture.review.as_ref()?, lecture.review_task()?);
     let (mut said, mut buttons) = (Vec::new(), Vec::new());
@@ -92,7 +92,7 @@ pub(crate) fn task(lang: Lang, lecture: &LessonState, is_stepping: bool) -> Opti
         said.extend(is_stepping.then(|| ("goal", lecture.key(lang, false).into())));
         let hints = review.break_it.hints(lang);
         let given = &hints[..review.hints.min(hints.len())];
-        // The last hint repeats those before the moment.
+        // The last hint repeats the hints before `MOMENT_HINT`, so omit them once it is shown.
         let first = if given.len() > BreakIt::MOMENT_HINT { BreakIt::MOMENT_HINT - 1 } else { 0 };
         if !given.is_empty() {
             said.push(("hinted", given[first..].join(Text::new(" ", "").say(lang))));
@@ -120,7 +120,7 @@ pub(crate) fn task(lang: Lang, lecture: &LessonState, is_stepping: bool) -> Opti
     })
 }
 
-/// Returns the answer to the latest mark, with its class.
+/// Returns the CSS class and the feedback for the line that was marked last.
 fn answer_to_mark(lang: Lang, id: &str, review: &Review) -> Option<(&'static str, String)> {
     let line = *review.marks.last()?;
     if review.is_right(line) {

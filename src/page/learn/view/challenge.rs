@@ -1,4 +1,4 @@
-//! What a challenge asks for and how far one is, above the diagram.
+//! The banner above the diagram, with a challenge's goal and the user's progress.
 
 use yew::prelude::*;
 
@@ -46,7 +46,7 @@ pub fn challenge(state: &State, act: &Callback<Act>) -> Html {
     banner(ui, won, &said, &more, buttons, act)
 }
 
-/// The reverse: a run that somebody is to cure.
+/// Draws the banner for a run that the user has to cure.
 fn cure(state: &State, act: &Callback<Act>) -> Html {
     if state.run().script_to_cure().is_none() {
         return Html::default();

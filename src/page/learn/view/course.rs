@@ -1,4 +1,5 @@
-//! The followed course on the map: its lessons, and for finished ones the score, the rule and whether to take them again.
+//! The card of the followed course on the map. Each finished lesson has its score, its rule, and an
+//! offer to retake it if answers were wrong.
 
 use yew::prelude::*;
 

@@ -1,4 +1,5 @@
-//! A close-up of a lesson's run. Its place is there at once; its run is played later, in a task of its own, and only once.
+//! A close-up of a lesson's run. The placeholder renders immediately; the run is played in a later
+//! task, and the picture is cached.
 
 use std::cell::RefCell;
 use std::sync::Arc;
@@ -26,7 +27,7 @@ thread_local! {
 #[derive(Properties, PartialEq)]
 pub(crate) struct LessonPictureProps {
     pub(crate) cover: &'static Cover,
-    /// The step to show, if not that of the damage.
+    /// The step to show, or `None` for the step of the damage.
     #[prop_or_default]
     pub(crate) step: Option<usize>,
     /// The text for screen readers. Without one, the picture only illustrates the text beside it.

@@ -1,4 +1,4 @@
-//! A lesson's last screen: before and after, and below the rule what to do next.
+//! A lesson's last screen: the results before and after the cure, and the ways to continue.
 
 use yew::prelude::*;
 
@@ -27,7 +27,8 @@ const DIFFERENT_RUNS: Text = Text::new("The cure, in a different run", "修复�
 const BOTH: Text = Text::new("Both timelines", "对比时间线");
 const MESSAGES: Text = Text::new("messages", "消息");
 
-/// Draws how the lesson's runs end. `is_calm`: in the stage's place, with a close-up of the first two.
+/// Draws how the lesson's runs end. With `is_calm`, the result replaces the stage and has close-ups
+/// of the first two runs.
 #[hook]
 pub(crate) fn use_before_and_after(state: &State, is_calm: bool) -> Option<Html> {
     let lang = state.lang;
@@ -63,8 +64,8 @@ pub(crate) fn use_before_and_after(state: &State, is_calm: bool) -> Option<Html>
     (*drawn).clone()
 }
 
-/// Draws the results of a mistake and its cures, each after its head if it has one. If the books agree, the costs differ.
-/// A side with an entry in `omissions` shows that text, and gets no tick.
+/// Draws the results of a mistake and its cures, each below its entry in `heads`, if any. Adds message counts if the
+/// first two runs have equal books and no damage. A side with an entry in `omissions` shows that text and gets no tick.
 pub(crate) fn comparison(
     lang: Lang,
     arena: &Arena,

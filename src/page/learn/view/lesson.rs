@@ -31,7 +31,7 @@ const ABOUT: Text = Text::new("How it works", "工作原理");
 const SKIP: Text = Text::new("Skip", "跳过");
 const SCENARIO: Text = Text::new("Scenario", "场景");
 
-/// Draws what the run's script says of it. Without a task, `otherwise` is one press away.
+/// Draws the title and task of the run's script. Without a task, shows `otherwise` in a collapsed section.
 pub(crate) fn task(state: &State, otherwise: &str) -> Html {
     let lang = state.lang;
     let run = state.run().look();
@@ -56,11 +56,11 @@ pub(crate) fn lesson(state: &State, lecture: &LessonState, act: &Callback<Act>) 
     let next = next_lesson(state, lecture)
         .map(|next| labelled(state.lang, NEXT.say(state.lang), next.title(state.lang)));
     let story = match fix_it(state, act) {
-        // The key keeps the next text from opening as far down as the list was scrolled.
+        // The key keeps the next screen from inheriting the list's scroll position.
         Some(fixes) => {
             html! { <div class="story" key="fix">{ review::steps(state, lecture) }{ receipt(state) }{ fixes }{ class_here(state, act) }</div> }
         }
-        // It may scroll, also where it has no button.
+        // The story is focusable so that the keyboard can scroll it even if it has no button.
         None => html! {
             <div class="story" tabindex={(lecture.number() > 0).then_some("0")}>
                 { words(state, lecture, act) }
@@ -71,7 +71,7 @@ pub(crate) fn lesson(state: &State, lecture: &LessonState, act: &Callback<Act>) 
     html! { <>{ heading(state, lecture, act) }{ story }{ buttons(state, lecture, act) }</> }
 }
 
-/// Draws the way back and the lesson's title. A cover has its title in its words.
+/// Draws the back link and the lesson's title. On a cover, `words` draws the title.
 fn heading(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
     let (lang, lesson, is_cover) = (state.lang, lecture.lesson(), lecture.number() == 0);
     let is_new = is_cover && state.screen.place != Place::Teach && state.done.is_empty();
@@ -97,7 +97,7 @@ pub(super) fn is_last(state: &State, lecture: &LessonState) -> bool {
     lecture.ends() && state.fix_slide(true).is_none()
 }
 
-/// Finds what follows the last screen in the place of a lesson: a chapter's table, or a course's results.
+/// Returns the label and route of the chapter's table or the course's results, if either follows the last screen.
 fn closing(state: &State, lecture: &LessonState) -> Option<(&'static str, Route)> {
     let results = state.results_after_course().map(|route| (RESULTS.say(state.lang), route));
     let table = state.table_after_review().map(|route| (Ui::of(state.lang).next, route));
@@ -149,7 +149,7 @@ pub(crate) fn buttons(state: &State, lecture: &LessonState, act: &Callback<Act>)
     }
 }
 
-/// Tells whether the screen's question has no answer, its Fix it no fix that works, or its task no result.
+/// Returns whether the screen has an unanswered question, an unfinished task, or a Fix it without a working fix.
 fn is_undone(state: &State, lecture: &LessonState) -> bool {
     state.is_asking()
         || lecture.is_scheduling()
@@ -170,8 +170,8 @@ fn scenarios(lang: Lang, lesson: &Lesson, act: &Callback<Act>) -> Html {
     }
 }
 
-/// Buttons for the previous and the next beat, and the position between them: the current one from 1,
-/// the total, whether it is the first, whether it is the last.
+/// Draws Previous, Next, and dots for beat `number` (from 1) of `count`. `begins` disables Previous
+/// at the first beat, and `ends` disables Next at the last.
 pub(crate) fn navigation(
     ui: &Ui,
     (number, count): (usize, usize),
@@ -197,7 +197,7 @@ pub(crate) fn navigation(
     }
 }
 
-/// The second press of a double click does nothing.
+/// Returns a click handler that ignores the second click of a double click.
 pub(crate) fn on_press(act: &Callback<Act>, does: Act) -> Callback<MouseEvent> {
     let act = act.clone();
     Callback::from(move |event: MouseEvent| {
@@ -207,7 +207,7 @@ pub(crate) fn on_press(act: &Callback<Act>, does: Act) -> Callback<MouseEvent> {
     })
 }
 
-/// The button that starts the lesson's challenge, if it has one.
+/// Draws the button that starts the lesson's challenge, if it has one.
 pub(crate) fn challenge(lang: Lang, lesson: &Lesson, act: &Callback<Act>) -> Html {
     let ui = Ui::of(lang);
     if lesson.script.task.challenge.is_none() || lesson.is_own() {

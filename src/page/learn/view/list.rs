@@ -22,7 +22,7 @@ pub(super) fn rows(state: &State, ids: &[&'static str]) -> Html {
     html! { <ul class="map-list">{ for lessons.map(|lesson| row(state, lesson, Html::default())) }</ul> }
 }
 
-/// Returns a lesson's subtitle, or the teaser of one that is in no chapter.
+/// Returns a lesson's subtitle, or its teaser if the lesson is in no chapter.
 pub(super) fn subtitle(lesson: &Lesson, lang: Lang) -> &str {
     let listed = chapters::all().find(|listed| listed.id == lesson.id);
     listed.map_or(lesson.teaser(lang), |listed| listed.subtitle.say(lang))

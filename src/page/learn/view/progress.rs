@@ -101,7 +101,8 @@ struct FilesProps {
 #[component]
 fn Files(FilesProps { text, opened, has_ticks }: &FilesProps) -> Html {
     let (lang, send, place) = (use_lang(), use_send(), use_node_ref());
-    // A file may be dropped far from here. The frame lets the home restore its own scrolling first.
+    // Scroll to the result, since a file can be dropped anywhere. Wait a frame, so that the home
+    // restores its scroll position first.
     use_effect_with((*opened, place.clone()), |(opened, place)| {
         let frame = opened.and(place.cast::<Element>()).map(|place| {
             gloo::render::request_animation_frame(move |_| place.scroll_into_view_with_bool(false))
@@ -113,7 +114,7 @@ fn Files(FilesProps { text, opened, has_ticks }: &FilesProps) -> Html {
         if let Some(file) = first_file(&field) {
             open(file, send.clone());
         }
-        // So that the same file can be chosen again.
+        // Reset the field, so that the same file can be chosen again.
         field.set_value("");
     };
     let result = opened.map(|opened| match opened {
@@ -137,12 +138,12 @@ pub(crate) fn use_dropped_progress(state: &State, send: &Callback<Message>) {
     let is_on_map = state.screen.is_home && state.screen.place == Place::Learn;
     use_effect_with((is_on_map, send.clone()), move |(_, send)| {
         let (window, send) = (gloo::utils::window(), send.clone());
-        // In the capture phase, so that no editor takes the file for code.
+        // Listen in the capture phase, so that no editor takes the file for code.
         let options =
             EventListenerOptions { passive: false, ..EventListenerOptions::run_in_capture_phase() };
         let over = EventListener::new_with_options(&window, "dragover", options, |event| {
             let types = property(&property(event, "dataTransfer"), "types");
-            // A field for files takes a drop only if the browser is left to it.
+            // A file input accepts a drop only if the default action is not prevented.
             let is_field = property(&property(event, "target"), "type") == "file";
             if !is_field
                 && types.dyn_ref::<Array>().is_some_and(|types| types.includes(&"Files".into(), 0))

@@ -1,4 +1,4 @@
-//! A question of a lesson and what has come of it: for one learner, or for a class whose hands are counted.
+//! A lesson's question and its result, for one learner or for a class that votes.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -24,7 +24,7 @@ const ANSWER: Text = Text::new("The answer:", "正确答案：");
 const WERE_RIGHT: Text =
     Text::new("{} of {} were right. The answer:", "{1} 人中有 {0} 人答对。正确答案：");
 
-/// A choice also plays on to the answer. A class sees its votes when voting is over.
+/// Draws a question. Clicking a choice answers it and plays on. A class sees its votes once voting has closed.
 pub(crate) fn question(
     state: &State,
     lecture: &LessonState,
@@ -53,7 +53,8 @@ pub(crate) fn question(
         }
     };
     let labels: Vec<&str> = asked.choices.iter().map(String::as_str).collect();
-    // Another question has fields of its own. It takes the focus as a whole, so that one Enter too many answers nothing.
+    // The key gives each question fresh fields. Focus the group rather than a choice, so that an
+    // extra Enter gives no answer.
     html! {
         <div class="question" key={asked.text.clone()} role="group" aria-labelledby="asked" tabindex="-1" data-next="">
             <h3>{ ui.predict }</h3>

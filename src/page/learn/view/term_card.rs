@@ -24,8 +24,8 @@ pub(super) struct TermMarkProps {
     pub(super) children: Html,
 }
 
-/// Words that open their explanation. A `<button>` would not wrap with its line, so the text would jump when the
-/// glossary arrives.
+/// Draws a term that opens its explanation when pressed. A `<button>` would not wrap with its line,
+/// so the text would jump when the glossary arrives.
 #[component]
 pub(super) fn TermMark(TermMarkProps { term, lang, children }: &TermMarkProps) -> Html {
     let (mark, card, open) = (use_node_ref(), use_node_ref(), use_state_eq(|| false));
@@ -63,13 +63,13 @@ pub(super) fn TermMark(TermMarkProps { term, lang, children }: &TermMarkProps) -
         <>
             <span class="term" role="button" tabindex="0" aria-expanded={is_open.to_string()} ref={mark}
                 onclick={move |_| set_open.set(!is_open)}>{ children.clone() }</span>
-            // The story clips what it holds.
+            // Use a portal, because the story clips its content.
             if is_open { { create_portal(explanation(), body().into()) } }
         </>
     }
 }
 
-/// Hears an event before the player does, to which Space and Escape also mean something.
+/// Listens in the capture phase, ahead of the player, which also handles Space and Escape.
 fn capture(name: &'static str, hear: impl FnMut(&Event) + 'static) -> EventListener {
     let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     EventListener::new_with_options(&window(), name, options, hear)

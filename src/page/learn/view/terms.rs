@@ -20,7 +20,7 @@ pub(crate) fn explained(lecture: &LessonState, lang: Lang, text: &str) -> Html {
     marked(lecture, lang, text, &prose)
 }
 
-/// Lists the new terms in the labels of buttons, as a button cannot hold another.
+/// Draws the new terms in buttons' labels as a separate list, because buttons cannot be nested.
 pub(crate) fn terms_of(lecture: &LessonState, lang: Lang, labels: &[&str]) -> Html {
     let mut marks = Vec::new();
     for mention in lecture.new_terms(lang, labels) {

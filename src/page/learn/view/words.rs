@@ -52,12 +52,13 @@ pub(super) fn only_asks(state: &State, lecture: &LessonState) -> bool {
     state.shows_question() && lecture.asks_apart()
 }
 
-/// Tells whether a try's result has the place of the part's text. Beside a slider nothing may move.
+/// Returns whether the result of the learner's try replaces the part's text. With a slider it does
+/// not, so that the layout stays still during a drag.
 fn try_replaces_text(lecture: &LessonState) -> bool {
     lecture.shows_own_try() && lecture.lease_slider().is_none()
 }
 
-/// Returns the task that waits for the learner's hand.
+/// Returns the task that the learner has yet to perform.
 pub(super) fn open_task<'l>(state: &State, lecture: &'l LessonState) -> Option<&'l str> {
     let waits = (lecture.arrived() || lecture.is_holding())
         && !only_asks(state, lecture)
@@ -95,9 +96,9 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
     let beat = state.beat().map(|(beat, ..)| beat.words.say(lang));
     let has_left = !state.is_under_way() && !lecture.arrived() && beat.is_none();
     let breaks_it = lecture.review_task() == Some(ReviewTask::Break) && lecture.position() > 0;
-    // The lesson's sentence is about another moment, so the step's own takes its place.
+    // The lesson's sentence is about another step, so the current step's caption replaces it.
     let is_stepping = (has_left || breaks_it) && !state.playing;
-    // One thing after the other: the answer when the run has given it, and then the next question.
+    // Show the answer once the run has reached it, and the next question only afterwards.
     let only_asks = only_asks(state, lecture);
     let is_answered = state.phase().map_or(!state.leads(), |phase| phase == Phase::Answered);
     let verdict = if presents { lecture.answer(lang) } else { lecture.verdict(lang) };
@@ -107,10 +108,10 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
     let is_rule = lecture.ends() && !lecture.lesson().is_own() && lecture.review.is_none();
     let change = if tells && !only_asks && !is_rule { lecture.change(lang) } else { None };
     let asked = if state.shows_question() { lecture.question(lang) } else { None };
-    // A sentence comes when its event happens. Until then the events on the way are told.
+    // A sentence appears when its event happens. Until then, describe the events on the way.
     let is_coming = state.is_under_way() && !lecture.is_holding() && tells;
     let earlier = is_coming.then(|| lecture.on_the_way(lang)).flatten();
-    // Homework leads past the part that introduces the system.
+    // Homework skips the part that introduces the system, so repeat that part's text.
     let is_homework =
         state.back_to_homework().is_some() && lecture.review_task() == Some(ReviewTask::Break);
     let premise = if is_homework { lecture.lesson().script.task.parts.first() } else { None };
@@ -149,7 +150,7 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
     }
 }
 
-/// Says which run the screen shows, where that has just changed.
+/// Draws a line that names the shown run, if the run has just changed.
 fn lead_in(lang: Lang, lecture: &LessonState, only_asks: bool) -> Option<Html> {
     let follows_case = matches!(lecture.screen_beside(false), Some(Some(Interlude::Case(_))));
     let (class, text, reason) = match lecture.interlude() {
@@ -167,7 +168,7 @@ fn lead_in(lang: Lang, lecture: &LessonState, only_asks: bool) -> Option<Html> {
     )
 }
 
-/// Draws the screen's sentence, and its paragraphs if they are asked for. A part without a slide has only those.
+/// Draws the screen's sentence, and its paragraphs if expanded. A part without a `slide` line has only paragraphs.
 fn sentence(state: &State, lecture: &LessonState, asks: bool) -> Html {
     let (lang, presents) = (state.lang, state.guise == DisplayMode::Presented);
     let (key, text) = (lecture.key(lang, asks), lecture.text(lang));
@@ -203,7 +204,7 @@ fn More(MoreProps { is_open }: &MoreProps) -> Html {
     }
 }
 
-/// Says where the lesson stands in a trainer's course.
+/// Draws the lesson's position in a trainer's course.
 fn course(state: &State, lecture: &LessonState) -> Option<Html> {
     let (lang, number) = (state.lang, state.course().number(lecture.lesson())?);
     Some(html! {

@@ -1,4 +1,4 @@
-//! "Your turn": the task, the gesture or button that solves it, and what has come of another move.
+//! "Your turn": the task, the gesture or button that solves it, and the result of any other move.
 
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
@@ -39,9 +39,9 @@ pub(super) fn your_turn(
     act: &Callback<Act>,
 ) -> Html {
     let (lang, label) = (state.lang, task.trim_end_matches(['.', '。']));
-    // Each part has a button of its own, so that the end of one press does not click the next.
+    // Key the button by part, so that releasing a press does not click the next part's button.
     let key = lecture.number();
-    // Whoever has asked for a goal's solution need not find its gesture.
+    // A learner who has asked for a goal's solution gets a button instead of having to find the gesture.
     let is_pressed = lecture.is_at_solution() && lecture.try_kind() == TryKind::Plain;
     match if is_pressed { TryKind::Next } else { lecture.try_kind() } {
         TryKind::Next => html! {
@@ -79,9 +79,9 @@ pub(super) fn your_turn(
 struct HoldProps {
     label: String,
     is_gripped: bool,
-    /// Without motion no clock runs, and only a plain press is left.
+    /// Whether the button can be held. With reduced motion no clock runs, so only a plain press works.
     can_hold: bool,
-    /// The steps that the fault has lasted, of so many.
+    /// The number of steps that the fault has lasted, out of `steps`.
     done: usize,
     steps: usize,
 }
@@ -95,7 +95,7 @@ fn HoldButton(props: &HoldProps) -> Html {
         let button = button.clone();
         move |event: PointerEvent| {
             if event.is_primary() && event.button() == 0 {
-                // It fails only for a pointer that is gone.
+                // Capturing fails only if the pointer no longer exists.
                 let _ = button
                     .cast::<Element>()
                     .map(|button| button.set_pointer_capture(event.pointer_id()));
@@ -153,7 +153,7 @@ fn how(state: &State, lecture: &LessonState) -> Option<String> {
     )
 }
 
-/// Draws the result of the learner's own try. It takes the place of the part's text, which tells of another run.
+/// Draws the result of the learner's own try. It replaces the part's text, which describes another run.
 pub(super) fn own_try(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
     let (lang, world) = (state.lang, lecture.timeline().world());
     if let Some(task) = lecture.your_turn(lang)
@@ -183,7 +183,8 @@ pub(super) fn own_try(state: &State, lecture: &LessonState, act: &Callback<Act>)
     }
 }
 
-/// Draws the way back to the lesson's moment. After a fault that no task asked for, it first tells what that has done.
+/// Draws a button that returns to the lesson's step. After a fault that no task asked for, first
+/// describes the fault's effect.
 pub(super) fn aside(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
     let (lang, ui, run) = (state.lang, Ui::of(state.lang), lecture.timeline());
     let has_left = !lecture.is_on_its_way();

@@ -17,7 +17,7 @@ impl Lab {
 }
 
 impl State {
-    /// Lets the run follow a changed field, if that is a slider of What if?.
+    /// Updates the run if the changed field is a slider of What if?.
     pub(super) fn follow_what_if_field(&mut self, name: &str, value: &str) {
         if let Some(dial) = name.strip_prefix(DIAL) {
             self.turn_dial(dial.parse().unwrap_or(0), value.parse().unwrap_or(0));
@@ -32,7 +32,7 @@ impl State {
         }
     }
 
-    /// Shows the run that the sheet is about with another value of one of its numbers, from start to end.
+    /// Replays the sheet's run with slider `dial` set to `value`, and shows the whole result.
     fn turn_dial(&mut self, dial: usize, value: u64) {
         let asked = self.lab.slots.first().and_then(|slot| runner::replay(&slot.shown.script));
         let Some(asked) = asked else { return };
@@ -72,7 +72,7 @@ impl State {
         Some(slots.collect())
     }
 
-    /// Every other branch of every open run.
+    /// Lists every branch of every open run, except `one`.
     fn others(&self, one: &Slot) -> Vec<Slot> {
         let branches = |at: usize| self.runs[at].look().branches().len();
         let all = (0..self.runs.len()).flat_map(|at| (0..branches(at)).map(move |id| (at, id)));

@@ -1,18 +1,18 @@
-//! Keeps a sheet while its place is left, and brings it back.
+//! Stores a sheet when the user leaves its place, and restores the sheet on return.
 
 use super::{Lab, State};
 use crate::lab::ask::Command;
 use crate::lab::sheet::Block;
 
 impl Lab {
-    /// Takes the sheet away, for a place that is left. Its job goes on until another begins.
+    /// Closes the sheet and returns it for `resume_lab`. Its job continues until another job begins.
     pub(crate) fn park(&mut self) -> Lab {
         let parked = self.clone();
         self.put_away();
         parked
     }
 
-    /// Tells whether two sheets answer one question about one run.
+    /// Returns whether two sheets answer the same question about the same run.
     pub(crate) fn asks_the_same(&self, other: &Lab) -> bool {
         let [run, other_run] = [self, other].map(|lab| lab.slots.first().map(|slot| &slot.shown));
         self.command == other.command && run == other_run
@@ -20,7 +20,7 @@ impl Lab {
 }
 
 impl State {
-    /// Brings back a parked sheet. A verdict is not searched for again.
+    /// Restores a parked sheet. A finished search is not repeated unless the language has changed.
     pub(crate) fn resume_lab(&mut self, parked: Lab) {
         if !parked.is_open() {
             return;
@@ -32,7 +32,7 @@ impl State {
         self.ask(if stands { Command::Leave } else { Command::Refresh }, None);
     }
 
-    /// Begins the sheet's job again: the laboratory has only one at a time.
+    /// Restarts the sheet's job, which was lost because the laboratory runs only one job at a time.
     pub(super) fn restart_job(&mut self) {
         let fields = self.lab.blocks().filter_map(|block| match block {
             Block::Field(field) => Some((field.name, field.value)),

@@ -10,7 +10,7 @@ use crate::page::{say, scripts};
 #[derive(Clone, PartialEq)]
 pub(crate) struct Slot {
     pub(crate) shown: Shown,
-    /// Where it is open, if it is.
+    /// The run's branch in the player, if the run is open.
     pub(super) home: Option<OpenBranch>,
 }
 
@@ -18,12 +18,12 @@ pub(crate) struct Slot {
 pub(super) struct OpenBranch {
     pub(super) run: Run,
     pub(super) branch: BranchId,
-    /// A lesson's run may have another one by now.
+    /// The setup when the branch was recorded. A lesson's run may have changed its setup since.
     pub(super) setup: Setup,
 }
 
 impl OpenBranch {
-    /// Where a run stands now.
+    /// Records the current branch and setup of `run`.
     pub(super) fn of(run: &Run) -> OpenBranch {
         let now = run.look();
         OpenBranch { run: run.clone(), branch: now.current(), setup: now.setup().clone() }
@@ -36,7 +36,7 @@ impl OpenBranch {
 }
 
 impl State {
-    /// A branch of an open run, by default the current one.
+    /// Creates a slot for a branch of the open run `at`, by default the current branch.
     pub(crate) fn slot(&self, at: usize, branch: Option<BranchId>) -> Slot {
         let run = self.runs[at].clone();
         let (shown, branch) = run.survey(|timeline| {
@@ -56,7 +56,7 @@ impl State {
         Slot { shown, home: Some(OpenBranch { run, branch, setup }) }
     }
 
-    /// The slot's run as it is now, if it is open.
+    /// Returns `slot` updated from its run, or unchanged if that run is not open.
     pub(super) fn refreshed_slot(&self, slot: &Slot) -> Slot {
         let home = slot.home.as_ref().and_then(|home| {
             let at = self.index_of(&home.run)?;

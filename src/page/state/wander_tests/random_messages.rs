@@ -37,7 +37,7 @@ use crate::page::teach::turning::SlidePosition;
 use crate::page::weak_spots::SpotsMessage;
 use crate::page::why::WhyMessage;
 
-/// The number of variants of [`Message`]. A new one gets an arm in [`message`].
+/// The number of [`Message`] variants that the thorough test must send. A new variant needs an arm in [`message`].
 pub(super) const KINDS: usize = 28;
 
 /// Makes a message, or none if the chosen kind has no control on the screen.

@@ -18,9 +18,9 @@ use crate::json;
 
 const BEGIN: &str = "FAULTLINE1(";
 const END: char = ')';
-/// No mail program wraps a line of this length, also after a few rounds of quoting.
+/// The line length of a code: short enough that mail programs do not wrap it, even after repeated quoting.
 const LINE: usize = 48;
-/// The longest code: the judge's largest run for each exercise, and more.
+/// The maximum length of a code, which fits the largest accepted run for every exercise with room to spare.
 const LONGEST: usize = 128 << 10;
 
 /// A code that was cut off or changed, with as much of its name as can be read.
@@ -43,7 +43,7 @@ impl Homework {
     }
 }
 
-/// Makes a name one short line, without the characters that would turn the text around it.
+/// Reduces a name to one short line, without bidirectional controls, which would reorder the surrounding text.
 fn plain(name: &str) -> String {
     let is_shown = |sign: &char| !matches!(sign, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
     let signs =

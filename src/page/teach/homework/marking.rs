@@ -14,9 +14,9 @@ use crate::page::teach::results::line;
 use crate::words::text::{fill, labelled};
 use crate::words::{Lang, Text};
 
-/// As many as a class has phones.
+/// The maximum number of hand-ins, which equals a class's limit on phones.
 pub(super) const MOST_HAND_INS: usize = 500;
-/// So many are judged between two drawings of the page.
+/// The number of hand-ins judged between two redraws.
 const AT_ONCE: usize = 10;
 
 pub(super) const NAME: Text = Text::new("Name", "姓名");
@@ -46,7 +46,7 @@ const FIRST_PICK: Text = Text::new("first pick", "最先选的");
 pub(crate) struct Marking {
     /// The ids of the exercises that are set.
     pub(super) tasks: Vec<String>,
-    /// The hand-ins. Those beyond the marks wait for the judge.
+    /// The hand-ins. Those from index `marks.len()` on are not judged yet.
     hand_ins: Vec<Homework>,
     /// For each judged hand-in, the solutions that count, by the ids of their exercises.
     #[serde(skip)]
@@ -54,11 +54,11 @@ pub(crate) struct Marking {
     pub(super) troubles: Vec<HandInError>,
 }
 
-/// A text or a code that gave no row. Each names its file first, or is empty there.
+/// The reason why a text or code added no row. The first field is the file's name, empty for pasted text.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub(super) enum HandInError {
     NoCode(String),
-    /// The code's number in that text, and its name.
+    /// A damaged code: the file, the code's number in that file, and the student's name.
     Damaged(String, usize, String),
     Full,
 }
@@ -86,7 +86,7 @@ impl Marking {
         *self = Marking { tasks: std::mem::take(&mut self.tasks), ..Marking::default() };
     }
 
-    /// Takes in the codes of a text. One that is there already, as in a quoted mail, adds nothing.
+    /// Adds the codes in `text`. Ignores duplicates, such as those in a quoted mail.
     pub(super) fn collect(&mut self, file: &str, text: &str) {
         let codes = read_all(text);
         if codes.is_empty() {
@@ -142,7 +142,7 @@ impl Marking {
         }
     }
 
-    /// Lists the exercises that are set, or that a hand-in was given.
+    /// Lists the exercises that the trainer has set or that any hand-in lists.
     pub(super) fn columns(&self) -> Vec<Exercise> {
         let all = self.hand_ins.iter().flat_map(|hand_in| &hand_in.tasks).chain(&self.tasks);
         Exercise::all()
@@ -225,7 +225,7 @@ impl ExerciseResult<'_> {
         }
     }
 
-    /// Tells of hints, and of a first pick that is not the solution.
+    /// Returns a note on the hints used, or on a first pick that differs from the solution.
     pub(super) fn remark(&self, lang: Lang) -> Option<String> {
         let detail = self.hints_or_first_pick(lang);
         let is_news = !["", "0", self.outcome(lang)].contains(&detail.as_str());
@@ -249,7 +249,7 @@ impl HandInError {
 }
 
 impl State {
-    /// Opens the run that the judge has made of a solution.
+    /// Opens the judged run of the solution to exercise `id` in `row`.
     pub(super) fn watch_hand_in(&mut self, row: usize, id: &str) {
         let solutions = self.teach.marking.marks.get(row).into_iter().flatten();
         let Some((_, solution)) = solutions.into_iter().find(|(solved, _)| solved == id) else {

@@ -17,16 +17,16 @@ use crate::page::route::Route;
 use crate::page::state::State;
 pub(crate) use code::has_code;
 
-/// A name is cut after so many characters.
+/// The maximum length of a student's name, in characters.
 const LONGEST_NAME: usize = 80;
 
-/// A student's homework. A code holds the same, with only the work on its tasks.
+/// A student's homework. A hand-in code holds the same data, but only the work on the current tasks.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Homework {
     name: String,
     /// The ids of the exercises of the link that was opened last.
     tasks: Vec<String>,
-    /// It outlives the link, so a second homework costs nothing of the first.
+    /// The work on all exercises, including those of earlier links, so that new homework loses nothing.
     work: Vec<Work>,
 }
 
@@ -35,9 +35,9 @@ pub(crate) enum HomeworkMessage {
     Name(String),
     /// Add these exercises to the trainer's homework, or take them out.
     Set(Vec<Exercise>, bool),
-    /// Take in the codes in a text. The first text names its file, or is empty.
+    /// Add the codes in a text. The fields are the file's name, which may be empty, and the text.
     Collect(String, String),
-    /// Judge some of the codes that wait.
+    /// Judge the next batch of hand-ins.
     Judge,
     /// Play the solution in a row of the table, to the exercise with this id.
     Watch(usize, String),
@@ -61,7 +61,7 @@ impl Homework {
         self.work_on(id).is_some_and(|work| !work.solution.is_empty())
     }
 
-    /// Notes work, unless that exercise is solved. The first pick stays, and no hint is taken back.
+    /// Records `work`, unless its exercise is already solved. Keeps the first pick and the highest hint count.
     fn note(&mut self, mut work: Work) {
         if self.has_solved(&work.exercise) {
             return;
@@ -109,14 +109,14 @@ impl State {
         (!homework.tasks.is_empty()).then(|| Route::homework(homework.exercises()))
     }
 
-    /// Returns the way back from a review that is a part of the homework.
+    /// Returns the route to the homework, if the open review is part of it.
     pub(crate) fn back_to_homework(&self) -> Option<Route> {
         let review = self.run().lecture()?.lesson().id;
         let is_set = self.learn.homework.exercises().any(|exercise| exercise.review == review);
         if is_set && self.screen.place == Place::Learn { self.homework_route() } else { None }
     }
 
-    /// Opens the homework of a link. `None`: it names an exercise that does not exist.
+    /// Opens the homework of a link. Returns `None` if `names` is empty or has an unknown exercise.
     pub(crate) fn open_homework(&mut self, names: &str) -> Option<()> {
         let names: Vec<&str> = names.split('.').filter(|name| !name.is_empty()).collect();
         let tasks = Exercise::all().filter(|exercise| names.contains(&&*short_name(*exercise)));

@@ -47,7 +47,7 @@ pub(crate) fn opening(state: &State, act: &Callback<Act>) -> Html {
     }
 }
 
-/// Draws the list to jump to. Parts have only numbers, as the class reads along.
+/// Draws the list of slides to jump to. Parts are shown only by number, because the class can see the list.
 pub(crate) fn slide_list(state: &State) -> Html {
     let mut parts = Vec::new();
     for number in 1..=state.run().lecture().map_or(0, |lecture| lecture.count()) {

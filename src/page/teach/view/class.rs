@@ -46,7 +46,8 @@ thread_local! {
     static STUDENTS: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
-/// Returns the link to give to others, without `?present`. In a class it leads to the lasting copy, or else to the server.
+/// Returns a link to share, without `?present`. In a class, the link points to the site's permanent
+/// copy, or else to the class's server.
 pub(crate) fn link_for_others(fragment: &str) -> String {
     let own = if cfg!(target_arch = "wasm32") { browser::address_with("") } else { String::new() };
     match STUDENTS.with_borrow(Clone::clone) {
@@ -79,7 +80,7 @@ fn goal_progress(state: &State) -> Option<Html> {
     })
 }
 
-/// Draws the class's address for whoever comes late, and at a goal its tries.
+/// Draws the class's address for latecomers and, at a goal, the count of tries.
 pub(crate) fn class_here(state: &State, act: &Callback<Act>) -> Html {
     let Some(class) = &state.class else { return Html::default() };
     let said = match class.students.first() {
@@ -142,7 +143,8 @@ pub(crate) fn Invitation(props: &InvitationProps) -> Html {
     }
 }
 
-/// Keeps the links for others, the focus on the count of hands, and a student's strip up to date.
+/// Updates the site for shared links, focuses the field for counting hands, and reports a student's
+/// work to `static/strip.js`.
 #[hook]
 pub(crate) fn use_class(state: &State) {
     let server = state.class.as_ref().and_then(|class| class.students.first());
@@ -155,7 +157,7 @@ pub(crate) fn use_class(state: &State) {
             && let Some(field) = field
             && let Ok(field) = field.dyn_into::<web_sys::HtmlElement>()
         {
-            // Fails only if it has left the page.
+            // Fails only if the field has been removed from the page.
             let _ = field.focus();
         }
     });

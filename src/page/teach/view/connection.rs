@@ -1,6 +1,6 @@
-//! The trainer's connection to the server of a class: it says what the phones are to show, and hears what they chose.
+//! The trainer's connection to the class's server: sends the screen for the phones, and receives their votes.
 //!
-//! It asks again and again, since some networks stop everything but short requests.
+//! The page polls, since some networks block everything but short requests.
 
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
@@ -44,7 +44,7 @@ pub(crate) struct ClassConnectionProps {
     pub(crate) shown: Option<Shown>,
 }
 
-/// Talks to the server while it is in the page, and warns when that does not answer.
+/// Polls the server while mounted, and shows a warning when the server does not answer.
 #[component]
 pub(crate) fn ClassConnection(ClassConnectionProps { shown }: &ClassConnectionProps) -> Html {
     let (act, unsent, is_away) = (use_act(), use_mut_ref(Vec::new), use_state_eq(|| false));
@@ -52,7 +52,8 @@ pub(crate) fn ClassConnection(ClassConnectionProps { shown }: &ClassConnectionPr
     use_effect_with((), move |()| spawn_local(keep_in_touch(queue, act, set_away)));
     use_effect_with(shown.clone(), move |shown| {
         if let Some(shown) = shown {
-            // The latest replaces the others, except for answers: the phones' scores are made of those.
+            // The latest screen replaces unsent screens, except those with answers, from which the
+            // phones' scores are computed.
             let mut unsent = unsent.borrow_mut();
             unsent.retain(|earlier| !earlier.truth.is_empty());
             unsent.push(Rc::new(shown.clone()));
@@ -86,7 +87,7 @@ async fn keep_in_touch(
             }
         }
     };
-    // Runs from the first request that has no answer.
+    // The warning's timer, which starts at the first unanswered request.
     let mut alarm = None;
     while let Some(unsent) = unsent.upgrade() {
         alarm.get_or_insert_with(|| Timeout::new(WARN_AFTER_MS, warn.clone()));
@@ -99,7 +100,8 @@ async fn keep_in_touch(
     }
 }
 
-/// Sends the untold screens, and asks for the votes. `None`: the server is away, even if a proxy answers in its place.
+/// Sends the unsent screens and fetches the report. Returns `None` if the server is unreachable,
+/// even if a proxy answers for it.
 async fn exchange(unsent: &UnsentScreens) -> Option<ClassReport> {
     let screens = unsent.borrow().clone();
     for shown in screens {
@@ -122,7 +124,7 @@ async fn exchange(unsent: &UnsentScreens) -> Option<ClassReport> {
     json::read(&response.text().ok()?.await.ok()?.as_string()?)
 }
 
-/// Puts a screen, or else gets the report.
+/// Sends `shown` with PUT, or requests the report with GET if `shown` is `None`.
 async fn request(shown: Option<&Shown>) -> Option<Response> {
     let global = |name: &str| Reflect::get(&window(), &name.into()).ok();
     let (options, headers) = (RequestInit::new(), Headers::new().ok()?);
@@ -133,19 +135,19 @@ async fn request(shown: Option<&Shown>) -> Option<Response> {
         options.set_method("PUT");
         options.set_body(&json::write(shown).into());
     }
-    // Safari has it since version 16.
+    // Safari has `AbortSignal.timeout` only since version 16.
     if Reflect::has(&global("AbortSignal")?, &"timeout".into()).ok()? {
         options.set_signal(Some(&AbortSignal::timeout_with_u32(GIVE_UP_MS)));
     }
     window().fetch_with_str_and_init("class/now", &options).await.ok()?.dyn_into().ok()
 }
 
-/// Warns that the server is away. The warning covers the slide's first line, so it can be closed.
+/// Warns that the server is unreachable. The warning can be closed, because it covers the slide's first line.
 #[component]
 fn Warning() -> Html {
     let (lang, warning, is_closed) = (use_lang(), use_node_ref(), use_state(|| false));
     use_effect_with(warning.clone(), |warning| {
-        // A popover lies above the invitation, too. Older browsers show it below.
+        // A popover appears even above the invitation dialog. Older browsers show the warning beneath that dialog.
         let _ = warning.cast::<HtmlElement>().map(|warning| warning.show_popover());
     });
     let close = is_closed.setter();

@@ -35,7 +35,7 @@ const CHOOSE: Text = Text::new("Choose lessons", "去选课");
 const EARLIER: Text = Text::new("Move “{}” up", "把“{}”上移一位");
 const TAKE_OUT: Text = Text::new("Take “{}” out", "移除“{}”");
 
-/// A course with more lessons lists them in two columns.
+/// The number of lessons above which a course lists them in two columns.
 const MOST_IN_A_COLUMN: usize = 8;
 
 /// Draws the ready courses, and the next thing to do.
@@ -94,7 +94,7 @@ struct StartProps {
     message: TeachMessage,
 }
 
-/// The two buttons that present: on this screen alone, or with the notes in another window.
+/// Draws the two buttons that start presenting: on this screen alone, or with the notes in another window.
 #[component]
 fn Start(StartProps { label, subject, message }: &StartProps) -> Html {
     let (lang, send) = (use_lang(), use_send());
@@ -118,10 +118,10 @@ fn Start(StartProps { label, subject, message }: &StartProps) -> Html {
 #[derive(Properties, PartialEq)]
 pub(super) struct CourseOutlineProps {
     pub name: Text,
-    /// The title that its trainer has given it, or empty.
+    /// The trainer's title for the course, or empty.
     pub title: String,
     pub plan: Plan,
-    /// Whether it is the trainer's own, whose lessons can be moved and taken out.
+    /// Whether this is the trainer's own course, whose lessons can be moved and removed.
     #[prop_or_default]
     pub is_planned: bool,
     #[prop_or_default]

@@ -1,4 +1,4 @@
-//! A course as slides for paper. They are drawn one at a time, and each is copied.
+//! A course as printable slides. Each slide is rendered in turn, and its DOM is copied into the deck.
 
 use std::sync::Arc;
 
@@ -24,7 +24,7 @@ const NOTE: Text = Text::new("Note", "备注");
 const VARIATION: Text = Text::new("Variation", "变体");
 const MORE: Text = Text::new("In full", "详细");
 
-/// The stage's usual place on a slide, in pixels.
+/// The stage's usual size on a slide, in pixels.
 const STAGE: (i32, i32) = (740, 500);
 
 #[derive(Clone, Copy)]
@@ -35,7 +35,7 @@ enum DeckSlide {
     After(Slide),
 }
 
-/// The way through a course. Each lesson is played once, when it is reached.
+/// A cursor over a course's slides. Each lesson is played once, when it is reached.
 #[derive(Default)]
 struct Cursor {
     has_notes: bool,
@@ -91,7 +91,7 @@ impl Cursor {
     }
 }
 
-/// Draws what the speaker's window has for a slide.
+/// Draws the speaker's notes for a slide.
 fn notes(lang: Lang, lecture: &LessonState, screen: DeckSlide) -> Html {
     let mut notes: Vec<(Text, String)> = Vec::new();
     match screen {
@@ -144,7 +144,7 @@ fn screens(lecture: &mut LessonState, plan: &Plan) -> Vec<DeckSlide> {
     screens
 }
 
-/// Draws a part with its question, or else with the answer to the one before.
+/// Draws a part with its question if `asks`, or else with the answer to the previous question.
 fn part(lang: Lang, run: &Run, asks: bool) -> Option<Html> {
     let lecture = run.lecture()?;
     let mut rows = vec![row("deck-key", lecture.key(lang, asks).into())];
@@ -173,14 +173,15 @@ struct SlideRootProps {
     slide: Html,
 }
 
-/// The root of the slide that is drawn next.
+/// Renders one slide as the root of a separate Yew app.
 #[component]
 fn SlideRoot(SlideRootProps { lang, slide }: &SlideRootProps) -> Html {
     let shell = use_memo(*lang, |&lang| Shell { lang, ..Shell::default() });
     Shell::clone(&shell).around(slide.clone())
 }
 
-/// Makes a course's slides in `place`, and stops when that leaves the page. `count` is told how many there are so far.
+/// Renders a course's slides, using `place` as scratch space, and returns the deck. Stops early if
+/// `place` is removed from the page. `count` receives the number of slides so far.
 pub(crate) async fn slides(
     lang: Lang,
     agenda: Html,
@@ -222,7 +223,8 @@ pub(crate) async fn slides(
     copied.map(|()| done)
 }
 
-/// Waits for the slide and its components, which may take several tasks. `None`: the easel has left the page.
+/// Waits until the slide in `easel` has rendered, which may take several tasks. Returns `None` if
+/// `easel` is removed from the page.
 async fn drawn_on(easel: &Element) -> Option<Element> {
     while easel.is_connected() {
         busy::yew_is_idle().await;

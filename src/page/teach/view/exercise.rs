@@ -61,7 +61,7 @@ pub(super) fn button(label: String, message: Option<Message>) -> Html {
 #[derive(Properties, PartialEq)]
 struct ExerciseButtonProps {
     label: String,
-    /// `None` disables it.
+    /// The message to send. `None` disables the button.
     message: Option<Message>,
 }
 

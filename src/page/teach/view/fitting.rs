@@ -5,7 +5,7 @@ use web_sys::{Element, HtmlElement};
 
 use crate::page::view::dom;
 
-/// Text shrinks no further than this, in percent of its size.
+/// The smallest text size, in percent of the normal size.
 const SMALLEST: u32 = 40;
 
 /// Shrinks the text and shortens the code of a slide that is in the page.

@@ -55,12 +55,12 @@ enum MaterialsExport {
 #[derive(Properties, PartialEq)]
 pub(super) struct MaterialsProps {
     pub name: Text,
-    /// The title that its trainer has given it, or empty.
+    /// The trainer's title for the course, or empty.
     pub title: String,
     pub plan: Plan,
 }
 
-/// A button, and the dialog that it opens.
+/// Draws the button for a course's materials, and the dialog that it opens.
 #[component]
 pub(super) fn Materials(MaterialsProps { name, title, plan }: &MaterialsProps) -> Html {
     let (lang, is_open) = (use_lang(), use_state(|| false));
@@ -116,7 +116,7 @@ fn MaterialsDialog(MaterialsProps { plan, title, .. }: &MaterialsProps) -> Html 
     }
 }
 
-/// Makes the course's link. The browser compresses the own lessons in it, which takes a moment.
+/// Returns the course's link. The trainer's own lessons are uncompressed in it until the browser has compressed them.
 #[hook]
 fn use_link(plan: &Plan, title: &str) -> String {
     let small = use_state(Vec::<(String, Vec<u8>)>::new);

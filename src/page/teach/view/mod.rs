@@ -37,7 +37,7 @@ const LEAD: Text = Text::new(
 );
 const SECTIONS: Text = Text::new("On this page", "本页内容");
 
-/// The ids of the sections that others scroll to.
+/// The id of the planner's section, as a scroll target.
 const PLANNER: &str = "planner";
 const OWN_LESSONS: &str = "own-lessons";
 

@@ -40,7 +40,7 @@ const FILES: &str = "lesson-files";
 #[derive(Properties, PartialEq)]
 pub(super) struct OwnLessonsProps {
     pub ids: Vec<&'static str>,
-    /// Whether one was kept just now, and has to come into sight.
+    /// Whether a lesson has just been added, and the list should scroll into view.
     pub has_new: bool,
     /// The run that the Playground showed last.
     #[prop_or_default]
@@ -56,7 +56,7 @@ pub(super) fn OwnLessons(OwnLessonsProps { ids, has_new, run }: &OwnLessonsProps
             jump_to(OWN_LESSONS);
             send.emit(Message::Teach(TeachMessage::NewLessonShown));
         };
-        // The home first scrolls to where it was left.
+        // Defer the jump, because the home first restores its scroll position.
         let timer = has_new.then(|| busy::draw_after(0, show));
         move || drop(timer)
     });
@@ -93,9 +93,10 @@ pub(super) fn OwnLessons(OwnLessonsProps { ids, has_new, run }: &OwnLessonsProps
     }
 }
 
-/// Has static/files.js read the files of a field. Each comes back in an event that is named as the field.
+/// Returns a handler that makes `static/files.js` read the files of input `field`. Each file
+/// arrives in an event named `field`.
 pub(crate) fn read_files(field: &'static str) -> Callback<Event> {
-    // A script runs once for each address.
+    // A script runs only once per URL, so add a timestamp.
     Callback::from(move |_| {
         drop(run_script(&format!("static/files.js?{}#{field}", js_sys::Date::now())))
     })

@@ -158,7 +158,7 @@ pub(super) fn Planner(PlannerProps { plan, title, chapter, own }: &PlannerProps)
     }
 }
 
-/// The form for a slide of plain text.
+/// Draws the form that adds a slide of plain text.
 #[component]
 fn NewSlide() -> Html {
     let (lang, send) = (use_lang(), use_send());

@@ -1,4 +1,4 @@
-//! Presenting: the home's tips, and the buttons that lead on, back and out.
+//! Presenting: the tips on Teach's home, and the Next, Previous and Exit buttons.
 
 use yew::prelude::*;
 
@@ -62,7 +62,7 @@ pub(super) fn tips(state: &State, act: &Callback<Act>) -> Html {
     }
 }
 
-/// Draws a button for each variation of the part. Their sentences would give the result away.
+/// Draws a numbered button for each variation of the part. The variations' descriptions would give their results away.
 pub(crate) fn variation_buttons(state: &State) -> Html {
     let buttons = (0..state.variations().len()).map(|nth| {
         let label = fill(VARIATION.say(state.lang), &[(nth + 1).to_string()]);

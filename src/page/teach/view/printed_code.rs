@@ -14,7 +14,7 @@ use crate::words::{Lang, Text, fix as words, narrate};
 const FIXES: Text = Text::new("The fixes, attacked", "修复方案与攻击结果");
 const TO_BLAME: Text = Text::new("▶ marks the line to blame.", "▶ 标出的是出问题的那一行。");
 
-/// Draws a run's listings. A sheet that gives the answers of a lesson names it, and gets its line to blame marked.
+/// Draws a run's listings. If `answered` is a lesson's id, as on an answer sheet, marks that lesson's line to blame.
 pub(crate) fn printed_code(lang: Lang, run: &Timeline, answered: Option<&str>) -> Html {
     let (listings, names) = (Listings::of(run.setup()), run.world().names());
     let blamed = answered.and_then(|lesson| listings.to_blame(lesson));
@@ -60,7 +60,7 @@ pub(crate) fn printed_blame(lang: Lang, lecture: &LessonState) -> Option<Html> {
     })
 }
 
-/// Draws the whole code of an exercise. The style sheet chooses the type by its number of lines.
+/// Draws the whole code of an exercise. The style sheet chooses the font size by the number of lines.
 pub(super) fn exercise_code(lang: Lang, exercise: Exercise) -> Option<Html> {
     let setup = &find(exercise.review)?.script.setup;
     let (roles, mut rows) = (Listings::of(setup).roles, Vec::new());

@@ -55,7 +55,7 @@ fn results(
 ) -> Html {
     let row = |tally: &Tally| {
         let mut cells = tally.row(lang);
-        // Where nothing is right, the table tells what was chosen.
+        // Without a right answer, show what was chosen.
         if tally.truth.is_empty() {
             cells[2] = tally.chosen(lang);
         }

@@ -38,7 +38,7 @@ pub(crate) fn slide(state: &State, slide: Slide, act: &Callback<Act>) -> Html {
     }
 }
 
-/// Draws a slide of plain text, if the lesson is such. Whoever reads it alone has the lesson's buttons.
+/// Draws the slide of a plain-text lesson. Outside a presentation, the slide has the lesson's usual buttons.
 pub(crate) fn text_slide(state: &State, act: &Callback<Act>) -> Option<Html> {
     if !state.shows_text() || state.slide().is_some() || state.is_at_opening() {
         return None;
@@ -56,7 +56,7 @@ pub(crate) fn text_slide(state: &State, act: &Callback<Act>) -> Option<Html> {
     })
 }
 
-/// Draws what a slide after `lesson` shows to any class, and so also on paper.
+/// Draws the content of a slide after `lesson` that is the same for every class, and so can be printed.
 pub(super) fn course_content(
     lang: Lang,
     plan: &Plan,
@@ -70,8 +70,8 @@ pub(super) fn course_content(
         Slide::OwnSystem => html! {
             <ul>{ for plan.advising().map(|it| html! { <li><b>{ it.title(lang) }</b>{ prose(it.advice(lang)) }</li> }) }</ul>
         },
-        // The texts of own lessons would not fit into the code. Nobody would type the course's link, so the
-        // address leads to the list of lessons.
+        // The trainer's own lessons would not fit into the QR code. The printed address leads to
+        // the list of lessons, because nobody would type the course's link.
         Slide::Tomorrow => html! {
             <div class="take-home">{ qr(lang, &link_for_others(&plan.link())) }<b>{ link_for_others("learn") }</b></div>
         },

@@ -1,4 +1,4 @@
-//! The window with the notes for the speaker, static/notes.html: it gets what it shows, and its keys count here, too.
+//! The link to the speaker's window, `static/notes.html`: sends it the notes, and receives its key presses.
 //!
 //! Both windows belong to the same browser, so neither needs a server.
 
@@ -20,10 +20,10 @@ use crate::words::Text;
 const CHANNEL: &str = "faultline-notes";
 const PLANNED: Text = Text::new("Planned", "计划");
 
-/// Only as the answer to a key or a click, or the browser blocks it.
+/// Opens the speaker's window. Call this only in response to a key or click, or the browser blocks the pop-up.
 pub(crate) fn open_window() {
     let features = "popup,width=720,height=900";
-    // If it is blocked, the browser says so.
+    // If the pop-up is blocked, the browser tells the user.
     let _ = gloo::utils::window().open_with_url_and_target_and_features(
         "static/notes.html",
         CHANNEL,
@@ -31,7 +31,7 @@ pub(crate) fn open_window() {
     );
 }
 
-/// While this page presents, it takes the usual keys of slides, and its notes are there for whoever has them open.
+/// Enables the usual slide keys and broadcasts the notes to the speaker's window while the page presents.
 #[hook]
 pub(crate) fn use_speaker(state: &State, send: &Callback<Message>) {
     let presents = state.guise == DisplayMode::Presented;
@@ -42,7 +42,7 @@ pub(crate) fn use_speaker(state: &State, send: &Callback<Message>) {
     use_effect_with((presents, send.clone()), {
         let (channel, asked) = (channel.clone(), asked.setter());
         move |(presents, send)| {
-            // Without it, the slide clicker and the buttons still work.
+            // If the script fails to load, the slide clicker and the buttons still work.
             let _ = presents.then(|| run_script("static/slides.js"));
             let send = send.clone();
             let hear = move |event: &Event| {
@@ -74,7 +74,7 @@ pub(crate) fn use_speaker(state: &State, send: &Callback<Message>) {
                 )
             });
             notes.push(&planned.unwrap_or_default().into());
-            // Fails only for what cannot be copied.
+            // Fails only for values that cannot be cloned.
             let _ = channel.post_message(&notes);
         }
     });

@@ -27,7 +27,7 @@ const LESSON: Text = Text::new("The lesson about that: ", "相关课程：");
 
 impl CardContext<'_> {
     pub(super) fn answers(&self, attempt: &Attempt, because: &str, is_chosen: bool) -> Html {
-        // A verdict waits for the run that shows it.
+        // Withhold a verdict until the run that shows it is on the stage.
         let to_come = if is_chosen {
             self.props.attempts.attack_to_come(&self.props.run.look())
         } else {
@@ -66,12 +66,13 @@ impl CardContext<'_> {
         attempt.rounds.iter().enumerate().map(draw).collect()
     }
 
-    /// Tells whether an answer speaks of "the same run", which a winner would take for their own.
+    /// Returns whether the fix fails on the lesson's run while the learner has their own attack.
+    /// The usual wording, "the same run", would then be misread as the learner's run.
     fn fails_on_lesson(&self, answer: &FixAnswer) -> bool {
         answer.grade == Grade::Fails && answer.run.is_some() && self.has_own_attack()
     }
 
-    /// Tells the result of the learner's attack, once the stage has shown it.
+    /// Draws the result of the learner's attack, once the stage has shown it.
     fn own_attack(&self, attempt: &Attempt) -> Option<Html> {
         let lecture = self.props.run.lecture()?;
         let text = match self.props.attempts.own_attack? {

@@ -15,7 +15,7 @@ pub(crate) struct DiffProps {
     /// One more added line.
     #[prop_or_default]
     pub(crate) besides: Option<String>,
-    /// The setups of the fixes that it is compared with.
+    /// The setups of the fixes that this fix is compared with.
     pub(crate) rivals: Vec<Setup>,
 }
 
@@ -45,7 +45,8 @@ pub(crate) fn CodeDiff(DiffProps { change: (old, new), besides, rivals }: &DiffP
     html! { <div class={classes!("diff", (!distinct.is_empty()).then_some("like-rival"))} tabindex="0">{ for rows }</div> }
 }
 
-/// Draws lines. Where one replaces another, the words that differ stand out, and so do the `distinct` lines.
+/// Draws the lines of a diff. Highlights the changed words where one line replaces another, and the
+/// whole of each `distinct` line.
 fn lines(all: Vec<(Edit, String)>, distinct: &[String]) -> Html {
     let mut drawn = Vec::new();
     for hunk in all.chunk_by(|one, next| one.0 != Edit::Context && next.0 != Edit::Context) {

@@ -43,7 +43,7 @@ const BACK: Text = Text::new("Back to the fixes", "返回方案列表");
 const WRITE: Text = Text::new("Write your own", "自己写一个");
 const YOURS: Text = Text::new("Your own fix", "你写的方案");
 
-/// Draws Fix it, while the current lesson is there.
+/// Draws Fix it, or returns `None` if the current lesson is at another screen.
 pub(crate) fn fix_it(state: &State, act: &Callback<Act>) -> Option<Html> {
     let (run, attempts) = (state.run().clone(), Rc::new(state.attempts()?.clone()));
     let states = (!state.judging.has_failed).then_some(state.judging.states);
@@ -78,7 +78,7 @@ pub(crate) fn run_label(state: &State) -> Option<Html> {
 struct FixesProps {
     run: Run,
     attempts: Rc<Attempts>,
-    /// The progress of the search. `None`: its worker did not start.
+    /// The number of states searched so far, or `None` if the worker failed to start.
     states: Option<u64>,
     /// The phase of the vote, if there is an audience.
     phase: Option<Phase>,
@@ -93,7 +93,7 @@ struct Card<'a> {
     because: &'a str,
     /// The setups before and after the fix.
     change: (Setup, Setup),
-    /// A change that is no part of a setup.
+    /// An additional change that a setup cannot express, such as a restart.
     besides: Option<String>,
     /// The setups of all offered fixes.
     rivals: Vec<Setup>,
@@ -142,7 +142,7 @@ fn Fixes(props: &FixesProps) -> Html {
     let has_chosen = attempts.chosen.is_some();
     let choose = if screen.has_own_attack() { CHOOSE_AFTER_WIN } else { CHOOSE };
     let titles: Vec<&str> = fix_it.fixes.iter().map(|fix| fix.title.say(lang)).collect();
-    // The list takes the focus as a whole, so that one Enter too many picks nothing.
+    // Focus the list rather than a button, so that an extra Enter picks no fix.
     html! {
         <div class={classes!("fix-it", has_chosen.then_some("trying"))}
             data-phase={props.phase.map(Phase::name)}
@@ -167,7 +167,8 @@ fn Fixes(props: &FixesProps) -> Html {
 }
 
 impl CardContext<'_> {
-    /// Ignores the second press of a double click, as another button has moved under it.
+    /// Returns a click handler that sends `message`. Ignores the second click of a double click,
+    /// because another button may have moved under the pointer.
     fn sends(&self, message: FixMessage) -> Callback<MouseEvent> {
         let send = self.send.clone();
         Callback::from(move |event: MouseEvent| {
@@ -213,8 +214,7 @@ impl CardContext<'_> {
     }
 }
 
-/// Scrolls the story to the chosen card, or towards its end if it is too high: its verdict stays in sight. The page
-/// itself stays where it is.
+/// Scrolls the story to the chosen card, keeping the verdict visible if the card is too tall. Does not scroll the page.
 fn show_chosen() -> Option<()> {
     const MARGIN: f64 = 8.0;
     let list = gloo::utils::document().query_selector(".fix-it").ok()??;
@@ -228,7 +228,7 @@ fn show_chosen() -> Option<()> {
     };
     let verdict = rect_of(&card, ".fix-answer:last-child .fix-verdict");
     let covered = rect_of(&list, ".fix-back").map_or(0.0, |back| back.height());
-    // In a band, the answers scroll by themselves.
+    // Where the story is a horizontal band, the answers have their own scroll area.
     let (answers, last) = (card.last_element_child()?, rect_of(&card, ".fix-answer + .fix-answer"));
     let below = last.map_or(0.0, |last| last.top() - answers.get_bounding_client_rect().top());
     answers.set_scroll_top(answers.scroll_top() + below as i32);

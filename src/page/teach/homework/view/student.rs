@@ -53,8 +53,8 @@ pub(crate) fn reminder(state: &State) -> Option<Html> {
     Some(html! { <p class="homework-link"><Link {to}>{ text }</Link></p> })
 }
 
-/// Says in a review that its solution counts, and leads back. Above the list of fixes, it tells the story
-/// that the homework has led past.
+/// Draws a link back to the homework once the exercise is solved. Until then, shows the premise
+/// above the list of fixes, because homework skips the review's story.
 pub(crate) fn receipt(state: &State) -> Option<Html> {
     let to = state.back_to_homework()?;
     if !state.has_solved_homework() {

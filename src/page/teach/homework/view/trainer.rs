@@ -44,7 +44,7 @@ const SAVE: Text = Text::new("Save as CSV", "保存为 CSV");
 const REMEDY: Text = Text::new("Save the table as CSV.", "请把表格保存为 CSV。");
 const FORGET: Text = Text::new("Clear the table", "清空表格");
 
-/// The id of the field for files, and the name of the event in which static/files.js hands each over.
+/// The id of the file input, and the name of the event with which `static/files.js` delivers each file.
 const FILES: &str = "hand-in-files";
 
 #[derive(Properties, PartialEq)]
@@ -74,7 +74,7 @@ pub(crate) fn Trainer(TrainerProps { marking }: &TrainerProps) -> Html {
     let send = send.reform(Message::Homework);
     let collect = send.clone();
     let paste = Callback::from(move |event: InputEvent| {
-        // A key adds one character, which is no hand-in yet.
+        // Ignore typing and deleting: only pasted text can be a whole code.
         if event.input_type().starts_with("delete")
             || event.data().is_some_and(|typed| typed.chars().count() == 1)
         {
@@ -83,7 +83,7 @@ pub(crate) fn Trainer(TrainerProps { marking }: &TrainerProps) -> Html {
         let area: HtmlTextAreaElement = event.target_unchecked_into();
         let text = area.value();
         area.set_value("");
-        // Text of several lines can come with an event for each, and the first has taken all.
+        // Multi-line text may fire one event per line, and the first event has already consumed all of it.
         if !text.trim().is_empty() {
             collect.emit(HomeworkMessage::Collect(String::new(), text));
         }
