@@ -55,8 +55,8 @@ pub(crate) struct StageViewProps {
     /// The fraction at which the animation is frozen for a film's frame, regardless of the clock.
     #[prop_or_default]
     pub(crate) held_at: Option<f64>,
-    /// The codes of a dragged fault's possible targets, each with whether the fault is over it.
-    /// Each position of the fault makes a new run, for which the stage keeps its layout.
+    /// The codes of a dragged fault's possible targets, each with whether the fault is over it. Each position of the
+    /// fault makes a new run, so the stage skips the full scan for its `StageNeeds`.
     #[prop_or_default]
     pub(crate) targets: Option<Vec<(String, bool)>>,
 }
