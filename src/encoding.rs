@@ -1,10 +1,11 @@
 //! Files as Windows saves them: PowerShell writes UTF-16, Notepad puts a byte order mark before UTF-8.
 
-/// The same text in UTF-8. What is neither is left as it is, for the reader to refuse.
+/// Converts UTF-16 to UTF-8, and strips a byte order mark.
+/// Other encodings are returned unchanged, for the caller to reject.
 pub(crate) fn as_utf8(bytes: Vec<u8>) -> Vec<u8> {
     let unit: fn([u8; 2]) -> u16 = match *bytes {
         [0xef, 0xbb, 0xbf, ..] => return bytes[3..].to_vec(),
-        // Without a mark, the zero in an ASCII letter tells.
+        // Without a byte order mark, the zero byte of an ASCII character shows the byte order.
         [0xff, 0xfe, ..] | [_, 0, ..] => u16::from_le_bytes,
         [0xfe, 0xff, ..] | [0, _, ..] => u16::from_be_bytes,
         _ => return bytes,

@@ -10,7 +10,7 @@ use crate::python::call::write_request;
 use crate::python::{Paused, Reply};
 use crate::words::Lang;
 
-/// The interpreters' functions, among the global ones.
+/// The names of the interpreters' global JavaScript functions.
 pub const PYTHON: &str = "runPython";
 pub const LUA: &str = "runLua";
 pub const SQL: &str = "readSql";
@@ -46,7 +46,7 @@ fn function(name: &str) -> Option<Function> {
 fn run(text: &str, replies: &[Reply]) -> Option<Paused> {
     let answer = function(PYTHON)?.call1(&JsValue::NULL, &write_request(text, replies).into());
     let paused = answer.ok().and_then(|answer| Paused::read(&answer.as_string()?));
-    // It has limits of its own, so only a browser with a tiny stack gets here.
+    // The interpreter enforces its own limits, so the call fails only in a browser with a tiny stack.
     Some(paused.unwrap_or_else(|| Paused::dead("MemoryError: the browser stopped this program")))
 }
 

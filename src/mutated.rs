@@ -4,7 +4,8 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 
-/// Some pieces of the text are gone, doubled, or replaced. Pieces are words, numbers and signs.
+/// Generates copies of `text` in which a few pieces are removed, extended or replaced.
+/// Pieces are words, numbers and punctuation.
 pub(crate) fn mutated(text: &str) -> impl Strategy<Value = String> + use<> {
     let starts = |(at, c): (usize, char)| (at == 0 || !c.is_alphanumeric()).then_some(at);
     let starts: Vec<usize> = text.char_indices().filter_map(starts).collect();

@@ -7,12 +7,12 @@ use std::path::{Path, PathBuf};
 use std::{env, fs, io};
 
 const SCRIPTS: &str = "src/scripts";
-/// A listing stands beside its protocol.
+/// The folder that is searched for listings, as each is stored beside its protocol.
 const PROTOCOLS: &str = "../protocols/src/protocols";
 const GLOSSARY: &str = "../protocols/src/glossary";
-/// The page's program has this lesson, and loads the others with `lessons.txt`.
+/// The only lesson that is compiled into the page. The others are loaded from `lessons.txt`.
 const FIRST_LESSON: &str = "the-lock-that-expired";
-/// The listing of that lesson, and the files that it includes.
+/// The listing of `FIRST_LESSON`, and the files that it includes.
 const FIRST_LISTINGS: &[&str] = &["lock/redis", "lock/pay"];
 
 /// Names of files without their extension, each with its text.
@@ -57,7 +57,7 @@ fn loaded_later() -> io::Result<String> {
     Ok(all)
 }
 
-/// Reads the lessons and recipes. The page offers no other scripts and shows no comments, and its size counts.
+/// Reads the lessons and recipes without their comments. The page needs nothing else, and its download must stay small.
 fn scripts_of_page() -> io::Result<NamedTexts> {
     let scripts = read(SCRIPTS, "script")?.into_iter();
     let offered = scripts.filter(|(_, text)| text.contains("\nteaser "));
@@ -68,7 +68,7 @@ fn without_comments(text: &str) -> String {
     text.lines().filter(|line| !line.starts_with('#')).flat_map(|line| [line, "\n"]).collect()
 }
 
-/// Reads the listings, each under its arena and its own name.
+/// Reads the listings, and names each `arena/name`.
 fn listings() -> io::Result<NamedTexts> {
     let mut all = Vec::new();
     for folder in paths(PROTOCOLS)?.iter().filter(|path| path.is_dir()) {

@@ -5,6 +5,6 @@ fn main() -> std::process::ExitCode {
     faultline::cli::main()
 }
 
-/// Never run, but cargo builds every binary for the browser tests.
+/// Does nothing. It exists because cargo builds every binary for the browser tests.
 #[cfg(target_arch = "wasm32")]
 fn main() {}

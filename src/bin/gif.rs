@@ -1,4 +1,4 @@
-//! The encoder of films. `static/film.js` loads it when somebody asks for one.
+//! The GIF encoder for films. `static/film.js` loads it on demand.
 
 use std::cmp::Reverse;
 use std::collections::HashMap;
@@ -8,7 +8,7 @@ use wasm_bindgen::prelude::*;
 
 type Colour = [u8; 3];
 
-/// The place in a palette for pixels that stay as they are.
+/// The transparent palette index, for pixels that do not change.
 const UNCHANGED: u8 = 0;
 
 /// A looping GIF. Each frame has only the pixels that differ from the picture before it.
@@ -26,7 +26,7 @@ impl Film {
         Film { size: (width, height), shown: Vec::new(), frames: Vec::new() }
     }
 
-    /// Shows a canvas's pixels for so many milliseconds.
+    /// Appends a canvas's pixels, to be shown for `ms` milliseconds.
     pub fn add(&mut self, rgba: &[u8], ms: u16) {
         let picture: Vec<Colour> =
             rgba.chunks_exact(4).map(|pixel| [pixel[0], pixel[1], pixel[2]]).collect();
@@ -37,14 +37,14 @@ impl Film {
         self.shown = picture;
     }
 
-    /// Counts the bytes of the frames so far.
+    /// Estimates the size of the frames so far, in bytes.
     pub fn bytes(&self) -> usize {
         let palette = |frame: &Frame| frame.palette.as_ref().map_or(0, Vec::len);
         // The file pads each palette to a power of two.
         self.frames.iter().map(|frame| frame.buffer.len() + 2 * palette(frame)).sum()
     }
 
-    /// Writes the file.
+    /// Returns the bytes of the GIF file.
     pub fn finish(self) -> Result<Vec<u8>, JsError> {
         let mut encoder = Encoder::new(Vec::new(), self.size.0, self.size.1, &[])?;
         encoder.set_repeat(Repeat::Infinite)?;
@@ -54,7 +54,8 @@ impl Film {
         Ok(encoder.into_inner()?)
     }
 
-    /// Makes a frame of the rectangle in which a picture is new, if there is one.
+    /// Makes a frame of the rectangle in which `picture` differs from the previous picture.
+    /// Returns `None` if they are equal.
     fn difference(&self, picture: &[Colour]) -> Option<Frame<'static>> {
         let stride = usize::from(self.size.0);
         let changed: Vec<usize> =
@@ -82,7 +83,7 @@ impl Film {
     }
 }
 
-/// Chooses the most frequent colours, and for each colour the place of the nearest.
+/// Builds a palette of the most frequent colours, and maps each colour to the index of the nearest entry.
 ///
 /// A quantiser for photographs would shift the flat colours from frame to frame, and envelopes would leave trails.
 fn palette(pixels: impl Iterator<Item = Colour>) -> (Vec<u8>, HashMap<Colour, u8>) {

@@ -20,12 +20,12 @@ mod worker {
     struct LabWorker {
         scope: DedicatedWorkerGlobalScope,
         runner: RefCell<Runner>,
-        /// A message to itself starts the next slice of work, after the page's messages. A time-out would
-        /// take at least 4 ms.
+        /// The port on which the worker messages itself to start the next slice of work, after the page's messages.
+        /// A time-out would take at least 4 ms.
         next: MessagePort,
-        /// Whether such a message is on its way.
+        /// Whether a message on `next` is pending.
         goes_on: Cell<bool>,
-        /// The asks since the runner was last idle. The page gets their number when it is idle again.
+        /// The number of requests since the runner was last idle. It is sent to the page when the runner is idle again.
         asks: Cell<u32>,
     }
 
@@ -80,7 +80,7 @@ mod worker {
         let on_message =
             Closure::<dyn FnMut(MessageEvent)>::new(move |event| listener.receive(&event));
         lab.scope.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
-        // Both live as long as the worker.
+        // Both closures must live as long as the worker.
         work.forget();
         on_message.forget();
     }

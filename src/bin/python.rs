@@ -1,5 +1,5 @@
-//! The interpreters of Python, for workers that people bring, and of Lua, for their scripts in Redis. The page's program and
-//! the laboratory's get a function for each.
+//! The interpreters of Python, for users' workers, and of Lua, for their Redis scripts.
+//! Each is a global function that the page and the laboratory call.
 
 fn main() {
     if cfg!(target_arch = "wasm32") {
@@ -31,7 +31,7 @@ mod interpreter {
         });
         let script = Closure::<dyn Fn(Vec<u8>, Function) -> Option<Vec<u8>>>::new(run_lua);
         for (name, function) in [(PYTHON, answer.into_js_value()), (LUA, script.into_js_value())] {
-            // The global object takes any name.
+            // Setting a property of the global object does not fail.
             let _ = Reflect::set(&js_sys::global(), &name.into(), &function);
         }
     }

@@ -1,4 +1,4 @@
-//! The parser of SQL that people bring. The page's program and the laboratory's get a function for it.
+//! The parser of users' SQL, as global functions that the page and the laboratory call.
 
 use faultline::interpreters::{SQL, SQL_MARKERS};
 use faultline::services::sql::{Engine, Marked, Recipe, read};
@@ -18,7 +18,7 @@ fn main() {
             let lang = if is_chinese { Lang::Zh } else { Lang::En };
             Some(Marked::of(&text, lang)?.for_page(lang))
         });
-    // The global object takes any name.
+    // Setting a property of the global object does not fail.
     let _ = Reflect::set(&js_sys::global(), &SQL.into(), &parse.into_js_value());
     let _ = Reflect::set(&js_sys::global(), &SQL_MARKERS.into(), &mark.into_js_value());
 }

@@ -1,4 +1,4 @@
-//! Talks with many TCP clients at once, each on a thread of its own.
+//! Serves many TCP clients at once, with one thread per client.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -7,15 +7,14 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::thread;
 use std::time::Duration;
 
-/// One more, and the client that has been there for the longest has to go. So nobody can lock others out.
+/// The maximum number of clients. A further client evicts the oldest, so nobody can lock others out.
 const MOST: usize = 256;
 
-/// By the order in which they came.
+/// The connected clients by id, which is their order of arrival.
 type Clients = BTreeMap<u64, TcpStream>;
 
-/// Never returns. `converse` talks with a client until one of them ends it; an error there is a broken
-/// connection, and nobody is left to tell. A client that neither speaks nor reads for as long as `patience` is
-/// dropped.
+/// Accepts clients for ever, and calls `converse` for each. Errors of `converse` are ignored, as
+/// they mean a broken connection. A client is dropped if a read or a write blocks for `patience`.
 pub(super) fn serve(
     listener: &TcpListener,
     patience: Duration,
@@ -36,7 +35,7 @@ pub(super) fn serve(
             })
         });
         if admitted.is_err() {
-            // Too many files or threads, perhaps: that gets better when others have gone.
+            // The process may be out of files or threads. Wait for other clients to leave.
             lock(&clients).remove(&id);
             thread::sleep(Duration::from_millis(20));
         }
@@ -53,7 +52,7 @@ fn admit(clients: &mut Clients, id: u64, client: TcpStream) {
     clients.insert(id, client);
 }
 
-/// A poisoned lock is fine: the map is never left half-changed.
+/// Locks the map of clients. Ignores poisoning, as the map is never left half-changed.
 fn lock(clients: &Mutex<Clients>) -> MutexGuard<'_, Clients> {
     clients.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -14,7 +14,7 @@ use crate::engine::{RunFault, Timeline, interference, replay};
 use crate::kernel::Action;
 use crate::words::{self, Lang, narrate};
 
-/// Characters in a column.
+/// The width of a column, in characters.
 const WIDTH: usize = 64;
 
 #[derive(Args)]
@@ -46,11 +46,11 @@ pub(super) struct CompareOutput {
     json: bool,
 }
 
-/// `compare --json` prints this.
+/// The output of `compare --json`.
 #[derive(Serialize)]
 struct CompareReport {
     alike: bool,
-    /// In the order of the left run.
+    /// The aligned steps, in the order of the left run.
     rows: Vec<CompareRowReport>,
     first_difference: Option<DifferenceReport>,
     /// The final totals of the bank's books, left and right.
@@ -230,7 +230,7 @@ impl<'t> Cells<'t> {
         Cells { timeline, names: Vocabulary::of(timeline.setup()) }
     }
 
-    /// `27  42.025s bank ! charges <- worker-a: POST /charges`.
+    /// Formats a step, such as `27  42.025s bank ! charges <- worker-a: POST /charges`.
     fn cell(&self, step: u32) -> String {
         let Some(record) = self.timeline.record(step as usize) else { return String::new() };
         let ms = self.timeline.index().time(step as usize).as_ms();

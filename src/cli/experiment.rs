@@ -21,7 +21,7 @@ use crate::parallel;
 use crate::words::explore::with_commas;
 use crate::words::{Lang, experiment as say};
 
-/// With the arena's name.
+/// The names of the cost experiments: `costs-` followed by an arena's name.
 const COSTS: [&str; 5] =
     ["costs-lock", "costs-commit", "costs-queue", "costs-agree", "costs-cache"];
 
@@ -53,7 +53,7 @@ pub(super) struct ExperimentArgs {
     lang: Lang,
 }
 
-/// The same in every format.
+/// An experiment's result in every output format.
 pub(super) struct Measurements {
     text: String,
     csv: String,
@@ -61,16 +61,16 @@ pub(super) struct Measurements {
     points: Vec<PointReport>,
 }
 
-/// `experiment --json` prints an array of these.
+/// One element of the array that `experiment --json` prints.
 #[derive(Serialize)]
 struct PointReport {
     curve: &'static str,
-    /// What is varied, or what is counted.
+    /// The value that is varied, or the name of the cost that is counted.
     x: String,
     seeds: u64,
-    /// How often it happened.
+    /// The number of seeds in which the event happened, or the counted cost.
     hits: u64,
-    /// Where the true chance is with a confidence of 95 %.
+    /// The 95 % confidence interval of the probability.
     #[serde(skip_serializing_if = "Option::is_none")]
     interval: Option<(f64, f64)>,
 }
@@ -109,7 +109,7 @@ impl ExperimentArgs {
         let all = counted((last - first).saturating_add(1), "seed");
         let so_far = |sum: &Measured| format!("{} of {all}", with_commas(sum.seeds()));
         interrupt::catch();
-        // A seed that was begun is finished, so those that were measured have no gaps.
+        // Every seed that was started is finished, so the measured seeds have no gaps.
         let seeds =
             self.seeds.clone().take_while(|seed| *seed == first || !interrupt::is_pressed());
         parallel::for_each(threads, seeds, |seed| {

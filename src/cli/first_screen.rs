@@ -7,7 +7,7 @@ use clap::Args;
 
 use crate::page::first_screen::screens;
 
-/// In index.html, where the first screen belongs.
+/// The tag in `index.html` after which the first screen is inserted.
 const PLACE: &str = "<div id=\"page\" class=\"skeleton\">";
 
 #[derive(Args)]

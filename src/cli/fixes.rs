@@ -35,14 +35,14 @@ struct JudgedFixReport {
     bounds: String,
     states: u64,
     broken_law: Option<&'static str>,
-    /// The run that breaks that law.
+    /// The run that breaks `broken_law`.
     script: Option<String>,
-    /// The lesson about what remains.
+    /// The lesson about the problem that the fix leaves.
     lesson: Option<String>,
     /// The author's reason. Like `expected`, it is about the lesson's own attack, and missing under a harder one.
     because: Option<String>,
     expected: Option<&'static str>,
-    /// `None` if nothing is expected, or nothing decided.
+    /// Whether `answer` equals `expected`. `None` if no answer is expected, or the search is undecided.
     met: Option<bool>,
 }
 
@@ -75,7 +75,7 @@ impl FixesReport {
         })
     }
 
-    /// A wrong fix that breaks is no failure: it is there to break.
+    /// Returns the command's outcome. A fix that breaks is a failure only if the lesson expects another answer.
     pub(super) fn outcome(&self) -> Outcome {
         if self.fixes.iter().any(|fix| fix.met == Some(false)) {
             Outcome::Bad

@@ -37,7 +37,7 @@ pub(super) fn script(word: &str) -> Option<String> {
     if let Some(id) = nearest(word, BUILT_IN.iter().map(|script| script.id)) {
         return Some(format!("did you mean '{id}'?"));
     }
-    // A name with a dot is a file's.
+    // A name with a dot is a file name.
     if word.contains('.') {
         return None;
     }

@@ -1,4 +1,4 @@
-//! `faultline list`: what there is.
+//! `faultline list`: lists the protocols with their settings, laws and scripts.
 
 use std::io::{self, Write};
 
@@ -28,7 +28,7 @@ fn names() -> PossibleValuesParser {
     PossibleValuesParser::new(arenas.chain(catalog::all().map(protocol)))
 }
 
-/// `list --json` prints an array of these.
+/// One element of the array that `list --json` prints.
 #[derive(Serialize)]
 struct ProtocolListing {
     arena: &'static str,
@@ -37,7 +37,7 @@ struct ProtocolListing {
     switches: Vec<SwitchListing>,
     quantities: Vec<QuantityListing>,
     laws: Vec<&'static str>,
-    /// The built-in scripts written for it.
+    /// The built-in scripts that run this protocol.
     scripts: Vec<&'static str>,
 }
 
@@ -48,7 +48,7 @@ struct SwitchListing {
     default: &'static str,
     /// The value that is a well-known mistake.
     mistake: Option<&'static str>,
-    /// That one, and any further mistakes.
+    /// All values that are mistakes, including `mistake`.
     #[serde(skip)]
     mistakes: Vec<&'static str>,
 }

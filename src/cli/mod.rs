@@ -173,7 +173,7 @@ fn bind(at: Ipv4Addr, port: u16) -> io::Result<TcpListener> {
         .map_err(|why| io::Error::new(why.kind(), format!("port {port}: {why}")))
 }
 
-/// Listens on the loopback interface and prints the address, in `sentence` in place of `ADDRESS`.
+/// Listens on the loopback interface, and prints `sentence` with `ADDRESS` replaced by the address.
 fn listen(port: u16, json: bool, sentence: &str) -> io::Result<TcpListener> {
     let listener = bind(Ipv4Addr::LOCALHOST, port)?;
     let address = listener.local_addr()?.to_string();
@@ -187,7 +187,7 @@ fn listen(port: u16, json: bool, sentence: &str) -> io::Result<TcpListener> {
     Ok(listener)
 }
 
-/// Tells whether a person reads the output. What goes into a pipe or a file keeps its form for programs.
+/// Tells whether standard output is a terminal. Output to a pipe or a file keeps a stable format for programs.
 fn is_for_a_person() -> bool {
     io::stdout().is_terminal()
 }
@@ -308,12 +308,12 @@ fn completions(shell: Shell) -> Vec<u8> {
     script
 }
 
-/// Of a command that prints what it has to say by itself.
+/// Converts the result of a command that prints its own output.
 fn served(done: io::Result<()>) -> Result<(Outcome, io::Result<()>), String> {
     done.map(|()| (Outcome::Good, Ok(()))).map_err(|error| error.to_string())
 }
 
-/// `1 state`, `48,211 states`.
+/// Formats a count with its noun: `1 state`, `48,211 states`.
 fn counted(number: u64, what: &str) -> String {
     format!("{} {what}{}", with_commas(number), if number == 1 { "" } else { "s" })
 }
@@ -323,7 +323,7 @@ fn complain(message: &str) {
     let _ = writeln!(SanitizingWriter(io::stderr()), "faultline: {message}");
 }
 
-/// Keeps a terminal from obeying what scripts and histories say.
+/// A writer that replaces control characters, so that scripts and histories cannot send escape sequences to a terminal.
 struct SanitizingWriter<W>(W);
 
 impl<W: Write> Write for SanitizingWriter<W> {

@@ -30,7 +30,7 @@ use crate::page::choices::DisplayMode;
 use class::ClassServer;
 use site::Site;
 
-/// Those that `make dist` puts beside the originals, the smallest first.
+/// The content codings and extensions of the compressed files that `make dist` writes, best compression first.
 const CODINGS: [(&str, &str); 2] = [("br", ".br"), ("gzip", ".gz")];
 
 /// The time after which a connection without a request is closed. Browsers open a new one unnoticed.
@@ -54,7 +54,7 @@ pub(super) fn serve_page(dir: Option<&Path>, port: u16, json: bool) -> io::Resul
     serve(super::listen(port, json, "serving on http://ADDRESS/")?, site, None)
 }
 
-/// The same, for a class whose phones reach this address.
+/// Serves the page, and a class's voting, on the address `at`.
 pub(super) fn serve_class(
     dir: Option<&Path>,
     at: Ipv4Addr,
@@ -72,12 +72,12 @@ pub(super) fn serve_class(
     serve(listener, site, Some(class))
 }
 
-/// For whoever starts the program without arguments: serves the page and opens it.
+/// Serves the page and opens it in a browser. This is the default command.
 pub(super) fn open_page() -> io::Result<()> {
     let site = Site::of(None)?;
     let says = "Faultline is at http://ADDRESS/ until you press Ctrl+C.";
     let listener = super::listen(8080, false, says).or_else(|_| super::listen(0, false, says))?;
-    // Where no browser can be started, somebody can still type the address.
+    // If no browser starts, the user can still type the printed address.
     let _ = open::that_detached(format!("http://{}/", listener.local_addr()?));
     serve(listener, site, None)
 }
@@ -89,7 +89,7 @@ fn serve(listener: TcpListener, site: Site, class: Option<ClassServer>) -> io::R
     connections::serve(listener, app, MOST_IDLE)
 }
 
-/// Adds what a page cannot say in a meta tag.
+/// Adds the security headers that a page cannot set in a meta tag.
 async fn secure(mut response: Response) -> Response {
     let headers = response.headers_mut();
     headers.insert(X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
@@ -139,13 +139,13 @@ async fn answer(State(site): State<Arc<Site>>, uri: Uri, asked: HeaderMap) -> Re
     (headers, file.bytes).into_response()
 }
 
-/// The parts of a header that is a list.
+/// Splits a comma-separated header into its items.
 fn listed(headers: &HeaderMap, name: HeaderName) -> impl Iterator<Item = &str> {
     let lines = headers.get_all(name).into_iter().filter_map(|value| value.to_str().ok());
     lines.flat_map(|line| line.split(',')).map(str::trim)
 }
 
-/// Whether an Accept-Encoding names the coding, and not with a weight of zero.
+/// Tells whether `Accept-Encoding` lists `coding` with a weight other than zero.
 fn accepts(headers: &HeaderMap, coding: &str) -> bool {
     listed(headers, ACCEPT_ENCODING).any(|accepted| {
         let mut parts = accepted.split(';').map(str::trim);

@@ -30,7 +30,7 @@ impl PlainPages {
     }
 }
 
-/// Reads the site's address as people copy it, and ends it with a slash.
+/// Parses the site's address as copied from a browser, and ends it with a slash.
 fn folder_address(text: &str) -> Result<String, String> {
     let address = text.trim().split(['?', '#']).next().unwrap_or_default();
     let address = address.trim_end_matches("/index.html").trim_end_matches('/');

@@ -1,4 +1,4 @@
-//! The progress of what takes long.
+//! The progress line of long-running commands.
 
 use std::io::{self, IsTerminal, Write};
 use std::time::{Duration, Instant};
@@ -18,7 +18,7 @@ impl ProgressLine {
         ProgressLine { start, last: start, terminal: io::stderr().is_terminal(), shown: false }
     }
 
-    /// `say` gets the seconds since the start.
+    /// Redraws the line, at most once per `INTERVAL`. `say` gets the seconds since the start.
     pub(super) fn show(&mut self, say: impl FnOnce(f64) -> String) {
         if !self.terminal || self.last.elapsed() < INTERVAL {
             return;

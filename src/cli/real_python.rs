@@ -26,17 +26,18 @@ pub(super) struct PythonOption {
 
 struct Recorded {
     python: CPython,
-    /// Pythons whose sets have other orders, and whose objects have other addresses. They must make the same first calls.
+    /// Further Python processes, with other set orders and object addresses.
+    /// Their first calls must match the calls of `python`.
     witnesses: Vec<CPython>,
     calls: AtomicUsize,
-    /// While a run is being recorded.
+    /// The recording in progress, if any.
     recording: Mutex<Option<Recording>>,
 }
 
-/// The run without faults comes first, and is shorter than this.
+/// The number of calls that are compared with the witnesses. It covers the run without faults, which comes first.
 const MOST_WITNESSED: usize = 300;
 
-/// The number of witnesses of a program that looks as if it made a set. Any other program has one.
+/// The number of witness processes for a program that seems to create a set. Any other program gets one witness.
 const WITNESSES: u8 = 4;
 
 const DEPENDS_ON_PROCESS: &str = "this call depends on the order of a set, on hash() or on the address of an object, which differ from \
@@ -116,7 +117,8 @@ impl PythonOption {
     }
 }
 
-/// Adds to a script the calls that its program makes in the real Python: in its run, and in those that `why` compares it with.
+/// Adds to a script the calls that its program makes in the real Python, both in the script's run and in the replays
+/// that `why` needs.
 pub(super) fn recorded(mut script: Script) -> Script {
     let (Some(python), Some(program)) = (PYTHON.get(), script.setup.settings.program().cloned())
     else {

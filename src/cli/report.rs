@@ -21,11 +21,11 @@ pub(super) struct RunReport<'r> {
     pub(super) title: &'r str,
     pub(super) arena: &'static str,
     pub(super) protocol: &'static str,
-    /// As scripts write them.
+    /// The settings' values, as scripts write them.
     pub(super) settings: BTreeMap<&'static str, String>,
     pub(super) seed: SeedReport,
     pub(super) steps: Steps<'r>,
-    /// Nodes ask again and again from here on, and nothing changes.
+    /// Whether the run ends in a cycle: nodes retry for ever, and nothing changes.
     pub(super) goes_round: bool,
     pub(super) laws: Vec<LawLine>,
     /// The reasons why the result may still change, such as a machine that is still paused.
@@ -59,14 +59,14 @@ pub(super) enum SeedReport {
 
 #[derive(Serialize)]
 pub(super) struct StepReport {
-    /// From 1.
+    /// The step's number, from 1.
     pub(super) step: usize,
     pub(super) time_us: u64,
     /// `director`, `rule` or `hand`.
     pub(super) by: &'static str,
-    /// The script's line of the rule that chose it.
+    /// The script's line with the rule that chose this step.
     pub(super) line: Option<u32>,
-    /// As scripts write it.
+    /// The action, as scripts write it.
     pub(super) action: String,
     /// The node that handled something or suffered a fault.
     pub(super) node: Option<String>,
@@ -79,7 +79,7 @@ pub(super) struct StepReport {
     pub(super) command: Option<String>,
     pub(super) sent: Vec<SentReport>,
     pub(super) events: Vec<EventReport>,
-    /// The receivers of what the node could no longer send, as it crashed in the middle of this step.
+    /// The recipients of the messages that the node did not send, because it crashed in the middle of this step.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) crashes_before: Vec<String>,
     /// Whether the node crashed in this step after sending, before saving.
@@ -103,7 +103,7 @@ pub(super) struct ArrivalReport {
 pub(super) struct SentReport {
     pub(super) to: String,
     pub(super) text: String,
-    /// Without faults.
+    /// The message's latency without faults.
     pub(super) latency_us: u64,
 }
 
@@ -122,7 +122,7 @@ pub(super) struct LawLine {
     /// `holds`, `broken` or `undecided`.
     pub(super) verdict: &'static str,
     pub(super) broken_at: Option<u32>,
-    /// The `never` query that broke it, in words.
+    /// The `never` query that broke the law, in words.
     #[serde(skip)]
     pub(super) found: Option<&'static str>,
     /// For the serial check of SQL: the differences from the closest serial order.
@@ -134,7 +134,7 @@ pub(super) struct LawLine {
 pub(super) struct ExpectationReport {
     pub(super) line: u32,
     pub(super) text: String,
-    /// `null` if not judged: the run ended early, or --set or --seed changed it.
+    /// Whether the expectation is met. `null` if the run ended early, or `--set` or `--seed` changed it.
     pub(super) met: Option<bool>,
     /// What happened instead.
     pub(super) found: Option<String>,
@@ -142,7 +142,7 @@ pub(super) struct ExpectationReport {
 
 #[derive(Serialize)]
 pub(super) struct QuestionReport {
-    /// After this step it is asked.
+    /// The step after which the question is asked.
     pub(super) step: usize,
     pub(super) question: String,
     pub(super) answer: String,
@@ -150,7 +150,7 @@ pub(super) struct QuestionReport {
 
 #[derive(Serialize)]
 pub(super) struct MisfireReport {
-    /// The step in which nothing happened instead.
+    /// The step in which the rule was due but had no effect.
     pub(super) step: u32,
     pub(super) line: u32,
     pub(super) why: String,
@@ -159,7 +159,7 @@ pub(super) struct MisfireReport {
 #[derive(Serialize)]
 pub(super) struct UndoneReport {
     pub(super) line: u32,
-    /// As in a script.
+    /// The instruction, as scripts write it.
     pub(super) text: String,
     pub(super) why: String,
 }
@@ -168,11 +168,11 @@ pub(super) struct UndoneReport {
 pub(super) struct ErrorReport {
     pub(super) line: u32,
     pub(super) text: String,
-    /// Why not, and what is possible instead.
+    /// The reason why the move is impossible, and the possible alternatives.
     pub(super) message: String,
 }
 
-/// Made one at a time while they are written: a run can be long.
+/// A run's step reports. They are created one at a time during output, as a run can be long.
 pub(super) struct Steps<'r> {
     timeline: &'r Timeline,
     vocabulary: Vocabulary,
@@ -190,7 +190,7 @@ impl Steps<'_> {
         records.filter_map(|(step, record)| Some(self.step(step, &*record?)))
     }
 
-    /// Lists the steps for a reader. Somebody's own SQL has its calls in place of the scripts' payments.
+    /// Lists the steps for the text output. For a user's SQL, the calls' names replace the payments' numbers.
     pub(super) fn in_own_names(&self) -> impl Iterator<Item = StepReport> {
         let calls = self.timeline.world().calls();
         self.iter().map(|mut step| {
@@ -269,7 +269,7 @@ impl Steps<'_> {
 }
 
 impl<'r> RunReport<'r> {
-    /// `judged`: whether the script ran as written, so that its expectations count.
+    /// Builds the report. `judged` tells whether the script ran as written, so that its expectations count.
     pub(super) fn of(
         script: &'r Script,
         performance: &'r Performance,

@@ -47,12 +47,12 @@ pub(super) struct RunArgs {
 pub(super) struct RunOutput {
     script: Script,
     performance: Performance,
-    /// Without --set or --seed, so that its expectations can be judged.
+    /// Whether `--set` and `--seed` left the script unchanged, so that its expectations can be judged.
     as_written: bool,
-    /// Whether this is a cured run that lacks something of the first run.
+    /// Whether this is a cured run that omits a fault, a request or a chosen step of the first run.
     has_omissions: bool,
     json: bool,
-    /// To be written instead of the report.
+    /// The SVG or Mermaid text to print instead of the report.
     picture: Option<String>,
 }
 
@@ -92,7 +92,7 @@ impl RunOutput {
         {
             Outcome::Bad
         } else if !self.performance.timeline.undone().is_empty() {
-            // That every law holds says nothing of a fault that never came.
+            // A scripted fault never happened, so the laws were not tested against it.
             Outcome::Refused
         } else {
             Outcome::Good

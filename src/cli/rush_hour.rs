@@ -66,11 +66,11 @@ pub(super) enum RushOutput {
 #[derive(Serialize)]
 struct RushReport {
     customers: usize,
-    /// Whether the limit on customers has ended it early.
+    /// Whether the limit on customers ended the rush hour early.
     stopped_at_limit: bool,
     /// What each customer does, in words.
     workload: String,
-    /// The row as it is, and the one with the fix.
+    /// The results without the fix, and then with the fix if there is one.
     rows: Vec<RushRowReport>,
 }
 
@@ -82,10 +82,10 @@ struct RushRowReport {
     waited: usize,
     declined: usize,
     never_answered: usize,
-    /// The numbers of those among them who were charged.
+    /// The customers who were charged but never answered, by number.
     charged_but_never_told: Vec<usize>,
     broken: Vec<BreachReport>,
-    /// The waits of those who got an answer.
+    /// The waits of the customers who got an answer.
     median_wait_us: Option<u64>,
     p99_wait_us: Option<u64>,
     /// The waits of all customers; `null` if endless.
@@ -99,7 +99,7 @@ struct RushRowReport {
 struct BreachReport {
     law: &'static str,
     cost_cents: i64,
-    /// Their numbers, for `--customer`.
+    /// The harmed customers' numbers, for `--customer`.
     customers: Vec<usize>,
 }
 

@@ -1,4 +1,4 @@
-//! `faultline sweep`: what comes of other values of a script's numbers.
+//! `faultline sweep`: runs a script with other values for its numbers.
 
 mod vary;
 
@@ -46,7 +46,7 @@ pub(super) enum SweepOutput {
     Map { names: [String; 2], map: figure::Map },
 }
 
-/// `sweep --json` prints an array of these for a map.
+/// One element of the array that `sweep --json` prints for a map.
 #[derive(Serialize)]
 struct PlaceReport<'m> {
     /// The values by name; times are in seconds.
@@ -55,12 +55,12 @@ struct PlaceReport<'m> {
     ending: &'m str,
 }
 
-/// `sweep --json` prints an array of these.
+/// One element of the array that `sweep --json` prints.
 #[derive(Serialize)]
 pub(super) struct SweepReport {
     /// A setting, or how long a fault lasts.
     number: String,
-    /// In the script. Times are in microseconds.
+    /// The value in the script. Times are in microseconds.
     now: u64,
     endings: Vec<SweepEndingReport>,
 }

@@ -62,7 +62,7 @@ fn write_head(out: &mut impl Write, report: &RunReport<'_>) -> io::Result<()> {
     writeln!(out, ", seed {seed}\n")
 }
 
-/// `  12     2.013774s worker-a  on_work           timer work  -> bank: POST /charges`.
+/// Writes a step, such as `  12     2.013774s worker-a  on_work           timer work  -> bank: POST /charges`.
 fn write_step(out: &mut impl Write, step: &StepReport) -> io::Result<()> {
     let seconds = step.time_us / 1_000_000;
     let micros = step.time_us % 1_000_000;
@@ -141,7 +141,7 @@ fn write_expectations(out: &mut impl Write, all: &[ExpectationReport]) -> io::Re
     Ok(())
 }
 
-/// Line 0 is no line.
+/// Formats a reference to a script's line. Returns an empty string for 0, which means no line.
 fn line_words(line: u32) -> String {
     if line == 0 { String::new() } else { format!(" (line {line})") }
 }

@@ -25,15 +25,15 @@ pub(super) struct TrialsArgs {
     json: bool,
 }
 
-/// `trials --json` prints an array of these.
+/// One element of the array that `trials --json` prints.
 #[derive(Serialize)]
 pub(super) struct TrialsReport {
     protocol: &'static str,
     /// The settings that differ from their defaults.
     set: BTreeMap<&'static str, String>,
-    /// By trial; `null` where the protocol has nothing that the fault could hit.
+    /// The ending of each trial; `null` where the protocol has nothing that the fault could hit.
     trials: BTreeMap<&'static str, Option<TrialEndingReport>>,
-    /// With recommended settings, and with others that only cost differently.
+    /// The costs under the recommended settings, and under other settings that differ only in cost.
     costs: Vec<CostsReport>,
     /// The cost of getting a free lock; `null` where there is no lock.
     uncontended: Option<CostReport>,
@@ -72,10 +72,10 @@ enum CostReport {
         /// All messages between workers and servers, and among workers.
         messages: usize,
     },
-    /// Of a transfer between two banks, three, and so on; times in µs.
+    /// The cost of a transfer between two banks, three banks, and so on. Times are in µs.
     ByBanks(Vec<u64>),
     Us(u64),
-    /// Of readings of the database.
+    /// The number of database reads.
     Count(u64),
 }
 

@@ -64,11 +64,12 @@ pub(super) struct WeakSpotsArgs {
 type Painted = (SpotPlan, SpotMap);
 
 impl WeakSpotsArgs {
-    /// Paints the maps and writes them. Text is written as soon as it is known. After a Ctrl+C, writes what is known.
+    /// Computes the maps and writes them. Text is written as soon as it is known. After Ctrl+C,
+    /// writes the results so far.
     pub(super) fn answer(&self, out: &mut impl Write) -> Result<(Outcome, io::Result<()>), String> {
         let plans = self.plans()?;
         interrupt::catch();
-        // The exit code needs all maps, even if the reader has gone.
+        // The exit code needs all maps, so continue even if the pipe is closed.
         let mut written = Ok(());
         let mut write = |part: &dyn Fn(&mut dyn Write) -> io::Result<()>| {
             if written.is_ok() && !self.json && !self.svg {
@@ -81,7 +82,7 @@ impl WeakSpotsArgs {
                 write(&|out| write_head(&plan, self.lang, out));
             }
             let mut painter = SpotPainter::new(plan.clone(), self.lang);
-            // A cure is credited only when the row without it is there.
+            // The text credits a cure by comparing it with the uncured row, so compute that row too.
             let rows = 1 + usize::from(plan.is_cured);
             let map = painter.paint_while(|map| {
                 map.rows.len() <= rows && !map.is_painted && !interrupt::is_pressed()
@@ -171,7 +172,7 @@ impl WeakSpotsArgs {
     }
 }
 
-/// Reads a `--fault`. Without a length, it gets the one that it has by default.
+/// Parses a `--fault`. A fault without a length gets the default length of its kind.
 fn asked(text: &str, classic: &SpotPlan) -> Result<SpotFault, String> {
     let fault = SpotFault::parse(text, SpotFault::USUAL_LENGTH).ok_or_else(|| {
         let known = classic.faults().map(|fault| fault.to_string()).join(", ");

@@ -84,11 +84,11 @@ struct AnswerScope {
     anomalous: Option<Timeline>,
 }
 
-/// `why --json` prints this.
+/// The output of `why --json`.
 #[derive(Serialize)]
 struct WhyReport {
     title: String,
-    /// For your own SQL, if no account does not mean that it is safe: `not_tested`, `refused` or `unfinished`.
+    /// For a user's SQL: why empty `accounts` do not mean that it is safe. `not_tested`, `refused` or `unfinished`.
     #[serde(skip_serializing_if = "Option::is_none")]
     verdict: Option<&'static str>,
     accounts: Vec<AccountReport>,
@@ -107,11 +107,11 @@ struct AccountReport {
     links: Vec<LinkReport>,
     /// Every earlier step that could have contributed.
     past: Vec<u32>,
-    /// The steps by hand or by a rule without which the law still breaks.
+    /// The manual or scripted steps without which the law still breaks.
     spare: Vec<u32>,
     /// Whether the run was repeated without each of the causes.
     thorough: bool,
-    /// For a program: what the breach takes, the lines to blame, and the cure.
+    /// For a program: the faults that the breach needs, the lines to blame, and the cure.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     advice: Vec<String>,
 }
@@ -124,12 +124,12 @@ struct LinkReport {
     part: &'static str,
     /// The step that this one had to precede.
     before: Option<u32>,
-    /// The steps of the account that caused it.
+    /// The account's steps that caused this step.
     after: Vec<u32>,
-    /// How it connects to the link before it; may be empty.
+    /// The words that connect this step to the previous link; may be empty.
     link: String,
     sentence: String,
-    /// What it means for the broken law; may be empty.
+    /// The step's meaning for the broken law; may be empty.
     note: String,
 }
 

@@ -12,7 +12,7 @@ impl Writer {
         self.0 += &format!("{}:{field}\n", field.len());
     }
 
-    /// `None` is written as an empty field, `Some` with a leading `=`.
+    /// Writes `None` as an empty field, and `Some` with a leading `=`.
     pub fn put_option(&mut self, field: Option<impl ToString>) {
         self.put(field.map_or_else(String::new, |field| format!("={}", field.to_string())));
     }

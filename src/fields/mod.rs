@@ -9,7 +9,7 @@ use std::str::FromStr;
 #[allow(deprecated)]
 pub use compat::Writer;
 
-/// Reads fields in order. `None` means that the text is malformed or has ended.
+/// A sequential reader of fields. Its methods return `None` if the text is malformed or has ended.
 #[derive(Clone)]
 pub struct Reader<'a> {
     rest: &'a str,
@@ -21,7 +21,7 @@ impl<'a> Reader<'a> {
         Reader { rest: text, at: 0 }
     }
 
-    /// How many bytes were read so far.
+    /// Returns the number of bytes read so far.
     pub fn position(&self) -> usize {
         self.at
     }
@@ -39,13 +39,13 @@ impl<'a> Reader<'a> {
         self.text()?.parse().ok()
     }
 
-    /// A field written by [`Writer::put_option`].
+    /// Reads a field written by [`Writer::put_option`].
     pub fn option(&mut self) -> Option<Option<&'a str>> {
         let field = self.text()?;
         if field.is_empty() { Some(None) } else { field.strip_prefix('=').map(Some) }
     }
 
-    /// Reads a count, then as many items. `None` if the rest cannot hold them.
+    /// Reads a count, and then that many items. Returns `None` if the remaining text is too short.
     pub fn list<T>(&mut self, mut read: impl FnMut(&mut Self) -> Option<T>) -> Option<Vec<T>> {
         let count: usize = self.number().filter(|count| *count <= self.rest.len())?;
         (0..count).map(|_| read(self)).collect()

@@ -1,19 +1,19 @@
-//! The scripts that come with Faultline: for the page, the command line and the tests. Each file in `scripts/`
-//! shows a mistake, or what one costs, and its cure. Those that begin with a number are lessons.
+//! The built-in scripts, for the page, the command line and the tests. Most files in `scripts/`
+//! show a mistake, or its cost, and its cure. Files whose names begin with a number are lessons.
 
 use std::sync::OnceLock;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BuiltIn {
-    /// As the command line and addresses write it.
+    /// The script's name on the command line and in addresses.
     pub id: &'static str,
-    /// What it runs: `lock/redis`.
+    /// The protocol that the script runs, such as `lock/redis`.
     pub protocol: &'static str,
-    /// The page's program has only that of its first lesson, and loads the others.
+    /// The script's text. In the page it is empty except for the first lesson, as the other texts are loaded later.
     pub text: &'static str,
 }
 
-/// In the order in which they are offered.
+/// The built-in scripts, in the order in which they are offered.
 pub static BUILT_IN: &[BuiltIn] = include!(concat!(env!("OUT_DIR"), "/scripts.rs"));
 
 pub fn find(id: &str) -> Option<&'static BuiltIn> {
@@ -23,8 +23,8 @@ pub fn find(id: &str) -> Option<&'static BuiltIn> {
 /// The scripts that were loaded, each with its id.
 static LOADED: OnceLock<Vec<(&str, &str)>> = OnceLock::new();
 
-/// Takes `lessons.txt`, in which a form feed and the name of its file stand before each script. Returns whether it has
-/// every text that this program lacks.
+/// Loads the scripts from `lessons.txt`, where each follows a form feed and its file name.
+/// Returns `false`, and loads nothing, if a built-in script is missing.
 #[doc(hidden)]
 pub fn load(file: &'static str) -> bool {
     let is_in_number = |letter: char| letter.is_ascii_digit() || letter == '-';

@@ -30,7 +30,7 @@ use crate::words::{Lang, anomaly, grid as say, transcript};
 
 pub(super) const NOT_TESTED: &str = "not_tested";
 
-/// `explore FILE.sql --json` prints this.
+/// The output of `explore FILE.sql --json`.
 #[derive(Serialize)]
 pub(in crate::cli) struct GridReport {
     /// `broken`, `holds`, `refused`, `not_tested` or `unfinished`.
@@ -53,7 +53,7 @@ struct CellReport {
     never: Vec<String>,
     /// A result that no serial order gives, whether or not it decides the verdict.
     anomaly: Option<AnomalyReport>,
-    /// The number of faults that it takes.
+    /// The number of faults in `script`.
     faults: u8,
     /// Why there is no verdict.
     reason: Option<String>,
@@ -62,11 +62,12 @@ struct CellReport {
     warnings: Vec<WarningReport>,
     /// The verdicts with `changed` and with `matched` rows, if both were tried.
     row_counts: BTreeMap<&'static str, &'static str>,
-    /// The states without faults.
+    /// The number of states searched without faults.
     states: usize,
     /// The shortest run that shows the verdict.
     script: String,
-    /// The statements of that run if something goes wrong in it, or those of an anomaly beside the verdict.
+    /// The statements of a run with an anomaly that does not decide the verdict, or else of `script` if something goes
+    /// wrong in it.
     transcript: Option<TranscriptReport>,
     #[serde(skip)]
     text: String,
@@ -76,7 +77,7 @@ struct CellReport {
 struct AnomalyReport {
     /// The differences from the closest serial order.
     text: String,
-    /// The shortest run with that result, in which the serial check is a law.
+    /// The shortest run with the anomaly, with the serial check as a law.
     script: String,
 }
 
@@ -101,7 +102,7 @@ impl AnomalyReport {
 struct WarningReport {
     kind: &'static str,
     line: Option<u32>,
-    /// The place among the `-- run:` lines, from 1.
+    /// The call's position among the `-- run:` lines, from 1.
     call: Option<usize>,
     text: String,
 }
@@ -197,7 +198,7 @@ impl ExploreArgs {
         Limits { states, bytes: self.most_bytes() }
     }
 
-    /// Returns the number of faults that were asked for. Here none is the default.
+    /// Returns the number of faults that the options allow. For SQL the default is 0.
     fn allowed_faults(&self) -> u8 {
         match self.bounds().way {
             Way::Timed { faults } if self.faults.is_some() || self.most().next().is_some() => {
@@ -230,11 +231,12 @@ impl ExploreArgs {
         }
     }
 
-    /// Corrects a safe verdict by a search with faults. Returns the script that this finds, and its number of faults.
+    /// Searches a safe cell again with faults, and updates its verdict.
+    /// Returns the counterexample's script and its number of faults, if there is a counterexample.
     fn add_faults(&self, search: &mut CellSearch) -> Result<Option<(String, u8)>, String> {
         let from = at_the_start(&search.setup, self.bounds().way);
         let mut question = self.question(&from)?;
-        // That search takes a value to be as large as its encoding. Wide rows take about 15 % more.
+        // The search with faults estimates a value's memory by its encoded size. Wide rows take about 15 % more.
         question.limits.bytes -= question.limits.bytes / 4;
         let surveyed = survey(SearchPlan::new(from, question, &self.chosen()));
         let found = ExploreReport::of(&surveyed)?;
@@ -259,7 +261,7 @@ impl ExploreArgs {
         Ok(found.script.map(|text| (text, found.faults)))
     }
 
-    /// Reports on a cell, after searching what is safe without faults with those that were asked for.
+    /// Reports on a cell. If the options allow faults, each safe search is first repeated with them.
     fn judge(&self, cell: &mut Cell) -> Result<CellReport, String> {
         let mut runs = Vec::new();
         for search in &mut cell.searches {
@@ -320,7 +322,7 @@ impl ExploreArgs {
     }
 }
 
-/// Names the verdict of a whole grid, which is that of its worst cell.
+/// Names the verdict of a whole grid: the verdict of its worst cell.
 pub(in crate::cli) fn verdict_of(cells: &[Cell]) -> &'static str {
     let worst = [
         ("broken", "broken"),

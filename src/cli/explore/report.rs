@@ -16,7 +16,7 @@ use crate::ledger::Law;
 use crate::protocols::wallet::coverage::Warning;
 use crate::words::{Lang, grid, survey as say};
 
-/// `explore --json` prints this.
+/// The output of `explore --json`.
 #[derive(Default, Serialize)]
 pub(in crate::cli) struct ExploreReport {
     /// `broken`, `holds`, `unfinished`, `cannot-tell` if a program meets something that is not simulated, or
@@ -25,23 +25,24 @@ pub(in crate::cli) struct ExploreReport {
     pub(super) law: Option<&'static str>,
     /// The answer in one line.
     pub(super) summary: String,
-    /// For a program: what the breach takes, the lines to blame, and the cure.
+    /// For a program: the faults that the breach needs, the lines to blame, and the cure.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) advice: Vec<String>,
     pub(super) laws: Vec<LawReport>,
     pub(super) notes: Vec<String>,
-    /// Runs that a limit ended early: `holds` says nothing about them.
+    /// The number of runs that a limit ended early. `holds` says nothing about these runs.
     pub(super) cut_off: u64,
-    /// Random runs that were made.
+    /// The number of random runs that were made.
     pub(super) runs: Option<u64>,
-    /// States with the highest number of faults searched, which include those with fewer. Two searches (see `--law`)
-    /// are added up. A timed search stores few states, and may count the others more than once.
+    /// The number of distinct states in the round with the most faults, which includes the states with fewer faults.
+    /// The counts of two searches (see `--law`) are added.
+    /// A timed search stores few states, and may count unstored states more than once.
     pub(super) distinct: u64,
-    /// The same with every repetition.
+    /// The number of states generated, including repetitions.
     pub(super) generated: u64,
-    /// Steps in the longest run searched.
+    /// The number of steps in the longest run searched.
     pub(super) depth: u32,
-    /// In the run that was found, or the most in any run searched.
+    /// The number of faults in the counterexample, or else the most faults in any run searched.
     pub(super) faults: u8,
     pub(super) bounds: String,
     /// With `--faults-end`: the time within which every fault ends.
@@ -49,16 +50,16 @@ pub(in crate::cli) struct ExploreReport {
     pub(super) faults_end_us: Option<u64>,
     /// What was not tried, for each of the searches.
     pub(super) left_out: Vec<LeftOutReport>,
-    /// In how many steps something happened, with the most faults searched.
+    /// The number of steps with each kind of event, in the round with the most faults.
     pub(super) happened: Vec<HappenedReport>,
-    /// Without clocks, nobody can judge these.
+    /// The laws that need clocks, which an asynchronous search cannot judge.
     pub(super) not_judged: Vec<&'static str>,
     /// The laws whose search had not begun at Ctrl+C.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) not_reached: Vec<&'static str>,
     /// Why the search gave up.
     pub(super) stopped: Option<&'static str>,
-    /// With up to so many faults, it had searched every run by then, and no law breaks.
+    /// For an unfinished search: the number of faults up to which every run was searched and no law breaks.
     pub(super) proved: Option<u8>,
     pub(super) seconds: f64,
     /// The run that breaks the law.
@@ -68,14 +69,14 @@ pub(in crate::cli) struct ExploreReport {
     /// The run in which one crash uses up every retry, so that a customer who has paid gets nothing.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) losing: Option<String>,
-    /// For a program that passes: the lines that the text has in place of table, notes and run.
+    /// For a program that passes: the lines that are printed instead of the table, the notes and the run.
     #[serde(skip)]
     pub(super) scope: Vec<String>,
     #[serde(skip)]
     pub(super) json: bool,
 }
 
-/// A row of the table.
+/// A row of the table of laws.
 #[derive(Serialize)]
 pub(in crate::cli) struct LawReport {
     law: &'static str,
@@ -89,7 +90,7 @@ pub(in crate::cli) struct LawReport {
 
 #[derive(Serialize)]
 pub(in crate::cli) struct HappenedReport {
-    /// As scripts name it, or `restarts`.
+    /// The event's name in scripts, or `restarts`.
     pub(super) what: &'static str,
     pub(super) steps: u64,
 }
@@ -105,9 +106,9 @@ impl HappenedReport {
 #[derive(Serialize)]
 pub(in crate::cli) struct LeftOutReport {
     pub(super) laws: Vec<&'static str>,
-    /// Kinds of faults.
+    /// The kinds of fault that were not tried.
     pub(super) faults: Vec<&'static str>,
-    /// They never crashed, paused or had a wrong clock.
+    /// The nodes that never crashed, paused or had a wrong clock.
     pub(super) nodes: Vec<String>,
 }
 
@@ -132,7 +133,7 @@ const fn why_in_words(why: Why) -> &'static str {
     }
 }
 
-/// Writes the bounds of each question, from the second on with its laws.
+/// Describes the bounds of each question. Every question after the first is prefixed with its laws.
 pub(super) fn bounds_in_words(asked: &[&Question], nodes: &[String]) -> String {
     let mut words = String::new();
     for question in asked {
@@ -249,7 +250,7 @@ impl ExploreReport {
         })
     }
 
-    /// Takes “holds” back if the SQL has `gaps` where its application's logic should be.
+    /// Changes the verdict `holds` to `not_tested` if the SQL has `gaps` where its application's logic should be.
     pub(super) fn unless_untested(self, gaps: &[Warning]) -> ExploreReport {
         if self.verdict != "holds" || gaps.is_empty() {
             return self;
@@ -273,7 +274,8 @@ impl ExploreReport {
         }
     }
 
-    /// Prints the answer. Before a run it is a comment, so that `faultline run -` can play all of it.
+    /// Prints the answer.
+    /// If a script follows, the answer is printed as comments, so that `faultline run -` can play the whole output.
     pub(in crate::cli) fn write(&self, out: &mut impl Write) -> io::Result<()> {
         if self.json {
             return write_json(out, self);

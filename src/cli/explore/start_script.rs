@@ -1,4 +1,4 @@
-//! The script that a search begins with, and notes on what it cannot follow exactly.
+//! The script that a search begins with, and warnings where the search departs from the script.
 
 use crate::catalog::Setup;
 use crate::cli::real_python::PythonOption;
@@ -8,13 +8,13 @@ use crate::engine::script::Script;
 use crate::kernel::Seed;
 use crate::protocols::simulation::Event;
 
-/// Reads the script. A protocol's opening run is only begun: after its end, no fault could break a law.
+/// Reads the script. A protocol's opening run stops at its first request, as no fault after its end could break a law.
 pub(super) fn source(script: &str, python: &PythonOption) -> Result<Source, String> {
     let whole = Source::read_for(script, python)?;
     Ok(protocol_named(script).map_or(whole, Source::of_opening))
 }
 
-/// Settings of the script that the searched protocol does not have.
+/// Returns a warning about the script's settings that the searched protocol does not have.
 pub(super) fn left_behind(written: &Setup, setup: &Setup) -> Option<String> {
     let changed = written.settings.changed().into_iter();
     let left = changed.filter(|it| setup.settings.get(it.name) != Some(it.value));
@@ -29,7 +29,7 @@ pub(super) fn left_behind(written: &Setup, setup: &Setup) -> Option<String> {
     })
 }
 
-/// A search needs `seed least`, which may change what the script does.
+/// Returns a warning if the script runs differently under `seed least`, which a search needs.
 pub(super) fn other_draws(script: &Script, start: &Timeline) -> Option<String> {
     let Seed::Number(seed) = script.setup.seed else { return None };
     let played = script.play();
@@ -42,7 +42,7 @@ pub(super) fn other_draws(script: &Script, start: &Timeline) -> Option<String> {
     })
 }
 
-/// Warns of a script that leaves the search nothing to disturb.
+/// Returns a warning if every payment is settled at the script's end, so that faults can no longer do harm.
 pub(super) fn nothing_left(start: &Timeline) -> Option<&'static str> {
     (start.world().commands().iter().all(|command| command.given) && start.is_quiet() && !start.is_unsettled() && start.broken().is_empty()).then_some(
         "the search begins at the script's end, where every payment is settled. To try faults during a payment, end the script earlier",

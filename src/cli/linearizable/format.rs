@@ -1,4 +1,4 @@
-/// The end of the help.
+/// The description of the history format, at the end of `--help`.
 pub(super) const FORMAT: &str = r#"A history is a list of events in real-time order, one JSON object a line, in Jepsen's terms:
   {"process":0,"type":"invoke","f":"write","key":"a","value":1}
   {"process":1,"type":"invoke","f":"cas","key":"a","value":[1,4]}

@@ -55,7 +55,7 @@ enum ModelName {
 }
 
 impl ModelName {
-    /// As it is written.
+    /// Returns the model's name, as `--model` takes it.
     fn id(self) -> String {
         self.to_possible_value().map_or_else(String::new, |value| value.get_name().to_string())
     }
@@ -68,7 +68,7 @@ pub(super) struct VerdictOutput {
 }
 
 impl LinearizableArgs {
-    /// An error says what is wrong and what to do.
+    /// Reads and judges the history. An error says what is wrong and what to do.
     pub(super) fn judge(&self) -> Result<VerdictOutput, String> {
         let (name, bytes) = self.read()?;
         let begun = Instant::now();
@@ -79,7 +79,7 @@ impl LinearizableArgs {
         Ok(VerdictOutput { report, json: self.json })
     }
 
-    /// The history's name for messages, and its bytes.
+    /// Returns the history's name for error messages, and its bytes.
     fn read(&self) -> Result<(&str, Vec<u8>), String> {
         let (name, bytes) = match self.file.as_str() {
             "-" => {

@@ -121,10 +121,10 @@ impl HistoryCheck<'_> {
     }
 }
 
-/// The numbers that tokens and balances can be.
+/// The valid range of tokens and balances, for error messages.
 const SIGNED: &str = "a whole number from -9223372036854775808 to 9223372036854775807";
 
-/// A value that is only compared.
+/// Converts any JSON value to a text that is only compared for equality. `null` becomes `None`.
 fn any(value: &Value) -> Option<Text> {
     (!value.is_null()).then(|| value.to_string().into())
 }

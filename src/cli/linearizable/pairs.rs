@@ -1,7 +1,7 @@
 //! Jepsen's `independent` tests write the key into the value: `["a",1]` is the value 1 of the key "a".
 //!
-//! A register can also hold such a pair as its value. What settles it is an operation whose own value cannot be a
-//! pair: a read is invoked without a value, so `["a",null]` there can only be a key.
+//! A register can also hold such a pair as its value. An operation whose own value cannot be a pair resolves the
+//! ambiguity: a read is invoked without a value, so `["a",null]` there can only name a key.
 
 use serde::Serialize;
 use serde_json::{Map, Value};

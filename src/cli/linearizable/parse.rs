@@ -22,7 +22,7 @@ pub(super) struct Notation<M: Model> {
 }
 
 pub(super) struct Parsed<M: Model> {
-    /// Keys are written as JSON; one that is missing is empty.
+    /// The history, with each input's key as JSON text. A missing key is the empty string.
     pub(super) history: History<(String, M::Input), M::Output>,
     pub(super) operations: Vec<OperationReport>,
     /// The line of every event.
@@ -33,7 +33,7 @@ pub(super) struct Parsed<M: Model> {
 enum Process {
     Idle,
     Busy(OperationId),
-    /// It has an operation of unknown outcome, since this line.
+    /// A process whose operation has an unknown outcome, with the line of its `info`.
     Gone(usize),
 }
 
@@ -46,7 +46,7 @@ where
     let end = if bytes.contains(&b'\n') { b'\n' } else { b'\r' };
     let lines = (1..).zip(bytes.split(|&byte| byte == end));
     let lines = lines.map(|(number, line)| (number, event(line)));
-    // What is wrong before the first unreadable line comes first.
+    // Report an unreadable line only if the lines before it have no error.
     let mut unreadable = None;
     let events = lines.map_while(|(number, event)| match event {
         Ok(event) => Some((number, event)),
@@ -185,7 +185,7 @@ where
 }
 
 impl<M: Model> Notation<M> {
-    /// The operation of this name.
+    /// Finds the operation named `f`, or returns an error that lists the valid names.
     fn operation(&self, f: Option<&str>) -> Result<&'static str, String> {
         let all = || self.operations.iter().copied();
         let names = self.operations.join(", ");
@@ -200,14 +200,14 @@ impl<M: Model> Notation<M> {
 
 type Event = Map<String, Value>;
 
-/// Reads a line. `None`: it is blank, or about a fault.
+/// Parses a line. Returns `None` for a blank line, or for an event of the nemesis.
 fn event(line: &[u8]) -> Result<Option<Event>, String> {
     let line = std::str::from_utf8(line).map_err(|_| "it is not UTF-8")?.trim();
     if line.is_empty() {
         return Ok(None);
     }
     let event = object(line)?;
-    // Jepsen's name for what injects the faults.
+    // The nemesis is Jepsen's process that injects faults.
     let nemesis = event.get("process").and_then(Value::as_str);
     let is_fault = matches!(nemesis, Some("nemesis" | ":nemesis"));
     Ok((!is_fault).then_some(event))
@@ -219,7 +219,7 @@ fn object(line: &str) -> Result<Event, String> {
             for name in ["process", "key", "value"] {
                 event.get_mut(name).map_or(Ok(()), unify)?;
             }
-            // `Write`, and `:write` as in Jepsen's own notation.
+            // Also accept `Write`, and `:write` as in Jepsen's own notation.
             for name in ["type", "f"] {
                 if let Some(Value::String(word)) = event.get_mut(name) {
                     *word = word.trim().trim_start_matches(':').to_ascii_lowercase();
@@ -237,7 +237,8 @@ fn object(line: &str) -> Result<Event, String> {
     }
 }
 
-/// JSON has one kind of number, so 1.0 becomes 1. Larger numbers than fit would lose digits and look equal.
+/// Normalises numbers, so that 1.0 equals 1.
+/// Rejects numbers beyond 64 bits, which would lose digits and compare as equal.
 fn unify(value: &mut Value) -> Result<(), String> {
     const TOO_LARGE: f64 = u64::MAX as f64;
     match value {
@@ -258,7 +259,7 @@ fn unify(value: &mut Value) -> Result<(), String> {
     Ok(())
 }
 
-/// A field that is a string.
+/// Reads an optional field that must be a string.
 fn text<'e>(event: &'e Event, name: &str) -> Result<Option<&'e str>, String> {
     match event.get(name) {
         None | Some(Value::Null) => Ok(None),
@@ -267,7 +268,7 @@ fn text<'e>(event: &'e Event, name: &str) -> Result<Option<&'e str>, String> {
     }
 }
 
-/// A field that is a number or a string.
+/// Reads an optional field that must be a number or a string.
 fn scalar<'e>(event: &'e Event, name: &str) -> Result<Option<&'e Value>, String> {
     match event.get(name) {
         None | Some(Value::Null) => Ok(None),
@@ -276,7 +277,7 @@ fn scalar<'e>(event: &'e Event, name: &str) -> Result<Option<&'e Value>, String>
     }
 }
 
-/// A completion repeats what its invocation said, or leaves it out.
+/// Checks that a completion's field `name` is missing, or has the same value as in the invocation.
 fn same(event: &Event, name: &str, invoked: &Value, line: usize) -> Result<(), String> {
     match event.get(name) {
         Some(completed) if !completed.is_null() && completed != invoked => Err(format!(

@@ -18,9 +18,9 @@ pub struct LinearizabilityReport {
     pub verdict: Judged,
     /// How many operations were invoked.
     pub operations: usize,
-    /// How many of them failed, and so did not take effect.
+    /// How many operations failed, and so did not take effect.
     pub failed: usize,
-    /// How many of them have an unknown outcome.
+    /// How many operations have an unknown outcome.
     pub open: usize,
     /// How many keys there are. Each is judged on its own.
     pub partitions: usize,
@@ -30,10 +30,10 @@ pub struct LinearizabilityReport {
     ///
     /// A history that is cut off there is linearizable, and with one line more it is not.
     pub prefix: Option<usize>,
-    /// The operation that completes in the next line. If an operation fails there instead, this one completed
-    /// before, and has no place unless the failed one took effect.
+    /// The operation that completes in the line after `prefix`. If that line is a failure instead,
+    /// this is an earlier operation that can be placed only if the failed operation took effect.
     pub cannot_place: Option<OperationReport>,
-    /// An order that explains the results up to there, as the lines of the invocations.
+    /// An order that explains the results up to `prefix`, as the lines of the invocations.
     pub order: Vec<usize>,
 }
 
@@ -42,18 +42,18 @@ pub struct LinearizabilityReport {
 pub enum Judged {
     Linearizable,
     NotLinearizable,
-    /// The time was up before it was known.
+    /// The time ran out before there was a verdict.
     Unfinished,
 }
 
 #[derive(Clone, Debug, Serialize)]
 pub struct OperationReport {
     pub process: Value,
-    /// Its name.
+    /// The operation's name.
     pub f: String,
     pub key: Option<Value>,
     pub argument: Value,
-    /// `None` if the result does not matter.
+    /// The operation's result, or `None` if the model ignores it.
     pub result: Option<Value>,
     /// The line of its invocation.
     pub invoked: usize,

@@ -1,7 +1,6 @@
 //! `serve page --class`: phones vote, the trainer's page closes the voting and shows the answer.
 //!
-//! Short requests only: some proxies and virus scanners stop anything else. A phone asks for what is new, and waits for
-//! the answer.
+//! Phones get updates by long polling, because some proxies and virus scanners block anything but short requests.
 
 use std::io;
 use std::net::{Ipv4Addr, SocketAddr};
@@ -26,22 +25,22 @@ use super::room::Room;
 use super::store::{Saved, Store};
 use crate::page::class::{ClassReport, Shown, site_at};
 
-/// Proxies end what lasts longer.
+/// The longest time that a poll waits for an update. Proxies close longer requests.
 const LONGEST_WAIT: Duration = Duration::from_secs(20);
-/// Of a message: the longest part of a lesson has some thousand bytes.
+/// The maximum size of a request's body. The longest part of a lesson has a few thousand bytes.
 const MOST_BYTES: usize = 64 * 1024;
 
 pub(super) struct ClassServer {
     secret: String,
-    /// Tells this class from the one before.
+    /// A random id that distinguishes this class from earlier classes.
     id: String,
     begun: Instant,
     room: Mutex<Room>,
     pub(super) queue: Queue,
-    /// The version that the phones should have.
+    /// The room's current version. A change wakes the phones' waiting polls.
     news: watch::Sender<u64>,
     at: SocketAddr,
-    /// Where students find it.
+    /// The addresses at which students reach the server.
     students: Vec<String>,
     options: ClassOptions,
     store: Option<Mutex<Store>>,
@@ -49,7 +48,7 @@ pub(super) struct ClassServer {
 }
 
 impl ClassServer {
-    /// At this address, with the addresses that others have for it.
+    /// Creates a class for a server that listens on `at`, with a random secret and id.
     pub(super) fn new(at: SocketAddr) -> io::Result<ClassServer> {
         let random = || getrandom::u64().map(|it| format!("{it:016x}")).map_err(io::Error::other);
         let (secret, id) = (random()?, random()?);
@@ -136,7 +135,7 @@ impl ClassServer {
     }
 
     pub(super) fn room(&self) -> MutexGuard<'_, Room> {
-        // A request that failed has changed nothing by halves.
+        // Ignore poisoning: a failed request never leaves the room half-changed.
         self.room.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -150,7 +149,7 @@ impl ClassServer {
     }
 }
 
-/// The addresses of this computer, those of its networks before those of virtual ones.
+/// Lists the addresses at which students can reach `at`, with physical networks before virtual networks.
 fn students(at: SocketAddr) -> Vec<Ipv4Addr> {
     let SocketAddr::V4(at) = at else { return Vec::new() };
     if !at.ip().is_unspecified() {
@@ -188,7 +187,7 @@ pub(super) fn routes(class: Arc<ClassServer>) -> Router {
         .with_state(class)
 }
 
-/// Holds an answer back until the class is saved, so that nothing is lost that a device was told is in.
+/// Delays a response until the class is saved, so that a restart loses nothing that was acknowledged.
 async fn save_before_answering(
     State(class): State<Arc<ClassServer>>,
     request: Request,
@@ -206,14 +205,14 @@ async fn save_before_answering(
 
 #[derive(Deserialize)]
 struct Asked {
-    /// What the phone has already.
+    /// The tag of the last version that the phone has received.
     #[serde(default)]
     after: String,
     #[serde(default)]
     device: String,
 }
 
-/// The trainer's page gets the counts at once, a phone what is shown, as soon as that is new.
+/// Handles `GET /class/now`. The trainer's page gets the counts at once. A phone waits until the shown slide changes.
 async fn now(
     State(class): State<Arc<ClassServer>>,
     Query(asked): Query<Asked>,
@@ -238,14 +237,14 @@ async fn now(
     if !is_device(&asked.device) {
         return StatusCode::BAD_REQUEST.into_response();
     }
-    // It is here, also while it waits.
+    // Register the phone first, so that it counts as present while it waits.
     if class.room().see(&asked.device, class.now()).is_none() {
-        // The word tells this from the 503 of a proxy whose server is gone.
+        // The body distinguishes this response from the 503 of a proxy whose server is gone.
         return (StatusCode::SERVICE_UNAVAILABLE, "full").into_response();
     }
     let mut news = class.news.subscribe();
     let is_new = news.wait_for(|version| asked.after != format!("{}-{version}", class.id));
-    // After the longest wait it gets what it has.
+    // After a time-out, the phone gets the unchanged state.
     let _ = tokio::time::timeout(LONGEST_WAIT, is_new).await;
     let mut room = class.room();
     let tag = format!("{}-{}", class.id, room.version);
@@ -254,7 +253,7 @@ async fn now(
     (fresh, Json(reply)).into_response()
 }
 
-/// A random name that a phone has made for itself.
+/// Tells whether `name` is a valid device id, which each phone generates at random.
 pub(super) fn is_device(name: &str) -> bool {
     (8..=64).contains(&name.len()) && name.bytes().all(|byte| byte.is_ascii_alphanumeric())
 }

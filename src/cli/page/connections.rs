@@ -1,4 +1,5 @@
-//! Accepts the server's connections, and keeps room for new ones. A phone holds two or three, and leaves without closing them.
+//! Accepts connections, and closes idle ones to keep file descriptors free.
+//! A phone holds two or three connections, and leaves without closing them.
 
 use std::io;
 use std::net::TcpListener;
@@ -13,7 +14,7 @@ use crate::cli::complain;
 
 /// Serves `app` for ever. Closes a connection that has sent no request for `most_idle`.
 pub(super) fn serve(listener: TcpListener, app: Router, most_idle: Duration) -> io::Result<()> {
-    // macOS starts a program with 256 open files. If the limit stays, a failing `accept` reports it.
+    // The default limit on macOS is 256 open files. If raising it fails, `accept` reports when it is reached.
     let _ = rlimit::increase_nofile_limit(u64::MAX);
     let mut http = http1::Builder::new();
     http.timer(TokioTimer::new()).header_read_timeout(most_idle);

@@ -1,6 +1,6 @@
-//! Builds the page at the first start of a program that has none inside, such as one from `cargo install`.
+//! Builds the page at the first start of a program without an embedded page, as after `cargo install`.
 //!
-//! The program carries its source, because cargo deletes its checkouts. The recipe is `tools/preview`, as for `make serve`.
+//! The program embeds its source, because cargo deletes its checkouts. It runs `tools/preview`, as `make serve` does.
 
 use std::fs::{self, File};
 use std::hash::Hash;
@@ -42,7 +42,7 @@ fn cached_or_built(source: &[SourceFile], cache: &Path) -> io::Result<PathBuf> {
         );
         unpack(source, &work).map_err(unwritable)?;
         build(&work)?;
-        // The page appears whole or not at all. Leftovers that cannot be removed only take room.
+        // The rename installs the page atomically. Leftovers that cannot be removed only waste space.
         let _ = fs::remove_dir_all(&site);
         fs::rename(work.join("site"), &site).map_err(unwritable)?;
         let _ = fs::remove_dir_all(&work);
@@ -50,7 +50,7 @@ fn cached_or_built(source: &[SourceFile], cache: &Path) -> io::Result<PathBuf> {
     site.canonicalize()
 }
 
-/// Names a version by its source too: many commits share a version number.
+/// Returns the version number with a hash of the source, as many commits share a version number.
 fn version(source: &[SourceFile]) -> String {
     let mut hasher = Xxh3::new();
     source.hash(&mut hasher);

@@ -1,7 +1,7 @@
-//! A class that votes: what its trainer shows, and what its phones have chosen. The time is passed in.
+//! A class that votes: what its trainer shows, and what its phones have chosen. The caller passes in the time.
 //!
-//! Voting needs no lesson. The trainer's page always sends everything that phones show, so a repeated message does no
-//! harm, and the answer leaves the page only when the run has given it.
+//! The room knows nothing of lessons. The trainer's page always sends everything that phones show, so a repeated
+//! message does no harm. The page sends the right answer only after the run has revealed it.
 
 use std::collections::HashMap;
 use std::time::Duration;
@@ -11,9 +11,9 @@ use serde::{Deserialize, Serialize};
 use super::exercise::{DeviceProgress, Gradebook};
 use crate::page::class::{Bilingual, Phase, Shown, VoteCounts};
 
-/// No class has so many phones. Whoever makes phones up comes to an end here.
+/// The maximum number of phones. It exceeds any real class, and limits a client that invents device ids.
 pub(super) const MOST_PHONES: usize = 500;
-/// A phone asks at least every 20 s. Later than this it is no longer here, but its vote stays.
+/// The time without a request after which a phone counts as gone; its vote stays. A phone polls at least every 20 s.
 const HERE: Duration = Duration::from_secs(45);
 
 /// A phone's view of [`Shown`], without what only the trainer may know.
@@ -33,19 +33,19 @@ pub(super) struct PhoneView<'r> {
     exercise: Option<DeviceProgress<'r>>,
     /// What this phone has chosen.
     mine: Option<usize>,
-    /// Its right answers, and all that it has given.
+    /// The number of this phone's right answers, and of all its answers.
     score: [usize; 2],
-    /// Only when voting is over, so that nobody follows the others.
+    /// The votes for each choice. `None` until voting is over, so that nobody follows the majority.
     counts: Option<Vec<u32>>,
 }
 
 #[derive(Debug, Default, Serialize, Deserialize)]
 struct Phone {
-    /// The time of its last request since the server started.
+    /// The time of the phone's last request, measured from the server's start.
     #[serde(skip)]
     asked: Option<Duration>,
     choice: Option<usize>,
-    /// Whether it was right, for each question that it has answered.
+    /// Whether the phone's answer was right, by question.
     answers: HashMap<String, bool>,
 }
 
@@ -79,7 +79,7 @@ impl Room {
         &mut self.exercises
     }
 
-    /// `false`: this is known already.
+    /// Stores what the trainer shows. Returns `false` if nothing has changed.
     pub(super) fn show(&mut self, mut shown: Shown) -> bool {
         // Lessons mark code with backticks, and phones show plain text.
         let texts = [&mut shown.title, &mut shown.text, &mut shown.asks, &mut shown.why];
@@ -108,7 +108,7 @@ impl Room {
         true
     }
 
-    /// Notes that a phone is here. `None`: no further one is let in.
+    /// Marks a phone as present, and returns it. Returns `None` for a new phone if the room is closed or full.
     fn phone(&mut self, device: &str, now: Duration) -> Option<&mut Phone> {
         if !self.phones.contains_key(device) {
             if self.shown.closed || !self.make_room(now) {
@@ -121,7 +121,8 @@ impl Room {
         Some(phone)
     }
 
-    /// Forgets a phone that has left if the room is full, one without a vote first. `false`: all are still here.
+    /// Evicts an absent phone if the room is full, preferring a phone without a vote.
+    /// Returns `false` if the room stays full.
     fn make_room(&mut self, now: Duration) -> bool {
         if self.phones.len() < MOST_PHONES {
             return true;
@@ -132,7 +133,8 @@ impl Room {
         self.phones.remove(&device).is_some()
     }
 
-    /// One vote a phone: its last choice before voting is closed. `false`: it is not open for this question.
+    /// Records a phone's vote, replacing its earlier vote.
+    /// Returns `false` if the question is not open, the choice does not exist, or the phone is not admitted.
     pub(super) fn vote(
         &mut self,
         device: &str,
@@ -151,7 +153,7 @@ impl Room {
         true
     }
 
-    /// `None`: no further phone is let in.
+    /// Marks a phone as present, and returns its view. Returns `None` for a new phone if the room is closed or full.
     pub(super) fn see(&mut self, device: &str, now: Duration) -> Option<PhoneView<'_>> {
         let Phone { choice, answers, .. } = self.phone(device, now)?;
         let (mine, score) = (*choice, [answers.values().filter(|it| **it).count(), answers.len()]);
@@ -278,7 +280,7 @@ mod tests {
     }
 
     proptest! {
-        /// Whatever the order of votes, closing and opening again: what counts is each phone's last choice while it was open.
+        /// Each phone's last choice while voting was open counts, in any sequence of voting, closing and reopening.
         #[test]
         fn the_last_choice_counts(acts in prop::collection::vec((0..5usize, 0..4usize, any::<bool>()), 0..60)) {
             let mut room = Room::default();

@@ -5,7 +5,8 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-/// `make package` builds the page first, and so it is inside. While one develops, it is the checkout's.
+/// The embedded page, which `make package` builds before the program.
+/// A debug build reads the checkout's `dist` instead.
 #[derive(rust_embed::Embed)]
 #[folder = "dist"]
 #[allow_missing = true]
@@ -23,7 +24,7 @@ pub(super) struct SiteFile {
 }
 
 impl SiteFile {
-    /// Differs for another version of the file.
+    /// Returns an entity tag made of the file's modification time and length.
     pub(super) fn tag(&self) -> String {
         let changed = self.changed.duration_since(UNIX_EPOCH).unwrap_or_default();
         format!("{:x}-{:x}", changed.as_nanos(), self.bytes.len())
@@ -31,7 +32,7 @@ impl SiteFile {
 }
 
 impl Site {
-    /// The page in this folder. Without one, the page that this program has inside, or else builds.
+    /// Opens the page in `dir`. Without `dir`, uses the embedded page, or builds the page if none is embedded.
     pub(super) fn of(dir: Option<&Path>) -> io::Result<Site> {
         let missing = |message| io::Error::new(io::ErrorKind::NotFound, message);
         let Some(dir) = dir else {
@@ -60,15 +61,15 @@ impl Site {
         }
     }
 
-    /// Tells a compressed form of the file `name` from one that an earlier build left.
+    /// Tells whether `compressed` matches the file `name`, rather than being left over from an earlier build.
     pub(super) fn is_current(
         &self,
         name: &str,
         original: &SiteFile,
         compressed: &SiteFile,
     ) -> bool {
-        // A copy may get its files in any order. A .gz ends with its original's checksum and length (RFC 1952); a .br has
-        // none, and counts if it came with such a .gz.
+        // Copying a site may write its files in any order. A .gz ends with its original's checksum and length (RFC
+        // 1952). A .br has no checksum, so it is accepted if it is at most a minute older than a matching .gz.
         let is_copied = |gzip: SiteFile| {
             let trailer = [crc32fast::hash(&original.bytes), original.bytes.len() as u32];
             gzip.bytes.ends_with(trailer.map(u32::to_le_bytes).as_flattened())
@@ -78,7 +79,8 @@ impl Site {
             || self.read(&format!("{name}.gz")).is_some_and(is_copied)
     }
 
-    /// Only a plain file of the site: a link may lead elsewhere, and to open a pipe would take for ever.
+    /// Reads a regular file inside the site.
+    /// Anything else is refused: a link may lead outside, and opening a pipe would block.
     pub(super) fn read(&self, name: &str) -> Option<SiteFile> {
         match self {
             Site::Folder(dir) => {
@@ -100,7 +102,7 @@ impl Site {
     }
 }
 
-/// The file that a request's path names; hidden files and `..` are refused.
+/// Returns the file that a request's path names. Refuses hidden files and `..`.
 pub(super) fn name(path: &str) -> Option<String> {
     let path = percent_encoding::percent_decode_str(path.strip_prefix('/')?).decode_utf8().ok()?;
     let names: Vec<_> = path.split('/').filter(|name| !name.is_empty()).collect();

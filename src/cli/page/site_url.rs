@@ -8,7 +8,7 @@ use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 /// The characters that would end a link in HTML or Markdown.
 const ESCAPED: &AsciiSet = &CONTROLS.add(b'"').add(b'<').add(b'>').add(b'`').add(b'\\');
 
-/// A longer address would not leave room for a course in a QR code.
+/// The maximum length of an address. A longer address would not leave room for a course in a QR code.
 const MOST_BYTES: usize = 200;
 
 const NO_HOST: &str = "it has no valid host name in ASCII";
@@ -45,7 +45,7 @@ fn complete(typed: &str) -> Result<String, &'static str> {
         return Err("name the address that students open, not the one that the server listens on");
     }
     let scheme = match uri.scheme_str() {
-        // Such hosts seldom have a certificate.
+        // IP addresses and host names without a dot seldom have a certificate.
         _ if !has_scheme && (!host.contains('.') || host.parse::<IpAddr>().is_ok()) => "http",
         Some(scheme @ ("http" | "https")) => scheme,
         _ => return Err("it must begin with https:// or http://"),

@@ -28,7 +28,7 @@ macro_rules! files {
     };
 }
 
-/// Lists the files by their paths.
+/// Lists all files, sorted by path.
 pub(super) fn all() -> Vec<SourceFile> {
     let mut all = folders!("crates/" "editor/" "examples/" "src/" "static/" "tools/").concat();
     all.extend(files!("Cargo.lock" "Cargo.toml" "Trunk.toml" "build.rs" "index.html" "rust-toolchain.toml"));

@@ -1,4 +1,4 @@
-//! The file from which a class goes on after a restart. It holds the trainer's secret, so only its user may read it.
+//! The file from which a class resumes after a restart. It holds the trainer's secret, so only its owner may read it.
 
 use std::fs::{self, DirBuilder, File};
 use std::io::{self, Write};
@@ -12,9 +12,10 @@ use serde::{Deserialize, Serialize};
 use super::room::Room;
 use crate::cli::complain;
 
-/// The time after which a class is over. It is longer than any lunch.
+/// The idle time after which a class is no longer resumed. It is longer than any lunch break.
 const LONGEST_PAUSE: Duration = Duration::from_secs(3 * 60 * 60);
-/// The time after which an unchanged class is written again, so that the file's date says when it was last led.
+/// The time after which an unchanged class is written again, so that the file's date shows when the trainer was last
+/// active.
 const REFRESH: Duration = Duration::from_secs(60);
 
 #[derive(Serialize, Deserialize)]
@@ -61,7 +62,8 @@ impl Store {
             .filter(|saved| !saved.room.has_ended && !saved.secret.is_empty())
     }
 
-    /// Saves a room with so many changes, unless the file has them. Requests that wait together share one write.
+    /// Writes the bytes from `copy`, unless the file is recent and already has this count of `changes`.
+    /// So requests that wait together share one write.
     pub(super) fn save(&mut self, changes: u64, copy: impl FnOnce() -> io::Result<Vec<u8>>) {
         if self.written.is_some_and(|(saved, at)| saved == changes && at.elapsed() < REFRESH) {
             return;
@@ -88,7 +90,7 @@ impl Store {
         }
         folders.recursive(true).create(self.file.with_file_name(""))?;
         let draft = self.file.with_extension("new");
-        // A killed server may have left one. If it stays, `create_new` reports it.
+        // A killed server may have left a draft. If it cannot be removed, `create_new` reports the error.
         let _ = fs::remove_file(&draft);
         options.write(true).create_new(true).open(&draft)?.write_all(bytes)?;
         fs::rename(draft, &self.file)

@@ -1,4 +1,4 @@
-//! The server as its visitors meet it.
+//! Tests of the server over HTTP.
 
 use std::fs::{self, File};
 use std::io::{Read, Write};
@@ -9,7 +9,7 @@ use std::time::{Duration, UNIX_EPOCH};
 
 use super::*;
 
-/// Each test has its own folder and server.
+/// A server with its own temporary folder, for one test.
 pub(super) struct Served {
     root: PathBuf,
     address: std::net::SocketAddr,
@@ -20,7 +20,7 @@ impl Served {
         Served::with(|_| None)
     }
 
-    /// The server, and the secret of its class.
+    /// Starts a server with a class, and returns it with the trainer's secret.
     pub(super) fn with_a_class() -> (Self, String) {
         let mut invitation = String::new();
         let served = Served::with(|at| {
@@ -55,7 +55,7 @@ impl Served {
         Served { root, address }
     }
 
-    /// Reads until the server closes, so the last request must ask for that.
+    /// Sends raw requests, and reads until the server closes. The last request needs `Connection: close`.
     fn send(&self, bytes: &str) -> String {
         answer(self.begin(bytes))
     }
@@ -67,7 +67,7 @@ impl Served {
         stream
     }
 
-    /// With a JSON body.
+    /// Sends a request with a JSON body.
     pub(super) fn tell(&self, line: &str, secret: &str, body: &serde_json::Value) -> String {
         let (body, kind) = (body.to_string(), "Content-Type: application/json");
         self.send(&format!(
@@ -259,7 +259,7 @@ fn a_connection_carries_several_requests() {
     assert!(answers.ends_with("<h1>Faultline</h1>"));
 }
 
-/// What the trainer's page sends for a question with two choices.
+/// Returns what the trainer's page sends for a question with two choices.
 fn shown(phase: &str) -> serde_json::Value {
     let text = serde_json::json!({ "en": "Twice?", "zh": "两次？" });
     serde_json::json!({

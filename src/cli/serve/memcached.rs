@@ -8,7 +8,7 @@ use super::{INPUT_BUFFER, PATIENCE, unix_ms};
 use crate::cli::clients;
 use crate::services::memcached::{Cache, Calendar, Connection};
 
-/// All clients share one cache. Never returns.
+/// Serves the simulated memcached for ever. All clients share one cache.
 pub fn serve_memcached_on(listener: &TcpListener) -> ! {
     let server = Mutex::<MemcachedServer>::default();
     clients::serve(listener, PATIENCE, move |stream, _| serve_client(stream, &server))

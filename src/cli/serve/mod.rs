@@ -8,9 +8,9 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 pub use memcached::serve_memcached_on;
 pub use redis::serve_redis_on;
 
-/// A client may hold a connection for minutes without a word.
+/// The time after which a silent client is dropped. Clients may keep an idle connection for minutes.
 const PATIENCE: Duration = Duration::from_secs(600);
-/// How much is read at once.
+/// The size of the read buffer, in bytes.
 const INPUT_BUFFER: usize = 16 * 1024;
 
 fn unix_ms() -> u64 {

@@ -13,12 +13,12 @@ use crate::services::redis::script_cache::ScriptCache;
 use crate::services::redis::waiting::{Waiting, patience_ms};
 use crate::services::redis::{Calendar, Keyspace, Reply, Request};
 
-/// Replies are sent when this many bytes have gathered, or when every request is answered.
+/// The number of buffered bytes above which replies are sent. They are also sent when every request is answered.
 const OUTPUT_BUFFER: usize = 64 * 1024;
-/// How soon a client that hangs up while it waits for a list is noticed.
+/// The interval between checks whether a client that is blocked on a list has hung up.
 const LOOK_UP: Duration = Duration::from_millis(20);
 
-/// All clients share one keyspace. Never returns.
+/// Serves the simulated Redis for ever. All clients share one keyspace.
 pub fn serve_redis_on(listener: &TcpListener) -> ! {
     let server = RedisServer::default();
     clients::serve(listener, PATIENCE, move |stream, id| server.serve(stream, Connection::new(id)))
@@ -27,7 +27,7 @@ pub fn serve_redis_on(listener: &TcpListener) -> ! {
 #[derive(Default)]
 struct RedisServer {
     store: Mutex<RedisStore>,
-    /// Somebody who waited for a list has a reply.
+    /// The signal that a client that is blocked on a list may have a reply.
     served: Condvar,
 }
 
@@ -37,7 +37,7 @@ struct RedisStore {
     calendar: Calendar,
     scripts: ScriptCache,
     waiting: Waiting<u64>,
-    /// For clients that waited, and have not sent them on yet.
+    /// The replies that their clients' threads have not taken yet, each with the client's id.
     replies: Vec<(u64, Reply)>,
 }
 
@@ -144,7 +144,7 @@ impl RedisServer {
         }
     }
 
-    /// Others may have been served, too.
+    /// Takes the reply for `to`, and wakes the blocked clients, which the command may have served too.
     fn reply(
         &self,
         mut store: MutexGuard<'_, RedisStore>,
@@ -156,7 +156,7 @@ impl RedisServer {
         (reply, state)
     }
 
-    /// Until somebody fills the list, or the client has waited for long enough.
+    /// Blocks until another client fills the list, the request times out, or the client hangs up.
     fn wait(&self, client: u64, request: &Request, stream: &TcpStream) -> io::Result<Reply> {
         let until = patience_ms(request).map(|ms| Instant::now() + Duration::from_millis(ms));
         let mut store = self.store();
@@ -177,7 +177,7 @@ impl RedisServer {
         }
     }
 
-    /// A poisoned lock is fine: commands do not panic, so the store is never left half-changed.
+    /// Locks the store. Ignores poisoning: commands do not panic, so the store is never left half-changed.
     fn store(&self) -> MutexGuard<'_, RedisStore> {
         self.store.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -193,7 +193,7 @@ fn has_hung_up(stream: &TcpStream) -> bool {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum ClientState {
     Open,
-    /// For an element of a list.
+    /// The client is blocked until a list has an element.
     Waiting,
     Closed,
 }

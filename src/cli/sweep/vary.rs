@@ -32,7 +32,7 @@ pub(super) fn vary(run: &Timeline, argument: &str) -> Result<Sweep, String> {
     Ok(sweep)
 }
 
-/// Of several faults of a kind, the second is `pause#2`.
+/// Names the sweeps for `--vary`. Repeated names are numbered: the second pause is `pause#2`.
 fn names(run: &Timeline, all: &[Sweep]) -> Vec<String> {
     let mut names: Vec<String> = Vec::new();
     for sweep in all {

@@ -22,7 +22,7 @@ pub(super) struct SpotsReport {
 #[derive(Serialize)]
 struct MapReport {
     fault: String,
-    /// The part of the run that the mapped one lacks.
+    /// The part of the original run that was removed before mapping.
     without: Reduction,
     first_step: usize,
     last_step: usize,
@@ -37,11 +37,11 @@ struct WindowReport {
     node: String,
     /// The first and the last step after which the fault comes.
     after: [usize; 2],
-    /// The messages that leave before a crash within the next step.
+    /// For a crash within the next step: the number of messages that are sent first.
     sending: Option<u16>,
     /// Whether the crash comes within the next step, after sending and before saving.
     saving: bool,
-    /// The receiver of a message.
+    /// The recipient, if the fault hits a message.
     to: Option<String>,
     width_us: u64,
     outcome: SpotOutcome,
@@ -49,7 +49,7 @@ struct WindowReport {
     sentence: String,
     /// Whether the script's own fault lies in this window.
     mine: bool,
-    /// One of its runs, unless it is harmless or only late.
+    /// A run with the fault in this window, unless the outcome is harmless or only late.
     script: Option<String>,
 }
 
@@ -59,7 +59,7 @@ struct FixReport {
     remark: String,
     protocol: String,
     outcome: SpotOutcome,
-    /// `null` if nothing hurts.
+    /// The width of the harmful window under this fix; `null` if the fault does no harm.
     width_us: Option<u64>,
     verdict: String,
     grade: FixGrade,

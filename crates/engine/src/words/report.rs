@@ -21,7 +21,8 @@ pub fn incident_report(lang: Lang, timeline: &Timeline) -> String {
     report_with(lang, timeline, story(lang, timeline))
 }
 
-/// Formats the report with an explanation in the place of the events: its headline, and its sentences with their steps.
+/// Formats the report with an explanation instead of the events.
+/// Each of the explanation's `sentences` comes with its step.
 #[doc(hidden)]
 pub fn explained_report(
     lang: Lang,

@@ -43,7 +43,7 @@ pub struct BreakIt {
     goal: Law,
     /// The healthy run, up to the moment of the hinted gesture.
     pub moment: Timeline,
-    /// `None` for a lesson that has only requests.
+    /// The gesture that the hints lead to. `None` if the lesson's run has only requests.
     pub gesture: Option<Interference>,
 }
 
@@ -64,7 +64,7 @@ impl BreakIt {
         let mut gesture = interference::list(scripted, scripted.len())
             .into_iter()
             .find(|entry| !entry.is_routine());
-        // The stage offers no other fault that ends by itself.
+        // A pause is the only fault on the stage that ends by itself.
         if let Some(gesture) = &mut gesture
             && !matches!(gesture.action(), Some(Action::Pause(_)))
         {
@@ -73,7 +73,7 @@ impl BreakIt {
         BreakIt { goal, moment, gesture }
     }
 
-    /// Starts a run with the first request made. Its length does not betray the moment.
+    /// Starts a run that has only the first request, so that its length does not reveal the hinted moment.
     pub fn opening(&self) -> Timeline {
         let mut run = Timeline::new(self.moment.setup().clone(), self.moment.rules().to_vec());
         // A run without requests stays at its start.

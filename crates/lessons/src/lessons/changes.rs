@@ -6,7 +6,7 @@ use super::{Bookmark, LessonState, released};
 
 #[derive(Default)]
 pub(super) struct Changes {
-    /// Questions, each with the learner's choice.
+    /// The retired answers, as names of a question and of the learner's choice.
     pub(super) retired: Vec<(String, String)>,
     /// The questions that the learner's version of the lesson did not have.
     pub(super) new: Vec<String>,
@@ -60,7 +60,8 @@ impl LessonState {
         !self.changes.retired.is_empty()
     }
 
-    /// Tells whether this is the part at which the learner has come back to retired answers.
+    /// Tells whether to show the notice about retired answers.
+    /// It appears only on the part at which the lesson was reopened.
     #[doc(hidden)]
     pub fn tells_of_retired_answers(&self) -> bool {
         self.has_retired_answers() && self.number() == self.changes.opened_at

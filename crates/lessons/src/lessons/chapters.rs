@@ -43,7 +43,7 @@ pub struct Listed {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Position {
     pub chapter: &'static Chapter,
-    /// Counted from 1.
+    /// The lesson's number, from 1.
     pub number: usize,
     pub count: usize,
     pub is_core: bool,
@@ -80,7 +80,8 @@ pub fn examined_by(id: &str) -> Option<&'static Chapter> {
     CHAPTERS.iter().find(|chapter| id.strip_prefix(super::REVIEW_PREFIX) == Some(chapter.id))
 }
 
-/// Returns the review that comes after a core lesson, if the later ones of its chapter are `done` and the review is not.
+/// Returns the chapter's review if it comes next: `id` is a core lesson, all later core lessons of its chapter are
+/// `done`, and the review is not.
 pub fn review_after(id: &str, done: &[String]) -> Option<&'static str> {
     let Position { chapter, number, is_core, .. } = position(id)?;
     let is_done = |id: &str| done.iter().any(|done| done == id);

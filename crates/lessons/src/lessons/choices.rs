@@ -1,4 +1,4 @@
-//! What a learner can choose from, in order, with the truth among it.
+//! The choices of a computed question: their names, order and texts.
 
 use crate::kernel::NodeId;
 use crate::ledger::Cents;
@@ -15,7 +15,8 @@ pub(super) enum Choice {
 }
 
 impl Choice {
-    /// Names the choice by its meaning, for sessions. No name is a bare number, which would count as a place.
+    /// Returns the name under which sessions store the choice.
+    /// It is never an integer, which would be read as a position.
     pub(super) fn name(&self, nodes: &[String]) -> String {
         match self {
             Choice::Nodes(group) if group.is_empty() => "nobody".into(),
@@ -31,7 +32,8 @@ impl Choice {
         }
     }
 
-    /// Returns the number that follows `before` and this one in a row, unless it is negative.
+    /// Returns the next term of the arithmetic sequence `before`, `self`.
+    /// Returns `None` if that term is negative, or if the choices are not both `Times` or both `Money`.
     pub(super) fn next_after(&self, before: &Choice) -> Option<Choice> {
         match (before, self) {
             (Choice::Times(before), Choice::Times(last)) => {
@@ -46,8 +48,10 @@ impl Choice {
     }
 }
 
-/// The choices with the truth among them, and its place. If nobody has foreseen a number, the choices are its
-/// neighbours, and the moment decides its place among them: it must not stand out.
+/// Returns choices that include `truth`, and the index of `truth` among them.
+///
+/// If `truth` is a number of times or an amount that `choices` lacks, nearby numbers replace the choices.
+/// The step `at` then decides the index, so that the right answer does not stand out.
 pub(super) fn with_truth(
     mut choices: Vec<Choice>,
     truth: Choice,
@@ -67,7 +71,7 @@ pub(super) fn with_truth(
             ((0..count as u32).map(|nth| Choice::Times(least + nth * apart)).collect(), place)
         }
         Choice::Money(amount) => {
-            // From the largest to the smallest, as they are foreseen.
+            // Amounts are in descending order, as in the original choices.
             let most = amount.0 + place as i64 * price.0;
             let amounts = (0..count as i64).map(|nth| Cents(most - nth * price.0));
             (amounts.map(Choice::Money).collect(), place)
@@ -80,7 +84,7 @@ pub(super) fn with_truth(
     }
 }
 
-/// Tells the order of choices: groups by their size, numbers upwards, amounts downwards.
+/// Tells whether `one` sorts before `other`: groups by size, counts ascending, amounts descending.
 pub(super) fn comes_before(one: &Choice, other: &Choice) -> bool {
     match (one, other) {
         (Choice::Nodes(one), Choice::Nodes(other)) => (one.len(), one) < (other.len(), other),

@@ -1,7 +1,8 @@
 //! A lesson's closing challenge: a system that is close to its cure, and a law to break there.
 //!
-//! `closing.txt` has a script for each, with an empty line between two. Its title is the lesson's id, its task the
-//! challenge, its faults a solution, and its `expect` the law. The number of its faults is the par that the page shows.
+//! `closing.txt` has one script per challenge, separated by empty lines. A script's title is the
+//! lesson's id, its task is the challenge, its faults are a solution, and its `expect` names the
+//! law. The page shows the number of faults as par.
 
 use super::Lesson;
 use crate::engine::Script;

@@ -1,10 +1,10 @@
-//! The step at which a lesson's cover rests.
+//! The step that a lesson's cover shows.
 
 use super::rehearsal::Rehearsal;
 use crate::engine::Script;
 use crate::kernel::Span;
 
-/// A balance that changes so soon after a breach is part of the same picture.
+/// The time after a breach within which a change of a balance is still shown on the cover.
 const SOON: Span = Span::ms(50);
 
 /// Finds the step that does the damage. If no law breaks, finds the moment at which the lesson judges its cure.

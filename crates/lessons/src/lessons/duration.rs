@@ -57,7 +57,7 @@ impl Lesson {
     }
 
     fn minutes_at(&self, pace: &Pace) -> usize {
-        // The map asks this of every lesson, and parsing each Fix it would delay it.
+        // Count lines instead of parsing Fix it: the map needs every lesson's duration, and parsing would delay it.
         let lines = |begin: &str| self.source.matches(begin).count();
         let fixes = lines("\nfix");
         let mut seconds = fixes * pace.fix
@@ -70,7 +70,7 @@ impl Lesson {
         // The recap.
         seconds += usize::from(self.has_cover() && !self.is_own()) * pace.part;
         for part in &self.script.task.parts {
-            // Further paragraphs are for those who want more.
+            // Only the first paragraph counts, as the others are optional.
             let first_paragraph = part.text.say(Lang::En).lines().next().unwrap_or_default();
             seconds += pace.part
                 + part.notes.len() * pace.note

@@ -74,7 +74,7 @@ impl Exercise {
         reviews.flat_map(|review| ExerciseKind::ALL.map(|kind| Exercise { kind, review }))
     }
 
-    /// Names it by its kind and its chapter.
+    /// Returns a title made of the exercise's kind and its chapter.
     pub fn title(self, lang: Lang) -> String {
         let chapter =
             chapters::examined_by(self.review).map_or("", |chapter| chapter.title.say(lang));
@@ -104,7 +104,8 @@ impl Exercise {
         })
     }
 
-    /// Chooses the exercise for a lesson. One outside the chapters gets a review of its arena, or else the first.
+    /// Chooses the exercise for a lesson.
+    /// A lesson outside the chapters gets a review in its arena, or else the first chapter's review.
     pub fn at(lesson: &Lesson, kind: ExerciseKind) -> Exercise {
         let is_alike = |review: &Arc<Lesson>| review.is_in(lesson.script.setup.entry.arena);
         let chapter = (chapters::position(lesson.id).map(|position| position.chapter))
@@ -115,7 +116,7 @@ impl Exercise {
         Exercise { kind, review: chapter.unwrap_or(&CHAPTERS[0]).review() }
     }
 
-    /// Returns its name in messages and results, which is also its address in Learn: `review-locks/break`.
+    /// Returns the exercise's name in messages and results, which is also its address in Learn: `review-locks/break`.
     pub fn id(self) -> String {
         [self.review, self.kind.part()].join("/")
     }
@@ -150,7 +151,8 @@ impl Exercise {
         Some((run, [say(Lang::En), say(Lang::Zh)]))
     }
 
-    /// Explains a class's solution by its English name: with a fix's reason, or with the mistake that it has hit.
+    /// Explains a class's solution.
+    /// Returns the reason of the fix whose English title is `name`, or else the review's sentence about the damage.
     pub fn reason(self, lang: Lang, name: &str) -> String {
         if let Some(fix) = self.fixes().iter().find(|fix| fix.title.say(Lang::En) == name) {
             return fix.because.say(lang).into();

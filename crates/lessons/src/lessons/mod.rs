@@ -4,9 +4,9 @@
 //! lesson in progress. A recipe is a short lesson without questions, outside the chapters. An introduction ("How it
 //! works") shows a problem, and then healthy runs in place of a cure.
 //!
-//! A lesson's stops are moves, and its cure is a change of the setup. So a trainer's own file, a built-in lesson and a
-//! golden run are one thing. Under another setup only its run remains, as the moments that its texts speak of may never
-//! come.
+//! A lesson's stops are moves, and its cure is a change of the setup.
+//! So a trainer's own file, a built-in lesson and a golden run share one format.
+//! Under another setup a lesson keeps its run but loses its texts, as the moments that they describe may never come.
 
 #[doc(hidden)]
 pub mod break_it;
@@ -84,7 +84,7 @@ pub static LESSONS: LazyLock<Vec<Arc<Lesson>>> =
 pub static AS_PUBLISHED: LazyLock<Vec<Arc<Lesson>>> =
     LazyLock::new(|| built_in(|id| RECIPES.contains(&id)));
 
-/// The beginning of a review's id. The rest is its chapter's.
+/// The prefix of a review's id. The chapter's id follows it.
 const REVIEW_PREFIX: &str = "review-";
 
 const RECIPES: [&str; 8] = [
@@ -117,8 +117,8 @@ fn built_in(is_one: impl Fn(&str) -> bool) -> Vec<Arc<Lesson>> {
     all.filter_map(read).cloned().collect()
 }
 
-/// The built-in script at this place. Each is read when somebody asks for it: reading all of them would keep the page
-/// from starting. A test keeps every one of them valid.
+/// Returns the built-in script at index `at`, parsed on first use: parsing all scripts would delay the page's start.
+/// A test checks that every script is valid.
 fn read(at: usize) -> Option<&'static Arc<Lesson>> {
     static READ: LazyLock<Vec<OnceLock<Option<Arc<Lesson>>>>> =
         LazyLock::new(|| BUILT_IN.iter().map(|_| OnceLock::new()).collect());
@@ -126,7 +126,7 @@ fn read(at: usize) -> Option<&'static Arc<Lesson>> {
     READ[at].get_or_init(lesson).as_ref()
 }
 
-/// Finds a built-in lesson or recipe, or a lesson that somebody has kept.
+/// Finds a built-in lesson or recipe, or a user's lesson that `own::adopt` has registered.
 pub fn find(id: &str) -> Option<&'static Arc<Lesson>> {
     if id.starts_with(own::PREFIX) {
         return own::find(id);
@@ -141,17 +141,19 @@ fn tells(text: &str) -> bool {
 /// A script that tells or asks something.
 #[derive(Debug)]
 pub struct Lesson {
-    /// Its name in addresses; empty for a script of the user's own, unless that is kept in Teach.
+    /// The lesson's name in addresses. Empty for a user's script, unless the script is saved in Teach.
     pub id: &'static str,
-    /// As it was written, with its comments.
+    /// The script's original text, with its comments.
     pub source: Cow<'static, str>,
     /// The first run, with the parts of all runs.
     pub script: Script,
 }
 
 impl Lesson {
+    /// Parses a lesson from its script.
+    ///
     /// # Errors
-    /// The script has mistakes.
+    /// Returns the script's errors if it is not valid.
     pub fn new(
         id: &'static str,
         source: impl Into<Cow<'static, str>>,
@@ -172,7 +174,7 @@ impl Lesson {
         task.cure.is_none() && task.parts.last().is_some_and(|part| part.cured)
     }
 
-    /// Reads the runs after the first: the cured one, or those of `then run`. A call may parse the source.
+    /// Returns the runs after the first: the cured run, or each `then run`. A call may parse the source.
     #[doc(hidden)]
     pub fn later_runs(&self) -> Vec<Script> {
         match self.script.cured() {
@@ -183,14 +185,14 @@ impl Lesson {
         }
     }
 
-    /// Returns the setup that the lesson is about: that of its mistake, or of an introduction's last run.
+    /// Returns the setup that the lesson is about: its first run's, or for an introduction its last run's.
     #[doc(hidden)]
     pub fn subject(&self) -> Setup {
         let last = self.is_introduction().then(|| self.later_runs().pop()).flatten();
         last.map_or_else(|| self.script.setup.clone(), |run| run.setup)
     }
 
-    /// Tells whether the lesson opens with its damage. Without a teaser, nothing would explain that.
+    /// Tells whether the lesson opens with its damage. This requires a teaser, which explains the damage.
     #[doc(hidden)]
     pub fn has_cover(&self) -> bool {
         !self.script.task.teaser.is_empty() && !self.is_introduction()
@@ -223,7 +225,8 @@ impl Lesson {
         self.script.task.teaser.say(lang)
     }
 
-    /// Whether each message is the story: the lesson shows how a protocol works, or its mistake only costs messages.
+    /// Tells whether the messages are the lesson's subject: it shows how a protocol works, or its mistake only costs
+    /// messages.
     pub fn is_about_messages(&self) -> bool {
         let breaks =
             |line: &Lined<Expectation>| matches!(line.what, Expectation::Law(_, Verdict::Broken));

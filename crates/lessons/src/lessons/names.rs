@@ -1,4 +1,4 @@
-//! Parts, questions and choices by name. Numbers say where something stands today; only names are linked and stored.
+//! The names of parts, questions and choices. Links and sessions use names, as numbers change when a lesson is edited.
 
 use serde::{Deserialize, Serialize};
 
@@ -10,11 +10,11 @@ use crate::words::Lang;
 /// A learner's place in a lesson, and the answers so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Bookmark {
-    /// Empty for the cover.
+    /// The name of the open part. Empty for the cover.
     pub part: String,
     /// Questions, each with the learner's choice.
     pub answers: Vec<(String, String)>,
-    /// The lesson's questions when it was answered. Without them, those of [`released`] count.
+    /// The questions that the lesson had when it was answered. If `None`, the questions in [`released`] are assumed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub questions: Option<Vec<String>>,
 }
@@ -24,7 +24,7 @@ impl Lesson {
         PartNames::of_script(&self.source, &self.script.task.parts)
     }
 
-    /// Returns the name of a part, from 1. That of the cover, 0, is empty.
+    /// Returns the name of part `number`, from 1. Number 0 is the cover, whose name is empty.
     #[doc(hidden)]
     pub fn part_name(&self, number: usize) -> String {
         let Some(at) = number.checked_sub(1) else { return String::new() };
@@ -48,7 +48,7 @@ impl Lesson {
         }
     }
 
-    /// Returns today's number of the part that had this one before parts had names.
+    /// Converts a part's number from before parts had names to its current number.
     #[doc(hidden)]
     pub fn released_part(&self, number: usize) -> usize {
         released::part(self.id, number).and_then(|name| self.part_named(name)).unwrap_or(number)
@@ -56,13 +56,14 @@ impl Lesson {
 }
 
 impl LessonState {
-    /// Names the question of a page, from 1, among those of all lessons. A class's votes are stored under that name.
+    /// Returns the id of the question on `page`, from 1.
+    /// It is unique across lessons, and a class's votes are stored under it.
     #[doc(hidden)]
     pub fn question_id(&self, page: usize) -> Option<String> {
         Some(self.vote_id(&self.names.get(page.checked_sub(1)?)?.question))
     }
 
-    /// Puts the lesson's name before that of something on which a class votes.
+    /// Returns the id of a class's vote: `name`, prefixed with the lesson's name.
     #[doc(hidden)]
     pub fn vote_id(&self, name: &str) -> String {
         let lesson = self.lesson();
@@ -107,7 +108,7 @@ impl LessonState {
         Bookmark { part: self.part_name(), answers, questions }
     }
 
-    /// Turns to the bookmark's part, and takes its answers. One whose question or choice is gone is retired.
+    /// Opens the bookmark's part and restores its answers. An answer whose question or choice is gone is retired.
     #[doc(hidden)]
     pub fn open_at(&mut self, bookmark: &Bookmark) {
         self.changes = Changes::default();
@@ -129,7 +130,7 @@ impl LessonState {
         }
     }
 
-    /// Returns the choice's place, if the lesson still has it.
+    /// Restores one answer, and returns the index of its choice. Returns `None` if the question or the choice is gone.
     fn restore_answer(&mut self, question: &str, choice: &str) -> Option<usize> {
         let page = self.names.iter().position(|names| names.question == question)?;
         if let Some(answer) = &mut self.pages[page].answer
@@ -137,7 +138,7 @@ impl LessonState {
         {
             answer.offer(chosen);
         }
-        // Released sessions count even the computed choices of somebody's own lesson.
+        // For a user's own lesson, released sessions store even a computed choice by its position.
         let is_chosen =
             |(number, name): (usize, String)| name == choice || choice.parse() == Ok(number);
         self.pages[page].predicted = (1..).zip(self.choice_names(page)).position(is_chosen);

@@ -18,8 +18,9 @@ struct RunNumbers {
 }
 
 impl RunNumbers {
-    /// At step `here`. A time must be that of something that the page speaks of: what is configured, a moment that is
-    /// marked on the diagram, the length of a timer or a bar, or how far the next turn, or this moment, is from a turn.
+    /// Collects the numbers that a text at step `here` may use.
+    /// A time must be visible on the page: a configured time, a moment marked on the diagram, the length of a timer or
+    /// a bar, the gap between two consecutive `turns`, or the distance from `here` to a turn or a configured time.
     fn of(rehearsal: &mut Rehearsal, here: usize) -> RunNumbers {
         let mut shown = RunNumbers::default();
         for step in 0..=rehearsal.timeline().len() {
@@ -46,7 +47,7 @@ impl RunNumbers {
         shown
     }
 
-    /// To as many decimals as it is written with.
+    /// Tells whether some time equals `number` when rounded to the same number of decimals.
     fn has_span(&self, number: &str, unit: u64) -> bool {
         let decimals = number.split_once('.').map_or(0, |(_, decimals)| decimals.len());
         let written = |us: &u64| format!("{:.decimals$}", *us as f64 / unit as f64);
@@ -54,7 +55,7 @@ impl RunNumbers {
     }
 }
 
-/// The times in the settings and in the script's faults.
+/// Collects the times in the settings and in the script's faults.
 fn configured(run: &Timeline) -> BTreeSet<u64> {
     let settings = run.setup().settings.iter();
     let settings = settings.filter_map(|it| it.value.to_string().parse::<Span>().ok());
@@ -68,7 +69,7 @@ fn configured(run: &Timeline) -> BTreeSet<u64> {
     settings.chain(faults).map(Span::as_us).collect()
 }
 
-/// When a fault begins or ends, or a bar does.
+/// Collects the times at which a fault or a bar begins or ends.
 fn turns(run: &Timeline) -> BTreeSet<u64> {
     let is_fault = |step: &usize| matches!(run.branch().log()[step - 1].by, By::Rule(_));
     let bars = run.index().claim_changes().iter().map(|(step, _)| *step as usize);
@@ -76,14 +77,14 @@ fn turns(run: &Timeline) -> BTreeSet<u64> {
     steps.map(|step| run.index().time(step).as_us()).collect()
 }
 
-/// Something happens there, or a timer ends, or a fault begins or ends.
+/// Tells whether a step emits an event, fires a timer, or begins or ends a fault.
 fn is_marked(run: &Timeline, step: usize) -> bool {
     let entry = &run.branch().log()[step - 1];
     let happens = !run.index().events_between(step, step).is_empty();
     happens || matches!(entry.by, By::Rule(_)) || matches!(entry.step.action, Action::Fire { .. })
 }
 
-/// How long each bar is.
+/// Lists the length of each bar on the timeline, in microseconds.
 fn bars(run: &Timeline) -> Vec<u64> {
     let (mut open, mut lengths) = (Vec::new(), Vec::new());
     for (step, claims) in run.index().claim_changes() {
@@ -99,7 +100,7 @@ fn bars(run: &Timeline) -> Vec<u64> {
     lengths
 }
 
-/// What a text says of times and amounts, and the run does not.
+/// Lists the times and amounts in `text` that the run does not show.
 fn unfounded(text: &str, shown: &RunNumbers) -> Vec<String> {
     let words: Vec<&str> = text.split_whitespace().collect();
     let unfounded_number = |(word, next): (&&str, &str)| {
@@ -141,7 +142,7 @@ fn every_time_and_amount_is_in_the_run() {
             RunNumbers::of(rehearsal, here)
         };
         for (number, part) in (1..).zip(parts) {
-            // A text may lead on to the next part, and a question is about it.
+            // A question is about the next part, so its part may use the next part's numbers too.
             let mut here = shown(number - 1);
             if number < parts.len() && part.question.is_some() {
                 let next = shown(number);

@@ -15,12 +15,12 @@ const OWN_CODE: Text = Text::new("Your own code", "你写的代码");
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outcome {
-    /// `Fencing tokens: off`
+    /// The difference from the other run, such as `Fencing tokens: off`.
     pub label: String,
-    /// `Order 42 charged once`
+    /// The result, such as `Order 42 charged once`.
     pub headline: String,
     pub books: Books,
-    /// As the scoreboard has them.
+    /// The accounts' names and balances, as the scoreboard shows them.
     pub accounts: Vec<(String, Cents)>,
     pub messages: usize,
     /// Whether a law was broken.
@@ -28,7 +28,7 @@ pub struct Outcome {
 }
 
 impl Outcome {
-    /// `timeline` must be at its end.
+    /// Summarises how a run has ended. `timeline` must be at its end.
     #[doc(hidden)]
     pub fn of(lang: Lang, script: &Script, timeline: &Timeline) -> Outcome {
         let books = timeline.world().books();
@@ -47,8 +47,8 @@ impl Outcome {
 }
 
 impl LessonState {
-    /// How both runs end, side by side: the mistake and the cure. Only at the last page, or it would
-    /// give away what the learner is asked to predict.
+    /// Returns the outcomes of the mistake and of the cure.
+    /// Returns `None` before the last page, where they would reveal what the learner is asked to predict.
     pub fn outcomes(&self, lang: Lang) -> Option<[Outcome; 2]> {
         self.is_cured_at_end().then(|| self.first_and_last(lang))
     }
@@ -63,7 +63,8 @@ impl LessonState {
             && self.interlude().is_none()
     }
 
-    /// Finds the runs that the ending compares. One that no part tells of takes the place of the first.
+    /// Finds the runs that the ending compares: the first and the last.
+    /// A run between them that no part describes replaces the first.
     fn compared_runs(&self) -> [usize; 2] {
         let last = self.rehearsals.len() - 1;
         [(1..last).find(|run| self.pages.iter().all(|page| page.run != *run)).unwrap_or(0), last]
@@ -97,7 +98,7 @@ impl LessonState {
             })
     }
 
-    /// Describes what the cured run lacks of the first run, each with its line in the script.
+    /// Describes the first run's steps that the cured run omits, each with its line in the script.
     #[doc(hidden)]
     pub fn omissions(&self, lang: Lang) -> Vec<(u32, String)> {
         let (script, first) = (&self.lesson().script, self.rehearsals[0].timeline());
@@ -126,7 +127,7 @@ impl LessonState {
         all
     }
 
-    /// Lists, at the ending, how the mistake ends and then each cure. The learner's own comes first.
+    /// Lists, at the ending, the outcome of the mistake and then of each cure. The learner's own fix is the first cure.
     #[doc(hidden)]
     pub fn before_and_after(&self, lang: Lang) -> Option<Vec<Outcome>> {
         if !self.is_at_ending() {
@@ -150,7 +151,8 @@ impl LessonState {
         Some(all)
     }
 
-    /// Returns the first run at its damage, and the last where the story leaves it, if the books are final there.
+    /// Returns the ending's two runs, positioned at the damage and at the story's last stop.
+    /// A run whose books still change after that step is positioned at its end.
     #[doc(hidden)]
     pub fn ending_stills(&self) -> [Timeline; 2] {
         let [first, last] = self.compared_runs();
@@ -184,10 +186,10 @@ impl LessonState {
     }
 }
 
-/// What the cure changes, as it stands in one of the two runs: `Fencing tokens: off`.
+/// Describes what the cure changes, with the value that it has in `run`: `Fencing tokens: off`.
 pub(super) fn label(lang: Lang, script: &Script, run: &Timeline) -> String {
     let changes = script.task.cure.as_ref().map_or(&[][..], |cure| &cure.changes);
-    // Another protocol may cure only by one of its settings.
+    // A cure that switches the protocol may also depend on a setting, so name both.
     let named = if matches!(changes, [Change::Run(..), Change::Set { .. }, ..]) { 2 } else { 1 };
     let labels = (0..named).map(|nth| label_of(lang, changes.get(nth), run));
     labels.filter(|label| !label.is_empty()).collect::<Vec<_>>().join(" · ")

@@ -1,4 +1,4 @@
-//! A lesson part by part, for whoever writes it.
+//! An outline of a lesson's parts, for its author.
 
 use super::questions::Answer;
 use super::{Asked, LessonState};
@@ -9,7 +9,7 @@ use crate::words::{Lang, narrate};
 pub struct Outlined {
     pub text: String,
     pub asked: Option<Asked>,
-    /// Of the question; empty in a poll.
+    /// The right answer to the question. Empty in a poll.
     pub truth: String,
     /// Whether the screen shows the answer already when the question is asked.
     pub is_known: bool,
@@ -20,7 +20,7 @@ impl LessonState {
         (0..self.pages.len()).map(|page| self.outlined(page, lang)).collect()
     }
 
-    /// Says for each part what its run has really done by then, and whether a law is broken.
+    /// Returns, for each part, the headline of its run at that step and whether a law is broken.
     #[doc(hidden)]
     pub fn headlines(&self, lang: Lang) -> Vec<(String, bool)> {
         let mut runs: Vec<_> =
@@ -37,7 +37,8 @@ impl LessonState {
         headlines.collect()
     }
 
-    /// Lists the cures that are on, if the first run breaks no law. An introduction is meant to be healthy.
+    /// Lists the settings that avoid a mistake, if the first run breaks no law.
+    /// Returns `None` for an introduction or text slides, which need not break a law.
     #[doc(hidden)]
     pub fn cures_in_the_way(&self) -> Option<Vec<Setting>> {
         let run = self.rehearsals[0].timeline();

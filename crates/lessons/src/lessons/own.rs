@@ -1,7 +1,7 @@
-//! Somebody's own lessons, with names by which courses and sessions know them.
+//! Users' own lessons, and the ids by which courses and sessions refer to them.
 //!
-//! A lesson is named by the hash of its text. So it is treated like a built-in one, and a course's link only has to
-//! carry the text along.
+//! A lesson's id is the hash of its text.
+//! So it is treated like a built-in lesson, and a course's link only has to include the text.
 
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -10,13 +10,13 @@ use xxhash_rust::xxh3::xxh3_64;
 use super::Lesson;
 use crate::engine::script::ScriptErrors;
 
-/// The start of their ids. The rest is a hash of the text, so a lesson has the same id in every browser.
+/// The prefix of the id of a user's lesson. A hash of the text follows, so the id is the same in every browser.
 pub(super) const PREFIX: &str = "own-";
 
-/// They stay for as long as the program runs, like the built-in ones.
+/// The registered lessons. Like the built-in lessons, they are never freed.
 static ALL: Mutex<Vec<&'static Arc<Lesson>>> = Mutex::new(Vec::new());
 
-/// Reads a script, and makes it known to [`find`](super::find).
+/// Parses a script, and registers it for [`find`](super::find).
 pub fn adopt(source: &str) -> Result<&'static Arc<Lesson>, ScriptErrors> {
     let id = format!("{PREFIX}{:012x}", xxh3_64(source.as_bytes()) >> 16);
     if let Some(known) = find(&id) {

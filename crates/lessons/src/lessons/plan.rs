@@ -9,9 +9,9 @@ use crate::words::{Lang, Text};
 /// Some lessons, and how long the class takes for each, in minutes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plan {
-    /// Their ids, in order.
+    /// The lessons' ids, in order.
     pub lessons: Vec<&'static str>,
-    /// 0 gives each lesson the time that its screens, questions and fixes need.
+    /// The minutes per lesson. 0 gives each lesson the time that its screens, questions and fixes need.
     pub minutes: usize,
 }
 
@@ -26,7 +26,7 @@ const PREFIX: &str = "course-";
 /// The number of lessons between two breaks.
 const AT_ONCE: usize = 3;
 
-/// A course with more minutes of lessons has a lunch break.
+/// The minutes of lessons above which a course has a lunch break.
 const HALF_A_DAY: usize = 210;
 
 /// The [`Plan::minutes`] of a course whose lessons each take their own time.
@@ -39,15 +39,15 @@ const WELCOME: usize = 4;
 /// A row of a course's timetable.
 #[doc(hidden)]
 pub struct Row {
-    /// In minutes.
+    /// The start, in minutes since the beginning of the course.
     pub begins: usize,
     pub title: String,
-    /// The place of the row's lesson, or of the one before its slide. The welcome and the end have none.
+    /// The index of the row's lesson, or of the lesson before the row's slide. `None` for the welcome and the end.
     pub lesson: Option<usize>,
     pub slide: Option<Slide>,
 }
 
-/// A part of a course that is no lesson.
+/// A part of a course that is not a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[doc(hidden)]
 pub enum Slide {
@@ -71,7 +71,7 @@ impl Slide {
         }
     }
 
-    /// Tells whether a trainer who is late can skip it: nothing builds on it.
+    /// Tells whether a trainer who is late can skip the slide, because nothing builds on it.
     pub const fn is_optional(self) -> bool {
         matches!(self, Slide::Exercise(_) | Slide::OwnSystem)
     }
@@ -104,7 +104,7 @@ impl Slide {
     }
 }
 
-/// The ready courses: a name, the lessons, and their [`Plan::minutes`].
+/// The built-in courses: a name, the lessons, and their [`Plan::minutes`].
 pub static BUILT_IN: [(Text, &[&str], usize); 2] = [
     (
         Text::new("Two hours", "两小时"),
@@ -141,7 +141,8 @@ pub static BUILT_IN: [(Text, &[&str], usize); 2] = [
     ),
 ];
 
-/// The exercises of each ready course, by the lesson that they follow. A course with all of its lessons has them, too.
+/// The exercises of each built-in course, by the lesson that they follow.
+/// Any course that includes all lessons of a built-in course gets its exercises too.
 const EXERCISES: [&[(&str, ExerciseKind)]; BUILT_IN.len()] = [
     &[("double-spend", ExerciseKind::Fix), ("the-lock-that-expired", ExerciseKind::Break)],
     &[
@@ -153,7 +154,7 @@ const EXERCISES: [&[(&str, ExerciseKind)]; BUILT_IN.len()] = [
 ];
 
 impl Plan {
-    /// With another lesson at its end, or without it.
+    /// Returns a copy with the lesson `id` appended, or removed if the course already has it.
     pub fn toggle(&self, id: &'static str) -> Plan {
         let mut lessons = self.lessons.clone();
         lessons.retain(|one| *one != id);
@@ -163,7 +164,7 @@ impl Plan {
         Plan { lessons, ..*self }
     }
 
-    /// With a lesson one place earlier; its place now is counted from 0.
+    /// Returns a copy in which the lesson at index `at` comes one place earlier.
     pub fn earlier(&self, at: usize) -> Plan {
         let mut lessons = self.lessons.clone();
         if (1..lessons.len()).contains(&at) {
@@ -172,24 +173,24 @@ impl Plan {
         Plan { lessons, ..*self }
     }
 
-    /// The fragment of an address that opens the course.
+    /// Returns the URL fragment that opens the course.
     pub fn link(&self) -> String {
         format!("{PREFIX}{}", self.lessons.join("."))
     }
 
-    /// `None`: it is no such link, or has no lesson that this program knows.
+    /// Parses a fragment from `link`. Returns `None` if it is not a course's link, or names no known lesson.
     pub fn linked(fragment: &str) -> Option<Plan> {
         let ids = fragment.strip_prefix(PREFIX)?.split('.');
         let lessons: Vec<_> = ids.filter_map(|id| Some(find(id)?.id)).collect();
         (!lessons.is_empty()).then_some(Plan { lessons, ..Plan::default() })
     }
 
-    /// The number of a lesson, from 1.
+    /// Returns a lesson's number in the course, from 1.
     pub fn number(&self, lesson: &Lesson) -> Option<usize> {
         self.lessons.iter().position(|id| *id == lesson.id).map(|at| at + 1)
     }
 
-    /// What comes after a lesson; `None` after the last one.
+    /// Returns the course's next lesson, or `None` after the last.
     pub fn after(&self, lesson: &Lesson) -> Option<&'static Arc<Lesson>> {
         find(self.lessons.get(self.number(lesson)?)?)
     }
@@ -236,7 +237,7 @@ impl Plan {
     }
 
     fn exercise_after(&self, id: &str) -> Option<Slide> {
-        // Links from before an introduction was split lack its later parts.
+        // Older links lack `how-raft-replicates`, which was split off from another introduction.
         let has = |id: &&str| self.lessons.contains(id) || *id == "how-raft-replicates";
         let has_all = |lessons: &[&str]| lessons.iter().all(has);
         let ready = BUILT_IN.iter().rposition(|(_, lessons, _)| has_all(lessons))?;
@@ -268,21 +269,21 @@ impl Plan {
     pub fn slide_minutes(&self, slide: Slide) -> usize {
         match slide {
             Slide::Exercise(exercise) => exercise.kind.minutes(),
-            // Only one lesson is left after it.
+            // The break is short, as only one lesson follows it.
             Slide::Break if self.minutes == AS_NEEDED && self.lessons.len() == AT_ONCE + 1 => 5,
             Slide::Break => 10,
             Slide::Lunch => 60,
             // Drawing takes seven minutes, and each line to check one more.
             Slide::OwnSystem if self.minutes == AS_NEEDED => (7 + self.advising().count()).min(30),
             Slide::OwnSystem => 30,
-            // With the results, which have no row.
+            // This includes the time for the results, which have no row of their own.
             Slide::Tomorrow if self.minutes == AS_NEEDED => 6,
             Slide::Tomorrow => 5,
             Slide::Results => 0,
         }
     }
 
-    /// When each part begins, in minutes, what it is, and a lesson's place in the course. The last row is the end.
+    /// Lists the timetable's rows as start in minutes, title, and index of the lesson. The last row is the end.
     pub fn schedule(&self, lang: Lang) -> Vec<(usize, String, Option<usize>)> {
         let as_tuple = |row: Row| {
             let lesson = if row.slide.is_none() { row.lesson } else { None };

@@ -1,4 +1,4 @@
-//! What a learner predicts and what a class votes, and what the run makes of it.
+//! A learner's predictions and a class's votes, and whether the run proves them right.
 
 use super::{Asked, LessonState};
 use crate::words::Lang;
@@ -9,15 +9,15 @@ pub struct Revealed {
     pub question: String,
     /// What the learner said, and whether that is right.
     pub predicted: Option<(String, bool)>,
-    /// Of a class: all 0 if nobody counted.
+    /// The class's votes for each choice. All counts are 0 if no votes were recorded.
     pub votes: Vec<Votes>,
-    /// Empty in a poll.
+    /// The right answer. Empty in a poll.
     pub truth: String,
-    /// The author's reason, or else the steps that decided it; empty if there is neither.
+    /// The author's reason, or else the steps that decided the answer. Empty if there is neither.
     pub why: String,
 }
 
-/// How many of a class are for a choice.
+/// A class's votes for one choice.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Votes {
     pub choice: String,
@@ -43,8 +43,7 @@ impl LessonState {
         }
     }
 
-    /// Notes what the learner predicts: a choice of this page's question. Any other number is no
-    /// prediction.
+    /// Records the learner's choice for this page's question. An index out of range clears the prediction.
     pub fn predict(&mut self, choice: usize) {
         self.pages[self.at].predicted = (choice < self.choices()).then_some(choice);
     }
@@ -67,19 +66,19 @@ impl LessonState {
         }
     }
 
-    /// The same for its phones, for all choices of the question on a page, from 1.
+    /// Records the phones' votes for all choices of the question on `page`, from 1.
     pub fn count_phones(&mut self, page: usize, counts: Vec<u32>) {
         if let Some(page) = self.pages.get_mut(page - 1) {
             page.votes[1] = counts;
         }
     }
 
-    /// Those that were counted by hand for the question on a page, from 1.
+    /// Returns the raised hands for each choice of the question on `page`, from 1.
     pub fn hands(&self, page: usize) -> &[u32] {
         page.checked_sub(1).and_then(|at| self.pages.get(at)).map_or(&[], |page| &page.votes[0])
     }
 
-    /// Hands and phones for each choice of this page's question.
+    /// Returns the sum of hands and phone votes for each choice of this page's question.
     pub fn votes(&self) -> Vec<u32> {
         self.votes_at(self.at)
     }
@@ -96,32 +95,33 @@ impl LessonState {
         self.asked(self.at, Lang::En).map_or(0, |asked| asked.choices.len())
     }
 
-    /// The places of the right choices; none in a poll.
+    /// Lists the indices of the right choices, as they are offered. A poll has no right choice.
     #[doc(hidden)]
     pub fn right_choices(&self, page: usize) -> Vec<usize> {
         let order = self.order(page);
         (0..order.len()).filter(|place| self.is_right(page, order[*place])).collect()
     }
 
-    /// What the run will answer to this page's question; empty in a poll.
+    /// Returns the right answer to this page's question, or an empty string for a poll.
     pub fn foretold(&self, asked: &Asked, lang: Lang) -> String {
         self.truth(self.at, asked, lang)
     }
 
-    /// The right choices; empty in a poll.
+    /// Joins the texts of the right choices. Returns an empty string for a poll.
     pub(super) fn truth(&self, page: usize, asked: &Asked, lang: Lang) -> String {
         let told =
             self.right_choices(page).into_iter().filter_map(|at| asked.choices.get(at).cloned());
         list(lang, &told.collect::<Vec<_>>())
     }
 
-    /// What has come of the predictions that were made at the page before this one.
+    /// Returns the answer to the previous page's question, if the learner has predicted or a class has voted.
     pub fn verdict(&self, lang: Lang) -> Option<Revealed> {
         let is_counted = |votes: &[Votes]| votes.iter().any(|it| it.count > 0);
         self.answer(lang).filter(|it| it.predicted.is_some() || is_counted(&it.votes))
     }
 
-    /// The same, even if nobody predicted anything. A poll has an answer only if a class gave it.
+    /// Returns the answer to the previous page's question, even without a prediction.
+    /// A poll has an answer only if a class has voted.
     pub fn answer(&self, lang: Lang) -> Option<Revealed> {
         if self.prologue || self.is_at_fix() {
             return None;
@@ -165,7 +165,7 @@ impl LessonState {
         Some(reason.say(lang).to_owned())
     }
 
-    /// Right predictions, and all whose moment has come.
+    /// Returns the number of right predictions, and the number of predictions judged so far.
     pub fn score(&self) -> (usize, usize) {
         let judged = (0..self.at).filter_map(|page| {
             let right_choices = self.right_choices(page);

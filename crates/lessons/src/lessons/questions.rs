@@ -19,11 +19,11 @@ const DECISIVE: [&str; 9] =
 pub(super) struct Answer {
     pub(super) choices: Vec<Choice>,
     pub(super) truth: usize,
-    /// A wrong number that is offered only to somebody whose stored answer it is.
+    /// A wrong number that is offered only to a learner who has it as a stored answer.
     pub(super) withheld: Option<Choice>,
-    /// The steps that decided it.
+    /// The steps that decided the answer.
     pub(super) reasons: Vec<usize>,
-    /// `None`: the protocol has no lock service.
+    /// The lock service, if the protocol has one.
     service: Option<NodeId>,
     order: Option<PaymentId>,
     /// Whether the balance in question is what its owner is shown.
@@ -61,9 +61,10 @@ impl Answer {
         Answer { choices, truth, withheld: None, reasons, service, order, is_shown }
     }
 
-    /// Moves a row of numbers towards `rival`, the likeliest wrong one, if the truth then stands at its end.
+    /// Shifts numeric choices towards `rival`, the likeliest wrong answer, if the right answer then comes first or
+    /// last.
     ///
-    /// Otherwise the middle would nearly always be right: paid once, between never and twice.
+    /// Otherwise the middle choice would nearly always be right: paid once, between never and twice.
     pub(super) fn shift_towards(&mut self, rival: &Choice) {
         let (truth, last) = (&self.choices[self.truth], self.choices.len() - 1);
         let end = if comes_before(rival, truth) { last } else { 0 };
@@ -71,7 +72,7 @@ impl Answer {
         if !is_number || last < 2 || self.truth.abs_diff(end) != 1 {
             return;
         }
-        // Three choices remain at least.
+        // Keep at least three choices.
         let added = if last == 2 { self.choices[last - end].next_after(truth) } else { None };
         if last > 2 || added.is_some() {
             self.withheld = Some(self.choices.remove(end));
@@ -82,7 +83,7 @@ impl Answer {
         }
     }
 
-    /// Adds a choice in its place, unless it is there.
+    /// Inserts a choice in sorted order, unless it is already offered.
     pub(super) fn offer(&mut self, other: Choice) {
         if !self.choices.contains(&other) {
             let place = self.choices.iter().take_while(|it| comes_before(it, &other)).count();
@@ -189,7 +190,7 @@ fn about_the_lock(about: About, workers: &[NodeId], claims: &[Claim]) -> (Vec<Ch
     }
 }
 
-/// Counts the workers that step `at` sends something to, except the one that it answers.
+/// Counts the workers to which step `at` sends a message, except the worker that it replies to.
 fn about_recipients(rehearsal: &Rehearsal, at: usize) -> (Vec<Choice>, Choice) {
     let index = rehearsal.timeline().index();
     let messages = index.messages();
@@ -224,13 +225,13 @@ fn about_the_leaders(rehearsal: &Rehearsal, at: usize) -> (Vec<Choice>, Choice) 
     (groups(&replicas).into_iter().map(Choice::Nodes).collect(), Choice::Nodes(truth))
 }
 
-/// Who takes itself for one, in whichever term.
+/// Lists the nodes that believe they are the leader, in any term.
 fn leaders(claims: &[Claim]) -> Vec<NodeId> {
     let leads = |it: &&Claim| matches!(it.kind, Claimed::Leads(_)) && it.lane == it.whose;
     claims.iter().filter(leads).map(|it| it.lane).collect()
 }
 
-/// The step of each time.
+/// Lists the step of each read or proposal up to step `at`.
 fn counted(about: About, index: &Index, at: usize) -> Vec<usize> {
     let verb = if matches!(about, About::Reads) { "reads" } else { "proposes" };
     let events = index.events_between(1, at).iter();
@@ -238,7 +239,7 @@ fn counted(about: About, index: &Index, at: usize) -> Vec<usize> {
     counted.map(|(step, _)| *step as usize).collect()
 }
 
-/// A copy of the balance can be the old one, the new one, or missing.
+/// Returns the choices for the cached balance (old, new or missing), and the right answer.
 fn about_the_cache(rehearsal: &mut Rehearsal, at: usize) -> (Vec<Choice>, Choice) {
     let balances = [0, at].map(|step| Choice::Money(rehearsal.books(step).accounts[0].balance));
     let truth = cached(rehearsal.timeline().index().claims(at));
@@ -255,7 +256,7 @@ fn cached(claims: &[Claim]) -> Option<Cents> {
     })
 }
 
-/// Every subset, each in the order of the workers.
+/// Lists all subsets of `workers`, each in the original order.
 fn groups(workers: &[NodeId]) -> Vec<Vec<NodeId>> {
     workers.iter().fold(vec![Vec::new()], |groups, worker| {
         let with = groups.iter().map(|group| {
@@ -267,7 +268,8 @@ fn groups(workers: &[NodeId]) -> Vec<Vec<NodeId>> {
     })
 }
 
-/// The choices assume that any number of workers may charge. Between banks, an account may also gain.
+/// Returns the choices and the right answer for a question on charges or balances. The choices assume that any number
+/// of workers may charge. In a transfer between banks, a balance may also rise.
 fn about_money(about: About, rehearsal: &mut Rehearsal, at: usize) -> (Vec<Choice>, Choice) {
     let (before, after) = (rehearsal.books(0), rehearsal.books(at));
     let most = match rehearsal.workers().len() {
@@ -283,7 +285,7 @@ fn about_money(about: About, rehearsal: &mut Rehearsal, at: usize) -> (Vec<Choic
     let times = if is_between_banks(rehearsal) {
         -1..=1
     } else if held(about, &before) < price {
-        // It can only gain.
+        // The balance is too low for a charge, so it can only rise.
         -i64::from(most)..=0
     } else {
         0..=i64::from(most)
@@ -300,7 +302,7 @@ fn has_several_payments(rehearsal: &Rehearsal) -> bool {
     rehearsal.timeline().world().books().payments.len() > 1
 }
 
-/// What the account in question holds, or all of them.
+/// Returns the cents in the account that the question is about, or else in all accounts.
 fn held(about: About, books: &Books) -> i64 {
     let counts = |account: &&Account| match about {
         About::Balance(owner) => account.owner == owner,
@@ -309,7 +311,7 @@ fn held(about: About, books: &Books) -> i64 {
     books.accounts.iter().filter(counts).map(|account| account.balance.0).sum()
 }
 
-/// The steps that made it so.
+/// Lists the steps that decided the answer at step `at`.
 fn reasons(about: About, rehearsal: &mut Rehearsal, at: usize) -> Vec<usize> {
     let index = rehearsal.timeline().index();
     let steps = match about {
@@ -333,7 +335,7 @@ fn reasons(about: About, rehearsal: &mut Rehearsal, at: usize) -> Vec<usize> {
         }
         _ => decisive(index, at),
     };
-    // The latest few, in order.
+    // Sort the steps, and keep the last few.
     let mut reasons: Vec<usize> = Vec::new();
     for step in steps {
         reasons.insert(reasons.partition_point(|earlier| *earlier <= step), step);
@@ -341,14 +343,15 @@ fn reasons(about: About, rehearsal: &mut Rehearsal, at: usize) -> Vec<usize> {
     reasons.split_off(reasons.len().saturating_sub(MOST_REASONS))
 }
 
-/// What was decided about money.
+/// Lists the steps up to `at` with a `DECISIVE` event, such as a charge.
 fn decisive(index: &Index, at: usize) -> Vec<usize> {
     let events = index.events_between(1, at).iter();
     let decisive = events.filter(|(_, event)| DECISIVE.contains(&event.verb.name));
     decisive.map(|(step, _)| *step as usize).collect()
 }
 
-/// Since when each of these claims holds. If there is none, when the last one ended.
+/// Lists the step at which each current claim of this kind began.
+/// Without such claims, returns the step at which the last claim ended.
 fn beginnings(kind: Claimed, index: &Index, at: usize) -> Vec<usize> {
     let began = lanes(kind, index.claims(at)).into_iter().flat_map(|who| {
         latest(index, at, |before, after| {
@@ -367,7 +370,7 @@ fn lanes(kind: Claimed, claims: &[Claim]) -> Vec<NodeId> {
     kind.among(claims).map(|claim| claim.lane).collect()
 }
 
-/// The last step up to `at` in which the claims changed like that.
+/// Finds the last step up to `at` whose change of the claims satisfies `is(before, after)`.
 fn latest(index: &Index, at: usize, is: impl Fn(&[Claim], &[Claim]) -> bool) -> Vec<usize> {
     let all = index.claim_changes();
     let changes = all.iter().zip(all.iter().skip(1)).rev();

@@ -9,7 +9,7 @@ use crate::kernel::{Action, NodeId};
 use crate::ledger::Books;
 use crate::protocols::Role;
 
-/// The learner sees another copy, which takes the same steps.
+/// A run that was played in advance. The learner sees a copy, which takes the same steps.
 pub(super) struct Rehearsal {
     timeline: Timeline,
     /// The step after each move; the first is 0.
@@ -22,7 +22,7 @@ impl Rehearsal {
         if let Some(halt) = error {
             return Err(halt);
         }
-        // A run that does not become quiet is as long as runs can be, and serves as it is.
+        // A run that never becomes quiet stops at the limit on its length, and is still usable.
         let _ = timeline.play(Until::Quiet);
         Ok(Rehearsal { timeline, stops })
     }
@@ -42,12 +42,13 @@ impl Rehearsal {
         &self.timeline
     }
 
-    /// The step that so many moves lead to; the end if there are fewer.
+    /// Returns the step after the first `moves` moves, or the last step if the script has fewer.
     pub(super) fn stop(&self, moves: usize) -> usize {
         self.stops.get(moves).copied().unwrap_or(self.timeline.len())
     }
 
-    /// Finds the step of a moment of a run whose nodes have these `names`. `None`: it never comes.
+    /// Finds the step at which `moment` occurs, if it does.
+    /// `names` are the node names of the run that `moment` was written for.
     pub(super) fn step_at(&self, moment: Until, names: &[String]) -> Option<usize> {
         let (index, end) = (self.timeline.index(), self.timeline.len());
         match moment {
@@ -67,7 +68,8 @@ impl Rehearsal {
         }
     }
 
-    /// Finds the step at which a question's premise stands: the work has begun, and the faults before `judged` have come.
+    /// Finds the step that a question's premise describes: after the first request, and after all faults before
+    /// `judged`.
     pub(super) fn premise(&self, judged: usize) -> usize {
         let log = &self.timeline.branch().log()[..judged.saturating_sub(1)];
         let actions = || log.iter().map(|entry| entry.step.action);
@@ -90,8 +92,8 @@ impl Rehearsal {
         self.timeline.world().nodes_as(Role::Worker)
     }
 
-    /// How many steps another run has in common with this one, at most `most`. The rules may stand in
-    /// other lines of its script: it may have been kept, and read again.
+    /// Counts the leading steps that `other` shares with this run, up to `most`.
+    /// Ignores the line numbers of rules, which can change when a run is saved and parsed again.
     pub(super) fn in_common(&self, other: &[Entry], most: usize) -> usize {
         let ours = self.timeline.branch().log();
         let same = |(one, other): &(&Entry, &Entry)| {

@@ -17,7 +17,7 @@ use super::Bookmark;
 const TABLE: &str = include_str!("released.txt");
 const MOVED: &str = include_str!("moved.txt");
 
-/// Today's place of a part that is gone.
+/// The replacement for a part that was removed.
 pub struct Moved {
     pub part: &'static str,
     /// A lesson and its part, where a link should lead instead.
@@ -41,7 +41,7 @@ pub(super) fn part(lesson: &str, number: usize) -> Option<&'static str> {
     names(lesson).nth(number.checked_sub(1)?)
 }
 
-/// Lists a lesson's questions, each after its number, such as `3.1` or `+`.
+/// Lists a lesson's questions as pairs of number and name. A number looks like `3.1` or `+`.
 pub(super) fn questions(lesson: &str) -> impl Iterator<Item = (&'static str, &'static str)> {
     TABLE.lines().filter_map(move |line| {
         let mut words = line.strip_prefix(lesson)?.strip_prefix('/')?.split(' ');
@@ -106,7 +106,7 @@ mod tests {
         edited(str::to_owned)
     }
 
-    /// Opens the first lesson after a change to its text. It has its two released computed questions back.
+    /// Opens the first lesson with its two released computed questions restored, and then `edit` applied to its text.
     fn edited(edit: impl Fn(&str) -> String) -> LessonState {
         let source = (find(LOCK).unwrap().source)
             .replace("\nplay until bank charges\nsay[first-charge]", "ask[believers] believers\njudged when worker-b acquires\nplay until bank charges\nsay[first-charge]")
@@ -193,7 +193,7 @@ mod tests {
         (question.to_owned(), choice.to_owned())
     }
 
-    /// Opens a bookmark, and returns the next one with the questions that were marked as new.
+    /// Opens a bookmark. Returns the bookmark that would then be saved, and the questions that are marked as new.
     fn visit(mut lecture: LessonState, bookmark: &Bookmark) -> (Bookmark, Vec<String>) {
         lecture.open_at(bookmark);
         let (next, mut new) = (lecture.bookmark(), Vec::new());
@@ -234,7 +234,7 @@ mod tests {
         assert_eq!((next.answers, new.contains(&"lease-check".to_owned())), (answers, true));
     }
 
-    /// A question may go. One that stays keeps its choices, or their answers would no longer count.
+    /// A question may be removed. A remaining question must keep its choices, or stored answers would no longer count.
     #[test]
     fn everything_has_a_name_and_no_released_part_or_choice_has_lost_its_own() {
         for lesson in with_recipes() {

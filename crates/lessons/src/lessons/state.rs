@@ -1,13 +1,13 @@
 //! A lesson in progress: its runs, the page that is open, what the learner has predicted.
 //!
-//! The lecture goes its own way through each run. Whatever the learner does in between, on whichever
-//! branch, the next page comes back to that way, and the learner's branches stay.
+//! The lesson follows the scripted steps of each run. Whatever the learner does in between, on any
+//! branch, the next page returns to the scripted steps. The learner's branches are kept.
 //!
-//! A part may take two screens: its text and its question. Fix it is a third, between them, and [`Interlude`]s
-//! stand around the text.
+//! A part may take two screens: its text and its question.
+//! Fix it is a third screen between them, and [`Interlude`]s come before or after the text.
 //!
-//! All runs are known from the start, so the diagram draws what has happened on the axis of the whole run. Where that
-//! is crowded, the current part gets more of it.
+//! All runs are known from the start, so the diagram draws what has happened on the axis of the whole run.
+//! If the axis is crowded, the current part gets a larger share.
 
 mod asking;
 mod dragging;
@@ -55,24 +55,24 @@ pub struct LessonState {
     /// The script's `show` line of each part.
     shows: Vec<Option<Show>>,
     try_kinds: Vec<TryKind>,
-    /// Read when they are first needed.
+    /// The script's variations, parsed on first use.
     variations: OnceLock<Vec<Variation>>,
     pub(super) omissions: OnceLock<Vec<Omission>>,
     pub(super) changes: Changes,
     pub(super) at: usize,
     /// Whether the damage is shown before anything is explained.
     pub(super) prologue: bool,
-    /// The step at which the prologue rests, unless the texts end before it.
+    /// The step that the prologue shows, unless the mistake's last part stops earlier.
     pub(super) cover: Option<usize>,
-    /// Whether the page has gone on to its question, and so past the fault of "Your turn", or on to the cured run.
+    /// Whether the page shows its question. The run is then past the fault of "Your turn", or the cured run is shown.
     is_at_question: bool,
     is_holding: bool,
     interlude: Option<OpenInterlude>,
     #[doc(hidden)]
     pub goal_record: GoalRecord,
-    /// The number of runs that have stood in for the lesson's.
+    /// The number of `Tryout`s created so far.
     tryouts: usize,
-    /// By language, found when they are first drawn.
+    /// The first uses of glossary terms in each language, computed when they are first drawn.
     first_uses: [OnceLock<FirstUses>; 2],
     fix_it: Option<FixIt>,
     is_at_fix: bool,
@@ -86,12 +86,14 @@ pub struct LessonState {
     #[doc(hidden)]
     pub review: Option<review::Review>,
     own_try: Option<OwnTry>,
-    /// Runs that were put away after the learner had changed them, until the page takes them.
+    /// Closed runs that the learner has changed. They stay here until the page takes them.
     #[doc(hidden)]
     pub changed_tries: Vec<Timeline>,
 }
 
 impl LessonState {
+    /// Plays the lesson's runs in advance, and opens its first part.
+    ///
     /// # Errors
     /// A move of the script is not possible, or the moment of a question never comes.
     pub fn new(lesson: Arc<Lesson>) -> Result<LessonState, Halt> {
@@ -147,7 +149,7 @@ impl LessonState {
         &self.lesson
     }
 
-    /// From 1; the prologue has 0.
+    /// Returns the open page's number, from 1, or 0 for the prologue.
     pub fn number(&self) -> usize {
         if self.prologue { 0 } else { self.at + 1 }
     }
@@ -185,7 +187,7 @@ impl LessonState {
         is_scripted && !asks && self.position() >= damage && self.is_on_its_way()
     }
 
-    /// Returns the run that is shown. A question stands over the run that answers it.
+    /// Returns the side of the run that is shown. A question is shown with the run that answers it.
     pub fn side(&self) -> Side {
         if self.shown_run() == 0 { Side::Mistake } else { Side::Cure }
     }
@@ -196,12 +198,12 @@ impl LessonState {
         self.narrated_run() + usize::from(self.is_at_question && self.asks_about_cure())
     }
 
-    /// Returns the number of the run that this page's text tells of.
+    /// Returns the index of the run that this page's text describes.
     pub(super) fn narrated_run(&self) -> usize {
         self.pages[self.at].run
     }
 
-    /// Returns the number of a side's run. Of several later runs, the one that is told of stands for the cure.
+    /// Returns the index of a side's run. If there are several later runs, the narrated run counts as the cure.
     fn run_of(&self, side: Side) -> usize {
         match side {
             Side::Mistake => 0,
@@ -214,7 +216,7 @@ impl LessonState {
         &mut self.stages[self.pages[self.at].run]
     }
 
-    /// Returns a run as the lesson has it, at its end.
+    /// Returns a side's scripted run, at its end.
     #[doc(hidden)]
     pub fn rehearsed(&self, side: Side) -> &Timeline {
         self.rehearsals[self.run_of(side)].timeline()
@@ -228,7 +230,7 @@ impl LessonState {
         self.shown_mut().0
     }
 
-    /// Returns the run that is shown, and the way that it should go.
+    /// Returns the run that is shown, and the rehearsal that it should follow.
     fn shown_mut(&mut self) -> (&mut Timeline, &Rehearsal) {
         let (run, shows_fix) = (self.shown_run(), self.shows_fix());
         let own = self.own_try.as_mut().map(|own| &mut own.tryout);
@@ -239,13 +241,13 @@ impl LessonState {
         }
     }
 
-    /// The run that this page's text does not tell of, if there is one.
+    /// Returns the run that this page's text does not describe, if the lesson has several runs.
     pub fn aside_mut(&mut self) -> Option<&mut Timeline> {
         let other = usize::from(self.narrated_run() == 0);
         self.stages.get_mut(other)
     }
 
-    /// The runs in which the learner did something. The lecture goes on with new ones.
+    /// Takes the runs that the learner has changed. The lesson continues with fresh copies.
     pub fn take_own_runs(&mut self) -> Vec<Timeline> {
         self.close_interlude();
         let (tryout, changed) = (self.try_out(None), std::mem::take(&mut self.changed_tries));
@@ -261,7 +263,7 @@ impl LessonState {
         &self.stages[self.run_of(side)]
     }
 
-    /// Returns all runs, as the learner has them.
+    /// Returns all runs, with the learner's changes.
     #[doc(hidden)]
     pub fn timelines(&self) -> &[Timeline] {
         &self.stages
@@ -290,7 +292,7 @@ impl LessonState {
         if self.prologue { step.min(self.cover.unwrap_or(step)) } else { step }
     }
 
-    /// How many steps lead here from the page before; at least one.
+    /// Counts the steps from the previous page to this page. The result is at least 1.
     pub fn steps(&self) -> usize {
         if self.prologue || self.shown_tryout().is_some() {
             return self.target().max(1);
@@ -300,12 +302,12 @@ impl LessonState {
         self.target().saturating_sub(before.map_or(0, |page| page.step)).max(1)
     }
 
-    /// Whether the run is where this page ends, with none of the learner's changes.
+    /// Tells whether the run is at this page's last step, with none of the learner's changes.
     pub fn arrived(&self) -> bool {
         self.position() == self.target() && (self.is_on_its_way() || self.review_task().is_some())
     }
 
-    /// Whether the learner has not interfered with the run that is shown.
+    /// Tells whether the shown run has taken only scripted steps up to its playhead.
     pub fn is_on_its_way(&self) -> bool {
         let log = self.timeline().branch().log();
         self.shown_rehearsal().in_common(log, self.position()) == self.position()
@@ -321,23 +323,23 @@ impl LessonState {
         self.shown_tryout().map_or(&self.rehearsals[self.shown_run()], |tryout| &tryout.rehearsal)
     }
 
-    /// `false`: this is the last.
+    /// Opens the next page, and jumps to its step. Returns `false` on the last page.
     pub fn next_page(&mut self) -> bool {
         let turned = self.turn_to(self.number() + 1);
         self.arrive();
         turned
     }
 
-    /// `false`: this is the first.
+    /// Opens the previous page, and jumps to its step. Returns `false` on the first page.
     pub fn previous_page(&mut self) -> bool {
         let turned = self.number() > 1 && self.turn_to(self.number() - 1);
         self.arrive();
         turned
     }
 
-    /// Opens page `number` (from 1, or 0 for the prologue) without going there: the run that it shows is
-    /// brought onto the lecture's own way, and [`LessonState::approach`] then takes it on, a step at a time.
-    /// `false`: there is no such page.
+    /// Opens page `number` (from 1, or 0 for the prologue) without jumping to its step.
+    /// The page's run returns to the scripted branch, and [`LessonState::approach`] then moves it a step at a time.
+    /// Returns `false` if there is no such page.
     pub fn turn_to(&mut self, number: usize) -> bool {
         // An introduction has no damage to open with, and a review must not show it.
         let number =
@@ -359,7 +361,7 @@ impl LessonState {
         there_is
     }
 
-    /// Takes one step towards the end of this page, forwards or back. `false`: it is there.
+    /// Moves one step towards this page's last step, forwards or back. Returns `false` if the run is already there.
     pub fn approach(&mut self) -> bool {
         let (here, target) = (self.position(), self.target());
         let next = if here < target { here + 1 } else { here.max(target + 1) - 1 };
@@ -373,8 +375,8 @@ impl LessonState {
         self.timeline_mut().seek(target);
     }
 
-    /// Brings the run that is shown onto the lecture's own way, if the learner has left it: onto a branch that has
-    /// every step of the lecture's and no other, so that nothing of the learner's lies ahead.
+    /// Switches the shown run to a branch that has exactly the scripted steps, so that none of the learner's changes
+    /// lie ahead.
     fn come_back(&mut self) {
         if self.review_task().is_some() {
             return;
@@ -387,7 +389,7 @@ impl LessonState {
         };
         let current = stage.current();
         let all = (0..stage.branches().len()).map(BranchId);
-        // One that goes no other way, and goes it longest; the one that is shown, if it is as good.
+        // Prefer a branch with only scripted steps, then the most scripted steps, then the current branch.
         let best = all.max_by_key(|id| (common(*id), *id == current)).unwrap_or(current);
         let (whole, steps) = common(best);
         stage.switch(best);
@@ -396,7 +398,7 @@ impl LessonState {
             stage.seek(steps);
             stage.fork();
         }
-        // A kept session may have only a part of the way.
+        // A saved session may have only the first scripted steps, so play the rest.
         stage.seek(steps);
         for entry in &rehearsal.timeline().branch().log()[steps..] {
             let taken = match entry.by {

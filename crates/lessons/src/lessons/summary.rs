@@ -18,7 +18,7 @@ impl Lesson {
         self.script.task.parts.last().map_or("", |part| slide(part, lang))
     }
 
-    /// Tells the mistake and the cure by their slides, one a line, and the last part in full.
+    /// Summarises the lesson: the slides of the mistake and of the cure, one per line, and the last part in full.
     #[doc(hidden)]
     pub fn summary(&self, lang: Lang) -> Summary {
         let (last, parts) = self.script.task.parts.split_last().unzip();

@@ -18,7 +18,7 @@ fn lectures() -> impl Iterator<Item = LessonState> {
     })
 }
 
-/// Where a lecture stands.
+/// Returns a lecture's page, side, step and fingerprint.
 fn place(lecture: &LessonState) -> (usize, Side, usize, Fingerprint) {
     let fingerprint = lecture.timeline().fingerprint();
     (lecture.number(), lecture.side(), lecture.position(), fingerprint)
@@ -78,13 +78,13 @@ fn each_comes_back_to_its_own_way_whatever_the_learner_does() {
                 log.iter().all(|entry| !matches!(entry.by, By::Hand { .. })),
                 "a way of its own"
             );
-            // At the tip, in the past, on the branch that this forks, and a wait by hand.
+            // Interfere at the current step and at an earlier step, and then let time pass on the new branch.
             let here = lecture.position();
             let timeline = lecture.timeline_mut();
             let _ = timeline.give(Span::ZERO, &Instruction::Do(Action::Pause(NodeId(1))), None);
             timeline.seek(here / 2);
             let crash = Instruction::Do(Action::Crash { node: NodeId(2), keep: 0 });
-            // It may be down already.
+            // The node may be down already.
             let forks = timeline.give(Span::ZERO, &crash, Some(Span::s(3))).is_ok() && here > 0;
             let _ = timeline.play(Until::For(Span::ms(7)));
             assert!(lecture.timeline().branches().len() > 1 || !forks);
@@ -95,7 +95,7 @@ fn each_comes_back_to_its_own_way_whatever_the_learner_does() {
     }
 }
 
-/// The golden runs tell which law that is.
+/// The golden runs check which law each mistake breaks.
 #[test]
 fn the_mistake_costs_something_and_the_cure_keeps_every_law() {
     for mut lecture in lectures().filter(|lecture| !lecture.lesson().is_introduction()) {
@@ -111,7 +111,7 @@ fn the_mistake_costs_something_and_the_cure_keeps_every_law() {
     }
 }
 
-/// Where the mistake breaks no law it costs something, and the text says how much.
+/// This mistake breaks no law but costs messages, and the text must give the right numbers.
 #[test]
 fn the_herd_says_what_it_costs() {
     let mut lecture = LessonState::new(Arc::clone(find("the-herd").unwrap())).unwrap();

@@ -8,13 +8,13 @@ use crate::engine::script::words;
 pub fn script(title: &str, text: &str) -> String {
     let title = title.split_whitespace().collect::<Vec<_>>().join(" ");
     let paragraphs = text.lines().map(str::trim).filter(|line| !line.is_empty());
-    // An invisible sign keeps the word `program` from beginning a program.
+    // An invisible character keeps the parser from reading a line `program` as the start of a program.
     let end = |line: &str| if words(line) == ["program"] { "\u{34f}\n" } else { "\n" };
     let paragraphs: Vec<_> = paragraphs.map(|line| format!("    {line}{}", end(line))).collect();
     format!("title {title}\nsay\n{}", paragraphs.join("\n"))
 }
 
-/// Reads a script that has no `run` line, if it only tells. It gets a protocol that nobody sees.
+/// Parses a script that has only texts and no `run` line. The script gets a placeholder protocol, which is never shown.
 pub(super) fn read(source: &str) -> Option<(Script, Vec<Script>)> {
     let begins_part = |line: &&str| words(line).first().is_some_and(|word| word.starts_with("say"));
     let head: usize =
@@ -34,7 +34,7 @@ fn is_text(script: &Script) -> bool {
 }
 
 impl Lesson {
-    /// Tells whether it is only slides of text.
+    /// Tells whether the lesson has only slides of text.
     #[doc(hidden)]
     pub fn is_text(&self) -> bool {
         self.is_own() && is_text(&self.script)

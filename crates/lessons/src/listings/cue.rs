@@ -1,6 +1,6 @@
 //! Cues: conditions on the facts of a step or a world, such as `rule finish & sends DEL *`.
 
-/// Patterns joined by ` & `. Each must match a fact, or none if it begins with `not `.
+/// Patterns joined by ` & `. Each must match some fact; a pattern that begins with `not ` must match no fact.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Cue {
     pub(super) text: &'static str,
@@ -24,7 +24,7 @@ impl Cue {
     }
 }
 
-/// Returns the text that stands for `{}`, if a cue fits. Without `{}`, that text is empty.
+/// Returns the text that `{}` captures, if the cue matches. The text is empty for a cue without `{}`.
 pub(super) fn capture<'a>(cue: &str, facts: &'a [String]) -> Option<&'a str> {
     let find = |pattern: &str| facts.iter().find_map(|fact| matches(pattern, fact));
     cue.split(" & ").try_fold("", |captured, pattern| match pattern.strip_prefix("not ") {
@@ -33,7 +33,7 @@ pub(super) fn capture<'a>(cue: &str, facts: &'a [String]) -> Option<&'a str> {
     })
 }
 
-/// Matches a whole text. `*` and `{}` each stand for the shortest text that fits; that of `{}` is returned.
+/// Matches a whole text, and returns what `{}` captures. `*` and `{}` each match as little as possible.
 pub(super) fn matches<'a>(pattern: &str, text: &'a str) -> Option<&'a str> {
     let same = pattern.chars().zip(text.chars());
     let same = same.take_while(|(wanted, found)| wanted == found && !['*', '{'].contains(wanted));

@@ -8,16 +8,16 @@ use crate::protocols::wording::Phrase;
 use crate::text::Lang;
 use crate::words::narrate::{phrase, protocol_title};
 
-/// Another protocol whose diff has more rows is a rewrite. Only its new lines are shown then, and at most so many.
-/// A transaction in SQL is short, and always compared whole with other SQL.
+/// The number of rows above which a change of protocol counts as a rewrite. A rewrite shows only its new lines, up to
+/// this number. Two SQL transactions are short, and are always compared in full.
 const MOST_ROWS: usize = 10;
 
 /// The changes that lead from one setup to another.
 #[derive(Clone, Debug, Default)]
 pub struct Diff {
-    /// The new protocol, if it is another.
+    /// The new protocol, if the protocol changes.
     pub protocol: Option<&'static Entry>,
-    /// The changed settings that no row shows, each after its old value.
+    /// The changed settings that no row shows, as pairs of old value and new setting.
     pub settings: Vec<(Option<Value>, Setting)>,
     pub roles: Vec<RoleDiff>,
 }
@@ -29,7 +29,7 @@ pub struct RoleDiff {
     pub rows: Vec<(Edit, Line)>,
 }
 
-/// The fate of a line.
+/// The kind of a row in a diff.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Edit {
     Removed,
@@ -69,7 +69,7 @@ impl Diff {
         lines
     }
 
-    /// Lists the added lines that tell a long diff from a rival fix of `old` that adds mostly the same.
+    /// Lists the added lines that distinguish a long diff from a rival fix of `old` that adds mostly the same lines.
     #[doc(hidden)]
     pub fn distinct_lines(&self, old: &Setup, rivals: &[Setup]) -> Vec<&Line> {
         let added = self.added();
@@ -90,7 +90,8 @@ impl Diff {
         rows.filter(|(edit, _)| *edit == Edit::Added).map(|(_, line)| line).collect()
     }
 
-    /// Writes it for people: a role is a heading, and above changed lines the protocol would only repeat the title.
+    /// Prints the diff for display under a title. Roles become plain headings. The protocol's name
+    /// is omitted if lines change, as it would repeat the title.
     pub fn lines_under_a_title(&self, lang: Lang) -> Vec<String> {
         let repeats = usize::from(self.protocol.is_some() && !self.roles.is_empty());
         let lines = self.lines(lang).into_iter().skip(repeats);
@@ -185,7 +186,7 @@ impl RoleDiff {
         self.rows.iter().any(|row| row.0 == edit)
     }
 
-    /// Keeps the changed lines. An insertion replaces nothing that would tell its place, so it keeps its neighbours.
+    /// Keeps the changed lines. A pure insertion also keeps its neighbours, as no removed line shows where it is.
     fn hunks(&self) -> RoleDiff {
         let mut shown: Vec<bool> = self.rows.iter().map(|row| row.0 != Edit::Context).collect();
         let mut start: usize = 0;
@@ -215,7 +216,7 @@ impl RoleDiff {
         new
     }
 
-    /// Keeps the `shown` rows, and puts `…` for two or more between them.
+    /// Keeps the `shown` rows and any single row between them. Replaces longer gaps with `…`.
     fn excerpt(&self, shown: &[bool]) -> RoleDiff {
         let is_kept = |at: &usize| {
             shown[*at] || (*at > 0 && shown[at - 1] && shown.get(at + 1) == Some(&true))

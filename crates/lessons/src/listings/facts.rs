@@ -49,7 +49,7 @@ pub(super) fn of_step(record: &StepRecord, names: &[String]) -> Vec<String> {
     for event in &record.events {
         facts.push(fact("event", event.verb.name));
     }
-    // A crash in the middle of a step clears the memory, which is no work of a line.
+    // A crash in the middle of a step clears the memory. No line of code causes these changes, so skip them.
     for change in
         record.changes.iter().filter(|change| change.on_disk || record.crashed_mid_step().is_none())
     {

@@ -1,4 +1,5 @@
-//! The `.listing` files. The page's program has those of its first lesson, and loads the others with the lessons' texts.
+//! The `.listing` files.
+//! The first lesson's listings are compiled into the page, which loads the others with the lessons' texts.
 
 use std::sync::OnceLock;
 
@@ -9,7 +10,7 @@ static BUILT_IN: &[File] = include!(concat!(env!("OUT_DIR"), "/listings.rs"));
 
 static LOADED: OnceLock<Vec<File>> = OnceLock::new();
 
-/// Takes the listings from `lessons.txt`, in which a form feed and its name stand before each.
+/// Loads the listings from `lessons.txt`, where each follows a form feed and its name.
 pub fn load(texts: &'static str) {
     let files = texts.split('\x0c').filter_map(|file| file.split_once(".listing\n"));
     LOADED.get_or_init(|| files.collect());

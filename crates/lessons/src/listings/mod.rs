@@ -58,14 +58,14 @@ pub enum MarkAnswer {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Listing {
     pub title: Phrase,
-    /// The machines that run it.
+    /// The machines that run this code.
     pub nodes: Vec<NodeId>,
     pub lines: Vec<Line>,
     /// The parts of the simulated role that the lines leave out.
     pub omits: Vec<Text>,
-    /// The cues of those parts.
+    /// The cues of the parts in `omits`.
     unlisted: Vec<(Mark, Cue)>,
-    /// The patterns of the names of values that a machine drops, with the cue for that.
+    /// Patterns for the names of values, each with the cue at which a machine forgets these values.
     forgets: Vec<(&'static str, Cue)>,
 }
 
@@ -81,9 +81,9 @@ pub struct Line {
     pub comment: Option<Text>,
     /// The line's number in a file of SQL or Python.
     pub number: Option<u32>,
-    /// Whether it is Java. Other lines are like Python, unless they come from a file of SQL.
+    /// Whether the line is Java. Other lines are like Python, unless they come from a file of SQL.
     pub is_java: bool,
-    /// The numbers of the lines of a protocol's SQL that it stands for.
+    /// The numbers of the lines in the protocol's SQL that this line represents.
     stands_for: Vec<u32>,
     cues: Vec<(Mark, Cue)>,
     variables: Vec<Variable>,
@@ -98,7 +98,8 @@ pub struct LineId {
     pub line: usize,
 }
 
-/// The effect of a cue on the badge. If a step runs several lines, the last one with the greatest mark gets it.
+/// The effect of a cue on the badge, which shows a machine's current line.
+/// If a step runs several lines, the badge goes to the last line with the greatest mark.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Mark {
     /// The line runs in the background, and the badge stays.
@@ -106,7 +107,7 @@ enum Mark {
     Runs,
     /// The machine's task ends with this line.
     Ends,
-    /// The machine stops at this line, though later ones ran before it.
+    /// The machine waits at this line, even if the step also ran lines below it.
     Waits,
 }
 
@@ -114,7 +115,7 @@ enum Mark {
 #[derive(Clone, Debug, PartialEq)]
 struct Variable {
     name: &'static str,
-    /// `{}` stands for the text that `read` captures.
+    /// The value's template. `{}` stands for the text that `read` captures.
     value: &'static str,
     read: Cue,
     /// The state of the world in which the value is no longer true.
@@ -193,7 +194,7 @@ impl Listing {
         }
     }
 
-    /// Tells whether its machines run SQL or Python, and so say themselves which line they are on.
+    /// Tells whether the role's machines run SQL or Python, and so report their current line themselves.
     fn is_of_a_program(&self) -> bool {
         self.lines.iter().any(|line| line.number.is_some() || !line.stands_for.is_empty())
     }
@@ -209,7 +210,7 @@ impl Line {
         }
     }
 
-    /// Tells whether a step can mark the line. None marks an empty line, or one without a cue or number.
+    /// Tells whether a step can mark the line: it has a cue, represents SQL, or is a non-empty line of a program.
     pub fn can_run(&self) -> bool {
         self.number.is_some() && !self.code.trim().is_empty()
             || !self.cues.is_empty()

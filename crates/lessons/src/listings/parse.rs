@@ -14,7 +14,7 @@ const SERIAL: Text = Text::new(
     "同一时刻只运行一个处理函数，等待时才让出",
 );
 
-/// Reads a file of the setup's arena, if it exists. `names` are those of its machines.
+/// Reads the listing `name` in the setup's arena, if it exists. `names` are the names of the setup's machines.
 pub(super) fn listings(
     files: &[File],
     name: &str,
@@ -87,7 +87,8 @@ impl Reader<'_> {
         Some(())
     }
 
-    /// Decides `fencing=on release!=delete protocol=redis,redlock`. `None` for a value that its switch does not have.
+    /// Evaluates a condition such as `fencing=on release!=delete protocol=redis,redlock`.
+    /// Returns `None` if a value is not valid for its switch.
     fn holds(&self, condition: &str) -> Option<bool> {
         let settings = &self.setup.settings;
         condition.split(' ').try_fold(true, |so_far, term| {
@@ -217,7 +218,7 @@ fn bilingual(text: &'static str) -> Option<Text> {
     text.trim().split_once(" // ").map(|(english, chinese)| Text::new(english, chinese))
 }
 
-/// Prints a number whose last digits are a fraction, without trailing zeros.
+/// Prints `number / 10^digits` without trailing zeros.
 fn decimal(number: u64, digits: usize) -> String {
     let unit = 10_u64.pow(digits as u32);
     let text = format!("{}.{:0digits$}", number / unit, number % unit);

@@ -7,7 +7,7 @@ use crate::words::narrate;
 const NOT_SHOWN: Text = Text::new("Not shown", "未列出");
 
 impl Listing {
-    /// Picks the names of its machines from those of all.
+    /// Returns the names of the role's machines, given the `names` of all machines.
     pub fn machines<'n>(&self, names: &'n [String]) -> Vec<&'n str> {
         self.nodes.iter().map(|node| names[node.index()].as_str()).collect()
     }

@@ -13,12 +13,13 @@ use crate::protocols::actor::Cursor;
 use crate::protocols::simulation::{Simulation, StepRecord};
 use crate::protocols::wallet::observer::{Lookup, Observer, Trail, committed_value};
 
-/// The history of all badges in one branch of a run. Each step is read once, so moving the playhead only looks it up.
+/// The history of every machine's badge (its current line) in one branch of a run.
+/// Each step is processed once, so moving the playhead is only a lookup.
 pub struct Tracker {
     listings: Rc<Listings>,
     setup: Setup,
     names: Vec<String>,
-    /// `None` unless the listings are SQL.
+    /// The source of the statements that each step runs. `None` unless the listings are SQL.
     observer: Option<Observer>,
     /// The steps that have been read, and the world after them.
     log: Vec<Entry>,
@@ -32,11 +33,11 @@ pub struct Tracker {
 /// A machine's place in its listing. A paused or crashed machine keeps it; a restart clears it.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ListingPosition {
-    /// The line of its badge, as an index.
+    /// The index of the line that has the machine's badge.
     pub line: Option<usize>,
-    /// Whether its task has ended there. Its readings then stay as they were.
+    /// Whether the machine's task has ended at `line`. Its readings then no longer change.
     pub has_ended: bool,
-    /// Whether that line has yet to run, so that a scheduler may choose it.
+    /// Whether `line` has yet to run, so that a scheduler may choose it.
     pub(crate) is_ready: bool,
     pub readings: Vec<Reading>,
 }
@@ -44,17 +45,18 @@ pub struct ListingPosition {
 /// A value that a machine has read.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Reading {
-    /// The line that read it, as an index.
+    /// The index of the line that read the value.
     pub line: usize,
     pub name: String,
     pub value: String,
-    /// Whether it is no longer true. A machine's own request does not make it so.
+    /// Whether the value is out of date. The machine's own request does not make it stale.
     pub is_stale: bool,
-    /// The cue that decides that.
+    /// The cue that matches while the value is stale.
     stale_if: Option<String>,
-    /// In SQL, the query that decides it, until the machine's own commit changes the result.
+    /// In SQL, the query that checks whether the value is stale.
+    /// It is dropped when the machine's own commit changes the result.
     pub lookup: Option<Lookup>,
-    /// That query's latest result on the committed rows.
+    /// The latest result of `lookup` on the committed rows.
     pub truth: Option<String>,
 }
 
@@ -125,7 +127,7 @@ impl Tracker {
         self.ran[from..].iter().take_while(move |(at, _)| *at == step).map(|(_, line)| *line)
     }
 
-    /// Lists the steps that ran a line, among those that have been read.
+    /// Lists the steps read so far that ran `line`.
     pub fn steps_of(&self, line: LineId) -> impl Iterator<Item = usize> + '_ {
         self.ran.iter().filter(move |(_, ran)| *ran == line).map(|(step, _)| *step)
     }
@@ -228,7 +230,8 @@ impl Tracker {
 }
 
 impl Reading {
-    /// Holds a value from a `SELECT` against the committed rows. `is_own` tells whether the step served the reader.
+    /// Compares a value from a `SELECT` with the committed rows.
+    /// `is_own` tells whether the step handled a request of the machine that read the value.
     fn ask_again(&mut self, world: &Simulation, is_own: bool) {
         let Some(lookup) = &self.lookup else { return };
         let truth = committed_value(world.world(), lookup);
@@ -242,7 +245,7 @@ impl Reading {
 }
 
 impl ListingPosition {
-    /// Moves by the cues that fit a step's facts. Returns the lines that ran.
+    /// Updates the position from the cues that match a step's facts. Returns the lines that ran.
     fn follow_cues(&mut self, listing: &Listing, facts: &[String], me: &str) -> Vec<usize> {
         if listing.unlisted.iter().any(|(mark, cue)| *mark == Mark::Ends && cue.fits(facts)) {
             self.readings.retain(|reading| reading.is_stale);
@@ -288,7 +291,7 @@ impl ListingPosition {
     ) -> Vec<usize> {
         let ran = self.follow_cues(listing, &facts, "");
         facts.extend_from_slice(&message);
-        // The events and timers after the message are lost with it, so the closest cue counts.
+        // The crash also loses the events and timers after the send, so use the cue with the fewest mismatches.
         let misses = |(index, line): (usize, &Line)| {
             let declaring = line.cues.iter().filter(|(_, cue)| cue.declares(&message[0]));
             Some((declaring.map(|(_, cue)| cue.misses(&facts)).min()?, index))
@@ -323,7 +326,7 @@ impl ListingPosition {
         ran
     }
 
-    /// Moves to where a Python program says that it is. Returns the lines that ran.
+    /// Moves to the line that a Python program reports. Returns the lines that ran.
     fn follow_cursor(
         &mut self,
         listing: &Listing,
@@ -362,7 +365,7 @@ impl ListingPosition {
 }
 
 impl Listing {
-    /// Finds the line that has a number in the file, or stands for it.
+    /// Finds the listing's line for line `number` of the SQL or Python file.
     fn numbered(&self, number: u32) -> Option<usize> {
         self.lines
             .iter()

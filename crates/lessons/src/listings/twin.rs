@@ -1,6 +1,7 @@
-//! Twins: programs that run, and behave as a built-in protocol does. People edit and test them.
+//! Twins: runnable programs that behave like a built-in protocol, for users to edit and test.
 //!
-//! A recipe's SQL is its own twin. One in Python is a template in the format of listings, which a `twin` statement names.
+//! A recipe's SQL is its own twin.
+//! A twin in Python is a template in the format of listings, named by a `twin` statement.
 
 use super::files::{self, File};
 use super::{Listings, parse};
@@ -42,7 +43,7 @@ pub(super) fn read(files: &[File], setup: &Setup, lang: Lang) -> Option<Setup> {
     Some(twin)
 }
 
-/// Keeps the times that have gone into the program's text from being stretched.
+/// Lowers `shortest-sleep`, so that the durations written into the twin's text are not stretched.
 fn allow_short_sleeps(setup: &Setup, twin: &mut Setup) -> Option<()> {
     for setting in setup.settings.iter() {
         if let Value::Time(time) = setting.value

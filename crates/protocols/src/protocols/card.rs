@@ -89,15 +89,15 @@ pub struct Card {
     pub bars: Vec<StateBar>,
 }
 
-/// A state that decides a run and is no claim, such as a version or a snapshot. The timeline draws it as one bar for as
-/// long as it stays the same: beside the lane's claims, and in place of its bookings.
+/// A state that matters to a run's outcome but is not a claim, such as a version or a snapshot. The timeline draws one
+/// bar for as long as the state is unchanged, beside the lane's claims and instead of its bookings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[doc(hidden)]
 pub struct StateBar {
-    /// The node that it is about, if that is not the card's own.
+    /// The node on whose lane the bar is drawn. `None` for the card's own node.
     pub lane: Option<NodeId>,
     pub stamp: Stamp,
-    /// The full text, and one for a narrow bar.
+    /// The full text, and a short text for a narrow bar.
     pub texts: [Phrase; 2],
 }
 

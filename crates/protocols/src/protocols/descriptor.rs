@@ -15,7 +15,7 @@ use crate::text::Text;
 /// A protocol's guarantee, weaknesses, language, dialect and assumptions, and the workloads that expose its mistakes.
 pub struct Descriptor {
     id: &'static str,
-    /// `None` only for another crate's protocol.
+    /// The protocol's guarantee. `None` only for another crate's protocol.
     pub guarantee: Option<Guarantee>,
     pub(super) weaknesses: &'static [Weakness],
     /// The language of the user's program, if the protocol runs one.

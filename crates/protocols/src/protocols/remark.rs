@@ -1,8 +1,8 @@
-//! What a step has found or done that decides a run, and that no state records: a look at the clock, a yes that
-//! reserves nothing.
+//! Remarks: findings of a step that matter to the run but that no state records, such as a clock check, or a balance
+//! check that reserves nothing.
 //!
-//! A world keeps no history, so an actor derives a remark from the step's record, and the run's index stores it. Unlike
-//! an event, it means nothing to scripts and searches.
+//! A world keeps no history, so an actor derives a remark from the step's record, and the run's index stores it.
+//! Unlike events, remarks are invisible to scripts and searches.
 
 use super::card::Stamp;
 use super::simulation::{Simulation, StepRecord};
@@ -13,13 +13,13 @@ use super::wording::Phrase;
 pub struct Remark {
     pub label: Phrase,
     pub value: Phrase,
-    /// The stamp with which it stays on the node's card, until a crash or later remarks take it away. `None` if
-    /// the card shows as much already.
+    /// The stamp with which the remark stays on the node's card, until a crash or later remarks remove it.
+    /// `None` if the card already shows the same information.
     pub stamp: Option<Stamp>,
 }
 
 impl Remark {
-    /// Asks the actor that has taken a step. `world` is the one after it.
+    /// Returns the remark of the actor that took `step`, if any. `world` is the state after the step.
     pub fn on(step: &StepRecord, world: &Simulation) -> Option<Remark> {
         if step.rule.is_none() || step.crashed_saving() {
             return None;

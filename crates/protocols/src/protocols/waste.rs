@@ -9,7 +9,7 @@ use crate::kernel::{NodeId, Span};
 /// The waste of a run so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Waste {
-    /// The node at which it shows.
+    /// The node at which the waste is shown.
     pub node: NodeId,
     /// The first and the last step of the waste.
     pub steps: (u32, u32),
@@ -17,7 +17,7 @@ pub struct Waste {
     pub text: Phrase,
 }
 
-/// The part of a run in which a protocol looks for waste. Worlds keep no history.
+/// A run's events so far, in which a protocol looks for waste. A world cannot provide them, as it keeps no history.
 pub struct EventLog<'a> {
     pub settings: &'a Settings,
     /// The events so far, each with its step.

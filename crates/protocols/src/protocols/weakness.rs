@@ -22,7 +22,7 @@ pub enum SpotFault {
     /// One message that arrives this much later.
     DelayedMessage(Span),
     DuplicatedMessage,
-    /// A machine whose wires are all cut for this time. A replica keeps those to its customers.
+    /// A machine whose wires are all cut for this time. A replica keeps its wires to its customers.
     CutOff(Span),
     CutOffForGood,
     PauseForGood,
@@ -60,7 +60,8 @@ impl SpotFault {
         }
     }
 
-    /// Returns the same kind of fault with another length, or for good. Returns `None` if the kind cannot have it.
+    /// Returns the same kind of fault with `length`, where `None` means permanent.
+    /// Returns `None` if the kind does not support that length.
     pub fn lasting(self, length: Option<Span>) -> Option<SpotFault> {
         let positive = length.filter(|length| !length.is_zero());
         match self {

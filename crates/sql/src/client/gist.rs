@@ -6,7 +6,7 @@ use faultline_kernel::phrase::Phrase;
 use super::{Call, Next};
 use crate::tree::{Action, Datum, Expr, Op, Recipe, Source, Sql, Step, Strength, Table};
 
-/// The most characters of a part that comes from the user's names and values.
+/// The maximum number of characters in a part that comes from the user's names and values.
 const LONGEST: usize = 28;
 
 fn is_short(text: &str) -> bool {
@@ -14,8 +14,8 @@ fn is_short(text: &str) -> bool {
 }
 
 impl Recipe {
-    /// Names a statement by its guard, or else by what it reads or writes: `SET balance = 20`. Returns `None` if its
-    /// keyword says as much.
+    /// Names a statement by its guard, or else by what it reads or writes: `SET balance = 20`.
+    /// Returns `None` if there is nothing short to add to its keyword.
     #[doc(hidden)]
     #[inline(never)]
     pub fn gist(&self, sql: &Sql) -> Option<Phrase> {
@@ -33,7 +33,7 @@ impl Recipe {
             Action::Change(change) => {
                 let terms = on(change.table);
                 let set = change.set.iter().find_map(|(column, to)| terms.assignment(*column, to));
-                // A lone condition only finds the row.
+                // The first condition only selects the row, so it is not a guard.
                 (terms.guard(change.filter.conjuncts().get(1..)?), set)
             }
             Action::Insert(insert) => {
@@ -56,7 +56,7 @@ impl Recipe {
 }
 
 impl Call {
-    /// Names the values of the row that the call waits for by their variables: `balance = 100`.
+    /// Describes the awaited `row` with the names of the variables that receive it: `balance = 100`.
     #[doc(hidden)]
     #[inline(never)]
     pub fn gist(&self, recipe: &Recipe, row: &[Datum]) -> Option<Phrase> {

@@ -1,6 +1,7 @@
-//! Checks that ids which do not rise are only other names for those of a serial order.
+//! Checks that ids generated out of order are merely a renaming of a serial order's ids.
 //!
-//! They are not if the SQL picks a row by them: `MAX(id)` then finds an earlier call's row, which no serial order does.
+//! They are not a renaming if the SQL picks a row by its id: `MAX(id)` then finds an earlier call's row, which cannot
+//! happen in a serial order.
 
 use super::Agreement;
 use super::renumber::RunResult;
@@ -8,14 +9,15 @@ use super::replay::replay;
 use crate::server::Draw;
 use crate::tree::{Likeness, Place};
 
-/// The distance between the trial ids. A step of one from its multiples changes no usual quotient, such as `id / 10`.
+/// The distance between the trial ids. Adding 1 to a multiple of it changes no common quotient, such as `id / 10`.
 const SPACING: i128 = 30;
 
-/// A draw by its place, a column in which a value follows its id, and whether that value is known to change.
+/// The index of a draw, a column whose value depends on the drawn id, and whether that value is known to change.
 type Influence = (usize, Place, Likeness);
 
 impl RunResult<'_> {
-    /// Compares the values that follow each id, if `order` has the `planned` ids and if it has the `rising` ones.
+    /// Checks whether the same values depend on each id when `order` runs with the `planned` ids and with the `rising`
+    /// ids.
     pub(super) fn same_influence(
         &self,
         order: &[usize],

@@ -3,8 +3,8 @@
 //! A result is the committed rows, and the set of calls that committed a write. An order may leave out calls, because a
 //! call that loses a race and writes nothing does no harm. Each call counts whole, however many transactions it has.
 //!
-//! `replay` runs the orders. `pattern` and `pairing` compare rows up to their generated ids, and `renumber` the values
-//! that are computed from those, with `influence`. The server's `writers` and `skips` note what a run did.
+//! `replay` runs the orders. `pattern` and `pairing` compare rows up to their generated ids. `renumber` and `influence`
+//! compare the values that are computed from these ids. The server's `writers` and `skips` note what a run did.
 
 mod influence;
 mod pairing;

@@ -74,7 +74,8 @@ impl RunResult<'_> {
         Some(OpenDraw { draw, has_row: own.is_some(), candidates })
     }
 
-    /// Compares the run with an order that has the `planned` ids in place of its `rising` ones. `None` if that cannot run.
+    /// Compares the run with a serial order that uses the `planned` ids instead of its `rising` ids.
+    /// Returns `None` if the order cannot run with them.
     fn agreement_with_ids(
         &self,
         serial: &SerialResult,

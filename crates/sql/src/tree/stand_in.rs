@@ -43,7 +43,8 @@ impl Formula {
         Datum::Text(text + "›")
     }
 
-    /// Finds the input that is no number, if there is just one. Its commas need no escape, and released fingerprints have none.
+    /// Finds the only input that is not a number, if there is exactly one.
+    /// Its commas are not escaped: they are unambiguous, and released fingerprints have no such escapes.
     fn only_text(&self) -> Option<usize> {
         let first = self.numeric.iter().position(|is_number| !is_number)?;
         (!self.numeric[first + 1..].contains(&false)).then_some(first)

@@ -15,11 +15,11 @@ use crate::page::teach::results::{GROUP, Tally};
 use crate::words::Text;
 use crate::words::text::fill;
 
-/// The misses that are counted for a device. A win counts after them, too.
+/// The maximum number of misses recorded per device. A later win is still recorded.
 const MOST_MISSES: usize = 20;
-/// Several times the statements of any goal.
+/// The maximum length of a submitted order. It is several times the number of statements in any goal.
 const MOST_TURNS: usize = 100;
-/// The orders that a slide has room for.
+/// The number of statement orders that fit on a slide.
 const MOST_ORDERS: usize = 3;
 
 const OTHER_ORDERS: Text = Text::new("other orders", "其他顺序");
@@ -34,7 +34,7 @@ const RESULTS: [Text; 3] = [
 pub(super) struct JudgedTry {
     made: GoalMove,
     pub(super) is_won: bool,
-    /// An order in words, with each node's statements in a row: `app-a → app-b (3) → app-a (2)`.
+    /// The order of statements as text, with a node's consecutive statements grouped: `app-a → app-b (3) → app-a (2)`.
     order: Option<String>,
 }
 
@@ -81,7 +81,7 @@ fn name_order(nodes: &[u8], names: &[String]) -> Option<String> {
 pub(super) struct ClassTries {
     title: Bilingual,
     task: Bilingual,
-    /// The goal's slide on the projector. `None`: the class is elsewhere.
+    /// The goal's slide on the projector, or `None` if the projector shows something else.
     pub(super) slide: Option<GoalSlide>,
     /// Each device's different tries, up to its first win.
     tries: BTreeMap<String, Vec<JudgedTry>>,

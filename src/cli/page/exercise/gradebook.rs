@@ -16,9 +16,9 @@ use crate::page::teach::judge::{Solution, is_known_to_work};
 use crate::page::teach::results::Tally;
 use crate::words::Text;
 
-/// The groups that a slide has room for. Smaller ones are counted together.
+/// The number of solution groups that fit on a slide. The remaining groups are counted together.
 const MOST_GROUPS: usize = 5;
-/// The exercises and goals that a room remembers. All lessons together have fewer.
+/// The maximum number of exercises and goals that a room stores. All lessons together have fewer.
 const MOST_EXERCISES: usize = 64;
 
 const FIRST_PICKS: Text = Text::new("Exercise: first picks", "练习：最先选的方案");
@@ -33,7 +33,7 @@ const BY_HINTS: [Text; 5] = [
 const OTHERS: Text = Text::new("other solutions", "其他解法");
 const UNSOLVED: Text = Text::new("begun, not solved", "已开始，未完成");
 
-/// The exercises that were set, the latest last. That one takes solutions, also after its slide.
+/// The exercises that were set, in order. The latest accepts solutions, even after the trainer has left its slide.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(in crate::cli::page) struct Gradebook(Vec<ExerciseRecord>);
 
@@ -46,10 +46,10 @@ struct ExerciseRecord {
     devices: BTreeMap<String, Option<usize>>,
     /// The solution with the shortest script in each group.
     groups: Vec<Solution>,
-    /// For each device, the place of its first pick among the fixes, or the hints that it has taken.
+    /// For each device, the index of the fix that it picked first, or the number of hints that it has taken.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     efforts: BTreeMap<String, usize>,
-    /// The tries, if it is a lesson's goal. That has no groups and efforts.
+    /// The tries, if the exercise is a lesson's goal. `groups` and `efforts` are then empty.
     #[serde(skip_serializing_if = "Option::is_none")]
     goal: Option<ClassTries>,
 }
@@ -58,16 +58,16 @@ struct ExerciseRecord {
 #[derive(Debug, Serialize)]
 pub(in crate::cli::page) struct DeviceProgress<'b> {
     id: &'b str,
-    /// Whether its slide is shown.
+    /// Whether the exercise's slide is shown.
     open: bool,
     begun: bool,
     solved: bool,
-    /// Whether it is a goal that takes no more tries.
+    /// Whether the exercise is a goal that accepts no more tries.
     closed: bool,
 }
 
 impl Gradebook {
-    /// Makes the exercise that the trainer shows the latest, if there is one.
+    /// Marks the exercise that the trainer shows, if any, as the latest.
     pub(in crate::cli::page) fn follow(&mut self, shown: &Shown) {
         let goal = lesson_of_goal(&shown.exercise).map(|_| ClassTries::of(shown));
         if goal.is_some() || Exercise::with_id(&shown.exercise).is_some() {

@@ -1,8 +1,8 @@
-//! `POST /class/solution`: a student begins an exercise, or hands in a solution or a try at a goal. A try that
-//! misses is answered with 200, and all else that counts with 204.
+//! `POST /class/solution`: a student begins an exercise, or hands in a solution or a try at a goal.
+//! A try that misses gets status 200, and any other accepted request gets 204.
 //!
-//! Solutions are judged in turn, off the thread that answers requests. A device has one place in that queue, and each
-//! replay is bounded, so no student can hold up the others.
+//! Solutions are judged in turn, off the thread that answers requests.
+//! A device has one place in that queue, and each replay is bounded, so no student can hold up the others.
 
 mod goal;
 mod gradebook;
@@ -25,12 +25,12 @@ use crate::page::teach::judge::{MOST_BYTES, Solution, judge};
 use goal::{judge_try, lesson_of_goal};
 pub(super) use gradebook::{DeviceProgress, Gradebook};
 
-/// The answers of the search by review and fix, so that each is searched once.
+/// A cache of whether each fix works, by review and fix, so that each fix is searched once.
 #[derive(Default)]
 struct Judge(HashMap<(&'static str, String), bool>);
 
 impl Judge {
-    /// Judges a solution or a try, and enters it in the gradebook. `None`: it does not count.
+    /// Judges a solution or a try, and enters it in the gradebook. Returns `None` if it is rejected.
     fn grade(
         &mut self,
         class: &ClassServer,
@@ -106,7 +106,7 @@ pub(super) async fn hand_in(
     if !class.queue.waiting().insert(sent.device.clone()) {
         return StatusCode::TOO_MANY_REQUESTS;
     }
-    // A task of its own goes on when the student's connection breaks.
+    // Spawn a task, so that judging finishes even if the student's connection breaks.
     tokio::spawn(take_turn(class, sent)).await.unwrap_or(StatusCode::INTERNAL_SERVER_ERROR)
 }
 

@@ -8,7 +8,7 @@ impl Cache {
         Cache(env::temp_dir().join(format!("faultline-cache-{name}-{}", std::process::id())))
     }
 
-    /// Returns the index.html of a source that has only a recipe.
+    /// Builds a source whose only file is the build script `recipe`, and returns the resulting `index.html`.
     fn page(&self, recipe: &str) -> io::Result<String> {
         let recipe = format!("mkdir -p site; exec >site/index.html; {recipe}");
         let site =

@@ -97,8 +97,8 @@ pub fn harm_of_slow_wire(run: &Timeline) -> Option<Slowed> {
     Some(Slowed { wire, list, law })
 }
 
-/// Replays the run's faults under `setup` with `mistakes` applied, and returns the harm. A law counts only if it takes
-/// both the faults and the mistakes to break it.
+/// Replays the run's faults under `setup` with `mistakes` applied, and returns the harm.
+/// A law counts only if breaking it needs both the faults and the mistakes.
 pub fn harm_under(run: &Timeline, setup: &Setup, mistakes: Vec<Setting>) -> Option<Harm> {
     let mistaken = with_settings(setup, &mistakes);
     let broken = |list: &[Interference], setup: &Setup| -> Vec<Law> {
@@ -115,8 +115,8 @@ pub fn harm_under(run: &Timeline, setup: &Setup, mistakes: Vec<Setting>) -> Opti
     (!broken(&list, &mistaken).contains(&law)).then_some(Harm { mistakes, law })
 }
 
-/// Returns the harm that `run` was spared by avoiding `mistakes`, if its settings deserve the credit for that. They get
-/// none for a precursor, or for a mistake that is unrelated to the run's faults.
+/// Returns the harm that `run` would have suffered with `mistakes`.
+/// Returns `None` if the broken law is only a precursor of damage, or if a mistake is unrelated to the run's faults.
 pub fn harm_prevented(run: &Timeline, mistakes: Vec<Setting>) -> Option<Harm> {
     let faults = RunFault::all(run);
     let is_related = |mistake: &Setting| {
@@ -128,8 +128,8 @@ pub fn harm_prevented(run: &Timeline, mistakes: Vec<Setting>) -> Option<Harm> {
     harm_under(run, run.setup(), mistakes).filter(|harm| !is_precursor(harm.law))
 }
 
-/// Tells whether the protocol lists `setting` as a remedy for such a fault, or lists no setting at all for it. The
-/// faults that only make something late count as one kind.
+/// Tells whether the protocol lists `setting` as a remedy for this kind of fault, or lists no setting for it.
+/// Pauses, delays, slow wires and cut-offs count as one kind.
 fn may_remedy(setup: &Setup, setting: &str, fault: SpotFault) -> bool {
     let kind = |fault: SpotFault| match fault {
         SpotFault::DelayedMessage(_) | SpotFault::SlowWire(_) | SpotFault::CutOff(_) => {

@@ -21,7 +21,7 @@ impl Map {
         Map::with_gaps(run, x, y).0
     }
 
-    /// Also lists the row and column of each cell in which a fault of `run` does not happen.
+    /// Computes the map, and lists the row and column of each cell in which a fault of `run` does not happen.
     #[doc(hidden)]
     pub fn with_gaps(run: &Timeline, x: &Sweep, y: &Sweep) -> (Map, Vec<(usize, usize)>) {
         let mut map = Map { x: x.grid(COLUMNS), y: y.grid(ROWS), endings: Vec::new() };

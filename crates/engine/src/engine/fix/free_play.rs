@@ -1,4 +1,4 @@
-//! The terms by which a fix is judged outside a lesson: one fault that ends, and a limited amount of work.
+//! The rules for judging a fix outside a lesson: one temporary fault, and a limited amount of work.
 
 use std::rc::Rc;
 
@@ -12,7 +12,7 @@ use crate::kernel::Span;
 use crate::ledger::Law;
 use crate::text::Said;
 
-/// The work after which one search gives up, in the units of a cached step. It takes a few seconds.
+/// The work after which one search gives up, measured in cached steps. This much work takes a few seconds.
 pub(super) const MOST_WORK: u64 = 20_000_000;
 
 /// Returns the time from a customer's first request to the last retry. No fix can settle a payment in time if a fault
@@ -23,7 +23,7 @@ pub fn patience(setup: &Setup) -> Span {
     SearchOptions::FAULTS_END.deadline(&from, &bounds).unwrap_or(Span::LONGEST)
 }
 
-/// Makes the exercise of keeping `law` under one fault of any kind but a clock's.
+/// Builds a Fix it whose goal is to keep `law` under one fault of any kind except clock faults.
 pub(super) fn exercise(law: Law) -> FixIt {
     let faults = AllowedFaults {
         most: 1,

@@ -97,7 +97,7 @@ impl Trial {
         if let Some(breach) = judged.find_map(|law| Breach::in_run(run, *law)) {
             return Some(Conclusion::Fails(breach));
         }
-        // The user's fault may be one under which every protocol retries for ever, such as the loss of a majority.
+        // Some faults, such as the loss of a majority, make every protocol retry for ever.
         let is_for_good = |fault: &RunFault| fault.whole().length() == Some(None);
         let may_go_on = case.is_free && RunFault::all(run).iter().any(is_for_good);
         if !run.is_quiet() && !may_go_on {

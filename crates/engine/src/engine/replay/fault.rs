@@ -1,7 +1,7 @@
 //! A fault of a run as one value: its kind, victim, moment and length.
 //!
-//! A run records a fault in pieces: a partition is many cuts, and a pause may end by a later `resume`. Every tool that
-//! asks about the user's fault reads it from here, so that they all mean the same one.
+//! A run records a fault in pieces: a partition is many cuts, and a pause may end by a later `resume`.
+//! Every tool reads the user's fault from this module, so that all tools agree on it.
 
 use super::interference::{self, Interference, Source};
 use super::played_out;
@@ -17,15 +17,15 @@ use crate::sorted;
 pub struct RunFault {
     /// The fault as it was given.
     pub made: Interference,
-    /// The action of its first step.
+    /// The action of the fault's first step.
     pub action: Action,
-    /// The machine that it hits, or the sender on the wire that it hits.
+    /// The affected machine, or the sender on the affected wire.
     pub victim: NodeId,
-    /// The step that injects it.
+    /// The step that injects the fault.
     pub step: usize,
-    /// The step in which it takes effect. Only a crash within a step does so later than `step`.
+    /// The step in which the fault takes effect. It is later than `step` only for a crash within a step.
     pub strikes: usize,
-    /// The time until it ends, by itself or by a repair. `None` if it never ends, or has no length.
+    /// The time until the fault ends, by itself or by a repair. `None` if it never ends, or has no length.
     pub lasts: Option<Span>,
     /// The indices in the run's [list](interference::list) of the fault, and then of its repairs.
     entries: Vec<usize>,
@@ -92,7 +92,7 @@ impl RunFault {
             && self.lasts.is_none_or(|lasts| since(*last) < lasts)
         {
             self.lasts = Some(since(*last));
-            // A repair that also mends other wires belongs to their fault, too.
+            // Skip a repair that also heals other wires, as another fault needs it too.
             let own = ends
                 .iter()
                 .map(|(_, entry)| *entry)
@@ -101,8 +101,8 @@ impl RunFault {
         }
     }
 
-    /// Returns the number, in the run's index, of the message that the fault hits. For one slow wire, that is the
-    /// message just sent on it, if there is one.
+    /// Returns the number, in the run's index, of the message that the fault hits.
+    /// For a slow wire, this is the message that the previous step sent on the wire, if any.
     pub fn message(&self, run: &Timeline) -> Option<u32> {
         let [instruction] = &self.made.instructions[..] else { return None };
         let (before, index) = (self.step - 1, run.index());
@@ -150,7 +150,7 @@ impl RunFault {
         }
     }
 
-    /// Returns the fault as one entry of a list, which needs no separate repair.
+    /// Returns the fault as a single interference with a duration, which needs no separate repair.
     pub fn whole(&self) -> Interference {
         let mut whole = self.made.clone();
         match self.made.instructions[0].message() {
@@ -173,8 +173,8 @@ impl RunFault {
         played_out(run, &without(list, &self.entries[1..]), run.setup().clone()).0
     }
 
-    /// Lists the faults of `old` that have no counterpart in `new`, its finished replay under another setup. An answer
-    /// about `new` is then no answer about those faults.
+    /// Lists the faults of `old` that have no counterpart in `new`, its finished replay under another setup.
+    /// The result of `new` says nothing about these faults.
     pub fn missing(old: &Timeline, new: &Timeline) -> Vec<RunFault> {
         let mut missing = RunFault::all(old);
         let mut unmatched = RunFault::all(new);

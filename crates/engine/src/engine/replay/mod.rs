@@ -79,7 +79,8 @@ pub fn revised(old: &Timeline, list: &[Interference], setup: Setup) -> (Timeline
     (new, lapses)
 }
 
-/// Returns `lapses`, or else one for each fault in `list` that was accepted under another setup, but never struck.
+/// Returns `lapses` unless it is empty.
+/// Otherwise returns a lapse for each fault in `list` that the new setup accepted, but that never took effect.
 fn or_missing_faults(
     lapses: Vec<Lapse>,
     old: &Timeline,

@@ -12,7 +12,7 @@ pub(in crate::engine) struct Renumbering {
     nodes: Vec<Option<NodeId>>,
     /// The old and the new number of each command that both setups have.
     commands: Vec<(u16, u16)>,
-    /// The kinds of the old setup's machines, and of the new one's.
+    /// The kinds of the machines in the old setup and in the new setup.
     machines: [Vec<Machine>; 2],
 }
 

@@ -48,7 +48,7 @@ impl News {
     }
 }
 
-/// Tells whether a node turns something down in `event`.
+/// Tells whether `event` is a node's refusal of a request.
 pub fn is_refusal(event: &Event) -> bool {
     REFUSALS.contains(&event.verb.name)
 }

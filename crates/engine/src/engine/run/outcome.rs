@@ -30,7 +30,8 @@ impl Timeline {
         breaks.find(|(law, _)| !is_precursor(*law)).map(|(law, at)| (*law, *at as usize))
     }
 
-    /// Finds what the run has wasted up to `step`. A node that was down or paused meanwhile is not to blame.
+    /// Finds what the run has wasted up to `step`.
+    /// Returns `None` if the wasting node went down or was paused meanwhile.
     #[doc(hidden)]
     pub fn waste(&self, step: usize) -> Option<Waste> {
         let index = self.index();
@@ -64,7 +65,8 @@ impl Timeline {
             || self.world().laws().iter().any(|law| law.judge(&score, false) == Verdict::Undecided)
     }
 
-    /// Lists the machines that are paused at the run's result, and that nothing will wake. They may yet do harm.
+    /// Lists the machines that are still paused when the run looks decided, with no resume to come.
+    /// They could still do harm if resumed.
     #[doc(hidden)]
     pub fn left_paused(&self) -> Vec<NodeId> {
         let later = &self.branch().log()[self.position()..];

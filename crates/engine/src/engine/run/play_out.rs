@@ -9,20 +9,20 @@ const WAITING: usize = 4;
 #[derive(Clone, Copy)]
 #[doc(hidden)]
 pub struct PlayOut {
-    /// The steps that are allowed after the last fault has ended, until that has happened.
+    /// The number of steps allowed after the last fault has ended. `None` once these steps have begun.
     steps_after_faults: Option<usize>,
     last_step: usize,
 }
 
 impl PlayOut {
-    /// Goes to the run's last step. It may take `steps` more after its last fault has ended.
+    /// Seeks to the run's last step, and allows `steps` further steps after its last fault has ended.
     pub fn begin(run: &mut Timeline, steps: usize) -> PlayOut {
         run.seek(run.len());
         run.limit(usize::MAX);
         PlayOut { steps_after_faults: Some(steps), last_step: run.len() + WAITING * steps }
     }
 
-    /// Takes at most `steps`. Returns whether the run has ended.
+    /// Advances the run by at most `steps`. Returns whether the run has ended.
     pub fn go_on(&mut self, run: &mut Timeline, steps: usize) -> bool {
         for _ in 0..steps {
             let has_arrived = match self.steps_after_faults {

@@ -11,7 +11,7 @@ use crate::text::Text;
 const UNANSWERED: Text = Text::new("the customer got no answer", "用户没有得到答复");
 /// The wording for a transfer of which one part was done twice, where “half done” would be untrue.
 const UNEVEN: Text = Text::new("credit ≠ debit", "扣款与入账不一致");
-/// The wording for a transfer that the banks have not all repeated.
+/// The wording for a transfer that some banks, but not all, have booked twice.
 const BOOKED_TWICE: Text = Text::new("booked twice by a bank", "有银行重复记账");
 
 impl Timeline {

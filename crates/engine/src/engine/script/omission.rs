@@ -1,4 +1,5 @@
-//! Finds what was done to a script's first run, but not to its cured run. The two are then not the same experiment.
+//! Finds the interferences of a script's first run that its cured run omits.
+//! With such omissions, the runs are not comparable.
 
 use super::{Script, Vocabulary};
 use crate::engine::interference::{self, Interference, Source};
@@ -11,16 +12,17 @@ use crate::protocols::weakness::SpotFault;
 /// A fault, a request or a chosen step of the first run that the cured run lacks.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Omission {
-    /// The line of the script that makes it in the first run.
+    /// The script's line that causes the interference in the first run.
     pub line: u32,
     pub made: Interference,
-    /// Whether the script lacks `replay faults`, which carries such an entry over. If not, it has no counterpart.
+    /// Whether the script needs `replay faults` to repeat the interference.
+    /// If `false`, the interference has no counterpart under the cure.
     pub needs_replay: bool,
 }
 
 impl Script {
-    /// Lists what the finished run `cured` lacks of `first`, this script's first run. Excuses rules that wait for the
-    /// damage, as a cure is meant to prevent that.
+    /// Lists the interferences of `first`, this script's first run, that the finished run `cured` omits.
+    /// Ignores rules that are triggered by the damage, which a cure should prevent.
     #[doc(hidden)]
     pub fn omissions(&self, first: &Timeline, cured: &Timeline) -> Vec<Omission> {
         let is_replayed = self.replays_faults();
@@ -43,7 +45,7 @@ impl Script {
         };
         let [old, mut new] = [first, cured].map(|run| interference::list(run, run.len()));
         let [old_words, new_words] = [first, cured].map(|run| Vocabulary::of(run.setup()));
-        // A cure may rightly forbid an order of steps, so it is enough that the cured run tries one.
+        // A cure may rightly forbid an order of steps, so it is enough that the cured run chooses any step manually.
         let mut lacks_order = !is_replayed && !new.iter().any(is_choice);
         for made in old {
             let is_missing = if made.is_request() {
@@ -74,7 +76,7 @@ impl Script {
     }
 }
 
-/// Tells whether `fault` cuts a machine off in `first`, but leaves it a wire in `cured`.
+/// Tells whether `fault` cuts a machine off in `first`, but leaves one of its wires uncut in `cured`.
 fn leaks(fault: &RunFault, first: &Timeline, cured: &Timeline) -> bool {
     if !matches!(fault.kind(first), SpotFault::CutOff(_) | SpotFault::CutOffForGood) {
         return false;

@@ -70,15 +70,15 @@ pub struct Variation {
     /// The text of a goal's `given` line. `reason` has the text of its `because` line.
     pub premise: Said,
     pub reason: Said,
-    /// The advice after a goal's second miss.
+    /// The advice that the learner gets after missing a goal twice.
     pub nudge: Said,
-    /// The names of the answers whose consequence a case shows. A case without any is the question's own.
+    /// The names of the answers whose consequence this case shows. Empty for a case that the question itself describes.
     pub answers: Vec<String>,
     /// The moment that `text` describes. For a goal, the moment that the run must reach for the learner to win.
     pub stop: Option<Until>,
     setup: Setup,
     rules: Vec<Rule>,
-    /// The script's cure if the variation is below it, or else an empty one.
+    /// The script's cure if the variation comes after the `cure` line, or else an empty cure.
     cure: Cure,
     with_lines: Vec<WithLine>,
     /// The whole script, if it says `replay faults`. Its first run then takes the place of `rules`.

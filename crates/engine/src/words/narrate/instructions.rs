@@ -45,8 +45,8 @@ fn lasting(lang: Lang, phrase: String, lasts: Option<Span>) -> String {
     }
 }
 
-/// Formats the two sides of a partition, such as `replica-a | replica-b, replica-c`. A large side with all other nodes is
-/// not spelled out: it may include an idle one, which no picture shows.
+/// Formats the two sides of a partition, such as `replica-a | replica-b, replica-c`.
+/// A large side with all other nodes is not spelled out: it may include an idle node, which no picture shows.
 pub fn groups(lang: Lang, names: &[String], partition: &Partition) -> String {
     const MOST_NAMED: usize = 3;
     let group = |nodes: &Vec<_>| {
@@ -120,7 +120,7 @@ pub fn interference(lang: Lang, run: &Timeline, it: &Interference) -> String {
     fill(text.say(lang), &values)
 }
 
-/// Says what a cured run lacks of the run `first`, and how to mend the script.
+/// Describes an interference of `first` that the cured run omits, and how to fix the script.
 pub fn omission(lang: Lang, first: &Timeline, omission: &Omission) -> String {
     let text = if omission.needs_replay {
         Text::new(

@@ -46,7 +46,7 @@ fn headline_with(
     blocked_for: &dyn Fn(&Payment) -> Option<Span>,
 ) -> String {
     let is_any = books.payments.iter().any(is_begun);
-    // Among three or more, the payments that went well would hide the harmed one.
+    // With three or more payments, list only the harmed ones, which would otherwise be hard to spot.
     let is_bad = |payment: &Payment| (arena.outcome)(payment).is_bad;
     let only_bad = books.payments.len() > 2 && books.payments.iter().any(is_bad);
     let listed = books

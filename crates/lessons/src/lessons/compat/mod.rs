@@ -18,7 +18,7 @@ pub fn after(lesson: &Lesson) -> Option<&'static Arc<Lesson>> {
         .filter(|next| next.is_recipe() == lesson.is_recipe())
 }
 
-/// Where a learner stands: at the lesson that is shown, or after the last one that was done.
+/// Returns the first lesson that is not `done`, starting at `here` or else at the last finished lesson.
 #[deprecated(note = "`State::lesson_after` follows the map")]
 pub fn next(done: &[String], here: Option<&Lesson>) -> &'static Arc<Lesson> {
     let is_open = |lesson: &&Arc<Lesson>| !done.iter().any(|id| id == lesson.id);
@@ -28,8 +28,8 @@ pub fn next(done: &[String], here: Option<&Lesson>) -> &'static Arc<Lesson> {
 }
 
 impl LessonState {
-    /// Writes this page as the fragment of an address, with its released number. A part that is newer than those
-    /// numbers gets that of the part before it.
+    /// Returns this page's URL fragment, with the part's released number.
+    /// A part that was added later gets the number of the part before it.
     #[deprecated(note = "addresses name their part, as in `learn/the-herd/damage`")]
     pub fn link(&self) -> Option<String> {
         let lesson = self.lesson();
@@ -40,7 +40,7 @@ impl LessonState {
         (!lesson.is_own()).then(|| format!("{LINK}{}-{number}", lesson.id))
     }
 
-    /// Reads the lesson's id from such a link, and the number that its page has today.
+    /// Parses a fragment from `link` into the lesson's id and the page's current number.
     #[deprecated(note = "`Act::Follow` opens every address")]
     pub fn linked(fragment: &str) -> Option<(&str, usize)> {
         let (id, number) = fragment.strip_prefix(LINK)?.rsplit_once('-')?;

@@ -1,8 +1,8 @@
 //! A recipe, shown in a few stops: the steps that lead to the broken law, then the cure on the same faults.
 //!
-//! The stops are computed. Those of the recipe are the account of why its law broke
-//! ([`why`](crate::engine::why)). Those of the cure are the first step that differs from the recipe, later
-//! changes of the books, and the end.
+//! The stops are computed.
+//! The recipe's stops are the steps that explain why its law broke ([`why`](crate::engine::why)).
+//! The cure's stops are the first step that differs from the recipe, later changes of the books, and the end.
 
 use std::sync::Arc;
 
@@ -29,7 +29,7 @@ pub struct Stop {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum What {
     Start,
-    /// These links of the account, which happen at the same moment.
+    /// A range of the account's links that happen at the same moment.
     Links {
         first: usize,
         last: usize,
@@ -46,7 +46,7 @@ enum What {
 #[deprecated(note = "a recipe is a lesson: play it with `Lecture`")]
 pub struct Told {
     pub said: Vec<String>,
-    /// May be empty.
+    /// A remark on the stop. It may be empty.
     pub note: String,
 }
 
@@ -60,11 +60,12 @@ pub struct Walk {
 }
 
 impl Walk {
-    /// `None`: there is no such recipe, or it breaks nothing. A test checks that each one does.
+    /// Builds the walk of a recipe.
+    /// Returns `None` if the recipe does not exist or breaks no law; a test checks that every recipe breaks a law.
     pub fn of(id: &str) -> Option<Walk> {
         let recipe = AS_PUBLISHED.iter().find(|recipe| recipe.id == id)?;
         let [published, cured] = runs(recipe)?;
-        // In the order in which the laws are listed: that of money comes before that of the lock.
+        // The first broken law in the list is explained. Laws on money are listed before laws on the lock.
         let account = published.world().laws().iter().find_map(|law| why(&published, *law))?;
         let start = |run| Stop { run, step: 0, what: What::Start };
         let mut stops = vec![start(Side::Mistake)];
@@ -78,7 +79,7 @@ impl Walk {
         &self.recipe
     }
 
-    /// `Release: compare and delete`
+    /// Describes the recipe's cure, such as `Release: compare and delete`.
     pub fn cured_by(recipe: &Lesson, lang: Lang) -> String {
         let cured = recipe.script.cured().map(|script| script.timeline());
         cured.map(|run| label(lang, &recipe.script, &run)).unwrap_or_default()
@@ -91,19 +92,19 @@ impl Walk {
         }
     }
 
-    /// First those of the recipe's run, then those of the cured one.
+    /// Returns the stops of the recipe's run, followed by the stops of the cured run.
     pub fn stops(&self) -> &[Stop] {
         &self.stops
     }
 
-    /// How many presses it takes from the start of a run to its last stop: of the recipe to the step at
-    /// which the law breaks, of the cure to its end.
+    /// Counts the presses from the start of a run to its last stop.
+    /// The recipe's last stop is the step that breaks the law, and the cure's is its end.
     pub fn presses(&self, run: Side) -> usize {
         let there = self.stops.iter().filter(|stop| stop.run == run && stop.what != What::Start);
         there.count()
     }
 
-    /// Which press of its run a stop takes, from 1; 0 is the start.
+    /// Returns the number of the stop `at` within its run. The start is 0.
     pub fn number(&self, at: usize) -> usize {
         match self.stops.get(at).map(|stop| stop.run) {
             Some(Side::Cure) => at - self.presses(Side::Mistake) - 1,
@@ -127,7 +128,7 @@ impl Walk {
         self.timeline(stop.run).index().time(stop.step)
     }
 
-    /// What is said at a stop.
+    /// Returns the texts of the stop `at`.
     pub fn told(&self, lang: Lang, at: usize) -> Told {
         let Some(stop) = self.stops.get(at) else { return Told::default() };
         let sentence = |run: Side, step: usize| {
@@ -194,7 +195,7 @@ impl Walk {
     }
 }
 
-/// As published and cured, under the same faults, to their ends.
+/// Plays the recipe and its cure to their ends, under the same faults.
 fn runs(recipe: &Lesson) -> Option<[Timeline; 2]> {
     let [mut published, mut cured] = [recipe.script.timeline(), recipe.script.cured()?.timeline()];
     published.play(Until::Quiet).ok()?;
@@ -202,8 +203,8 @@ fn runs(recipe: &Lesson) -> Option<[Timeline; 2]> {
     Some([published, cured])
 }
 
-/// The account of why the law broke, a stop for each moment: what a rule does the moment something
-/// happens is seen together with it.
+/// Makes a stop for each moment in the account of why the law broke.
+/// Consecutive steps at the same time share a stop, so an event is shown together with the rule that it triggers.
 fn links(run: &Timeline, account: &Account) -> Vec<Stop> {
     let mut stops: Vec<Stop> = Vec::new();
     for (at, link) in account.links.iter().enumerate() {
@@ -225,7 +226,7 @@ fn links(run: &Timeline, account: &Account) -> Vec<Stop> {
     stops
 }
 
-/// The first step in which the runs differ, later changes of the books, and the end.
+/// Lists the cure's stops: the first step in which the runs differ, later changes of the books, and the end.
 fn cured_stops(published: &Timeline, cured: &Timeline) -> Vec<Stop> {
     let (left, right) = (Compared::of(published), Compared::of(cured));
     let comparison = Comparison::of(left, right);
@@ -253,7 +254,7 @@ mod tests {
         AS_PUBLISHED.iter().map(|recipe| Walk::of(recipe.id).expect("it can be walked"))
     }
 
-    /// Which laws are broken at a stop, by the run as it is shown.
+    /// Lists the laws that are broken at a stop.
     fn broken_at(walk: &Walk, stop: &Stop) -> Vec<Law> {
         let mut run = walk.timeline(stop.run).clone();
         run.seek(stop.step);

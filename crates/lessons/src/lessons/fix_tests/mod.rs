@@ -1,4 +1,4 @@
-//! The fixes that lessons offer, put to the search.
+//! Checks the fixes that lessons offer with the search.
 
 mod programs;
 mod traps;
@@ -37,7 +37,7 @@ fn assert_says(ruling: &Ruling, parts: &[&str]) {
     assert!(parts.iter().all(|part| said.contains(part)), "{said}");
 }
 
-/// Tells whether the run to watch can be read back, and breaks its law in its last step.
+/// Tells whether the ruling's counterexample can be printed and replayed, and breaks its law in its last step.
 fn ends_at_its_damage(ruling: &Ruling) -> bool {
     let Some(breach) = ruling.breach() else { return true };
     let played = Script::parse(&breach.script.to_string()).unwrap().play();

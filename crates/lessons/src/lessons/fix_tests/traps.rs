@@ -5,7 +5,7 @@ use super::*;
 const LOCK: &str = "the-lock-that-expired";
 const PAYS_ONCE: &str = "goal an_order_is_charged_once\nattack 1";
 
-/// Puts changes to a lesson on trial, under other `terms` than its own.
+/// Starts a trial of `changes` to a lesson, with `terms` in place of the lesson's own goal and attack.
 fn trial(id: &str, terms: &str, changes: &[&str], harder: bool) -> Trial {
     let bare = Script::parse(scripts::find(id).unwrap().text).unwrap();
     let changes = changes.join("\nwith ");

@@ -1,4 +1,4 @@
-//! A page's question: its words, its moment, and the screen on which it stands.
+//! A page's question: its text, its moment, and the screen that shows it.
 
 use super::LessonState;
 use crate::engine::Until;
@@ -11,7 +11,7 @@ use crate::words::{Lang, Text};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Asked {
     pub text: String,
-    /// The moment that it is about, if the text does not say it.
+    /// The moment that the question is about, if `text` does not name it.
     pub moment: String,
     pub choices: Vec<String>,
 }
@@ -33,7 +33,7 @@ impl LessonState {
         part.question.as_ref().is_some_and(|it| is_busy || !it.premise.is_empty())
     }
 
-    /// Tells whether this page tells of the broken run, and asks what happens in the cured one.
+    /// Tells whether this page describes the broken run, and asks about the cured run.
     pub(super) fn asks_about_cure(&self) -> bool {
         let question = self.part(self.at).and_then(|part| part.question.as_ref());
         question.is_some_and(|question| question.about.is_some() || question.moment.is_some())
@@ -45,7 +45,7 @@ impl LessonState {
         &self.rehearsals[self.pages[page].judged_run]
     }
 
-    /// Tells whether a page's question is about the end of its run, unless it names a moment.
+    /// Tells whether a page's question defaults to the end of its run when it names no moment.
     fn asks_about_end(&self, page: usize) -> bool {
         page + 2 == self.count() || self.pages[page].judged_run != self.pages[page + 1].run
     }
@@ -117,7 +117,8 @@ impl LessonState {
         }
     }
 
-    /// Every question that the mistake's run answers, and the step after which it is asked.
+    /// Lists the computed questions that the mistake's run answers: the step at which each is asked, its text, and the
+    /// right answer.
     pub fn answers(&self, lang: Lang) -> Vec<(usize, String, String)> {
         let answers = self.pages.iter().enumerate().filter_map(|(at, page)| {
             if page.answer.is_none() || page.judged_run != 0 {

@@ -11,7 +11,7 @@ use crate::protocols::settings::Value;
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct LeaseSlider {
     pub lease: Span,
-    /// Twice the lesson's own lease.
+    /// The slider's maximum: twice the lesson's own lease.
     pub most: Span,
     /// Whether the run breaks a law. `None`: the slider has not been moved.
     pub breaks: Option<bool>,

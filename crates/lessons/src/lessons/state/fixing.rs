@@ -1,19 +1,19 @@
-//! Fix it: the stop between the last text about the mistake and the question about the cure.
+//! Fix it: the screen between the last text about the mistake and the question about the cure.
 //!
-//! It is a further screen of that page, so parts keep their numbers. While it is open, a run of a fix may stand in for
-//! the lesson's own.
+//! It belongs to the same page as that text, so parts keep their numbers.
+//! While it is open, a fix's run may replace the lesson's run.
 
 use super::LessonState;
 use crate::engine::Timeline;
 use crate::engine::script::FixIt;
 use crate::lessons::rehearsal::Rehearsal;
 
-/// The name of the stop in addresses and bookmarks.
+/// The name of Fix it in addresses and bookmarks.
 pub const FIX_IT: &str = "fix";
 
-/// A run that stands in for the lesson's: that of a fix, an interlude, or the learner's own try.
+/// A run that temporarily replaces the lesson's run, for a fix, an interlude, or the learner's own try.
 pub(super) struct Tryout {
-    /// Tells it from the tryouts before it, which may have the same setup.
+    /// A serial number, which distinguishes tryouts that have the same setup.
     number: usize,
     pub(super) rehearsal: Rehearsal,
     pub(super) stage: Timeline,
@@ -22,14 +22,14 @@ pub(super) struct Tryout {
 }
 
 impl Tryout {
-    /// Returns its run if the learner has changed that.
+    /// Returns the run if the learner has changed it.
     pub(super) fn if_changed(self) -> Option<Timeline> {
         self.rehearsal.is_left_by(&self.stage).then_some(self.stage)
     }
 }
 
 impl LessonState {
-    /// Takes a run that is to be played from a step up to its playhead.
+    /// Creates a tryout that plays `stage` from step `from` up to its current playhead.
     pub(super) fn new_tryout(&mut self, mut stage: Timeline, from: usize) -> Tryout {
         let (rehearsal, end) = (Rehearsal::of_run(stage.clone()), stage.position());
         stage.seek(from.min(end));
@@ -42,7 +42,7 @@ impl LessonState {
         self.fix_it.as_ref()
     }
 
-    /// Returns the page, from 1, whose text Fix it follows.
+    /// Returns the number, from 1, of the page that has Fix it after its text.
     #[doc(hidden)]
     pub fn fix_page(&self) -> Option<usize> {
         self.fix_it.as_ref().map(|_| self.climax() + 1)

@@ -1,4 +1,4 @@
-//! `try[goal]`: the learner places one fault in a run that is unharmed without it, and the run judges.
+//! `try[goal]`: the learner places one fault in an otherwise healthy run, and the result decides whether they win.
 
 mod miss;
 mod record;
@@ -27,10 +27,10 @@ const OTHER_KIND: Text =
     Text::new("That is not the fault that you have.", "这不是本题给你的故障。");
 const SAFE: Text = Text::new("That order is safe.", "这个顺序是安全的。");
 
-/// The steps before a solution at which a missed fault is tried again.
+/// The number of steps before the solution's moment at which the fault of a failed attempt is tried again.
 const NEAR: usize = 4;
 
-/// A fault for the learner to place, and what it has to do.
+/// A fault for the learner to place, and the damage that it must cause.
 pub struct FaultGoal {
     pub fault: OpenFault,
     /// The run with the script's own fault, at its end.
@@ -54,7 +54,7 @@ impl FaultGoal {
         Some(FaultGoal { baseline: fault.baseline().into(), fault, solution, moment, hint: None })
     }
 
-    /// Tells whether the decision is who runs each statement of two requests.
+    /// Tells whether the learner orders the statements of two requests instead of placing a fault.
     pub fn is_order(&self) -> bool {
         matches!(self.fault.action, Action::Command(_)) && self.solution.world().interleaves()
     }
@@ -64,7 +64,7 @@ impl FaultGoal {
         1..=MOST_MAPPED.max(self.fault.after + MOST_MAPPED / 2).min(self.baseline.run.len())
     }
 
-    /// Plays the run with the fault at `spot`. Returns `None` if that is not one of its places.
+    /// Plays the run with the fault at `spot`. Returns `None` if the fault cannot be placed there.
     pub fn run_at(&self, spot: Spot) -> Option<Timeline> {
         let is_place = self.steps().contains(&spot.after)
             && self.baseline.places(self.fault.kind, spot.after..=spot.after).contains(&spot);
@@ -87,7 +87,7 @@ impl FaultGoal {
         self.fault.just_made_in(&self.solution)
     }
 
-    /// Judges a run at its end.
+    /// Tells whether a finished run meets the goal.
     pub fn is_met_by(&self, run: &Timeline) -> bool {
         let is_blockage =
             self.solution.broken().first().is_some_and(|(law, _)| law.costs_only_time());
@@ -98,7 +98,8 @@ impl FaultGoal {
             && (!is_blockage || self.is_blocked_alike(run))
     }
 
-    /// Tells whether the same role has left as much in doubt, reserved or locked. Any dead machine blocks something.
+    /// Tells whether the fault hits the same role as in the solution, and leaves as much in doubt, reserved or locked.
+    /// The broken law is not enough, as any dead machine blocks something.
     fn is_blocked_alike(&self, run: &Timeline) -> bool {
         let left = |run: &Timeline| {
             let claims = run.world().score().claims;

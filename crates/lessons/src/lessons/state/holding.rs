@@ -1,5 +1,5 @@
-//! `try[hold]`: a fault that goes on while the learner holds a button. The lesson's own run plays meanwhile, towards
-//! the next part. To let go before that ends the fault, in a try of one's own.
+//! `try[hold]`: a fault that lasts while the learner holds a button. Meanwhile the lesson's run
+//! plays towards the next part. Releasing the button early ends the fault, in a separate run.
 
 use super::LessonState;
 use crate::engine::Instruction;
@@ -13,7 +13,7 @@ impl LessonState {
         self.is_holding
     }
 
-    /// Begins the fault. `false`: no such task waits.
+    /// Begins the held fault. Returns `false` if no `try[hold]` is waiting.
     #[doc(hidden)]
     pub fn begin_hold(&mut self) -> bool {
         let begins = self.try_kind() == TryKind::Hold && self.solution().is_some();
@@ -21,7 +21,7 @@ impl LessonState {
         begins
     }
 
-    /// Goes on to the next part if the run has come there, and else leaves the run where it is.
+    /// Ends the hold. Opens the next part if the run has reached it, and otherwise leaves the run where it is.
     #[doc(hidden)]
     pub fn end_hold(&mut self) {
         if self.is_holding && self.arrived() {
@@ -30,7 +30,7 @@ impl LessonState {
         self.is_holding = false;
     }
 
-    /// Ends the fault so long after the current step, and shows what comes of that.
+    /// Ends the fault when `passed` has elapsed since the current step, and shows the resulting run.
     #[doc(hidden)]
     pub fn let_go(&mut self, passed: Span) {
         if !std::mem::take(&mut self.is_holding) {
@@ -41,7 +41,7 @@ impl LessonState {
         let lasts = Span::ms(now.minus(began).as_ms().max(1));
         let mut run = self.without_wanted(before);
         for fault in faults {
-            // The lesson's run has taken this very step.
+            // This cannot fail, as the lesson's run has taken the same step.
             let _ = run.give(fault.step.wait, &Instruction::Do(fault.step.action), Some(lasts));
         }
         while run.next_in().is_some_and(|wait| run.now() + wait < began + lasts)

@@ -8,19 +8,19 @@ use crate::engine::script::{Variation, VariationUse};
 use crate::engine::weak_spots::{OpenFault, SpotPlan};
 use crate::words::{Lang, Text};
 
-/// A screen beside a part's text.
+/// A screen before or after a part's text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Interlude {
-    /// One of the cases that the last question has supposed, from 0.
+    /// A run that plays a case from the previous question, by its index.
     Case(usize),
     Goal,
     /// The explanation of the learner's winning run.
     Win,
-    /// The solution of a goal that the story does not go on to tell.
+    /// A goal's solution, if the following parts do not show it.
     Solution,
     /// The damage's timeline.
     Recap,
-    /// The weak spots of the mistake beside those of the cure.
+    /// The weak spots of the mistake and of the cure, side by side.
     Window,
 }
 
@@ -40,10 +40,10 @@ impl Interlude {
 
 pub(super) struct OpenInterlude {
     pub(super) kind: Interlude,
-    /// The run that stands in for the lesson's.
+    /// The run that is shown instead of the lesson's run.
     pub(super) tryout: Option<Tryout>,
     pub(super) goal: Option<FaultGoal>,
-    /// The maps that take the picture's place.
+    /// The maps of weak spots that are shown instead of the picture.
     pub(super) maps: Vec<SpotPlan>,
 }
 
@@ -53,7 +53,7 @@ impl LessonState {
         self.interlude.as_ref().map(|open| open.kind)
     }
 
-    /// Lists the script's variations for a use that stand between a page and the one before it.
+    /// Lists the script's variations with this `usage` between `page` and the previous page.
     pub(super) fn before_page(
         &self,
         page: usize,
@@ -64,7 +64,7 @@ impl LessonState {
             .filter(move |variation| (variation.parts_above, variation.usage) == (page, usage))
     }
 
-    /// Finds the goal whose solution a page tells, or else the one that follows the damage.
+    /// Finds a page's goal: the goal that the page solves, or on the damage's page the goal that follows it.
     pub(super) fn goal_lines(&self, page: usize) -> Option<&Variation> {
         let mut goals =
             self.all_variations().iter().filter(|lines| lines.usage == VariationUse::Goal);
@@ -83,8 +83,8 @@ impl LessonState {
         (0..=self.climax()).any(|page| self.before_page(page, VariationUse::Goal).next().is_some())
     }
 
-    /// Lists the cases that are played before a page: those for the learner's answer, if it has any. Otherwise, those
-    /// for the right answer and the question's own.
+    /// Lists the cases that are played before a page. These are the cases for the learner's answer
+    /// if there are any, and otherwise the cases for the right answer or for no particular answer.
     fn cases(&self, page: usize) -> Vec<&Variation> {
         let all = || self.before_page(page, VariationUse::Answer);
         let own = Vec::from_iter(all().filter(|case| self.plays_prediction(page, case)));
@@ -101,7 +101,7 @@ impl LessonState {
         all().filter(is_usual).collect()
     }
 
-    /// Tells whether a case before `page` is for a choice of the last question.
+    /// Tells whether a case before `page` belongs to `choice` of the previous question.
     fn plays(&self, page: usize, case: &Variation, choice: usize) -> bool {
         case.answers.contains(&self.choice_names(page - 1)[choice])
     }
@@ -110,7 +110,7 @@ impl LessonState {
         self.pages[page - 1].predicted.is_some_and(|choice| self.plays(page, case, choice))
     }
 
-    /// Says whose case the screen plays.
+    /// Returns the heading of the open case, which says whose answer it plays.
     #[doc(hidden)]
     pub fn case_title(&self) -> Option<Text> {
         let case = self.lines_of(self.at, self.interlude()?)?;
@@ -123,12 +123,14 @@ impl LessonState {
         })
     }
 
-    /// Lists a page's screens in their order. `None` is its text. Fix it and its question follow them all.
+    /// Lists a page's screens in order. `None` stands for the page's text. Fix it and the page's
+    /// question follow all of these screens.
     fn screens(&self, page: usize) -> Vec<Option<Interlude>> {
         let (cases, has_won) = (self.cases(page).len(), self.goal_record.win.is_some());
         let mut screens: Vec<_> = (0..cases).map(|nth| Some(Interlude::Case(nth))).collect();
         let goal_follows = self.goal_lines(page).map(|goal| goal.parts_above > page);
-        // A win and a solution have the figure already. The recap's address still opens it.
+        // The screens of a win and of a solution already show the recap's figure.
+        // The recap's address still opens the recap.
         let has_recap = self.has_recap(page)
             && (!has_won && goal_follows != Some(true)
                 || self.interlude() == Some(Interlude::Recap));
@@ -153,7 +155,7 @@ impl LessonState {
         screens
     }
 
-    /// Tells whether a page is the damage of a built-in lesson.
+    /// Tells whether a page has a recap: it shows the damage of a built-in lesson.
     fn has_recap(&self, page: usize) -> bool {
         page == self.climax()
             && self.lesson.has_cover()
@@ -161,7 +163,7 @@ impl LessonState {
             && !self.lesson.is_own()
     }
 
-    /// Finds the page's next screen, or the one before.
+    /// Finds the page's next screen if `onward`, or else its previous screen. `Some(None)` is the page's text.
     #[doc(hidden)]
     pub fn screen_beside(&self, onward: bool) -> Option<Option<Interlude>> {
         if self.prologue || self.is_at_question || self.is_at_fix {
@@ -172,7 +174,7 @@ impl LessonState {
         screens.get(here.checked_add_signed(if onward { 1 } else { -1 })?).copied()
     }
 
-    /// Opens the page's first screen, or its last.
+    /// Opens the page's first screen if `onward`, or else its last screen.
     #[doc(hidden)]
     pub fn enter_page(&mut self, onward: bool) {
         if self.screen_beside(!onward).is_some() {
@@ -201,7 +203,7 @@ impl LessonState {
         self.arrive();
     }
 
-    /// Opens one of the page's screens. A run of its own is still to be played.
+    /// Opens one of the page's screens. If the screen has its own run, the caller still has to play it.
     #[doc(hidden)]
     pub fn open_screen(&mut self, screen: Option<Interlude>) {
         self.close_interlude();
@@ -219,13 +221,13 @@ impl LessonState {
         };
         let mapped = self.rehearsals.iter().take(if kind == Interlude::Window { 2 } else { 0 });
         let maps = mapped.filter_map(|run| OpenFault::of(run.timeline())?.plan()).collect();
-        // The winner has just watched that run.
+        // A winning run opens at its damage, as the learner has just watched it.
         let from = if kind == Interlude::Win { usize::MAX } else { 0 };
         let tryout = run.map(|run| self.new_tryout(run, from));
         self.interlude = Some(OpenInterlude { kind, tryout, goal, maps });
     }
 
-    /// Puts a try and an interlude away. A run that the learner has changed waits for the page to keep it.
+    /// Closes the interlude and the learner's try. Runs that the learner has changed move to `changed_tries`.
     pub(super) fn close_interlude(&mut self) {
         let tryout = self.interlude.take().and_then(|open| open.tryout);
         self.changed_tries.extend(tryout.and_then(Tryout::if_changed));
@@ -257,7 +259,7 @@ impl LessonState {
         }
     }
 
-    /// Returns the sentence of the page's next screen, or else of the next page's first.
+    /// Returns the sentence of the next screen, which may be on the next page.
     #[doc(hidden)]
     pub fn next_sentence(&self, lang: Lang) -> &str {
         let own = self.screen_beside(true).map(|screen| (self.at, screen));
@@ -267,14 +269,15 @@ impl LessonState {
         }
     }
 
-    /// Tells whether this screen has the answer to the last question: the first case that it supposed, or else the text.
+    /// Tells whether this screen answers the previous question: it is the page's first case, or the text if there are
+    /// no cases.
     #[doc(hidden)]
     pub fn is_at_answer(&self) -> bool {
         !self.prologue
             && self.interlude() == self.cases(self.at).first().map(|_| Interlude::Case(0))
     }
 
-    /// Returns the maps that are in the picture's place.
+    /// Returns the maps of weak spots that are shown instead of the picture.
     #[doc(hidden)]
     pub fn maps(&self) -> &[SpotPlan] {
         match &self.interlude {

@@ -1,14 +1,14 @@
-//! A review's marked lines as sessions store them: `0.7 bank.charge(…`, the place and then the code.
+//! A review's marked lines as sessions store them: `0.7 bank.charge(…`, the position and then the code.
 //!
-//! The code finds the line again after its listing was edited. Marks from before that have only a place, and
-//! `marks.txt` has the start of their code: a review's id and role, and then a line for each place. It is frozen.
+//! The code identifies the line after its listing is edited. Older marks have only a position, so `marks.txt` has the
+//! start of their code: a review's id and role, and then a line for each position. That file is frozen.
 
 use std::cmp::Reverse;
 
 use crate::listings::{LineId, Listings};
 
 const RELEASED: &str = include_str!("marks.txt");
-/// A reworded line counts as the same if it shares so many letters of its start.
+/// The length in bytes of the common prefix from which a reworded line counts as the same line.
 const SAME_START: usize = 12;
 
 pub(super) fn write(listings: &Listings, LineId { role, line }: LineId) -> String {

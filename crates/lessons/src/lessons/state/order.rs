@@ -1,5 +1,5 @@
-//! The order in which a question's choices are offered. Lots are drawn from the question's name, so the order is the
-//! same on every screen and in both languages.
+//! The order in which a question's choices are offered.
+//! The shuffle is seeded with the question's name, so the order is the same on every screen and in both languages.
 
 use super::LessonState;
 use crate::kernel::Fingerprint;
@@ -7,10 +7,10 @@ use crate::lessons::choices::Choice;
 use crate::sorted;
 
 impl LessonState {
-    /// Lists a page's choices as they are offered, each by its place in the script or among the computed ones.
+    /// Lists a page's choices in the offered order, as indices into the written or computed choices.
     ///
-    /// Numbers stay in a row, upwards or downwards. Somebody's own lesson keeps its order: its choices may refer to
-    /// each other, and its stored answers may be places.
+    /// Numbers stay sorted, ascending or descending. A user's own lesson is not shuffled: its
+    /// choices may refer to each other, and its stored answers may be positions.
     pub(in crate::lessons) fn order(&self, page: usize) -> Vec<usize> {
         let Some(question) = self.part(page).and_then(|part| part.question.as_ref()) else {
             return Vec::new();
@@ -39,7 +39,7 @@ impl LessonState {
         order
     }
 
-    /// Tells whether a choice is right, by its place in the script or among the computed ones.
+    /// Tells whether a choice is right. `choice` is its index before shuffling.
     pub(in crate::lessons) fn is_right(&self, page: usize, choice: usize) -> bool {
         let question = self.part(page).and_then(|part| part.question.as_ref());
         match &self.pages[page].answer {
@@ -48,7 +48,7 @@ impl LessonState {
         }
     }
 
-    /// Puts the texts or names of a page's choices into that order.
+    /// Puts the texts or names of a page's choices into the offered order.
     pub(in crate::lessons) fn mixed(&self, page: usize, choices: Vec<String>) -> Vec<String> {
         self.order(page).into_iter().filter_map(|place| choices.get(place).cloned()).collect()
     }
@@ -64,13 +64,13 @@ mod tests {
         with_recipes().map(|lesson| LessonState::new(lesson.clone()).unwrap())
     }
 
-    /// Lists the places of the highest rank.
+    /// Lists the indices that have the highest rank.
     fn best(ranks: impl Iterator<Item = i64>) -> Vec<usize> {
         let ranks: Vec<i64> = ranks.collect();
         (0..ranks.len()).filter(|place| ranks.get(*place) == ranks.iter().max()).collect()
     }
 
-    /// Lists the ways to guess at a page's question, each with the places among which it draws lots.
+    /// Lists the strategies for guessing at a page's question, each with the indices from which it picks at random.
     fn guesses(lecture: &LessonState, page: usize) -> Vec<(&'static str, Vec<usize>)> {
         let names = lecture.choice_names(page);
         let last = names.len() - 1;

@@ -1,6 +1,6 @@
 //! The learner's own attack in Fix it, and their own fix at the ending.
 //!
-//! The attack is played and told apart from the verdict, which is the same for every learner.
+//! The attack is played and reported separately from the verdict, which is the same for every learner.
 
 use super::LessonState;
 use crate::catalog::Setup;
@@ -35,7 +35,7 @@ impl LessonState {
         RunFault::missing(win, &run).is_empty().then_some(run)
     }
 
-    /// Returns the run that the shown fix or cure has changed.
+    /// Returns the run to which the shown fix or cure is applied: the learner's attack, or the lesson's mistake.
     #[doc(hidden)]
     pub fn unfixed_run(&self) -> &Timeline {
         match &self.goal_record.win {
@@ -56,7 +56,7 @@ impl LessonState {
         }
     }
 
-    /// Tells whether this is the last screen, and the learner's fix has the cure's place on it.
+    /// Tells whether this is the last screen, and it shows the learner's fix instead of the cure.
     #[doc(hidden)]
     pub fn ends_with_own_fix(&self) -> bool {
         self.is_cured_at_end() && self.own_fix_run().is_some()

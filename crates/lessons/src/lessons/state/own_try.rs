@@ -1,5 +1,6 @@
-//! A gesture at a `try` that is not the script's. It is played in a run of its own, without the scripted fault, and
-//! judged by its damage. The lesson's run waits meanwhile. A task to order statements stays open until the last one.
+//! A gesture at a `try` that differs from the scripted gesture. It is played in a separate run
+//! without the scripted fault, and judged by its damage. The lesson's run waits meanwhile. A task
+//! to order statements stays open until the last statement has run.
 
 use super::LessonState;
 use super::fixing::Tryout;
@@ -12,7 +13,7 @@ use crate::protocols::simulation::Event;
 use crate::words::text::fill;
 use crate::words::{Lang, Text, narrate};
 
-/// A try may take so many steps more than the lesson's run.
+/// The number of steps by which a try may be longer than the lesson's run.
 const SPARE_STEPS: usize = 300;
 const HEARTBEAT_STEPS: u32 = 8;
 const MAX_CONSEQUENCES: usize = 2;
@@ -45,7 +46,7 @@ const RESULT: Text = Text::new("Result: {}.", "结果：{}。");
 
 pub(super) struct OwnTry {
     pub(super) tryout: Tryout,
-    /// `None` while statements are left to be ordered, and for a lease, whose slider tells the result.
+    /// The verdict. `None` while statements are left to be ordered, and for a lease, whose slider shows the result.
     pub(super) verdict: Option<Text>,
     pub(super) effects: Effects,
     pub(super) remark: Option<Text>,
@@ -54,14 +55,14 @@ pub(super) struct OwnTry {
 /// The difference that a gesture has made to a run.
 #[derive(Default)]
 pub(super) struct Effects {
-    /// The first things that would not have happened without it, each with its step.
+    /// The first events that would not have happened without the gesture, each with its step.
     consequences: Vec<(u32, Event)>,
-    /// Without such things, the first that it has prevented.
+    /// The first event that the gesture has prevented, if it has caused no new event.
     missed: Option<Event>,
 }
 
 impl Effects {
-    /// Compares a run up to the step `end` with the one that nobody has touched.
+    /// Compares `run`, up to step `end`, with the run without the gesture.
     pub(super) fn of(run: &Timeline, end: usize, untouched: &Timeline) -> Effects {
         let mut consequences = events_only_in(run, untouched);
         let missed =
@@ -79,7 +80,7 @@ impl Effects {
         self.consequences.is_empty() && self.missed.is_none()
     }
 
-    /// Tells them after an opening sentence, and then the run's result.
+    /// Describes the effects, between the `opening` sentence and the run's result.
     fn describe(&self, lang: Lang, opening: Option<Text>, run: &Timeline) -> String {
         let mut story = Vec::from_iter(opening.map(|opening| opening.say(lang).to_owned()));
         let names = narrate::spoken_names(lang, run.world());
@@ -94,14 +95,15 @@ impl Effects {
 /// The result of a learner's own try, in words.
 #[derive(Debug)]
 pub struct TryReport {
-    /// Whether it ends as the lesson's run does: with its damage, or with none.
+    /// Whether the try ends like the lesson's run: with the same damage, or with none.
     pub counts: bool,
     pub verdict: &'static str,
     pub story: String,
 }
 
 impl LessonState {
-    /// Plays a gesture in place of the scripted fault. `false`: no task waits for one, or it is not possible.
+    /// Plays a gesture in place of the scripted fault.
+    /// Returns `false` if no task expects a gesture, or if the run refuses it.
     #[doc(hidden)]
     pub fn try_own(&mut self, make: &dyn Fn(&mut Timeline) -> Result<(), Refusal>) -> bool {
         let mut run = match self.try_kind() {
@@ -119,7 +121,7 @@ impl LessonState {
         is_made
     }
 
-    /// Plays the lesson's run up to a step, without the rules that the learner stands in for.
+    /// Plays the lesson's run up to a step, without the rules that the learner's gesture replaces.
     pub(super) fn without_wanted(&self, step: usize) -> Timeline {
         let (scripted, (_, wanted)) =
             (self.rehearsals[self.narrated_run()].timeline(), self.wanted());
@@ -127,7 +129,7 @@ impl LessonState {
         rules.retain(|rule| wanted.iter().all(|entry| entry.by != By::Rule(rule.line)));
         let mut run = Timeline::new(scripted.setup().clone(), rules);
         for one in scripted.moves(step) {
-            // Those rules have not fired yet, so the moves fit.
+            // The removed rules have not fired by this step, so every move is still possible.
             let _ = run.make(&one);
         }
         run
@@ -146,7 +148,8 @@ impl LessonState {
         }
     }
 
-    /// Plays a try to its end, judges it, and shows it at its playhead. An order of statements waits for the next one.
+    /// Plays a try to its end, judges it, and shows it at its playhead.
+    /// An unfinished order of statements is only shown.
     pub(super) fn show_own_try(&mut self, mut run: Timeline) {
         let (is_order, is_lease) = (self.asks_for_order(), self.try_kind() == TryKind::Lease);
         if is_lease {
@@ -169,7 +172,7 @@ impl LessonState {
         let mut untouched = self.without_wanted(stop);
         untouched.play_out_within(steps);
         if run.len() == stop + 1 && run.is_quiet() {
-            // Only heartbeats are left, if anything. They show that the others go on.
+            // At most heartbeats are left. Play a few to show that the other nodes keep running.
             let _ = run.play(Until::Steps(HEARTBEAT_STEPS));
         }
         let has_requests = |run: &Timeline| {
@@ -227,14 +230,14 @@ impl LessonState {
         self.changed_tries.extend(self.own_try.take().and_then(|own| own.tryout.if_changed()));
     }
 
-    /// Goes back to the stop at which the task waits.
+    /// Closes the learner's try, and returns to the step at which the task waits.
     #[doc(hidden)]
     pub fn end_own_try(&mut self) {
         self.put_try_away();
         self.arrive();
     }
 
-    /// Tells what has come of the learner's try, once the stage shows it.
+    /// Describes the result of the learner's try, once the stage shows it.
     #[doc(hidden)]
     pub fn try_report(&self, lang: Lang) -> Option<TryReport> {
         let own = self.own_try.as_ref()?;
@@ -269,7 +272,7 @@ fn result(lang: Lang, run: &Timeline) -> String {
     narrate::news_of_run(lang, run, run.broken().into_iter().map(|(law, _)| law)).0
 }
 
-/// Tells whether a run has a result, in English, at its end or at its first damage.
+/// Tells whether the run's English headline equals `wanted`, at the end or at the first damage.
 fn has_result(run: &Timeline, wanted: &str) -> bool {
     let mut run = run.clone();
     run.play_out_within(SPARE_STEPS);
@@ -280,12 +283,13 @@ fn has_result(run: &Timeline, wanted: &str) -> bool {
     })
 }
 
-/// Tells whether some node waits for the moment of its next statement.
+/// Tells whether some node is waiting to run its next statement.
 pub(super) fn has_turns(run: &Timeline) -> bool {
     run.world().world().node_ids().any(|node| turns::has_turn(run.world(), node))
 }
 
-/// Tells whether a run breaks the lesson's most serious law, and some payment ends as badly as one of the lesson's.
+/// Tells whether a run breaks the lesson's most serious law.
+/// For a law about the end, a payment must also have the same bad outcome as in the lesson.
 pub(super) fn has_damage_of(run: &Timeline, lesson: &Timeline) -> bool {
     let bad_ends = |run: &Timeline| {
         let payments = run.world().books().payments;
@@ -295,13 +299,13 @@ pub(super) fn has_damage_of(run: &Timeline, lesson: &Timeline) -> bool {
     let (ours, theirs) = (bad_ends(run), bad_ends(lesson));
     let worst = lesson.broken().first().map(|(law, _)| *law);
     run.broken().iter().any(|(law, _)| {
-        // Any machine that stays away blocks something. Other laws name their damage themselves.
+        // Any machine that stays down can break a law about the end. Other laws are specific enough.
         let is_alike = theirs.is_empty() || theirs.iter().any(|end| ours.contains(end));
         Some(*law) == worst && (is_alike || !law.is_of_the_end)
     })
 }
 
-/// Lists the events of a run for which the other has no counterpart: the same node doing the same.
+/// Lists the events of `run` for which `other` has no event with the same node and verb.
 fn events_only_in(run: &Timeline, other: &Timeline) -> Vec<(u32, Event)> {
     let (mut own, others) = (run.index().events().to_vec(), other.index().events());
     for (_, other) in others {

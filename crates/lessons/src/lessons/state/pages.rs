@@ -5,25 +5,25 @@ use crate::engine::{MoveError, PlayError, Script};
 use crate::lessons::questions::Answer;
 use crate::lessons::rehearsal::Rehearsal;
 
-/// Where the lecture stops.
+/// One stop of a lesson: a step of a run, with its part and question.
 pub(in crate::lessons) struct Page {
     /// The number of the page's run, from 0.
     pub(crate) run: usize,
     pub(crate) step: usize,
-    /// `None`: the end, which answers the last question.
+    /// The part's index. `None` for the extra page at the end, which answers the last question.
     pub(super) part: Option<usize>,
-    /// For the question that is asked here, which the next page answers.
+    /// The computed answer to this page's question. The next page reveals it.
     pub(crate) answer: Option<Answer>,
     /// The run that the question is about: this page's, or the cured one if that comes next.
     pub(crate) judged_run: usize,
-    /// The step of that run that the question is about.
+    /// The step of `judged_run` that the question is about.
     pub(crate) judged: usize,
     pub(crate) predicted: Option<usize>,
-    /// How many of a class are for each choice, by hand and by phone; empty if nobody counted.
+    /// A class's votes for each choice, by hand and by phone. Empty if no votes were recorded.
     pub(crate) votes: [Vec<u32>; 2],
 }
 
-/// Makes a page for each part, and one for the end if a question is about that.
+/// Makes a page for each part, and an extra page at the end if the last part asks a question.
 pub(super) fn pages(
     script: &Script,
     later: &[Script],
@@ -75,7 +75,7 @@ pub(super) fn pages(
         };
         let answer = |about| {
             let mut answer = Answer::of(about, &mut rehearsals[run], judged);
-            // What the other run would say is the likeliest wrong answer.
+            // The other run's answer is the likeliest wrong answer.
             if has_cure {
                 let other = &mut rehearsals[1 - run];
                 let there = question.moment.as_ref().and_then(|it| other.step_at(it.what, &names));
@@ -83,7 +83,7 @@ pub(super) fn pages(
                 let other = Answer::of(about, other, there);
                 let rival = &other.choices[other.truth];
                 answer.offer(rival.clone());
-                // The stored answers to somebody's own lesson may be places.
+                // A user's own lesson keeps its choices, as its stored answers may be positions.
                 if !is_own {
                     answer.shift_towards(rival);
                 }

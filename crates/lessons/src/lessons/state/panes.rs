@@ -1,4 +1,4 @@
-//! What a part calls in: a few lines of code, or the timeline. Its script may say, and otherwise a rule does.
+//! The pane that a part shows: a few lines of code, or the timeline. The script's `show` line overrides the default.
 
 use std::ops::RangeInclusive;
 
@@ -27,7 +27,7 @@ impl LessonState {
         match written {
             // A question and a task are about the stage.
             Some(Show::Timeline) if self.is_at_question => Show::Stage,
-            // The learner must see where to make a fault, so the veil waits for the question.
+            // The learner must see where to place a fault, so the other machines are hidden only at the question.
             Some(Show::Only(_)) if !self.is_at_question && self.after_faults().is_some() => {
                 Show::Stage
             }
@@ -35,7 +35,7 @@ impl LessonState {
             None if self.review_task() == Some(ReviewTask::Break) => lines,
             None if self.is_at_question && self.asks_apart() => Show::Stage,
             None if self.is_damage() || self.begins_cure() || self.is_cured_at_end() => lines,
-            // Where statements take turns, they are the story.
+            // Where statements interleave, their order is what the learner has to see.
             None if self.timeline().world().interleaves() => lines,
             None => Show::Stage,
         }
@@ -47,7 +47,7 @@ impl LessonState {
         self.show() == Show::Timeline
     }
 
-    /// Returns the machine for which the learner answers, while all else is veiled.
+    /// Returns the machine from whose viewpoint the learner answers, while the other machines are hidden.
     #[doc(hidden)]
     pub fn viewpoint(&self) -> Option<NodeId> {
         let Show::Only(name) = self.show() else { return None };
@@ -64,7 +64,7 @@ impl LessonState {
         self.begins_a_run() && !self.lesson.is_introduction()
     }
 
-    /// Returns the steps that the part tells of. `None` where the screen is about the whole system or the whole run.
+    /// Returns the steps that the part describes, or `None` if the screen is about the whole system or the whole run.
     #[doc(hidden)]
     pub fn narrated_steps(&self) -> Option<RangeInclusive<usize>> {
         let is_whole = self.prologue || self.at == 0 || self.begins_a_run() || self.ends();

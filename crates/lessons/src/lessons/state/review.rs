@@ -1,14 +1,14 @@
-//! A chapter's review: mark the line, break it, fix it.
+//! A chapter's review: mark the wrong line, break the code, and fix it.
 //!
-//! Its script has three parts and Fix it. In the first two parts the run is the learner's own, and the lecture has no
-//! way to come back to. The third tells the script's run, as any lesson does.
+//! Its script has three parts and Fix it. In the first two parts the learner controls the run, and there are no
+//! scripted steps to return to. The third part narrates the script's run, as any lesson does.
 
 use super::{LessonState, marks};
 use crate::engine::Timeline;
 use crate::lessons::break_it::BreakIt;
 use crate::listings::{LineId, Listings};
 
-/// The reviews whose code is another than it was at first. Their progress is stored under other names.
+/// The reviews whose code has been replaced since their release. Their progress is stored under new names.
 const REPLACED: [&str; 2] = ["review-locks", "review-consensus"];
 
 /// A part in which the learner works alone.
@@ -60,7 +60,7 @@ impl Review {
         REPLACED.contains(&self.id)
     }
 
-    /// Returns the ending of the names under which progress is stored.
+    /// Returns the suffix of the names under which progress is stored.
     fn edition(&self) -> &'static str {
         if self.was_replaced() { "-2" } else { "" }
     }
@@ -79,7 +79,7 @@ impl Review {
         answers
     }
 
-    /// Takes one of those answers. `None`: it does not fit this release.
+    /// Restores one entry written by `answers`. Returns `None` if it is not valid in this release.
     pub(in crate::lessons) fn restore(&mut self, name: &str, value: &str) -> Option<()> {
         match name.strip_suffix(self.edition())? {
             "line" => self.mark(marks::read(&self.listings, self.id, value)?),

@@ -23,7 +23,7 @@ const OWN: Text = Text::new("Again, with one change ({}).", "再来一遍，只�
 const DIFFERENT: Text = Text::new("A different run ({}). {}", "这次运行的条件不同（{}）。{}");
 
 impl LessonState {
-    /// In paragraphs.
+    /// Returns the paragraphs of the screen's text.
     pub fn text(&self, lang: Lang) -> Vec<&str> {
         if self.prologue {
             return vec![self.lesson.teaser(lang)];
@@ -71,7 +71,8 @@ impl LessonState {
         }
     }
 
-    /// Tells the latest event on the way to this screen's moment, whose own sentence has to wait for that.
+    /// Describes the latest event while the run plays towards this screen's step.
+    /// The screen's own sentence appears only at that step.
     #[doc(hidden)]
     pub fn on_the_way(&self, lang: Lang) -> Option<String> {
         if self.at == 0 || self.prologue || self.begins_a_run() || self.shown_tryout().is_some() {
@@ -90,7 +91,7 @@ impl LessonState {
         self.part(self.number()).map_or("", |part| slide(part, lang))
     }
 
-    /// For whoever speaks.
+    /// Returns the speaker's notes for this screen.
     pub fn notes(&self, lang: Lang) -> Vec<&str> {
         if self.goal().is_some() {
             return Vec::from_iter(self.goal_texts().map(|goal| goal.reason.say(lang)));
@@ -121,8 +122,8 @@ impl LessonState {
         self.at > 0 && self.pages[self.at - 1].run != self.narrated_run()
     }
 
-    /// Says that a later run begins at this part. What it changes is left to the part's sentence, except in
-    /// somebody's own lesson, which may not say it.
+    /// Returns the sentence that announces a later run, if one begins at this part. A built-in lesson names the change
+    /// in the part's text. A user's lesson might not, so there this sentence names it.
     pub fn change(&self, lang: Lang) -> Option<String> {
         if !self.begins_a_run() || self.interlude.is_some() {
             return None;
@@ -157,7 +158,7 @@ impl LessonState {
     }
 }
 
-/// Returns the sentence that stands for a part.
+/// Returns a part's slide text, or else its first sentence.
 pub(crate) fn slide(part: &Part, lang: Lang) -> &str {
     if part.slide.is_empty() { first_sentence(part.text.say(lang)) } else { part.slide.say(lang) }
 }

@@ -17,7 +17,7 @@ fn length(action: Action, lasts: Option<Span>) -> Span {
 }
 
 impl LessonState {
-    /// Returns the task for the learner's own hand, if this page has one.
+    /// Returns the text of this page's `try`, if it has one.
     #[doc(hidden)]
     pub fn your_turn(&self, lang: Lang) -> Option<&str> {
         let part = self.part(self.at).filter(|it| !self.prologue && !it.exercise.is_empty())?;
@@ -43,7 +43,7 @@ impl LessonState {
             && self.timeline().world().interleaves()
     }
 
-    /// Tells whether the learner's next gesture is an answer to that task.
+    /// Tells whether the learner's next gesture answers this page's `try`.
     pub(super) fn awaits_gesture(&self) -> bool {
         !self.is_at_question
             && !self.is_holding
@@ -53,7 +53,8 @@ impl LessonState {
             && self.position() <= self.target()
     }
 
-    /// Tells whether a gesture is the script's own, but for details. One that ends sooner is not: it may do no harm.
+    /// Tells whether a gesture matches the scripted gesture, apart from details.
+    /// A shorter fault does not match, as it may do no harm.
     #[doc(hidden)]
     pub fn is_solved_by(&self, gesture: &[Instruction], lasts: Option<Span>) -> bool {
         let (before, wanted) = self.wanted();
@@ -69,7 +70,7 @@ impl LessonState {
                     && length(action, lasts) >= length(entry.step.action, self.lasts(entry))
             })
         };
-        // A wall cuts many links, and may hit one of the script's by chance.
+        // A partition cuts many links and may hit a scripted link by chance, so it must match all of them.
         let needed = if gesture.len() > 2 { wanted.len() } else { 1 };
         self.awaits_gesture()
             && !self.asks_for_order()
@@ -95,14 +96,14 @@ impl LessonState {
         rules.iter().find(|rule| entry.by == By::Rule(rule.line))?.lasts
     }
 
-    /// Returns the action that the task asks for. A fault of a machine stands for the messages that are lost with it.
+    /// Returns the action that the task asks for. Prefers a machine's fault to the message losses that come with it.
     #[doc(hidden)]
     pub fn wanted_action(&self) -> Option<Action> {
         let actions = self.wanted().1.iter().map(|entry| entry.step.action);
         actions.min_by_key(|action| Instruction::Do(*action).message().is_some())
     }
 
-    /// Returns that action while the run waits for it.
+    /// Returns `wanted_action` while the run waits for it.
     #[doc(hidden)]
     pub fn solution(&self) -> Option<Action> {
         if self.arrived() && self.awaits_gesture() { self.wanted_action() } else { None }
@@ -114,14 +115,16 @@ impl LessonState {
         self.rehearsals[self.narrated_run()].timeline().index().node(self.wanted().0 + 1)
     }
 
-    /// Finds the step at which the task's faults are made. A turn has none.
+    /// Returns the step after the task's last fault, or `None` if the task has no fault.
     pub(super) fn after_faults(&self) -> Option<usize> {
         let (before, wanted) = self.wanted();
         wanted.iter().any(does_harm).then_some(before + wanted.len())
     }
 
-    /// Returns the number of steps before those that the task asks for, and those: the very next step if the script
-    /// says so, or else the first faults on the way to the next page, all of one instant, or else the first turn.
+    /// Returns the steps that the task asks for, preceded by the number of earlier steps.
+    ///
+    /// `TryKind::Next` asks for the very next step. Otherwise the task asks for the first
+    /// simultaneous faults before the next page, or without faults for the first timer that fires.
     pub(super) fn wanted(&self) -> (usize, &[Entry]) {
         let (run, here) = (self.narrated_run(), self.pages[self.at].step);
         let way = match self.pages.get(self.at + 1) {

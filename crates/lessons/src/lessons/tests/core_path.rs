@@ -1,4 +1,4 @@
-//! The core lessons: short, in the learner's hands, fair, and with an end.
+//! Checks that the core lessons are short, interactive and fair, and end with a rule and a challenge.
 
 use faultline_tiers::sweep;
 
@@ -29,7 +29,7 @@ fn the_learner_moves_on_one_screen_in_three_of_at_most_twelve() {
             moves += usize::from(can_move);
             let has_task = lecture.your_turn(Lang::En).is_some();
             assert_eq!(has_task, can_move, "{}: {}", lesson.id, lecture.part_name());
-            // Its question would come between the press and what that causes.
+            // A separate question screen would come between the learner's press and its effect.
             assert!(lecture.try_kind() == TryKind::Plain || !lecture.asks_apart(), "{}", lesson.id);
             if !lecture.next_page() {
                 break;

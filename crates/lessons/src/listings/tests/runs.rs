@@ -1,4 +1,4 @@
-//! The runs that a protocol's listings are held against.
+//! The runs that a protocol's listings are checked against.
 
 use std::fs;
 use std::path::Path;

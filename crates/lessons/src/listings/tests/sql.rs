@@ -59,7 +59,7 @@ impl Race {
         self.number(self.1.position(app, self.0.len()).line.unwrap())
     }
 
-    /// Tells the values of both servers after more statements.
+    /// Runs more statements, and then describes the values of both servers.
     fn values_after(&mut self, order: &[NodeId]) -> [String; 2] {
         self.run(order);
         [A, B].map(|app| {

@@ -1,4 +1,4 @@
-//! The format, the tracker, and the audit's own eyesight.
+//! Tests of the format and the tracker, and that the audit detects wrong listings.
 
 use super::FILES;
 use super::truth::Audit;

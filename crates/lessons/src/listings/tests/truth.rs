@@ -1,4 +1,4 @@
-//! Holds every listing against runs of its protocol. `docs/listings.md` names the checks.
+//! Checks every listing against runs of its protocol. `docs/listings.md` names the checks.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
@@ -19,9 +19,9 @@ const MOST_COLUMNS: usize = 48;
 /// The findings about some listings.
 #[derive(Default)]
 pub(super) struct Audit {
-    /// Each kind of untruth, with the first place where it showed.
+    /// Each kind of mismatch between a listing and a run, with its first occurrence.
     pub(super) untruths: BTreeMap<String, String>,
-    /// The lines and values that declare something, each with whether it has happened.
+    /// The lines and values that have a cue, each with whether a run has matched it.
     declared: BTreeMap<((&'static str, usize), &'static str), bool>,
     /// Each rule with a line on which it leaves the badge.
     badges: BTreeSet<String>,

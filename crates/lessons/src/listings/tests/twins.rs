@@ -27,7 +27,7 @@ fn changed(setup: &Setup) -> Vec<String> {
     setup.settings.changed().iter().map(ToString::to_string).collect()
 }
 
-/// Finds the fewest faults that break a law at any time, and those that break one at the end.
+/// Finds the fewest faults that break a safety law, and the fewest that break a law about the end.
 fn verdict(setup: &Setup, laws: &[Law], faults: u8) -> Vec<Option<u8>> {
     let bounds = Bounds::timed(faults);
     let start = at_the_start(setup, bounds.way);
@@ -39,10 +39,11 @@ fn verdict(setup: &Setup, laws: &[Law], faults: u8) -> Vec<Option<u8>> {
     Question::new(bounds, laws).in_turn(&Team::of(&start)).into_iter().map(fewest).collect()
 }
 
-/// Lists the laws about a lock's money. Nobody knows for how long a program believes that it has the lock.
+/// Lists the lock's laws on money.
+/// Its other laws cannot be compared, as a program does not report when it believes it holds the lock.
 fn comparable_laws(setup: &Setup) -> Vec<Law> {
     let mut laws = vec![Law::AN_ORDER_IS_CHARGED_ONCE];
-    // The gateway of a program waits until a dead holder's lease is over. That of a protocol may give up before.
+    // A program's gateway waits until a dead holder's lease is over. A protocol's gateway may give up earlier.
     if setup.settings.time_of(&ASK_AGAIN).as_us() * u64::from(MOST_ASKS)
         > setup.settings.time_of(&LEASE).as_us()
     {

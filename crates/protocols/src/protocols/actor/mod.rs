@@ -119,7 +119,8 @@ pub trait Actor: Send + Sync + Sized + 'static {
         self.glance(node).into()
     }
 
-    /// Tells the pictures what a step of this node has found that no state records. It sees the node after the step.
+    /// Returns a remark for the pictures on what a step has found that no state records.
+    /// The node is given as it is after the step.
     #[doc(hidden)]
     fn remark(&self, _node: &Seen<'_, Self>, _step: &StepRecord) -> Option<Remark> {
         None

@@ -53,7 +53,7 @@ pub struct System {
     pub(crate) dialect: &'static Dialect,
     /// Returns a message's text. An arena replaces it where a setting changes what is on the wire.
     pub(crate) message_words: fn(&Message) -> MessageWords,
-    /// The labels that replace [`Worded::short`], where a message alone does not have their words.
+    /// The labels that replace [`Worded::short`] for messages whose label needs more context than the message.
     pub(crate) labels: Option<Arc<Labels>>,
     /// The requests' own names, such as `redeem(7)`. Empty where the arena numbers them.
     pub(crate) calls: Vec<String>,

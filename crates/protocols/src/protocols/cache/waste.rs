@@ -28,7 +28,8 @@ fn largest_burst(log: &EventLog<'_>) -> Option<Waste> {
     Some(Waste { node, steps: (first, last), text })
 }
 
-/// Counts the reads since a node has joined. On a ring, they are only that node's fair share.
+/// Counts the reads since a node has joined, under modulo placement.
+/// On a ring they are not waste, as only the new node's share of the keys moves.
 fn misses_since_join(log: &EventLog<'_>) -> Option<Waste> {
     let ((joined, _), mut reads) = (*log.of(&event::JOINS).first()?, log.of(&event::READS));
     reads.retain(|(step, _)| *step > joined);

@@ -85,7 +85,7 @@ Descriptor::of("webhooks", Guarantee::of("A paid order ships once, but only if a
             .with(&["attempts new-payment", "two-pages pays-the-later"])
             .after(TWO_CLICKS),
     ]),
-// Its cures cover for each other, so a mistake shows only once the others are off.
+// This shop's cures overlap, so a mistake shows only if the other cures are off.
     Descriptor::of("ask-and-reconcile", Guarantee::of("A paid order ships once even without a notification, if the shop can ask the provider.", "只要能向支付平台查单，收不到回调也会发货，且只发一次。"))
 .weaknesses(&[weakness(SpotFault::LostMessage, Machine::Worker, &[
             Remedy::set(&OLDER, "overwrites", "forward-only"),

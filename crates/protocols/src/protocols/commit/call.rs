@@ -33,7 +33,7 @@ pub(super) static AUDIT: Call = Call {
     answers: &[Text::new("{money}", "{money}")],
 };
 
-/// Remarks that a customer has spent money in the step that credited it, which leaves the balance as it was.
+/// Returns a remark if a customer spends money in the step that credits it, as the balance then shows no change.
 pub(super) fn spending(step: &StepRecord) -> Option<Remark> {
     let spend = step.calls.iter().find(|passing| *passing.call == SPEND)?;
     let What::Asked(parts) = &spend.what else { return None };

@@ -80,7 +80,7 @@ impl Transaction {
         Text::new("attempt {}", "尝试 {}").with([self.into()])
     }
 
-    /// Creates the slip that shows how far this attempt is.
+    /// Creates the slip that shows this attempt's state.
     pub(super) fn slip(self, state: Phrase, stamp: Stamp) -> Item {
         Slip::new(self.title(), state, stamp).about(self.transfer).into()
     }

@@ -87,7 +87,7 @@ impl Worded for Request {
             Request::Verified(_, true) => phrase!("yes", "可以"),
             Request::Verified(_, false) => phrase!("no", "不行"),
             Request::Book(Key { undo: true, .. }, _) => phrase!("undo", "撤销"),
-            // A later attempt has another key, so the bank takes it for another request.
+            // A later attempt has a new key, so the bank treats it as a new request.
             Request::Book(key, amount) if key.attempt > 1 => {
                 phrase!("{} · key {}", "{} · 键 {}", items::debit_or_credit(*amount), key)
             }

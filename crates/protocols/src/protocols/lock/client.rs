@@ -118,8 +118,9 @@ pub trait Lock: Clone + Debug + Send + Sync + 'static {
         Vec::new()
     }
 
-    /// Returns the time that would be left of the lease if it were granted now, while a client that checks this asks
-    /// for the lock. `remaining` reads one of its timers.
+    /// Returns how much of the lease would be left if the pending request were granted now.
+    /// Returns `None` unless the client is acquiring the lock and checks the time.
+    /// `remaining` returns the time left on one of the client's timers.
     #[doc(hidden)]
     fn lease_left(
         &self,
@@ -129,7 +130,7 @@ pub trait Lock: Clone + Debug + Send + Sync + 'static {
         None
     }
 
-    /// Returns a worker without which this one cannot get the lock, if no server's card shows that.
+    /// Returns a worker that this client must wait for to get the lock, if no server's card shows the wait.
     #[doc(hidden)]
     fn awaited(&self, _client: &Self::Client) -> Option<NodeId> {
         None

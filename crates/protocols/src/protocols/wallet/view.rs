@@ -115,7 +115,7 @@ fn locks(server: &Server, tables: &[TableView], wallets: &[Phrase], has_tables: 
     items
 }
 
-/// Makes a bar of the first committed value that is not what it was at the `start`.
+/// Makes a bar for the first committed value that has changed since `start`.
 fn first_update(start: &[TableView], tables: &[TableView]) -> Option<StateBar> {
     start.iter().zip(tables).find_map(|(before, table)| {
         before.rows.iter().zip(&table.rows).find_map(|(old, new)| {

@@ -23,7 +23,7 @@ pub enum Reduction {
     Nothing,
     /// The user's own fault.
     Faults,
-    /// The request that a race needs, and all after it.
+    /// The request that a race needs, and all later requests.
     LaterRequests,
 }
 
@@ -44,8 +44,8 @@ impl Baseline {
         Baseline { run, lacks, mine: None, taken_out: None }
     }
 
-    /// Makes the baseline for `fault`, or for the run's own fault if that is `None`. `whole` is the finished run.
-    /// `faultless` is the same without its faults, if that is harmed too.
+    /// Makes the baseline for `fault`, or for the run's own fault if `fault` is `None`. `whole` is the finished run.
+    /// `faultless` is that run without its faults, given only if it is still harmed.
     pub(super) fn of(
         whole: &Timeline,
         faultless: Option<&Timeline>,
@@ -56,7 +56,7 @@ impl Baseline {
         if let Some(race) = race {
             return race;
         }
-        // A harmless fault of another kind stays, so that the map shows the effect of one more.
+        // A harmless fault of another kind stays, so that the map shows the effect of an additional fault.
         let is_replaced = |baseline: &Baseline| {
             let own = baseline.mine.as_ref().map(|mine| mine.fault.kind());
             is_harmed(whole) || fault.is_none_or(|fault| Some(fault.kind()) == own)
@@ -70,7 +70,7 @@ impl Baseline {
         }
     }
 
-    /// Takes the run's second request out, or chooses one if it has none.
+    /// Removes the run's second request, or chooses a second request if the run has none.
     #[must_use]
     pub fn for_second_request(self) -> Baseline {
         Baseline::without_my_request(&self.run).unwrap_or_else(|| self.with_second_request())

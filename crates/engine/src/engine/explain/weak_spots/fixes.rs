@@ -86,7 +86,8 @@ fn corrections(setup: &Setup) -> impl Iterator<Item = Remedy> {
     })
 }
 
-/// Returns `setup` with the remedies for `weakness` undone. Keeps its protocol if that has a mistake of its own.
+/// Returns `setup` with the remedies for `weakness` undone.
+/// Keeps the protocol if one of its settings is a known mistake.
 pub(super) fn without_remedies(weakness: Option<&Weakness>, setup: &Setup) -> Setup {
     let is_undone = |remedy: &&Remedy| {
         changed(setup, remedy, remedy.with) == *setup
@@ -105,7 +106,7 @@ pub(super) fn of_protocol(
     let known = weakness.map_or(&[][..], |weakness| weakness.remedies);
     let others = corrections(bare)
         .filter(|other| known.iter().all(|remedy| remedy.setting != other.setting));
-    // A setting that has its usual cure needs no other one.
+    // A setting that is already cured by default needs no alternative remedy.
     let is_relevant = |remedy: &Remedy| {
         let is_changed = |name| bare.settings.changed().iter().any(|setting| setting.name == name);
         remedy.setting.is_none_or(is_changed) || changed(bare, remedy, remedy.without) == *bare

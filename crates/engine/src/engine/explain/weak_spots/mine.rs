@@ -16,11 +16,11 @@ use crate::kernel::Action;
 pub struct MyFault {
     pub fault: SpotFault,
     pub spot: Spot,
-    /// The finished run that has it.
+    /// The finished run with this fault.
     pub run: Rc<Timeline>,
 }
 
-/// Returns a test for the worst harm of `whole`. If `whole` has none, no run passes the test.
+/// Returns a predicate for runs that have the worst harm of `whole`. It is always false if `whole` is unharmed.
 fn has_harm_of(whole: &Timeline) -> impl Fn(&Timeline) -> bool + use<> {
     let harm = SpotOutcome::harm_of(whole);
     move |run| match harm {
@@ -31,8 +31,8 @@ fn has_harm_of(whole: &Timeline) -> impl Fn(&Timeline) -> bool + use<> {
 }
 
 impl Baseline {
-    /// Takes one fault out of the finished run `whole`: the one that completes its harm, or else the last. Later faults
-    /// are kept, unless they do the same harm without it. Returns `None` if the run has no fault.
+    /// Removes from the finished run `whole` the fault that completes its harm, or else the last fault. Later faults
+    /// are kept, unless they do the same harm without the removed fault. Returns `None` if the run has no fault.
     pub(super) fn without_my_fault(whole: &Timeline) -> Option<Baseline> {
         let faults = RunFault::all(whole);
         let last = faults.len().checked_sub(1)?;
@@ -61,7 +61,7 @@ impl Baseline {
         Baseline::lacking(whole, mine, played(whole, &rest, whole.setup().clone()), whole.clone())
     }
 
-    /// Lists the user's other faults that no longer happen in `struck`, which got a fault in the step `placed`.
+    /// Lists the user's other faults that no longer happen in `struck`, the run with a fault injected at step `placed`.
     pub fn lapses(&self, struck: &Timeline, placed: Option<usize>) -> Vec<Lapse> {
         let mut happened = Vec::new();
         for fault in RunFault::all(struck) {
@@ -104,8 +104,8 @@ impl Baseline {
         baseline.with_mine(MyFault { fault, spot, run: Rc::new(struck) })
     }
 
-    /// Takes one request out of the finished run `whole`: the one that completes its harm, or else the last. Later
-    /// requests are dropped. Returns `None` unless the run has several requests.
+    /// Removes from the finished run `whole` the request that completes its harm, or else the last
+    /// request. Later requests are dropped. Returns `None` unless the run has several requests.
     pub(super) fn without_my_request(whole: &Timeline) -> Option<Baseline> {
         let list = interference::list(whole, whole.len());
         let requests = Vec::from_iter((0..list.len()).filter(|entry| list[*entry].is_request()));
@@ -132,7 +132,8 @@ impl Baseline {
         Some(baseline.with_mine(MyFault { fault: SpotFault::SecondRequest, spot, run }))
     }
 
-    /// Records the user's fault, if its spot exists in the baseline. Plays on if it came after the run had gone quiet.
+    /// Records the user's fault, if its spot exists in the baseline.
+    /// Extends the baseline if the fault came after the run had gone quiet.
     fn with_mine(mut self, mine: MyFault) -> Baseline {
         let spot = mine.spot;
         while self.run.len() < spot.after && self.run.step().is_ok() {}

@@ -17,14 +17,14 @@ pub struct OpenFault {
     pub action: Action,
     pub after: usize,
     pub lasts: Option<Span>,
-    /// The run without this fault but with all else that was done to it, played to its end.
+    /// The run without this fault but with all other interferences, played to its end.
     pub without: Timeline,
     made: Interference,
     pub kind: SpotFault,
 }
 
 impl OpenFault {
-    /// Takes the last fault out of a run that has been played. Returns `None` if it had no effect.
+    /// Removes the last fault from a played run. Returns `None` if the fault had no effect.
     pub fn of(run: &Timeline) -> Option<OpenFault> {
         let faults = RunFault::all(run);
         let (fault, others) = split_off_last(run, &faults)?;
@@ -34,7 +34,7 @@ impl OpenFault {
             without.branch().log().get(step).is_none_or(|calm| calm.step != entry.step)
         })?;
         let kind = match faults.iter().find(|known| known.made == fault || known.whole() == fault) {
-            // A script may cut single wires. The hand cuts a whole machine off.
+            // A script may cut single wires, but a dragged fault cuts off a whole machine.
             Some(known) if matches!(known.action, Action::Cut(..)) => {
                 fault.lasts.map_or(SpotFault::CutOffForGood, SpotFault::CutOff)
             }
@@ -73,7 +73,8 @@ impl OpenFault {
         run.until(self.after + 1)
     }
 
-    /// Repeats the script's manual steps after `step` in `run`, which got the fault there. Keeps its playhead.
+    /// Repeats the script's later manual steps in `run`, into which the fault was injected at `step`.
+    /// Does not move the playhead.
     pub fn resume(&self, step: usize, run: &mut Timeline) {
         let here = run.position();
         interference::resume(&self.without, step, run);
@@ -91,7 +92,7 @@ impl OpenFault {
         added
     }
 
-    /// Returns the run without this fault, ready to take it at any spot.
+    /// Returns the baseline into which this fault can be injected at any spot.
     pub fn baseline(&self) -> Baseline {
         Baseline {
             taken_out: Some(self.made.clone()),
@@ -139,8 +140,8 @@ impl OpenFault {
     }
 }
 
-/// Splits what was done to `run` into the entry to place and all others. That entry is the last fault if it is manual,
-/// or the last manual request if there are no `faults`, or else the last rule.
+/// Splits the interferences of `run` into the entry that the learner places, and the rest. The entry is the last fault
+/// if that is manual. Otherwise it is the last entry that is a rule or, without `faults`, a manual request.
 fn split_off_last(
     run: &Timeline,
     faults: &[RunFault],

@@ -20,7 +20,7 @@ pub struct SpotPlan {
     pub steps: RangeInclusive<usize>,
     /// The role that the user has hit, or that this kind of fault is known to hurt.
     pub role: Option<Machine>,
-    /// The user's run without its faults, if even that is harmed.
+    /// The user's run without its faults, if it is still harmed.
     pub faultless: Option<Rc<Timeline>>,
     /// Whether the run's setup already has a cure. The first entry of `fixes` is then the setup without the cure, and
     /// the other fixes are applied to that setup.
@@ -77,7 +77,8 @@ impl SpotPlan {
         plan
     }
 
-    /// Chooses the fixes. They are added to the setup of a run that `is_harmed`, and otherwise replace its cure.
+    /// Chooses the fixes. If the run `is_harmed`, they are applied to its setup. Otherwise they
+    /// replace the cure in its setup.
     fn add_fixes(&mut self, lesson: Option<&FixableScript>, is_harmed: bool) {
         let (setup, fault) = (self.baseline.run.setup(), self.fault);
         let weakness = Weakness::of(setup.entry).min_by_key(|known| distance(known.fault, fault));
@@ -125,14 +126,14 @@ impl SpotPlan {
         if is_race { None } else { self.faultless.as_deref() }
     }
 
-    /// Returns the place of the user's own fault, if the map is for its kind and has its step.
+    /// Returns the spot of the user's own fault, if the map is for that kind of fault and includes its step.
     pub fn my_spot(&self) -> Option<Spot> {
         let mine = self.baseline.mine.as_ref()?;
         (mine.fault.kind() == self.fault.kind() && self.steps.contains(&mine.spot.after.max(1)))
             .then_some(mine.spot)
     }
 
-    /// Lists the plan's fault, the user's own, and those that the protocol is known to be weak against.
+    /// Lists the plan's fault, the user's own fault, and the faults of the protocol's known weaknesses.
     fn known(&self) -> impl Iterator<Item = SpotFault> {
         let own = self.baseline.mine.iter().map(|mine| mine.fault);
         [self.fault]
@@ -175,7 +176,8 @@ impl SpotPlan {
     }
 }
 
-/// Returns 0 if two faults differ at most in duration, 1 for a temporary and a permanent one, and 2 otherwise.
+/// Returns 0 if two faults differ at most in duration, 1 if they are of one kind but only one is permanent, and 2 if
+/// their kinds differ.
 fn distance(one: SpotFault, other: SpotFault) -> u8 {
     if one.kind() == other.kind() {
         (one.length().is_some() != other.length().is_some()).into()

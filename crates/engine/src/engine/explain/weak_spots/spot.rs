@@ -13,7 +13,7 @@ use crate::kernel::{Action, NodeId, Span};
 use crate::protocols::Role;
 use crate::protocols::card::Machine;
 
-/// The time between two steps above which a fault is also tried just before the second.
+/// The gap between two steps above which a fault is also tried just before the later step.
 pub const LONG_GAP: Span = Span::ms(100);
 
 /// A point in a run at which one fault can be injected.
@@ -24,7 +24,7 @@ pub struct Spot {
     /// The index of the node that suffers the fault, makes the second request, or has sent the affected message.
     pub node: u8,
     pub target: SpotTarget,
-    /// The microseconds between that step and the fault.
+    /// The microseconds between the step `after` and the fault.
     pub wait_us: u64,
 }
 
@@ -80,7 +80,7 @@ impl Baseline {
                 self.actions(fault, spot).iter().any(|action| world.world().may(action).is_ok())
             };
             spots.extract_if(first.., |spot| !is_possible(*spot)).for_each(drop);
-            // The user may have struck before the first step, or at a point within a step that is not listed.
+            // The user's fault may be before the first step, or at an unlisted point within a step.
             if let Some(mine) = self.my(fault).map(|mine| Spot { wait_us: 0, ..mine.spot })
                 && mine.after.max(1) == after
                 && !spots[first..].contains(&mine)
@@ -91,20 +91,21 @@ impl Baseline {
         spots
     }
 
-    /// Lists the spots that a hand can choose: a long wait has one at its start and one at its end.
+    /// Lists the spots at which a user can place the fault. A long wait has a spot at its start and a spot at its end.
     pub fn places(&self, fault: SpotFault, steps: RangeInclusive<usize>) -> Vec<Spot> {
         let spots = self.spots(fault, steps).into_iter();
         spots.flat_map(|spot| [Some(spot), self.end_of_wait(spot)]).flatten().collect()
     }
 
-    /// Returns the spot just before the next step, if that is long in coming.
+    /// Returns the spot just before the next step, if the wait for that step exceeds `LONG_GAP`.
     pub fn end_of_wait(&self, spot: Spot) -> Option<Spot> {
         let wait = self.run.branch().log().get(spot.after)?.step.wait;
         (spot.target == SpotTarget::Lane && wait > LONG_GAP)
             .then(|| Spot { wait_us: wait.as_us() - 1, ..spot })
     }
 
-    /// Aims the clock fault of a goal at `node`. One that was taken out of the user's run keeps its machine.
+    /// Returns a goal's clock fault, moved to `node`.
+    /// Returns `None` for a fault that was removed from the user's run, which stays on its machine.
     fn on_clock(&self, node: NodeId) -> Option<Action> {
         match (self.lacks, self.taken_out.as_ref()?.action()?) {
             (Reduction::Nothing, Action::Jump(_, jump)) => Some(Action::Jump(node, jump)),

@@ -32,8 +32,9 @@ pub(crate) const FOR_GOOD: u64 = u64::MAX;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Dial {
     Setting(&'static Quantity),
-    /// The duration of a fault, identified by its index in [`faults`]. Higher indices stand for whole partitions, and
-    /// for crashes and pauses without a duration; their instruction is the repair. After those comes each fault as a whole.
+    /// The duration of a fault, identified by its index in [`faults`]. The next indices are for
+    /// `outages`: whole partitions, and crashes and pauses without a duration. Their instruction is
+    /// the repair. The last indices are for the entries of `RunFault::all`.
     Fault(usize, Instruction),
 }
 
@@ -189,8 +190,8 @@ impl Sweep {
         faults.chain(quantities).collect()
     }
 
-    /// Returns [`Sweep::all`], plus a sweep of the recovery time for each crash or pause without a duration. A partition
-    /// has one such sweep, instead of one for each wire. The added sweeps come before those of the settings.
+    /// Returns [`Sweep::all`], plus a sweep of the recovery time for each crash or pause without a duration. A
+    /// partition gets a single sweep instead of a sweep per wire. The added sweeps come before the settings' sweeps.
     #[doc(hidden)]
     pub fn with_returns(run: &Timeline) -> Vec<Sweep> {
         let (mut all, timed) = (Sweep::all(run), faults(run).len());

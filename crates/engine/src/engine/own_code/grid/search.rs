@@ -161,7 +161,7 @@ impl CellSearch {
         if self.anomaly.is_some() {
             return;
         }
-        // Beside a “never” query, the serial check does not decide, and neither does its doubt.
+        // With a `never` query, the serial check does not affect the verdict, even if the check is inconclusive.
         let decides = self.laws.contains(&Law::A_SERIAL_ORDER_GIVES_THE_RESULT);
         if wallet::anomaly(end).is_some() {
             self.anomaly = Some(last);

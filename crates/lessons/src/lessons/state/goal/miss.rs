@@ -1,4 +1,4 @@
-//! The facts that set a missed attempt apart from the run without a fault, and from one that wins.
+//! How a failed attempt differs from the run without a fault, and from a winning run.
 
 use super::FaultGoal;
 use crate::engine::{MessageLine, News, Timeline};
@@ -37,7 +37,8 @@ impl FaultGoal {
         }
     }
 
-    /// Quotes the first answer of a bank or a database that neither of the other two runs has.
+    /// Quotes the first reply of a bank or a database that occurs neither in the solution nor, if the goal has a fault,
+    /// in the run without it.
     pub fn new_answer(&self, run: &Timeline, lang: Lang) -> Option<String> {
         let mut known = answers(&self.solution, lang);
         if !self.is_order() {

@@ -1,4 +1,4 @@
-//! A learner's way through a goal: the tries, the help after two misses, and where a win leads.
+//! A learner's progress on a goal: the tries, the help after two misses, and the page that follows a win.
 
 use serde::{Deserialize, Serialize};
 
@@ -20,7 +20,7 @@ const UNHELPED_MISSES: usize = 2;
 /// One attempt at a goal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GoalTry {
-    /// The fault's place. An order of statements has none.
+    /// The fault's place. `None` for an order of statements.
     pub spot: Option<Spot>,
     pub is_won: bool,
 }
@@ -56,7 +56,7 @@ impl LessonState {
         self.interlude.as_ref()?.goal.as_ref()
     }
 
-    /// Returns the open goal, if it hands out a fault.
+    /// Returns the open goal, if it asks the learner to place a fault.
     #[doc(hidden)]
     pub fn goal_in_hand(&self) -> Option<&FaultGoal> {
         self.goal().filter(|goal| !goal.is_order())
@@ -72,7 +72,7 @@ impl LessonState {
         self.goal_lines(self.at)
     }
 
-    /// Tells whether the screen has the solution of the goal before it.
+    /// Tells whether this screen shows the solution: it follows a goal that the learner has not won.
     #[doc(hidden)]
     pub fn is_at_solution(&self) -> bool {
         self.screen_beside(false) == Some(Some(Interlude::Goal)) && self.goal_record.win.is_none()
@@ -91,7 +91,7 @@ impl LessonState {
         let mut untried = Vec::new();
         if is_shown && !goal.is_order() {
             untried = goal.baseline.places(goal.fault.kind, goal.steps());
-            // Most wins are near the script's own.
+            // Try the places near the scripted fault first, as most winning places are there.
             sorted::sort_by_key(&mut untried, |spot| {
                 usize::MAX - spot.after.abs_diff(goal.fault.after)
             });
@@ -131,7 +131,8 @@ impl LessonState {
         }
     }
 
-    /// Makes a gesture at the playhead of a goal's run. `false`: no goal waits for one, or it is not possible.
+    /// Makes a gesture at the playhead of a goal's run.
+    /// Returns `false` if no goal expects a gesture, or if the run refuses it.
     pub(in crate::lessons::state) fn attempt(
         &mut self,
         make: &dyn Fn(&mut Timeline) -> Result<(), Refusal>,
@@ -153,7 +154,8 @@ impl LessonState {
         is_made
     }
 
-    /// Plays an attempt to its end, judges it, and shows it at its playhead. An order waits for its next statement.
+    /// Plays an attempt to its end, judges it, and shows it at its playhead.
+    /// An unfinished order of statements is only shown.
     fn show_attempt(&mut self, mut run: Timeline) {
         let (here, mut verdict, mut effects) = (run.position(), None, Effects::default());
         let mut remark = None;
@@ -190,8 +192,10 @@ impl LessonState {
         self.goal_record.tries.push(tried);
     }
 
-    /// Shows a saved attempt again. A session from before the record began may have won a goal that has since been
-    /// replaced. Those goals asked for the lesson's own damage.
+    /// Shows a saved attempt again.
+    ///
+    /// An old session has no `GoalRecord`, and may have won a goal that has since been replaced.
+    /// The old goals asked for the lesson's own damage, so that damage counts as a win for such a session.
     pub(in crate::lessons::state) fn restore_attempt(&mut self, mut saved: Timeline) {
         self.show_attempt(saved.clone());
         if self.goal().is_none() || self.is_scheduling() {
@@ -213,7 +217,7 @@ impl LessonState {
         }
     }
 
-    /// Leaves a won goal for the first part that does more than tell the same run again.
+    /// Continues after a won goal, skipping the parts that only retell the same run.
     #[doc(hidden)]
     pub fn resume_after_win(&mut self) {
         let last =
@@ -236,7 +240,7 @@ impl LessonState {
         (page.saturating_sub(1)..=page).any(asks) || Lang::ALL.into_iter().any(has_term)
     }
 
-    /// Tells whether the story takes over from the learner's run on this screen.
+    /// Tells whether this is the screen on which the lesson resumes after the learner's win.
     #[doc(hidden)]
     pub fn resumes_here(&self) -> bool {
         self.goal_record.resumed_at == Some(self.at) && self.interlude.is_none() && !self.prologue

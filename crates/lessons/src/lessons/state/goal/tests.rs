@@ -9,8 +9,8 @@ use crate::kernel::{NodeId, Span};
 use crate::lessons::{LESSONS, LessonState, Side, chapters, find};
 use crate::words::Lang;
 
-/// Each goal's lesson, a win, a miss, and the verdict on that. An attempt is a step with a machine or a message, or the
-/// servers that run the first statements.
+/// For each goal: its lesson, a winning attempt, a failing attempt, and the verdict on the failure.
+/// An attempt is a step with a machine or a message, or the servers that run the first statements.
 const ATTEMPTS: &[(&str, &str, &str, Text)] = &[
     (
         "did-the-charge-go-through",

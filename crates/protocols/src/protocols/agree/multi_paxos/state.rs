@@ -68,7 +68,8 @@ impl Stored {
         self.decisions.get(&slot).copied().or_else(proposed)
     }
 
-    /// Shows the last two slots up to the latest decided deposit, or an earlier hole and that deposit.
+    /// Returns a bar with the slot of the latest decided deposit, preceded by the first hole or else by the previous
+    /// slot.
     pub(super) fn bar(&self) -> Option<StateBar> {
         let is_deposit = |command: &Command| matches!(command.request(), Some(Request::Deposit(_)));
         let (&last, _) = self.decisions.iter().rfind(|(_, command)| is_deposit(command))?;

@@ -192,7 +192,7 @@ impl Actor for Replica {
 }
 
 impl Replica {
-    /// Shows an acceptor's latest commitment on the timeline.
+    /// Returns the timeline's bar for an acceptor's chosen value, or else for its latest acceptance or promise.
     fn bar(Acceptor { promised, accepted, chosen }: &Acceptor) -> Option<StateBar> {
         let entry = |deposit| items::entry(Some(Request::Deposit(deposit)));
         let (stamp, texts) = match (chosen.0, *accepted) {

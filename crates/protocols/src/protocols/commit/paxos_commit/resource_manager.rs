@@ -71,7 +71,7 @@ impl Actor for ResourceManager {
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
         let mut account = node.memory.map(|bank| bank.account.clone());
-        // Another coordinator that asks about the prepared transfer is no rival for the account.
+        // Do not show another coordinator's message about the prepared transfer as waiting for the account.
         if let (Some(account), Some(txn)) = (&mut account, node.disk.in_doubt()) {
             account.retain_waiting(|_, message| !matches!(message.get(), Some(About(transfer, _)) if *transfer == txn.transfer));
         }

@@ -38,7 +38,7 @@ impl Worded for Packet {
 
     fn short(&self) -> Phrase {
         match self {
-            // After the coordinator's restart, messages of two attempts can meet.
+            // After the coordinator's restart, messages of two attempts can be in flight together, so name the attempt.
             Packet::Prepare(txn, _) if txn.epoch > 1 => format!("PREPARE {txn}").into(),
             Packet::Tell(txn, decision) if txn.epoch > 1 => format!("{decision} {txn}").into(),
             Packet::Prepare(..) => "PREPARE".into(),

@@ -66,7 +66,7 @@ impl Actor for ResourceManager {
     fn card(&self, node: &Seen<'_, Self>) -> Card {
         let account = node.memory.map(|bank| &bank.account);
         let mut card = node.disk.card(account, self.workload, &self.customer);
-        // A database knows attempts by their names, and nothing of the transfer that they share.
+        // A database knows each attempt by its name, but not that they belong to one transfer.
         card.disk = vec![Item::amount(self.customer.owner, node.disk.balance)];
         card.disk.extend(node.disk.attempts());
         let Some(holder) = node.disk.in_doubt() else { return card };

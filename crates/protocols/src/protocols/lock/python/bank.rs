@@ -102,7 +102,7 @@ impl Actor for Bank {
     }
 
     fn boot(&self, cx: &mut Cx<'_, '_, Self>) {
-        // The keys survive a crash, but their timer does not. Their day starts again.
+        // The keys survive a crash, but their expiry timer does not, so it restarts with a full day.
         if self.forgets && !cx.disk().ledger.charges().is_empty() {
             cx.set_timer(Forget, DAY);
         }

@@ -116,7 +116,7 @@ impl Redlock {
         Span::us(self.lease.as_us() / 100) + Span::ms(2)
     }
 
-    /// Returns how long a client can rely on a lease of which so much is `left` by its own clock.
+    /// Returns how long a client can rely on a lease, given the time `left` by its own clock.
     fn validity(&self, left: Option<Span>) -> Span {
         left.unwrap_or(Span::ZERO).minus(self.drift())
     }

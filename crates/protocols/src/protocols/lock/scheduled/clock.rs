@@ -45,7 +45,7 @@ impl<T> Clocked<T> {
         Clocked { until_midnight: Countdown::of(MIDNIGHT.minus(START.0) + behind), data }
     }
 
-    /// Remarks on the time that this clock shows.
+    /// Returns a remark with the time that this clock shows.
     pub(super) fn reading(&self) -> Remark {
         Remark::passing(phrase!("its clock", "本机时钟"), self.now().into())
     }

@@ -13,7 +13,7 @@ use crate::text::Text;
 
 const LEASE_LEFT: Text = Text::new("lease left by its clock", "按本机时钟的剩余租约");
 
-/// Remarks on the look at the clock that ends a request, unless the request has failed for another reason.
+/// Returns a remark on the clock check that ends a lock request, unless the request has failed for another reason.
 pub(super) fn clock_check(step: &StepRecord) -> Option<Remark> {
     let row = step.changes.iter().find(|change| change.label == LEASE_LEFT.into())?;
     let (&Some(Phrase::Time(left)), None) = (&row.before, &row.after) else { return None };

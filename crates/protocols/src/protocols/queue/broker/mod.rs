@@ -131,7 +131,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
 
 static SHARING: Dialect = Dialect { waste: idle_worker, ..Dialect::PLAIN };
 
-/// Finds the first worker that ran out of tasks while another one still had some to begin.
+/// Finds the first worker that ran out of tasks while another worker still had tasks waiting.
 fn idle_worker(log: &EventLog<'_>) -> Option<Waste> {
     let (takes, finishes) = (log.of(&event::TAKES), log.of(&event::FINISHES));
     let &(since, node) = finishes.iter().find(|(since, worker)| {
