@@ -18,7 +18,7 @@ const BEFORE: Text = Text::new("The run before", "改动前的运行");
 const UNFIXED: Text = Text::new("The lesson’s run without the fix", "本课修复前的运行");
 const NO_OUTCOME: Text = Text::new("Select it to see the outcome", "点开查看结果");
 
-/// The list, and the page's side of its work in the worker.
+/// The list of runs to compare with, and the request that asks the worker for their outcomes.
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct Rivals {
     pub(crate) list: Option<Rc<RivalList>>,
@@ -30,7 +30,7 @@ pub(crate) struct Rivals {
 #[derive(Clone, PartialEq)]
 pub(crate) struct RivalList {
     pub(super) rows: Vec<RivalRow>,
-    /// The open runs, the screen and the language that it was made for.
+    /// The open runs, the route and the language that the list was built for.
     runs: Vec<Run>,
     route: Route,
     lang: Lang,
@@ -42,7 +42,7 @@ pub(super) struct RivalRow {
     pub(super) title: String,
     pub(super) remark: String,
     pub(super) script: RivalScript,
-    /// `None` until the worker has played it.
+    /// The run's outcome, or `None` until the worker has played the run.
     pub(super) outcome: Option<RunOutcome>,
 }
 
@@ -95,7 +95,7 @@ impl State {
         let own = mine.setup();
         for entry in protocols_beside(own.entry).filter(|entry| entry.id != own.entry.id) {
             let title = narrate::protocol_title(lang, entry.arena, entry.id);
-            // It may be one of the fixes.
+            // Skip a protocol that is already listed as a fix.
             if rows.iter().all(|row| row.group != RivalGroup::Fix || row.title != title) {
                 let script = RivalScript::variant(own.under(entry), None);
                 rows.push(RivalRow::new(RivalGroup::Protocol, title.into(), script));
@@ -106,7 +106,7 @@ impl State {
         self.rivals.list = Some(Rc::new(list));
     }
 
-    /// Closes the list, stops the work on it, and returns it.
+    /// Closes the list and returns it. Cancels the worker's job if outcomes are still pending.
     pub(super) fn close_rival_list(&mut self) -> Option<Rc<RivalList>> {
         let list = self.rivals.list.take()?;
         if list.is_pending() {
@@ -115,7 +115,8 @@ impl State {
         Some(list)
     }
 
-    /// Closes a list whose screen was left, and makes it again when the runs or the language have changed.
+    /// Closes the list if the user has left its screen, or rebuilds it if the runs or the language
+    /// have changed.
     pub(crate) fn renew_rival_list(&mut self) {
         let Some(list) = &self.rivals.list else { return };
         if list.route != self.route() || self.dialog.is_some() || self.playing {
@@ -150,7 +151,7 @@ impl State {
         }
     }
 
-    /// Returns the title and the script of the run that the last change, or a lesson's fix, has left behind.
+    /// Returns the title and the script of the run as it was before the last change or the lesson's fix.
     pub(super) fn run_before(&self) -> Option<(Text, RivalScript)> {
         let Some(lecture) = self.run().lecture() else {
             let saved = self.run().earlier.last()?;
@@ -178,7 +179,7 @@ impl State {
                 if !lesson.title(self.lang).is_empty() {
                     title = lesson.title(self.lang).into();
                 }
-                // Its later steps may answer the lesson's question.
+                // Leave out the later steps, which may give away the answer to the lesson's question.
                 script = RivalScript::Finished(scripts::text(&run.look()));
             }
             rows.push(RivalRow::new(RivalGroup::Run(at), title, script));
@@ -202,7 +203,7 @@ impl State {
         branches.map(row).collect()
     }
 
-    /// Lists the fixes that Weak spots would try, except the one that the run has.
+    /// Lists the fixes that Weak spots would try, except a fix that the run already uses.
     fn rows_of_fixes(&self, mine: &Timeline) -> Vec<RivalRow> {
         let script = self.run().script();
         let lesson = self.guide().lesson().or(script.as_deref());

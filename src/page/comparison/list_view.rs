@@ -109,7 +109,7 @@ impl RivalListView<'_> {
             let input: HtmlInputElement = event.target_unchecked_into();
             Message::Act(Act::NameBranch(branch, input.value()))
         });
-        // It has no `value`: each outcome that arrives would overwrite what is being typed.
+        // The input has no `value`, or each outcome that arrives would overwrite what the user is typing.
         html! {
             <label class="field">
                 <span>{ Ui::of(self.state.lang).branch_name }</span>

@@ -24,7 +24,7 @@ const PICTURES: [(Format, Text); 2] = [
     (Format::Svg, Text::new("Comparison as SVG", "导出对比图 SVG")),
 ];
 
-/// Draws the button that opens the list, and during a comparison the ways out of it.
+/// Draws the button that opens the list and, during a comparison, the buttons that end the comparison.
 pub(crate) fn button(state: &State) -> Html {
     html! { <CompareButtons is_comparing={state.comparison.is_some()} /> }
 }
@@ -40,7 +40,7 @@ fn CompareButtons(props: &CompareButtonsProps) -> Html {
     let sends = |message| {
         let opener = opener.clone();
         send.reform(move |_: MouseEvent| {
-            // The other two buttons leave the page when they are pressed.
+            // Move the focus to the first button, because the other two disappear when pressed.
             let _ = opener.cast::<web_sys::HtmlElement>().map(|button| button.focus());
             Message::Compare(message)
         })

@@ -1,4 +1,4 @@
-//! The editors, for callers who draw a page of their own and take only acts.
+//! The editors, for callers who draw their own page and handle only `Act`s.
 
 use yew::prelude::*;
 
@@ -10,7 +10,7 @@ use crate::page::state::{Act, LabAct, OpenRun, State};
 use crate::page::view::context::Shell;
 use crate::words::Lang;
 
-/// The editor for somebody's own worker in Python.
+/// The editor for a user's own worker in Python.
 #[deprecated = "use `page::view::app::App`"]
 pub mod editor {
     use super::*;
@@ -58,7 +58,7 @@ pub mod script {
     }
 }
 
-/// Draws an editor with the typed text, or else with that of the run.
+/// Draws an editor with `typed`, or with the run's text if `typed` is `None`.
 fn alone(editor: place::Editor, run: &Run, typed: Option<&String>, shell: Shell) -> Html {
     let mut state = State { runs: vec![run.clone()], ..State::new(shell.lang, true) };
     if let Some(text) = typed.cloned().or_else(|| state.text_of_run(editor)) {
@@ -69,7 +69,7 @@ fn alone(editor: place::Editor, run: &Run, typed: Option<&String>, shell: Shell)
 }
 
 impl CodeMessage {
-    /// Lists the acts that come closest. They show every answer in the player.
+    /// Converts the message to the closest sequence of `Act`s, which show every answer in the player.
     pub(crate) fn acts(self) -> Vec<Act> {
         let (question, Opened { editor, run, unmet, .. }) = match self {
             CodeMessage::Ask(opened) => (opened.editor.question(), opened),

@@ -14,7 +14,7 @@ use crate::words::Lang;
 pub struct FinderProps {
     pub lang: Lang,
     pub act: Callback<Act>,
-    /// Shown while nobody looks for anything.
+    /// The content that is shown while the query is empty.
     #[prop_or_default]
     pub children: Html,
 }

@@ -45,7 +45,7 @@ pub struct DialogsProps {
     pub act: Callback<Act>,
 }
 
-/// Draws the open dialog. One that stands for a place has that place's home.
+/// Draws the open dialog. A dialog that corresponds to a `Place` shows that place's home screen.
 #[deprecated = "use `page::view::app::App`"]
 pub fn dialogs(props: &DialogsProps) -> Html {
     let (Some(dialog), lang, act) = (props.dialog, props.lang, &props.act) else {

@@ -24,14 +24,15 @@ impl PartialEq for Walk {
 /// The position of a run in the recipe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Standing {
-    /// The last stop that was reached, among all stops.
+    /// The index of the last stop reached, counted over both runs.
     pub at: usize,
     /// Whether the run is at that stop, not after it.
     pub exact: bool,
 }
 
 impl Walk {
-    /// With both runs at their starts. Their steps are known, so that later changes do not move the stops.
+    /// Opens a recipe with both runs at step 0. Their steps are already recorded, so later changes
+    /// do not move the stops.
     pub fn begin(id: &str) -> Option<Walk> {
         let way = walk::Walk::of(id)?;
         let [published, cured] = [Side::Mistake, Side::Cure].map(|side| {
@@ -55,7 +56,7 @@ impl Walk {
         &self.way
     }
 
-    /// The recipe's and the cure's.
+    /// Returns the published run and the cured run.
     pub fn runs(&self) -> [&Run; 2] {
         [&self.published, &self.cured]
     }
@@ -79,7 +80,7 @@ impl Walk {
         self.way.stops().iter().enumerate().filter(move |(_, stop)| stop.run == side)
     }
 
-    /// Before the first stop, that one counts.
+    /// Returns the position of `run` in the recipe. A run that has reached no stop yet gets its first stop.
     pub fn standing(&self, run: &Run) -> Option<Standing> {
         let side = self.side(run)?;
         let (here, own) = {
@@ -91,7 +92,7 @@ impl Walk {
         Some(Standing { at, exact: own && stop.step == here })
     }
 
-    /// The next or the previous stop.
+    /// Returns the next stop if `onward` is true, or else the previous stop.
     pub fn turn(&self, run: &Run, onward: bool) -> Option<Stop> {
         let side = self.side(run)?;
         let here = run.look().position();

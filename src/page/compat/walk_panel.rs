@@ -1,4 +1,4 @@
-//! A recipe, in place of the lesson: what happened at the current stop, and the way on.
+//! The panel of a recipe, shown in place of the lesson: what happened at the current stop, and the navigation.
 
 use yew::prelude::*;
 
@@ -73,7 +73,7 @@ pub fn walk_panel(state: &State, walk: &Walk, act: &Callback<Act>) -> Html {
     }
 }
 
-/// `3 of 8`; at the start, the number of stops.
+/// Formats the progress as `3 of 8`. At the start, gives the number of stops instead.
 fn count_of(lang: Lang, walk: &Walk, at: usize) -> String {
     let way = walk.way();
     let side = way.stops().get(at).map_or(Side::Mistake, |stop| stop.run);

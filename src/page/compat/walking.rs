@@ -19,7 +19,7 @@ impl State {
     }
 }
 
-/// Turns the keys for a step into those for a lesson's next or previous part.
+/// Maps `Step` and `Back` to the acts that go to a lesson's next and previous part.
 #[deprecated(note = "a recipe has the keys of a lesson")]
 pub fn walking(act: Act) -> Act {
     match act {

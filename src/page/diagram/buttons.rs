@@ -18,14 +18,14 @@ const NEXT: Text = Text::new("Next key moment", "下一个关键时刻");
 const OUT: Text = Text::new("Zoom out", "缩小");
 const IN: Text = Text::new("Zoom in", "放大");
 
-/// The factor of one press.
+/// The zoom factor of one press.
 const ZOOM: f64 = 1.6;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct TimelineButtonsProps {
     pub(super) gestures: Rc<Gestures>,
     pub(super) is_whole: bool,
-    /// Whether the corners are too small, so that the buttons get a row. `None` where there are no buttons.
+    /// Whether the buttons need their own row because the corners are too small. `None` hides the buttons.
     pub(super) is_narrow: Option<bool>,
 }
 

@@ -1,4 +1,4 @@
-//! Draws all that stays while the playhead moves.
+//! Draws the parts of the timeline that do not change when the playhead moves.
 
 use std::rc::Rc;
 
@@ -18,7 +18,8 @@ use crate::scene::{
 use crate::words::Lang;
 use crate::words::diagram::{diagram, fill};
 
-/// The layers from the bottom. Beyond the playhead, lines are dimmed much, texts a little, and the margins not at all.
+/// A layer of the drawing, listed bottom to top. After the playhead, lines are dimmed strongly,
+/// texts slightly, and margins not at all.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Layer {
     Lines,
@@ -33,11 +34,11 @@ pub(super) struct FigureProps {
     pub(super) lang: Lang,
     /// The steps that are not faded.
     pub(super) causes: Option<Vec<usize>>,
-    /// Whether it shows the player's run, and not the one that this is compared with.
+    /// Whether the figure shows the player's run rather than the run that it is compared with.
     pub(super) is_own: bool,
 }
 
-/// Another language or other causes make another scene.
+/// Ignores `lang` and `causes`, because a change of either also creates a new scene.
 impl PartialEq for FigureProps {
     fn eq(&self, other: &FigureProps) -> bool {
         Rc::ptr_eq(&self.scene, &other.scene) && self.layer == other.layer
@@ -56,7 +57,8 @@ pub(super) fn Figure(props: &FigureProps) -> Html {
     html! { <g transform={shift(props.scene.shift, 0.0)}>{ parts }</g> }
 }
 
-/// Draws a list. Yew matches items without keys from the end, and would change them all when one is added.
+/// Draws a list with each item keyed by its index. Without keys, Yew matches items from the end, so
+/// appending an item would update them all.
 pub(super) fn each<T>(items: impl IntoIterator<Item = T>, draw: impl FnMut(T) -> Html) -> Html {
     numbered(&mut items.into_iter().map(draw))
 }
@@ -205,7 +207,8 @@ impl FigureProps {
         Html::from_iter(drawn)
     }
 
-    /// Leads from a key moment's number to its step. An expiry and a broken law cross all lanes.
+    /// Draws the line from a key moment's number to its step. For an expiry or a broken law, the
+    /// line crosses all lanes.
     fn badge_line(&self, badge: &KeyBadge) -> Html {
         let (frame, (x, y)) = (&self.scene.frame, badge.target);
         if self.scene.is_figure {
@@ -241,7 +244,7 @@ impl FigureProps {
             arrow.colour,
             weight,
             arrow.does_harm.then_some("diagram-wrong"),
-            // The sentence about a step names what it sends, too.
+            // Keep the arrow unfaded if its sending step is a cause: that step's sentence names the message.
             self.faded(arrow.step).and(self.faded(arrow.sent))
         );
         let is_hit = arrow.is_tagged || arrow.fate == Fate::Dropped;
@@ -295,14 +298,14 @@ impl FigureProps {
         TimelineTarget::Step(mark.step).area(class, &mark.name, drawn)
     }
 
-    /// Draws a strip: one rail, with a stem to each name.
+    /// Draws the compact form of the timeline: one horizontal line, with a leader line to each label.
     fn strip(&self) -> Vec<Html> {
         let (scene, y) = (&self.scene, self.scene.frame.rail());
         let marks = scene.marks.iter().map(|mark| (mark.at.0, &mark.label));
         let mut stems = String::new();
         for (x, label) in marks.chain(scene.flags.iter().map(|flag| (flag.x, &flag.label))) {
             let Some(label) = label else { continue };
-            // A name that stands aside is reached along the rail.
+            // The leader line of a label that was moved sideways runs parallel to the rail.
             let aside = x.max(label.room.x + 2.0).min(label.room.x + label.room.w - 2.0);
             let [bend, end] = [5.0, 11.0].map(|by: f64| y + by.copysign(label.room.y - y));
             for pair in [(x, y), (x, bend), (aside, bend), (aside, end)].windows(2) {
@@ -348,7 +351,7 @@ fn bar(bar: &Bar) -> Html {
     }
 }
 
-/// Wraps a part of a block. A press on a fault's block is one on its lane.
+/// Wraps a block's shape or label. A click on a fault's block counts as a click on its lane.
 fn of_block(block: &LaneBlock, drawn: Html) -> Html {
     let class = match block.kind {
         BlockKind::Repeat => {
@@ -368,7 +371,7 @@ fn shaft(arrow: &Arrow) -> Html {
     let (route, is_lost) = (&arrow.route, arrow.fate != Fate::Handled);
     let class =
         if is_lost || arrow.is_copy { "diagram-shaft diagram-dashed" } else { "diagram-shaft" };
-    // The cross stands clear of the block of a node that is down.
+    // Offset the cross so that it does not overlap the block of a crashed node.
     let y = route.end.1
         - 5f64.copysign(arrow.end.1 - arrow.start.1) * f64::from(arrow.fate == Fate::NobodyThere);
     let end = match is_lost {

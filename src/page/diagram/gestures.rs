@@ -1,7 +1,8 @@
-//! Mouse, fingers and keys on the timeline.
+//! Handles mouse, touch and keyboard input on the timeline.
 //!
-//! A press takes the playhead to an arrow or a point of a lane, and opens its menu. A drag delays a message under way,
-//! seeks on the axis, and pans anywhere else. The wheel and two fingers zoom.
+//! A click on an arrow or a lane moves the playhead there and opens the menu. Dragging a message in
+//! flight delays it, dragging the axis seeks, and dragging anywhere else pans. The wheel and a
+//! pinch zoom.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -22,11 +23,11 @@ use crate::page::selection::Selection;
 use crate::page::state::Act;
 use crate::scene::{Ahead, Scene, Zoom};
 
-/// A pointer that moves less has pressed.
+/// The distance that a pointer must move before a click becomes a drag.
 const SLACK: f64 = 5.0;
-/// A pull over so many units gives the longest delay.
+/// The drag distance, in scene units, that gives the longest delay.
 const LONGEST_PULL: f64 = 160.0;
-/// A press on folded steps opens at most one for so many units.
+/// The minimum width of a step, in scene units, after a click expands folded steps.
 const OPENED_STEP: f64 = 24.0;
 
 /// A message that is being dragged to the right.
@@ -34,7 +35,7 @@ const OPENED_STEP: f64 = 24.0;
 pub(super) struct DraggedMessage {
     pub(super) number: u32,
     pub(super) by: f64,
-    /// The way that is left to the drawing's edge.
+    /// The distance from the start of the drag to the drawing's right edge.
     room: f64,
 }
 
@@ -50,7 +51,7 @@ struct Finger {
     to: f64,
 }
 
-/// A drag. It keeps the scene that it began on, which moves under it.
+/// A drag in progress. It keeps its initial scene, because the shown scene changes during the drag.
 struct Drag {
     scene: Rc<Scene>,
     target: Option<TimelineTarget>,
@@ -63,7 +64,7 @@ pub(super) struct Gestures {
     pub(super) layout: RefCell<TimelineLayout>,
     pub(super) anchor: RefCell<Option<MenuAnchor>>,
     grab: RefCell<Option<Drag>>,
-    /// Whether the last grab has moved, so that the click after it means nothing.
+    /// Whether the last press became a drag, in which case the click that follows is ignored.
     has_moved: Cell<bool>,
     act: RefCell<Callback<Act>>,
     redraw: UseForceUpdateHandle,
@@ -102,7 +103,7 @@ impl Gestures {
         send.emit(act);
     }
 
-    /// Returns the scene, and a pointer's place in it.
+    /// Returns the scene and the pointer's position in scene coordinates.
     fn point(&self, event: &MouseEvent) -> Option<(Rc<Scene>, f64, f64)> {
         let (scene, place) = (
             self.layout.borrow().scene()?,
@@ -116,14 +117,15 @@ impl Gestures {
         ))
     }
 
-    /// Returns whether that changes the zoom.
+    /// Sets the zoom and redraws. Returns whether the zoom changed.
     pub(super) fn set_zoom(&self, zoom: Zoom) -> bool {
         let is_new = std::mem::replace(&mut self.layout.borrow_mut().zoom, zoom) != zoom;
         self.redraw.force_update();
         is_new
     }
 
-    /// Zooms at the playhead if that is in sight, and pans by a share of the axis.
+    /// Zooms around the playhead, or around the centre if the playhead is not visible. `pan` is a
+    /// fraction of the axis's length.
     pub(super) fn zoom_by(&self, factor: f64, pan: f64) {
         let (scene, run) = (self.layout.borrow().scene(), self.layout.borrow().run());
         let Some((scene, run)) = scene.zip(run) else { return };
@@ -148,7 +150,7 @@ impl Gestures {
         } else if scrolls && !event.ctrl_key() {
             return;
         } else {
-            // A pinch on a touchpad comes as small turns with Ctrl.
+            // Browsers report a touchpad pinch as small wheel deltas with Ctrl held.
             let turn = down / if event.ctrl_key() { 100.0 } else { 400.0 };
             scene.zoomed((-turn.clamp(-0.5, 0.5)).exp(), x, x)
         };
@@ -194,7 +196,7 @@ impl Gestures {
             return;
         }
         self.has_moved.set(true);
-        // It fails only for a pointer that is gone.
+        // Capturing fails only if the pointer is no longer active.
         let _ =
             self.room.cast::<Element>().map(|room| room.set_pointer_capture(event.pointer_id()));
         match (*target, &fingers[..]) {
@@ -231,7 +233,7 @@ impl Gestures {
         })
     }
 
-    /// Makes the act that delays a message, if that is under way at the playhead.
+    /// Returns the act that delays a message, or `None` if the message is not in flight at the playhead.
     fn delay(&self, number: u32, by: Span) -> Option<Act> {
         let flight = flight_of(&self.layout.borrow().run()?.look(), number)?;
         Some(Act::Give(vec![Instruction::Do(Action::Delay(flight.at, by))], None))
@@ -249,7 +251,7 @@ impl Gestures {
     }
 
     pub(super) fn click(&self, event: &MouseEvent) {
-        // A screen reader clicks without a press.
+        // A screen reader's click has no `pointerdown`, and its `detail` is 0.
         if self.has_moved.take() && event.detail() > 0 {
             return;
         }
@@ -263,7 +265,7 @@ impl Gestures {
             let lane = scene.lanes.iter().find(|lane| {
                 frame.has(lane.node) && (lane.line - y).abs() <= (frame.lane / 2.0).min(28.0)
             });
-            // A point between two steps is after the first.
+            // A click between two steps goes to the earlier step.
             self.go(
                 (scene.step_at(x + 3.0) as usize).min(scene.position),
                 lane.map(|lane| Selection::Node(lane.node)),

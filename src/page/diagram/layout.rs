@@ -1,4 +1,4 @@
-//! Decides what the timeline shows of a run, and keeps its layout until that changes.
+//! Decides which part of a run the timeline shows, and caches the layout.
 
 use std::rc::Rc;
 
@@ -14,33 +14,34 @@ use crate::page::comparison::RunComparison;
 use crate::page::run::Run;
 use crate::scene::{Focus, Frame, Scene, Sight, Viewport, Zoom};
 
-/// A forecast reaches so many steps further.
+/// The maximum number of steps that a forecast adds to the run.
 const FORESEEN: usize = 120;
-/// A longer run has no forecast. While it plays, it is laid out again only when it has grown by a fiftieth.
+/// The number of steps above which a run gets no forecast. During playback, such a run is laid out
+/// again only after it has grown by 2 %.
 const LONG_RUN: usize = 300;
-/// The height of the heading of a compared run in diagram.css, and the least height of its drawing.
+/// The height of a compared run's heading in diagram.css, and the minimum height of its drawing.
 const HEADING: i32 = 30;
 const LEAST_COMPARED: i32 = 150;
 
 #[derive(Clone)]
 pub(super) struct LaidOut {
     pub(super) scene: Rc<Scene>,
-    /// The run that it is compared with, and the place of their first difference.
+    /// The scene of the other run in a comparison, and the x coordinate of the first difference.
     pub(super) earlier: Option<Rc<Scene>>,
     pub(super) parting: Option<f64>,
     pub(super) difference: Html,
     pub(super) headings: [Html; 2],
-    /// The pixels for a unit of the scene.
+    /// The number of pixels per scene unit.
     pub(super) factor: f64,
     pub(super) is_whole: bool,
 }
 
-/// All that tells one course of a run from another, however far each has been played.
+/// The key that identifies what the timeline shows, regardless of how far the run has been played.
 #[derive(PartialEq)]
 struct RunIdentity {
     setup: Setup,
     branch: BranchId,
-    /// The part of a lesson, its run, and the number of a tryout.
+    /// The numbers of the lesson's current part, shown run and tryout.
     part: Option<(usize, usize, Option<usize>)>,
     comparison: Option<Rc<RunComparison>>,
     explained: Option<ExplainedSteps>,
@@ -52,10 +53,11 @@ pub(super) struct TimelineLayout {
     pub(super) zoom: Zoom,
     pub(super) folded: Vec<NodeId>,
     shown: Option<(Run, RunIdentity)>,
-    /// The playhead, and the furthest that it has been on this course.
+    /// The playhead's step, and the furthest step that it has reached since `shown` changed.
     position: usize,
     furthest: usize,
-    /// A copy of a free run that has been played on. The axis and the lanes are its, so they stay while the run grows.
+    /// A copy of a free run, played ahead. The axis and the lanes are laid out for this copy, so
+    /// they do not move as the run grows.
     forecast: Option<Timeline>,
     laid: Option<(Sight, LaidOut)>,
 }
@@ -69,7 +71,7 @@ impl TimelineLayout {
         self.laid.as_ref().map(|(_, laid)| Rc::clone(&laid.scene))
     }
 
-    /// Returns the layout for a room of so many pixels. It is the one from before if only the playhead has moved.
+    /// Returns the layout for a size in pixels. Reuses the cached layout if only the playhead has moved.
     pub(super) fn follow(&mut self, props: &TimelineProps, (width, height): (i32, i32)) -> LaidOut {
         let run = props.run.look();
         let height = if props.comparison.is_some() && props.is_live {
@@ -162,7 +164,7 @@ impl TimelineLayout {
         laid
     }
 
-    /// Lays out the causes alone, for a `room` in pixels. They are never zoomed.
+    /// Lays out only the causes of an explanation, without zoom. `room` is in pixels.
     #[inline(never)]
     fn figure(&mut self, run: &Timeline, explained: &ExplainedSteps, room: Viewport) -> LaidOut {
         self.zoom = Zoom::Whole;
@@ -186,7 +188,8 @@ impl TimelineLayout {
         laid
     }
 
-    /// Begins anew for another course. Lanes stay folded as long as the machines are the same.
+    /// Resets the layout if the run or its `RunIdentity` has changed. Lanes stay folded if the
+    /// machines are the same.
     fn note_course(&mut self, props: &TimelineProps, width: f64) {
         let run = props.run.look();
         let course = RunIdentity {
@@ -226,7 +229,8 @@ impl TimelineLayout {
         };
     }
 
-    /// Keeps a zoomed view on its steps while the run grows, and turns the page when the playhead leaves it.
+    /// Keeps a zoomed view on the same steps while the run grows, and scrolls when the playhead
+    /// leaves the view.
     fn keep_in_sight(&mut self, position: usize, last_drawn: usize) {
         let has_moved = std::mem::replace(&mut self.position, position) != position;
         if self.zoom == Zoom::Whole {
@@ -250,7 +254,8 @@ impl TimelineLayout {
         }
     }
 
-    /// Plays a copy of the run on to where Play would stop, unless the last copy still goes its way.
+    /// Returns a copy of the run, played ahead to where Play would stop. Reuses the previous copy
+    /// while the run is a prefix of it.
     fn play_ahead(&mut self, run: &Timeline) -> &Timeline {
         self.forecast.take_if(|forecast| !forecast.branch().log().starts_with(run.branch().log()));
         self.forecast.get_or_insert_with(|| {
@@ -271,7 +276,7 @@ fn focus(props: &TimelineProps) -> Focus {
     if let Some(explained) = &props.explained {
         return Focus { part: None, named: explained.explanation.steps.clone() };
     }
-    // The prologue, Fix it and the last part show a whole run, and tell no steps.
+    // The prologue, Fix it and the last part show a whole run, and describe no particular steps.
     let lecture = props.run.lecture().filter(|lecture| {
         lecture.is_on_its_way()
             && lecture.number() > 0

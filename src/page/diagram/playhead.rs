@@ -1,5 +1,5 @@
-//! Draws what follows the playhead: its line and handle, the veil over what comes later, the lanes' names with their
-//! state, and a grip on each message under way.
+//! Draws the parts that depend on the playhead: its line and handle, the overlay that dims later
+//! steps, each lane's name and state, and a drag handle on each message in flight.
 
 use yew::prelude::*;
 
@@ -20,7 +20,7 @@ const FOLD: Text = Text::new("Fold the lane of {}", "折叠 {} 这一行");
 const UNFOLD: Text = Text::new("Open the lane of {}", "展开 {} 这一行");
 const DIFFERENCE: Text = Text::new("First difference", "第一处不同");
 
-/// More messages under way get no grip.
+/// The maximum number of messages in flight that get a drag handle.
 const MOST_GRIPS: usize = 24;
 
 pub(super) fn veil(frame: &Frame, class: &'static str, x: f64) -> Html {
@@ -36,7 +36,7 @@ pub(super) fn line(frame: &Frame, x: f64) -> Html {
     path("diagram-playhead", d)
 }
 
-/// Marks where two runs first differ. Its name stands between them, on the axis of the upper one.
+/// Marks where two runs first differ. The label is drawn between the runs, on the upper run's axis.
 pub(super) fn parting(frame: &Frame, x: f64, lang: Lang, is_lower: bool) -> Html {
     let (name, band) = (
         DIFFERENCE.say(lang),
@@ -49,7 +49,7 @@ pub(super) fn parting(frame: &Frame, x: f64, lang: Lang, is_lower: bool) -> Html
     html! { <g class="diagram-parting">{ rectangle("diagram-parting-band", &band, 4.0) }{ plate("diagram-flag-text", &label) }</g> }
 }
 
-/// Names a run above its drawing, and says how it ends.
+/// Draws the heading above a run: its name and its outcome.
 pub(crate) fn heading(name: &str, outcome: &RunOutcome) -> Html {
     html! { <h2 class="diagram-heading"><span>{ name }</span>{ " " }<b class={outcome.tone.name()}>{ outcome.line() }</b></h2> }
 }
@@ -64,7 +64,7 @@ fn name(lane: &Lane, frame: &Frame) -> Html {
     html! { <><text class={classes!("diagram-name", lane.colour)} x={px(frame.indent())} y={px(lane.line + 4.0)}>{ &lane.name }</text>{ text("diagram-role", &role) }</> }
 }
 
-/// Writes the names of lanes that cannot be pressed.
+/// Draws the lanes' names as plain text rather than as buttons.
 pub(super) fn names(scene: &Scene) -> Html {
     each(lanes(scene), |lane| name(lane, &scene.frame))
 }
@@ -80,12 +80,12 @@ pub(super) fn controls(scene: &Scene, props: &TimelineProps, pull: Option<Dragge
     );
     let slider = TimelineTarget::Axis.area(Classes::new(), words.axis, slider);
     if frame.is_strip {
-        // A ring, so that the sign of the current step shows through.
+        // The thumb is a ring, so that the current step's symbol stays visible.
         return Html::from_iter([disc("diagram-thumb", (x, frame.rail()), 7.5), slider]);
     }
     let now = clock(props.lang, run.now());
     let spoken = fill(words.step, &[&step.to_string(), &now]);
-    // The time of a playhead that is out of sight stands at the edge, below another moment.
+    // The time of an off-screen playhead is drawn at the edge, below a different moment, so add an arrow.
     let now = if x > frame.width {
         format!("{now} →")
     } else if x < frame.gutter {
@@ -122,7 +122,7 @@ pub(super) fn controls(scene: &Scene, props: &TimelineProps, pull: Option<Dragge
     }
 }
 
-/// Draws a lane's name, which opens its menu, and the hinge that folds it.
+/// Draws a lane's name, which opens the node's menu, and the button that folds the lane.
 fn head(lane: &Lane, frame: &Frame, props: &TimelineProps) -> Html {
     let (node, words, is_open) = (lane.node, diagram(props.lang), frame.has(lane.node));
     let state = match props.run.look().world().health(node) {
@@ -163,7 +163,7 @@ fn head(lane: &Lane, frame: &Frame, props: &TimelineProps) -> Html {
     }
 }
 
-/// Draws a grip on each message that is under way at the playhead.
+/// Draws a drag handle on each message that is in flight at the playhead.
 fn grips(scene: &Scene, props: &TimelineProps, pull: Option<DraggedMessage>) -> Html {
     let (run, words) = (props.run.look(), diagram(props.lang));
     let known =
@@ -215,7 +215,7 @@ fn grips(scene: &Scene, props: &TimelineProps, pull: Option<DraggedMessage>) -> 
     html! { <g>{ in_sight.take(MOST_GRIPS).map(grip).collect::<Html>() }</g> }
 }
 
-/// Draws the timers that run after the last step, while the playhead is there.
+/// Draws the timers that are pending after the last step, if the playhead is at that step.
 fn timers(scene: &Scene, props: &TimelineProps) -> Html {
     let is_there = props.run.look().position() == scene.position;
     let shown = scene.timers.iter().enumerate().filter(|(_, tick)| {

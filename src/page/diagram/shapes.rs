@@ -21,13 +21,13 @@ pub(crate) fn disc(class: &'static str, (x, y): Point, radius: f64) -> Html {
     html! { <circle {class} cx={px(x)} cy={px(y)} r={px(radius)} /> }
 }
 
-/// Writes a text from the left of its room.
+/// Draws a label as left-aligned text.
 pub(crate) fn text(class: &'static str, label: &Option<Label>) -> Html {
     let Some(label) = label else { return Html::default() };
     html! { <text {class} x={px(label.x)} y={px(label.y)}>{ &label.text }</text> }
 }
 
-/// Centres a text on a plate, which covers the lines below it.
+/// Draws a label centred on a background rectangle, which hides the lines behind it.
 pub(crate) fn plate(class: &'static str, label: &Option<Label>) -> Html {
     let Some(Label { text, room, y, .. }) = label else { return Html::default() };
     html! {
@@ -38,7 +38,7 @@ pub(crate) fn plate(class: &'static str, label: &Option<Label>) -> Html {
     }
 }
 
-/// Moves an item that is drawn around 0 0.
+/// Returns the SVG transform that translates by `x` and `y`.
 pub(crate) fn shift(x: f64, y: f64) -> String {
     format!("translate({})", point((x, y)))
 }
@@ -47,12 +47,12 @@ fn point((x, y): Point) -> String {
     px(x) + " " + &px(y)
 }
 
-/// Writes the path of a straight line.
+/// Returns the SVG path data of a straight line.
 pub(crate) fn way(from: Point, to: Point) -> String {
     format!("M{}L{}", point(from), point(to))
 }
 
-/// Writes the path of a route.
+/// Returns the SVG path data of a route.
 pub(crate) fn curve(route: &Route) -> String {
     let [start, middle, end] = [0.0, 0.5, 1.0].map(|part| route.at(part));
     let control =

@@ -7,8 +7,8 @@ use yew::prelude::*;
 
 use crate::page::view::busy;
 
-/// Width and height in CSS pixels; 0 until they are known. The layout gives the place its size, whatever is
-/// in it.
+/// Returns an element's width and height in CSS pixels, or `first` until they are measured. The
+/// element must be sized by the page's layout, not by its content.
 #[hook]
 pub fn use_size(place: &NodeRef, first: (i32, i32)) -> (i32, i32) {
     let size = use_state_eq(|| first);

@@ -47,7 +47,7 @@ pub(super) fn SpokenSteps(SpokenStepsProps { scene, lang }: &SpokenStepsProps) -
     html! { <ol class="diagram-summary" aria-label={STEPS.say(*lang)}>{ for steps.into_iter().map(item) }</ol> }
 }
 
-/// Tells what the upper run and the lower one do at the steps where they first differ.
+/// Describes what each of the two runs does at the step where they first differ.
 #[inline(never)]
 pub(super) fn difference(lang: Lang, runs: [&Timeline; 2], steps: [Option<usize>; 2]) -> Html {
     if steps == [None; 2] {

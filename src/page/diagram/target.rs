@@ -1,4 +1,5 @@
-//! The things that can be pressed on the timeline. One listener serves them all, so each names itself in an attribute.
+//! The timeline's click targets. They share one listener, so each target identifies itself in the
+//! attribute `data-press`.
 
 use web_sys::Element;
 use yew::prelude::*;
@@ -10,10 +11,10 @@ pub(super) enum TimelineTarget {
     Axis,
     Step(usize),
     KeyMoment(usize),
-    /// The line of a message, and the grip of one that is under way.
+    /// A message's arrow, by the message's number. `Grip` is its drag handle while it is in flight.
     Arrow(u32),
     Grip(u32),
-    /// A place in the scene's timers.
+    /// An index into the scene's timers.
     Timer(usize),
     Name(NodeId),
     /// The button that folds or opens a lane.
@@ -57,12 +58,12 @@ impl TimelineTarget {
         })
     }
 
-    /// Wraps a drawing that a pointer can press. Keys get there by stepping.
+    /// Makes a drawing clickable but not focusable. Keyboard users reach it by stepping through the run.
     pub(super) fn area(self, class: Classes, name: &str, drawn: Html) -> Html {
         html! { <g {class} data-press={self.code()}><title>{ name }</title>{ drawn }</g> }
     }
 
-    /// Wraps a drawing that also takes the focus.
+    /// Makes a drawing clickable and focusable.
     pub(super) fn button(self, class: Classes, name: &str, drawn: Html) -> Html {
         html! { <g {class} data-press={self.code()} role="button" tabindex="0"><title>{ name }</title>{ drawn }</g> }
     }

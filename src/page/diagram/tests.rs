@@ -1,4 +1,4 @@
-//! The diagram of lessons, as the page asks for it.
+//! Tests of the timeline with the properties that the page passes to it.
 
 use super::layout::TimelineLayout;
 use super::*;
@@ -52,7 +52,7 @@ fn the_messages_that_a_text_names_are_labelled_under_the_stage() {
     ] {
         let run = part(lesson, number);
         let scene = laid_out(&mut TimelineLayout::default(), &run);
-        // The latest such messages to arrive.
+        // Check only the matching messages that arrived last.
         let named = scene.arrows.iter().rev().filter(|it| it.text.contains(wire)).take(times);
         assert_eq!(named.filter(|it| it.label.is_some()).count(), times, "{lesson}, part {number}");
     }

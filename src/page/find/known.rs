@@ -1,12 +1,12 @@
-//! Products and ideas that people ask for by name, the protocol that comes nearest, and what is different there.
+//! Products and concepts that users search for, each with the closest protocol and a note on the differences.
 
 use crate::words::Text;
 
 pub struct Known {
     pub names: &'static [&'static str],
-    /// Arena and protocol.
+    /// The closest protocol, as `arena/protocol`.
     pub nearest: &'static str,
-    /// With `{}` for the name that was looked for.
+    /// The note for the user. `{}` stands for the name that was searched for.
     pub word: Text,
 }
 

@@ -1,8 +1,8 @@
-//! Matches words, not letters: "Raft" is not in "overdraft", but "charged" is in "charges".
+//! Matches whole words by their stems: "Raft" does not match "overdraft", but "charged" matches "charges".
 
 use super::synonyms;
 
-/// Words that people type around the ones that count.
+/// Stop words, which are ignored unless the query has no other words.
 const FILLERS: &str =
     "a an the is are was were be been has have got gets my our i we it of to do does how why what";
 
@@ -11,7 +11,7 @@ const FILLERS: &str =
 pub(super) struct NormalizedText(String);
 
 impl NormalizedText {
-    /// Drops the differences between `Double-Spend`, `double spend` and `ｄｏｕｂｌｅ spend`.
+    /// Joins and normalises texts, so that `Double-Spend`, `double spend` and `ｄｏｕｂｌｅ spend` are equal.
     pub(super) fn of(texts: &[&str]) -> NormalizedText {
         let mut plain = String::from(" ");
         for letter in texts.iter().flat_map(|text| text.chars().chain([' '])).map(narrow) {
@@ -29,7 +29,7 @@ impl NormalizedText {
         NormalizedText(plain)
     }
 
-    /// Tells whether the text has a word, with any ending that grammar gives it.
+    /// Returns whether the text contains a word with the same stem as `word`.
     pub(super) fn has(&self, word: &str) -> bool {
         let wanted = stem(word);
         self.0.match_indices(&format!(" {wanted}")).any(|(at, _)| {
@@ -57,7 +57,7 @@ pub(super) struct Query {
     pub(super) text: NormalizedText,
     /// English words, and runs of Chinese characters.
     pub(super) words: Vec<String>,
-    /// Whether the beginning of a word is enough, as while somebody types it.
+    /// Whether words also match as prefixes, for a query that is still being typed.
     pub(super) is_unfinished: bool,
 }
 
@@ -77,13 +77,13 @@ impl Query {
         Query { text: NormalizedText::of(&[typed]), words, is_unfinished: false }
     }
 
-    /// Reads what somebody has typed, with the lessons' names in place of other ones.
+    /// Parses the user's input, replacing aliases with the names that the lessons use.
     pub(super) fn typed(typed: &str) -> Query {
         let rename = |text: String, (other, ours): &(&str, &str)| text.replace(other, ours);
         Query::new(&synonyms::OTHER_NAMES.iter().fold(typed.to_lowercase(), rename))
     }
 
-    /// Returns the query's text, and the topics' words for what it says in others: "again" adds "twice".
+    /// Returns the query's text plus each topic word for which it contains a synonym: "again" adds "twice".
     pub(super) fn with_synonyms(&self) -> NormalizedText {
         let mut texts = vec![self.text.0.as_str()];
         for (word, phrases) in synonyms::ALL {
@@ -97,7 +97,8 @@ impl Query {
         NormalizedText::of(&texts)
     }
 
-    /// Lists the longer English words, and each pair of Chinese characters: no spaces mark the words there.
+    /// Lists the English words of four or more letters, and all pairs of adjacent Chinese
+    /// characters, since Chinese has no spaces between words.
     pub(super) fn keywords(&self) -> Vec<String> {
         let mut keywords = Vec::new();
         for word in self.words.iter().filter(|word| word.len() > 3) {

@@ -22,7 +22,7 @@ struct Indexed {
     parts: Vec<NormalizedText>,
 }
 
-/// All lessons, the core first.
+/// The search index of all lessons, with the core lessons first.
 static INDEX: LazyLock<Vec<Indexed>> = LazyLock::new(|| {
     let mut index: Vec<_> = chapters::all().filter_map(Indexed::of).collect();
     sorted::sort_by_key(&mut index, |lesson| !lesson.is_core);
@@ -77,7 +77,7 @@ pub(super) fn nearest_lessons(query: &Query) -> Vec<&'static Arc<Lesson>> {
     let mut hits = Vec::new();
     for word in query.keywords() {
         let ids = by_text(&|lesson| lesson.subject.has(&word) || lesson.teaser.has(&word));
-        // A word that is on many covers tells nothing.
+        // Ignore a word that appears on too many covers to tell lessons apart.
         if ids.len() <= INDEX.len() / 3 {
             hits.extend(ids.into_iter().map(|id| (id, word.clone())));
         }
@@ -95,7 +95,7 @@ pub(super) fn nearest_lessons(query: &Query) -> Vec<&'static Arc<Lesson>> {
     ids.into_iter().take(OFFERED).filter_map(lessons::find).collect()
 }
 
-/// Lists the introduction to a query that is only a name, or those to the names that it compares.
+/// Lists the introductory lessons for a query that consists of one name, or that compares several names.
 fn introductions(query: &Query) -> Vec<&'static str> {
     let compares = !tables::asked_for(query).is_empty();
     let is_asked_for =
@@ -105,7 +105,8 @@ fn introductions(query: &Query) -> Vec<&'static str> {
     named.map(|(_, id)| *id).collect()
 }
 
-/// Lists the lessons that alone cover a protocol which the query names. That says more than any symptom beside it.
+/// Lists the lesson of each protocol that the query names, if the protocol has only one lesson.
+/// Such a match ranks above any symptom in the query.
 fn only_lessons_of_protocols(query: &Query) -> Vec<&'static str> {
     let named = catalog::entries().filter(|(entry, _)| query.mentions(entry.id));
     named
@@ -119,7 +120,8 @@ fn by_text(matches: &dyn Fn(&Indexed) -> bool) -> Vec<&'static str> {
     INDEX.iter().filter(|lesson| matches(lesson)).map(|lesson| lesson.id).collect()
 }
 
-/// Lists the lessons of the topics that match. A longer name says more: "lock stuck" comes before "stuck".
+/// Lists the lessons of the matching topics. Longer names are more specific, so "lock stuck" ranks
+/// above "stuck".
 fn by_topic(matches: &dyn Fn(&str) -> bool) -> Vec<&'static str> {
     let longest = |names: &str| names.split(", ").filter(|name| matches(name)).map(str::len).max();
     let mut topics: Vec<_> =

@@ -1,6 +1,6 @@
-//! The many ways to say the few words that symptoms are made of, and other names for things.
+//! Synonyms of the words that describe symptoms, and aliases of technical terms.
 
-/// A word of the topics' names, and the phrases that mean it, with commas between them.
+/// Pairs of a word used in topic names and its comma-separated synonyms.
 pub(super) const ALL: &[(&str, &str)] = &[
     (
         "twice",
@@ -55,7 +55,7 @@ pub(super) const ALL: &[(&str, &str)] = &[
     ("shipped", "ship, shipment, 发货"),
 ];
 
-/// Another name for a thing, in lower case, and the name that lessons, protocols and terms have for it.
+/// Pairs of a lower-case alias and the name that lessons, protocols and the glossary use.
 pub(super) const OTHER_NAMES: &[(&str, &str)] = &[
     ("watcher", "watch"),
     ("zk", "zookeeper"),

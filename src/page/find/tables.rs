@@ -4,13 +4,13 @@ use super::query::Query;
 use crate::lessons::chapters::{CHAPTERS, Chapter};
 use crate::page::table::DESIGNS;
 
-/// Words that ask for a comparison, with commas between them.
+/// Comma-separated words that ask for a comparison.
 const COMPARING: &str = "difference, vs, versus, compare, comparison, choose, which one, which design, \
     区别, 差别, 差异, 对比, 比较, 怎么选, 如何选, 选哪, 选型, 哪个好";
-/// Words that come with those, and name no subject.
+/// Filler words that accompany the words in `COMPARING` and name no subject.
 const AROUND: &str = "what’s between 有什么区别 区别是什么 如何选择";
 
-/// A chapter's id, the names of its subject, and those of the designs in its table.
+/// For each chapter: its id, the names of its subject, and the names of the designs in its table.
 const NAMES: &[(&str, &str, &str)] = &[
     ("retries", "retry, 重试", "webhook, reconciliation, 回调, 查单, 对账"),
     (
@@ -33,7 +33,8 @@ const NAMES: &[(&str, &str, &str)] = &[
     ("consensus", "consensus, replication, 共识", "Raft, Paxos, backup, 主备"),
 ];
 
-/// Lists the tables of which a query names two designs. If it asks for a difference, one name is enough.
+/// Lists the chapters whose table has two designs that the query names. One name is enough if the
+/// query explicitly asks for a comparison.
 pub(super) fn asked_for(query: &Query) -> Vec<&'static Chapter> {
     let count = |names: &str| names.split(", ").filter(|name| query.mentions(name)).count();
     let chapters = |is_meant: &dyn Fn(&Chapter, &str, &str) -> bool| -> Vec<&'static Chapter> {

@@ -1,4 +1,4 @@
-//! Symptoms, and the field's names for what lessons are about, where the lessons' own words are others.
+//! Maps symptoms and technical terms to lessons that describe them in other words.
 
 use crate::words::Text;
 
@@ -12,7 +12,7 @@ pub(crate) const SYMPTOMS: &[Text] = &[
     Text::new("two leaders", "脑裂"),
 ];
 
-/// Names with commas between them, and the lesson that introduces them.
+/// Pairs of comma-separated names and the lesson that introduces them.
 pub(super) const INTRODUCTIONS: &[(&str, &str)] = &[
     ("Redis, distributed lock, 分布式锁", "how-a-redis-lock-works"),
     ("ZooKeeper", "how-a-zookeeper-lock-works"),
@@ -25,8 +25,8 @@ pub(super) const INTRODUCTIONS: &[(&str, &str)] = &[
     ("Paxos", "how-paxos-works"),
 ];
 
-/// Names with commas between them, and the lessons to begin with. A query may have a name's words in any order,
-/// or their [synonyms](super::synonyms).
+/// Pairs of comma-separated names and the lessons to read first. A query matches a name if it
+/// contains the name's words, or their [synonyms](super::synonyms), in any order.
 pub(super) const ALL: &[(&str, &[&str])] = &[
     (
         "double spend, double spending, overdraft, overselling, race condition, check then act, \

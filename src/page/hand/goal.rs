@@ -1,4 +1,5 @@
-//! The one fault of a lesson's goal. In the hand it shows only its moment; its outcome comes with the drop.
+//! The fault that the learner places to reach a lesson's goal. While the fault is held, the stage
+//! shows only the step that it points at. The outcome appears after the drop.
 
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
@@ -14,10 +15,10 @@ use crate::page::run::Run;
 use crate::page::state::State;
 use crate::words::{Lang, Text};
 
-/// The steps after the script's own solution that are in sight, however narrow the window is.
+/// The minimum number of visible steps after the script's own solution, however narrow the window is.
 const STEPS_PAST_SOLUTION: usize = 8;
 
-/// Says how a goal's fault is placed.
+/// Returns the instruction for placing a goal's fault.
 pub(crate) fn how_to_place(fault: SpotFault) -> Text {
     if fault.hits_messages() {
         Text::new("Drag it onto an arrow of the timeline.", "把它拖到时间线的某个箭头上。")
@@ -32,7 +33,7 @@ pub(crate) fn how_to_place(fault: SpotFault) -> Text {
 }
 
 impl HeldFault {
-    /// Lays out the fault of the open goal, over a timeline with `room` for so many steps.
+    /// Creates the fault of the open goal. `room` is the number of steps that fit on the timeline.
     pub(super) fn of_goal(run: &Run, lang: Lang, room: usize) -> Option<HeldFault> {
         let lecture = run.lecture()?;
         let goal = lecture.goal_in_hand()?;
@@ -55,7 +56,7 @@ impl HeldFault {
 }
 
 impl State {
-    /// Tells whether the screen is a goal that hands out a fault.
+    /// Returns whether the screen shows a goal that gives the learner a fault to place.
     pub(crate) fn hands_out_fault(&self) -> bool {
         self.run().lecture().is_some_and(|lecture| lecture.goal_in_hand().is_some())
             && self.is_player_uncovered()
@@ -63,12 +64,12 @@ impl State {
 
     pub(super) fn take_goal_fault(&mut self, room: usize) -> Option<HeldFault> {
         self.end_own_try();
-        // The outcome belongs on the stage.
+        // Leave the timeline-only view, because the outcome is shown on the stage.
         self.view.take_if(|view| *view == View::Timeline);
         HeldFault::of_goal(self.run(), self.lang, room)
     }
 
-    /// Brings the stage to the moment under the hand.
+    /// Moves the stage to the step at which the goal's fault is aimed.
     pub(super) fn follow_goal_fault(&mut self) {
         let Some(held) = self.hand.as_mut().filter(|held| held.is_of_goal()).map(Rc::make_mut)
         else {
@@ -79,7 +80,7 @@ impl State {
             run.teach(|lecture| lecture.timeline_mut().seek(spot.after));
         }
         held.run = run.clone();
-        // An envelope stands for its arrow, whose place is the step that sent it.
+        // Map each envelope to its arrow's spot, which is at the step that sent the message.
         let on_stage = places_on_stage(&run.look(), &held.baseline, held.fault).into_iter();
         let places = on_stage.filter_map(|spot| {
             let mut places = held.places.iter().copied();
@@ -97,7 +98,7 @@ impl State {
         }
     }
 
-    /// Adds a place to the goal's map. Only the lanes are drawn again, so a run that plays is not disturbed.
+    /// Tries one more spot for the goal's hint. Only the lanes are redrawn, so playback is not disturbed.
     pub(super) fn paint_goal_hint(&self) {
         self.run().teach_aside(LessonState::paint_hint);
     }

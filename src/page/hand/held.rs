@@ -1,4 +1,5 @@
-//! A held fault: the run without it, its places there, and the outcomes of those that it has passed.
+//! A fault that the user has picked up: the run without the fault, the spots where it can be
+//! dropped, and the outcomes at the spots that it has been dragged over.
 
 use std::cell::RefCell;
 use std::ops::RangeInclusive;
@@ -17,7 +18,7 @@ use crate::page::run::Run;
 use crate::page::state::State;
 use crate::words::Lang;
 
-/// The steps that are played at a time. They fit into a frame, and are enough for most runs of a lock or a commit.
+/// The number of steps played at a time. They fit into one frame, and cover most runs of a lock or a commit.
 const SLICE: usize = 48;
 /// The fewest steps that the timeline shows, however narrow it is.
 const FEWEST_SHOWN: usize = 16;
@@ -33,12 +34,12 @@ pub(crate) enum FaultSource {
     Step(usize),
     /// The number of a message that a fault has hit.
     Arrow(usize),
-    /// The one that a lesson's goal hands out.
+    /// The fault that a lesson's goal gives the learner.
     Goal,
 }
 
 impl FaultSource {
-    /// Writes the attribute `data-fault`, by which an element can be dragged.
+    /// Returns the value of the attribute `data-fault`, which makes an element draggable.
     pub(crate) fn code(self) -> String {
         let (letter, number) = match self {
             Self::Tray(nth) => ('t', nth),
@@ -91,7 +92,7 @@ impl FaultSource {
     }
 }
 
-/// The thing that a held fault is over.
+/// The drop target under a held fault.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum FaultAim {
     Nothing,
@@ -111,7 +112,8 @@ impl FaultAim {
     }
 }
 
-/// The run of one place, while it is played to its end. `run` is `None` if the fault is not possible there.
+/// A run with the fault at one spot, being played to its end. `run` is `None` if the fault is not
+/// possible there.
 struct PlaceTrial {
     spot: Spot,
     run: Option<(Timeline, PlayOut)>,
@@ -119,32 +121,33 @@ struct PlaceTrial {
 
 #[derive(Clone)]
 pub(crate) struct HeldFault {
-    /// The user's run, which waits.
+    /// The user's run, which is paused while the fault is held.
     pub(super) run: Run,
     pub(super) was_playing: bool,
     pub(super) lang: Lang,
     pub(super) source: FaultSource,
     pub(super) fault: SpotFault,
     pub(super) baseline: Rc<Baseline>,
-    /// The last step that can come into sight.
+    /// The last step that scrolling can reach.
     pub(super) last_step: usize,
-    /// The steps in sight, and the places among them.
+    /// The visible steps, and the spots within them where the fault can be dropped.
     pub(super) steps: RangeInclusive<usize>,
     pub(super) places: Rc<[Spot]>,
-    /// The places of the machines or envelopes that it can strike at the current step.
+    /// The spots of the machines or envelopes that the fault can hit at the current step.
     pub(super) on_stage: Rc<[Spot]>,
     pub(super) aim: FaultAim,
     pub(super) marks: Vec<Rc<SpotMark>>,
-    /// The places that were passed before they got their mark.
+    /// The spots that the fault was dragged over, queued to be tried and marked.
     passed: Vec<Spot>,
     /// The places at which the fault turned out not to be possible.
     refused: Vec<Spot>,
     trial: Rc<RefCell<Option<PlaceTrial>>>,
-    /// The last run that was played for an aim, at its damage or its end.
+    /// The most recently tried target and its run, positioned at the damage or at the end.
     result: Option<(FaultAim, Run)>,
 }
 
-/// The state holds it in an `Rc`, and each change of a shared one makes a copy.
+/// Compares by address. The state holds the fault in an `Rc` and copies it on write, so a change to
+/// a shared fault gives a new address.
 impl PartialEq for HeldFault {
     fn eq(&self, other: &HeldFault) -> bool {
         std::ptr::eq(self, other)
@@ -152,7 +155,7 @@ impl PartialEq for HeldFault {
 }
 
 impl HeldFault {
-    /// Creates a fault that is over nothing, with no places in sight yet.
+    /// Creates a held fault with no target and no visible spots yet.
     pub(super) fn new(
         run: &Run,
         lang: Lang,
@@ -188,7 +191,7 @@ impl HeldFault {
         let middle = match mine {
             Some(mine) => mine.after,
             None if state.is_endless() => run.position(),
-            // Whoever has watched a run to its end looks for a place from its start.
+            // A user who has watched the run to its end looks for a spot from the start.
             None if run.position() >= last_decisive_step(&baseline.run) => 0,
             None => run.position(),
         };
@@ -207,7 +210,7 @@ impl HeldFault {
         (!held.places.is_empty()).then_some(held)
     }
 
-    /// Tells whether it was taken out of the run, and not from the tray.
+    /// Returns whether the fault was taken out of the run, rather than from the tray or a goal.
     pub(super) fn is_from_run(&self) -> bool {
         !matches!(self.source, FaultSource::Tray(_) | FaultSource::Goal)
     }
@@ -261,7 +264,7 @@ impl HeldFault {
     }
 
     pub(super) fn aim_at(&mut self, aim: FaultAim) {
-        // A quick hand skips places, which get their marks all the same.
+        // A fast drag skips spots. Queue the skipped spots too, so that they get their marks.
         if let (FaultAim::Timeline(from), FaultAim::Timeline(to)) = (self.aim, aim)
             && !self.is_of_goal()
         {
@@ -280,7 +283,7 @@ impl HeldFault {
         self.work();
     }
 
-    /// Returns the place whose run is to be played next: the one under the hand comes first.
+    /// Returns the next spot to try. The spot under the pointer comes first.
     pub(super) fn untried(&self) -> Option<Spot> {
         let aimed = if self.is_pending() { self.aim.spot() } else { None };
         let is_new = |spot: &Spot| self.mark(*spot).is_none() && !self.refused.contains(spot);
@@ -320,12 +323,12 @@ impl HeldFault {
         self.result = Some((self.aim, run));
     }
 
-    /// Lists the user's other faults that no longer happen in `run`, the result of the aim.
+    /// Lists the user's other faults that no longer happen in `run`, the run for the current target.
     pub(super) fn lapses(&self, run: &Timeline) -> Vec<Lapse> {
         self.baseline.lapses(run, self.aim.spot().map(|spot| spot.after + 1))
     }
 
-    /// Tells whether the fault cannot strike at the place under the hand.
+    /// Returns whether the fault is impossible at the spot under the pointer.
     pub(super) fn is_refused(&self) -> bool {
         self.aim.spot().is_some_and(|spot| self.refused.contains(&spot))
     }
@@ -346,7 +349,8 @@ impl HeldFault {
             && !self.is_refused()
     }
 
-    /// Returns the run for the stage. Under the hand, the stage stands still. While an outcome is pending, it is veiled.
+    /// Returns the run to show on the stage. While the fault is over the stage, this is the user's
+    /// unchanged run. While an outcome is pending, the view dims the previous result.
     pub(crate) fn staged(&self) -> &Run {
         match (self.aim, &self.result) {
             (FaultAim::Timeline(_) | FaultAim::Out, Some((_, run))) if !self.is_refused() => run,
@@ -368,7 +372,8 @@ impl HeldFault {
     }
 }
 
-/// Lists the places on the stage of `run`. There are none if its baseline does not come to the current step.
+/// Lists the spots on the stage that `fault` can hit. The list is empty if `baseline` diverges from
+/// `run` before the current step.
 pub(super) fn places_on_stage(run: &Timeline, baseline: &Baseline, fault: SpotFault) -> Vec<Spot> {
     let here = run.position();
     if !baseline.run.branch().log().starts_with(&run.branch().log()[..here]) {

@@ -1,7 +1,7 @@
-//! A fault in the user's hand: it is taken from the tray or from the run, moved from place to place, and dropped.
+//! Drag and drop of faults, from the tray or from within the run.
 //!
-//! The user's run does not change until the drop. Meanwhile the page tries each place in a few steps at a time, so that
-//! a long run cannot hold the pointer up.
+//! The user's run does not change until the drop. Meanwhile the page previews each spot by playing
+//! a few steps at a time, so that a long run does not block pointer events.
 
 pub(super) mod goal;
 mod held;
@@ -31,10 +31,10 @@ const NO_PLACE: Text = Text::new(
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum HandMessage {
-    /// Pick a fault up, over a timeline that has room for so many steps.
+    /// Pick a fault up. The number says how many steps fit on the timeline.
     Take(FaultSource, usize),
     Aim(FaultAim),
-    /// Move it to the next place of its lane, or to the one before.
+    /// Move the held fault to the next or the previous spot on its lane.
     Nudge {
         later: bool,
     },
@@ -44,7 +44,7 @@ pub(crate) enum HandMessage {
     },
     /// Play a few steps of the place that is being tried.
     Work,
-    /// Try one more place for a goal's map.
+    /// Try one more spot for a goal's hint.
     PaintHint,
     Drop,
     Cancel,
@@ -57,7 +57,7 @@ impl State {
             && self.guise != DisplayMode::Embedded
             && self.is_player_uncovered()
             && !self.lacks_interpreter()
-            // A recording has only the faults that were made with it.
+            // A recorded program can replay only the faults that it was recorded with.
             && self.run().look().setup().settings.program().and_then(|program| program.versions()).is_none()
     }
 
@@ -112,7 +112,7 @@ impl State {
         self.selected = None;
     }
 
-    /// Leaves the run as it was before the fault was taken.
+    /// Cancels the drag, and resumes playback if the run was playing before.
     pub(super) fn put_fault_back(&mut self) {
         if let Some(held) = self.hand.take() {
             self.playing = held.was_playing;
@@ -124,7 +124,8 @@ impl State {
             return self.put_fault_back();
         };
         let lapses = self.hand.take().map(|held| held.lapses(&run)).unwrap_or_default();
-        // A cluster is live again after the last fault, where the next one can follow without a branch.
+        // Cut a cluster's run after its last fault, so that it runs live again and the next fault
+        // needs no branch.
         if self.is_endless() && !self.still {
             let last =
                 run.branch().log().iter().rposition(|entry| matches!(entry.by, By::Hand { .. }));
@@ -133,7 +134,8 @@ impl State {
         self.watch_from(run, step, lapses);
     }
 
-    /// Shows another course of the run, and plays it from `step`. Where motion is unwanted, it goes to the result.
+    /// Replaces the shown run with `run` and plays it from `step`. With reduced motion, jumps to
+    /// the result instead.
     pub(super) fn watch_from(&mut self, mut run: Timeline, step: usize, lapses: Vec<Lapse>) {
         if self.still {
             seek_result(&mut run);
@@ -148,7 +150,7 @@ impl State {
         self.playing = !self.still;
     }
 
-    /// Lets go of a fault whose run has changed or gone out of sight.
+    /// Discards the held fault if its run has changed or is no longer visible.
     pub(super) fn end_stale_hand(&mut self) {
         let Some(held) = &self.hand else { return };
         if held.run != *self.run()

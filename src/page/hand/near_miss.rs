@@ -12,7 +12,7 @@ const EARLIER: Text = Text::new("One step earlier ({}): {}.", "再早一步（{}
 const LATER: Text = Text::new("One step later ({}): {}.", "再晚一步（{}）：{}。");
 const OTHER_MESSAGE: Text =
     Text::new("A message next to it matters. {}: {}.", "换成紧挨着的消息就会出事。{}：{}。");
-/// The neighbours that are tried, and the steps after which one is given up: the page waits for them.
+/// The limits on neighbouring spots to try and on steps per spot. The page blocks during this search.
 const MOST_TRIED: usize = 6;
 const MOST_STEPS: usize = 300;
 
@@ -22,7 +22,8 @@ pub(super) struct NearMiss {
 }
 
 impl NearMiss {
-    /// Tries the fault that `baseline` lacks at the places next to its own, unless its run is harmed anyway.
+    /// Tries the fault that was removed from `baseline` at the neighbouring spots. Returns `None`
+    /// if the user's run already shows harm, or if no neighbour does.
     pub(super) fn of(baseline: &Baseline, lang: Lang) -> Option<NearMiss> {
         let mine =
             baseline.mine.as_ref().filter(|mine| SpotOutcome::harm_of(&mine.run).is_none())?;

@@ -9,7 +9,7 @@ use crate::page::playground::cluster;
 use crate::words::narrate::{phrase, span, spoken_names, subject};
 use crate::words::{Lang, say};
 
-/// Names a spot of `run`, which lacks the fault. “It” is the fault's victim.
+/// Describes a spot of `run`, the run without the fault. In the text, “it” is the node that the fault hits.
 pub(super) fn place_name(lang: Lang, run: &Timeline, spot: Spot) -> String {
     let name = match spot.target {
         SpotTarget::Lane
@@ -80,7 +80,7 @@ fn between_steps(lang: Lang, run: &Timeline, spot: Spot) -> Option<String> {
     })
 }
 
-/// Says what a step does last if it `is_past`, and else what it does first.
+/// Describes a step by its last action if `is_past` is true, or else by its first action.
 fn step_clause(
     lang: Lang,
     run: &Timeline,

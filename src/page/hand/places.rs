@@ -12,7 +12,7 @@ pub(super) fn order(spot: &Spot) -> (usize, u32, u64) {
     (spot.after, within_step, spot.wait_us)
 }
 
-/// Lists the places to which a fault at `spot` can slide: those of its lane, or all messages.
+/// Lists the spots to which a fault at `spot` can slide: the spots on the same lane, or all messages.
 pub(super) fn row(places: &[Spot], spot: Spot) -> impl Iterator<Item = Spot> {
     let is_message = matches!(spot.target, SpotTarget::Message(_));
     places.iter().copied().filter(move |place| is_message || place.node == spot.node)

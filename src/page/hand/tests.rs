@@ -219,7 +219,7 @@ fn a_run_that_is_dropped_ends_as_it_was_shown() {
             );
             send(&mut page, HandMessage::Drop);
             assert_eq!((page.run().look().position(), page.playing), (spot.after, true), "{case}");
-            // Its script shares nothing with the run that was shown.
+            // Replay from the script, so that no state is shared with the previewed run.
             let mut played =
                 Script::parse(&scripts::whole(&page.run().look())).unwrap().play().timeline;
             if played.len() < shown.len() {

@@ -18,8 +18,8 @@ pub(super) const TRAY: [SpotFault; 6] = [
     SpotFault::SecondRequest,
 ];
 
-/// Gives a fault the length that its kind has in the protocol's suggestions. Without one, a crash is for good, and
-/// another fault outlasts the time-outs.
+/// Gives a fault the length that its kind has in the protocol's suggestions. If no suggestion has
+/// that kind, a crash is permanent and any other fault outlasts the time-outs.
 pub(super) fn with_length(kind: SpotFault, run: &Timeline) -> SpotFault {
     let suggested = stories::suggestions(run.setup().entry)
         .flat_map(|script| interference::list(&Timeline::new(script.setup, script.rules), 0))

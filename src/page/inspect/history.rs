@@ -1,6 +1,6 @@
-//! The History tab: each call with its answer, and whether they are linearizable.
+//! The History tab: each call with its answer, and whether the history is linearizable.
 //!
-//! The tab has a worker of its own, so that it neither waits for a search nor ends one.
+//! The tab has its own worker, so that it neither waits for a running search nor cancels it.
 
 use yew::prelude::*;
 
@@ -64,7 +64,7 @@ pub(super) fn HistoryTab(HistoryTabProps { run, is_playing }: &HistoryTabProps) 
     };
     let block = |block: &Block| match block {
         Block::Bars(moments, lanes) => operations(*moments, lanes, &act),
-        // It repeats the sentences of the bars.
+        // The list only repeats the bars' sentences.
         Block::List(_) => Html::default(),
         Block::Text(gloss) if gloss.tone == Tone::Quiet && blocks.len() > 1 => html! {
             <details><summary>{ HOW_TO_READ.say(lang) }</summary><p class="gloss">{ &gloss.text }</p></details>

@@ -10,7 +10,7 @@ use crate::words::{Lang, Text, Ui};
 
 pub(super) const INSPECT: Text = Text::new("Inspect", "查看详情");
 
-/// A tab of Inspect. The released [`Tab`] cannot gain the last two.
+/// A tab of Inspect. [`Tab`] is released, so `History` and `Script` cannot be added to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub(crate) enum InspectTab {
@@ -47,7 +47,8 @@ impl InspectTab {
 }
 
 impl State {
-    /// Returns the tab that is in sight. A lesson shows none that was opened outside the lessons, and a review none at all.
+    /// Returns the visible tab. A lesson hides a tab that was opened outside the lessons, and a
+    /// review hides all tabs.
     pub(crate) fn inspected(&self) -> Option<InspectTab> {
         let run = self.run();
         if run.lecture().is_some() && !self.shows_tools || run.review_task().is_some() {
@@ -63,7 +64,7 @@ impl State {
         self.tabs.clear();
     }
 
-    /// Opens or closes a released panel. Inspect shows the one that was opened last.
+    /// Opens or closes a `Tab` of the released API. Inspect shows the tab that was opened last.
     pub(super) fn toggle_tab(&mut self, tab: Tab) {
         let is_lesson = self.run().lecture().is_some();
         let was_open = self.tabs.contains(&tab) && (self.shows_tools || !is_lesson);

@@ -94,7 +94,8 @@ struct InspectTabsProps {
     open: InspectTab,
 }
 
-/// The row of tabs. The arrow keys stay with the run, so that one can step while a tab has the focus.
+/// Draws the row of tabs. The arrow keys do not switch tabs, so they still step through the run
+/// while a tab has the focus.
 #[component]
 fn InspectTabs(&InspectTabsProps { open }: &InspectTabsProps) -> Html {
     let (lang, send) = (use_lang(), use_send());
@@ -112,7 +113,7 @@ fn InspectTabs(&InspectTabsProps { open }: &InspectTabsProps) -> Html {
     }
 }
 
-/// Brings the drawer into sight when it opens, and takes the focus there and back.
+/// Scrolls to the drawer and focuses it when it opens. Returns the focus to the Inspect button when it closes.
 #[hook]
 pub(crate) fn use_sight_of_drawer(is_open: bool) {
     let before = use_mut_ref(|| is_open);

@@ -1,4 +1,4 @@
-//! The few whole lines that a lesson's part calls in.
+//! Chooses the short excerpt of a listing that a lesson's part shows.
 
 use std::ops::{Range, RangeInclusive};
 
@@ -6,8 +6,8 @@ use crate::listings::{Line, LineId, Listings};
 
 const MOST_LINES: usize = 8;
 
-/// Chooses lines in a row around the first that is `wanted`, all of one function: the next line, others that are wanted
-/// too, and then the rest of its paragraph.
+/// Returns a role and a range of lines around the first `wanted` line, within one function. Adds
+/// the next line first, then other wanted lines, then the rest of the paragraph.
 pub(super) fn around(
     listings: &Listings,
     wanted: &[LineId],
@@ -33,7 +33,7 @@ pub(super) fn around(
             _ => {}
         }
     }
-    // It neither begins nor ends in the middle of a statement or a block.
+    // Trim the excerpt so that it neither begins nor ends in the middle of a statement or a block.
     let depth = |at: &usize| match lines[*at].code.trim() {
         "" | "}" => usize::MAX,
         _ => indent(&lines[*at]),
@@ -47,7 +47,8 @@ fn indent(line: &Line) -> usize {
     line.code.len() - line.code.trim_start().len()
 }
 
-/// Finds the function that has a line, with its annotations. SQL has no functions, and is taken whole.
+/// Returns the range of the function that contains `line`, including annotations. For SQL, which
+/// has no functions, returns the whole listing.
 fn function_with(lines: &[Line], line: usize) -> Range<usize> {
     let is_annotation = |at: usize| lines[at].code.starts_with('@');
     let opens =

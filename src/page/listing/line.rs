@@ -31,9 +31,9 @@ pub(super) struct LineProps {
     pub(super) number: Option<u32>,
     pub(super) syntax: Syntax,
     pub(super) row: Row,
-    /// Whether it is the line that matters most now, which takes the keyboard's focus.
+    /// Whether this is the most relevant line now. Only that line is in the tab order.
     pub(super) is_current: bool,
-    /// `None` for a line that no step can run.
+    /// The click handler, or `None` for a line that cannot be selected.
     pub(super) on_select: Option<Callback<LineId>>,
     /// Whether selecting the line marks it, in a review.
     pub(super) is_marking: bool,

@@ -1,6 +1,7 @@
 //! The code beside the picture: each role's listing, with a badge on the line that each machine is on.
 //!
-//! `rows` decides what each line shows, in plain Rust. `panel` and `line` draw that, and `sight` scrolls to it.
+//! `rows` decides what each line shows, in plain Rust. `panel` and `line` draw the lines, and
+//! `scroll` keeps the relevant lines visible.
 
 mod excerpt;
 mod line;

@@ -1,4 +1,4 @@
-//! The panel of listings, and what a selected line offers.
+//! The panel of listings, and the menu of a selected line.
 
 use web_sys::Element;
 use yew::prelude::*;
@@ -54,24 +54,25 @@ pub(crate) struct PanelProps {
     /// The steps of an open "Why?".
     #[prop_or_default]
     pub(crate) causes: Vec<usize>,
-    /// Shows only a few lines: around the first with this text, or if it is empty those that matter now.
+    /// If set, the panel shows only the lines around the first line that contains this text. An
+    /// empty text selects the currently relevant lines.
     #[prop_or_default]
     pub(crate) excerpt: Option<String>,
 }
 
-/// A line that was selected. It stays so until the playhead moves.
+/// The selected line. The selection ends when the playhead moves.
 #[derive(Clone)]
 struct Selected {
     line: LineId,
     run: Run,
     step: usize,
-    /// Whether that step runs the line.
+    /// Whether `step` runs the line.
     is_reached: bool,
-    /// Whether that step runs other lines, too.
+    /// Whether `step` runs other lines, too.
     is_shared: bool,
 }
 
-/// The panel's memory between frames.
+/// The state that the panel keeps between renders.
 struct PanelState {
     follower: ListingTracker,
     run: Run,
@@ -79,7 +80,8 @@ struct PanelState {
 }
 
 impl PanelState {
-    /// Selects a line, and returns the step to go to. A line that has just run keeps the playhead, at the first press.
+    /// Selects a line, and returns the step to go to. The first click on a line that has just run
+    /// does not move the playhead.
     fn select(&mut self, line: LineId) -> usize {
         let timeline = self.run.look();
         let here = timeline.position();
@@ -131,7 +133,7 @@ pub(crate) fn CodePanel(PanelProps { run, causes, excerpt }: &PanelProps) -> Htm
         excerpt.as_ref().filter(|text| !text.is_empty()).and_then(|text| listings.line_with(text));
     let selected = kept.selected.as_ref().map(|selected| selected.line);
     let mut wanted: Vec<LineId> = selected.into_iter().chain(named).chain(wanted).collect();
-    // A phone may show only the first, so that is no mere comment.
+    // A phone may show only the first wanted line, so that line must contain code, not just a comment.
     let has_code = |id: &LineId| !listings.roles[id.role].lines[id.line].code.trim().is_empty();
     if let Some(nth) = wanted.iter().position(has_code) {
         wanted.swap(0, nth);
@@ -155,7 +157,7 @@ pub(crate) fn CodePanel(PanelProps { run, causes, excerpt }: &PanelProps) -> Htm
     };
     if let Some(few) = few {
         let Some((role, lines)) = few else { return Html::default() };
-        // The stage has the values that were read.
+        // Omit the values that were read, because the stage shows them.
         let row = |nth: usize| Row { readings: Vec::new(), ..of_roles[role][nth].clone() };
         let lines = lines.map(|nth| line(LineId { role, line: nth }, row(nth)));
         let title = title(lang, &listings.roles[role], &names);
@@ -195,7 +197,8 @@ pub(crate) fn CodePanel(PanelProps { run, causes, excerpt }: &PanelProps) -> Htm
     }
 }
 
-/// Keeps lines in sight, and draws again while the run is being read. Returns the panel and the box of its roles.
+/// Keeps the `wanted` lines visible, and redraws until the tracker has reached the playhead.
+/// Returns references to the panel and to the container of its roles.
 #[hook]
 fn use_sight(wanted: Vec<LineId>, is_behind: bool) -> (NodeRef, NodeRef) {
     let (panel, roles, redraw) = (use_node_ref(), use_node_ref(), use_force_update());
@@ -209,7 +212,7 @@ fn use_sight(wanted: Vec<LineId>, is_behind: bool) -> (NodeRef, NodeRef) {
     (panel, roles)
 }
 
-/// Names a role, and its machine if only one runs it.
+/// Returns a role's title, with the machine's name if only one machine has the role.
 fn title(lang: Lang, listing: &Listing, names: &[String]) -> String {
     let title = phrase(lang, &listing.title);
     match listing.nodes[..] {
@@ -300,7 +303,7 @@ fn faults(node: NodeId) -> [(Text, Action, Option<Span>); 3] {
     ]
 }
 
-/// Goes back over faults, which run no code.
+/// Returns a copy of the run, rewound to the last step that ran a rule. Faults run no code.
 fn at_last_rule(run: &Timeline) -> Timeline {
     let has_rule = |step: &usize| run.record(*step).is_some_and(|record| record.rule.is_some());
     let mut earlier = run.clone();
@@ -308,7 +311,7 @@ fn at_last_rule(run: &Timeline) -> Timeline {
     earlier
 }
 
-/// The button that shows the simulator's own source of the current step.
+/// Draws the button that shows the simulator's Rust source for the current step.
 #[component]
 fn RustButton(PanelProps { run, .. }: &PanelProps) -> Html {
     let (lang, timeline) = (use_lang(), run.look());

@@ -13,12 +13,12 @@ use crate::page::run::Run;
 use crate::protocols::simulation::Health;
 use crate::scene::palette;
 
-/// One frame reads at most so many new steps of a run.
+/// The maximum number of new steps that the tracker reads per frame.
 const STEPS_A_FRAME: usize = 400;
-/// The search for a line's next step goes so far beyond the playhead.
+/// The number of steps after the playhead that are searched for a line's next execution.
 const STEPS_AHEAD: usize = 2_000;
 
-/// A machine as a line shows it.
+/// The badge that represents a machine on a line.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Badge {
     pub(super) name: String,
@@ -42,16 +42,16 @@ pub(super) enum Change {
 pub(super) struct Row {
     pub(super) badges: Vec<Badge>,
     pub(super) readings: Vec<(Badge, Reading)>,
-    /// Whether the current step ran it.
+    /// Whether the current step ran the line.
     pub(super) has_run: bool,
-    /// `Some` if the latest change of settings, or the lesson's cure, has changed it.
+    /// The kind of change, if the latest change of settings or the lesson's cure has altered the line.
     pub(super) change: Option<Change>,
     pub(super) is_to_blame: bool,
     /// Whether banks are in doubt. If they are on the line to blame, they are right to wait there.
     pub(super) is_in_doubt: bool,
-    /// Whether the learner has marked it in a review, wrongly.
+    /// Whether the learner has wrongly marked the line in a review.
     pub(super) is_cleared: bool,
-    /// The steps of an open "Why?" that ran it.
+    /// The steps of an open "Why?" that ran the line.
     pub(super) causes: Vec<usize>,
 }
 
@@ -60,7 +60,7 @@ pub(super) struct Rows {
     pub(super) of_roles: Vec<Vec<Row>>,
     /// The lines to keep in sight, the most important first.
     pub(super) wanted: Vec<LineId>,
-    /// Whether the run has yet to be read up to the playhead. Until then, nothing is marked.
+    /// Whether the tracker has not yet reached the playhead. Until it does, only changed lines are marked.
     pub(super) is_behind: bool,
 }
 
@@ -69,7 +69,7 @@ pub(super) struct ListingTracker {
     pub(super) tracker: Tracker,
     /// The lesson that the run belongs to.
     lesson: Option<&'static str>,
-    /// The listings to compare with, and the effect of the change from them.
+    /// The listings before the last change, and the effect of that change.
     before: Option<(Rc<Listings>, Change)>,
 }
 
@@ -170,7 +170,8 @@ impl ListingTracker {
         rows
     }
 
-    /// Makes a row for each line, and finds the changed ones. If most are, this is other code, and none is marked.
+    /// Creates a row for each line, marking only the changed lines. If most of a role's lines
+    /// differ, the listing counts as different code and no line is marked.
     fn unmarked(&self) -> Vec<Vec<Row>> {
         let is_new = |code: &str| {
             self.before.as_ref().is_some_and(|(before, _)| {
@@ -195,7 +196,8 @@ impl ListingTracker {
         of_roles
     }
 
-    /// Places badges and values. The machine that acted last is wanted in sight first, then the `culprit` or its cure.
+    /// Adds the machines' badges and values. Scrolling prefers the line of the machine that acted
+    /// last, then `culprit` or its cure.
     fn mark_machines(&self, run: &Timeline, culprit: Option<LineId>, rows: &mut Rows) {
         let (step, world, listings) = (run.position(), run.world(), self.tracker.listings());
         let line_of = |node: NodeId| {
@@ -216,7 +218,7 @@ impl ListingTracker {
             };
             let position = self.tracker.position(node, step);
             let badge = Badge { name, colour, health, has_ended: position.has_ended };
-            // Of a task that has ended, only a value that misled it still matters.
+            // After a task has ended, show only its stale values.
             for reading in
                 position.readings.iter().filter(|reading| reading.is_stale || !position.has_ended)
             {
@@ -230,7 +232,8 @@ impl ListingTracker {
         self.tracker.lines_at(step).for_each(|line| rows.want(line).has_run = true);
     }
 
-    /// Finds the next step that runs a line, also beyond the steps taken so far; or else the run's first such step.
+    /// Finds the next step that runs `line`, playing ahead if necessary. Wraps around to the first
+    /// such step of the run.
     pub(super) fn next_step_of(&mut self, line: LineId, run: &Timeline) -> Option<usize> {
         let (here, mut ahead) = (run.position(), run.clone());
         for step in here + 1..=here + STEPS_AHEAD {
@@ -247,7 +250,7 @@ impl ListingTracker {
 }
 
 impl Rows {
-    /// Asks for the changed lines to be in sight.
+    /// Adds the changed lines to the lines to keep visible.
     fn want_changes(&mut self) {
         for (role, lines) in self.of_roles.iter().enumerate() {
             let changed = (0..lines.len()).filter(|line| lines[*line].change.is_some());
@@ -255,7 +258,7 @@ impl Rows {
         }
     }
 
-    /// Asks for a line to be in sight, and returns its row.
+    /// Adds a line to the lines to keep visible, and returns its row.
     fn want(&mut self, id: LineId) -> &mut Row {
         self.wanted.push(id);
         &mut self.of_roles[id.role][id.line]

@@ -6,9 +6,10 @@ use yew::prelude::*;
 
 use crate::listings::LineId;
 
-/// Shows as many of the `wanted` lines as fit, the first ones first. The page itself stays where it is.
+/// Scrolls to as many of the `wanted` lines as fit, preferring earlier entries. The page itself
+/// does not scroll.
 pub(super) fn scroll_to(roles: &Element, wanted: &[LineId]) {
-    // The neighbours of the first line come last, as its context.
+    // Add the first line's neighbours as context, with the lowest priority.
     let around = wanted
         .first()
         .map(|id| [-1, 1, -2].map(|by| LineId { line: id.line.saturating_add_signed(by), ..*id }));
@@ -26,7 +27,7 @@ pub(super) fn scroll_to(roles: &Element, wanted: &[LineId]) {
     show(roles, &mut wanted.iter().filter_map(|id| find(section(id.role))));
 }
 
-/// Centres those children of a scrolling box that fit together, unless they are in sight.
+/// Scrolls `room` to centre as many of `children` as fit together, unless they are already visible.
 fn show(room: &Element, children: &mut dyn Iterator<Item = Element>) {
     let height = room.client_height();
     let spans = children.map(Element::unchecked_into::<HtmlElement>);
@@ -38,7 +39,7 @@ fn show(room: &Element, children: &mut dyn Iterator<Item = Element>) {
     if let Some((top, bottom)) = fitting
         && (top < room.scroll_top() || bottom > room.scroll_top() + height)
     {
-        // The upper edge falls between two children.
+        // Align the top edge with a child, so that no child is cut off there.
         let centred = top.min((top + bottom - height) / 2);
         let all = std::iter::successors(room.first_element_child(), Element::next_element_sibling);
         let mut tops = all.map(|child| child.unchecked_into::<HtmlElement>().offset_top());

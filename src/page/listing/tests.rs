@@ -5,7 +5,6 @@ use crate::listings::LineId;
 use crate::page::run::Run;
 use crate::protocols::simulation::Health;
 
-/// A lesson with its code.
 struct LessonWithCode {
     run: Run,
     follower: ListingTracker,

@@ -24,7 +24,8 @@ pub(super) struct MenuContent {
     pub(super) usual: Vec<MenuChoice>,
     /// The choices behind More.
     pub(super) rare: Vec<MenuChoice>,
-    /// The node whose rare faults are behind More, too. Listing them plays ahead, so that waits until they are shown.
+    /// The node whose rare faults are also behind More. Listing them plays the run ahead, so they
+    /// are listed only when More is opened.
     pub(super) node: Option<NodeId>,
     /// The reasons why usual choices are missing.
     pub(super) remarks: Vec<String>,
@@ -33,7 +34,7 @@ pub(super) struct MenuContent {
 }
 
 impl FaultMenu<'_> {
-    /// Points to the one fault that a goal hands out. Returns `None` where no such goal is open.
+    /// Returns a menu that only explains how to place the goal's fault, or `None` if no such goal is open.
     fn goal_content(&self) -> Option<MenuContent> {
         const ONE_FAULT: Text = Text::new("You have one fault here", "本题只有一个故障可用");
         let how = how_to_place(self.run.lecture()?.goal_in_hand()?.fault.kind);
@@ -41,7 +42,7 @@ impl FaultMenu<'_> {
         Some(MenuContent { title, remarks, ..MenuContent::default() })
     }
 
-    /// Returns the menu of a subject, unless that has gone.
+    /// Returns the menu for `subject`, or `None` if the subject no longer exists.
     pub(super) fn content(&self, subject: &MenuSubject, length: Span) -> Option<MenuContent> {
         self.goal_content().or_else(|| match *subject {
             MenuSubject::Selected(Selection::Node(node)) => self.node_content(node, length),
@@ -82,7 +83,7 @@ impl FaultMenu<'_> {
     /// Lists a node's faults behind More, beginning with the crashes within a step.
     pub(super) fn rare_for_node(&self, node: NodeId) -> Vec<MenuChoice> {
         let run = self.run.look();
-        // Whoever sees what a step has sent may want it not to have left.
+        // A user who sees what the node has just sent may want to crash it before the send.
         let has_acted = run.index().node(run.position()) == Some(node)
             && run.world().health(node) == Some(Health::Up);
         let mut choices =
@@ -94,7 +95,7 @@ impl FaultMenu<'_> {
         choices
     }
 
-    /// Offers the crashes within a step of the run, each of which goes back to before it.
+    /// Lists the crashes within a step that was already taken. Each choice first rewinds to before that step.
     pub(super) fn within_taken_step(&self, step: usize) -> Vec<MenuChoice> {
         let crashes = self.within_step(&self.run.look(), step);
         crashes.into_iter().map(|crash| crash.after(step - 1)).collect()
@@ -113,7 +114,7 @@ impl FaultMenu<'_> {
         Some(content)
     }
 
-    /// Offers the faults of the message that arrives in a step, or else those of the step's node.
+    /// Returns the menu for the message that arrives in `step`, or for the step's node if no message arrives.
     fn step_content(&self, step: usize, length: Span) -> Option<MenuContent> {
         let run = self.run.look();
         let record = run.record(step)?;
@@ -134,7 +135,7 @@ impl FaultMenu<'_> {
         Some(content)
     }
 
-    /// Offers the faults of a message that is under way after `step`.
+    /// Returns the menu for a message that is in flight after `step`.
     fn message_content(&self, at: InFlight, text: &str, step: usize, length: Span) -> MenuContent {
         let (world, said) = (self.run.look().branch().world(step), diagram(self.lang));
         let names = world.names();

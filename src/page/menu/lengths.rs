@@ -19,10 +19,10 @@ const TIMER: Text = Text::new("the {1} timer ({0})", "{}（{}）");
 
 /// The lengths that are always offered.
 const USUAL: [Span; 4] = [Span::s(1), Span::s(5), Span::s(15), Span::s(40)];
-/// The lengths that are offered where one is the first to outlast a timer.
+/// Further lengths. Each is offered only if it is the shortest length that outlasts some timer.
 const OTHERS: [Span; 6] =
     [Span::ms(100), Span::s(90), Span::s(300), Span::s(900), Span::s(2_400), Span::s(7_200)];
-/// The steps without faults in which timers are looked for.
+/// The number of fault-free steps that are played to discover timers.
 const STEPS: u32 = 80;
 
 /// Picks a usual length that outlasts a timer, so that the fault is noticed.
@@ -31,18 +31,19 @@ pub(crate) fn outlasting(timer: Span) -> Span {
     USUAL.into_iter().find(|length| *length > timer).unwrap_or(longest)
 }
 
-/// Tells whether two timers count the same time. A holder's lease is shorter than the server's by a round trip.
+/// Returns whether two lengths are within 1 % of each other. A holder's lease is shorter than the
+/// server's by a round trip.
 fn are_alike(one: Span, other: Span) -> bool {
     one.as_us().abs_diff(other.as_us()) <= one.as_us() / 100
 }
 
 struct Timer {
-    /// `None` for the lease of the settings.
+    /// The timer's name, or `None` for the lease that the setting `lease` defines.
     title: Option<Phrase>,
     length: Span,
 }
 
-/// The timers that a fault runs against: leases first, then the longest.
+/// The timers that a fault's length is compared with: leases first, then by descending length.
 pub(crate) struct Timers(Vec<Timer>);
 
 impl Timers {
@@ -52,7 +53,7 @@ impl Timers {
         let mut of_servers = Vec::new();
         for start in [0, run.position()] {
             let mut usual = run.undisturbed(start, run.setup().seed);
-            // It may end sooner.
+            // The run may end before `STEPS` steps.
             let _ = usual.play(Until::Steps(STEPS));
             for record in (1..=usual.len()).filter_map(|step| usual.record(step)) {
                 let waits = record.node.is_some_and(|node| waiting.contains(&node));
@@ -64,7 +65,8 @@ impl Timers {
                     if let (TimerChange::Set(length), true) = (*change, waits || words.ends_lease) {
                         let is_lease = words.ends_lease && lease == Some(Value::Time(length));
                         let rank = (!words.ends_lease, Span::LONGEST.minus(length), !waits);
-                        // A worker's lease mirrors a time-out of its server, whose name says what really happens.
+                        // A worker's lease mirrors a time-out on its server. Use the server's name
+                        // for it, which says what really happens.
                         let is_mirror = words.ends_lease && role == Some(Role::Worker);
                         let original = of_servers
                             .iter()
@@ -82,7 +84,7 @@ impl Timers {
         sorted::sort_by_key(&mut found, |(rank, ..)| *rank);
         let (mut kinds, mut timers) = (Vec::new(), Vec::new());
         for ((is_other, ..), title, timer) in found {
-            // A holder and its server count the same lease.
+            // A holder and its server both time the same lease, so list only one lease.
             let kind = is_other.then_some(title);
             let is_counted =
                 timers.iter().any(|known: &Timer| are_alike(known.length, timer.length));
@@ -133,7 +135,7 @@ impl Timers {
         lengths
     }
 
-    /// Names two timers that a length outlasts, and the next that it does not.
+    /// Names up to two timers that `length` outlasts, and the shortest timer that it does not outlast.
     fn compared(&self, lang: Lang, length: Span) -> String {
         let named = |timer: &Timer| {
             let lasts = narrate::span(lang, timer.length);

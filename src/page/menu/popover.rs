@@ -8,18 +8,18 @@ use yew::prelude::*;
 use crate::page::view::focus::focus_without_scrolling;
 use crate::scene::digits::tenths;
 
-/// The distance from a menu to its anchor, and the least to the window's edge, in pixels.
+/// The gap between a menu and its anchor, and the minimum margin to the window's edge, in pixels.
 const GAP: f64 = 20.0;
 const MARGIN: f64 = 6.0;
 
-/// The press that has opened a menu.
+/// The position and the target of the click or key press that opened a menu.
 #[derive(Clone, PartialEq)]
 pub(in crate::page) struct MenuAnchor {
-    /// The pointer's place in the window, or the middle of what a key has pressed.
+    /// The pointer's position in the window, or the centre of the element that a key activated.
     at: (f64, f64),
-    /// The button that a key has pressed. It gets the focus back.
+    /// The button that a key activated. It gets the focus back when the menu closes.
     button: Option<Element>,
-    /// The picture, which gets the focus back otherwise, so that Space plays.
+    /// The enclosing picture. It gets the focus back if there is no `button`, so that Space starts playback.
     picture: Option<Element>,
 }
 
@@ -48,7 +48,7 @@ impl MenuAnchor {
     }
 }
 
-/// Puts a menu below a point, or above it if only that has room, and keeps it in the window.
+/// Positions a menu below a point, or above the point if it fits only there, and within the window.
 fn place(menu: &HtmlElement, (x, y): (f64, f64)) {
     // The Content-Security-Policy forbids a `style` attribute.
     let move_to = |left, top| {
@@ -62,7 +62,7 @@ fn place(menu: &HtmlElement, (x, y): (f64, f64)) {
     let (below, above) = (y + GAP, y - GAP - area.height());
     let top = if below > lowest && above >= MARGIN { above } else { below }.min(lowest).max(MARGIN);
     let left = (x - area.width() / 2.0).min(rightmost).max(MARGIN);
-    // A presentation is magnified.
+    // Account for the CSS zoom of a presentation.
     let zoom = area.width() / f64::from(menu.offset_width());
     move_to((left - area.left()) / zoom, (top - area.top()) / zoom);
 }
@@ -70,11 +70,12 @@ fn place(menu: &HtmlElement, (x, y): (f64, f64)) {
 #[derive(Properties, PartialEq)]
 pub(super) struct PopoverProps {
     pub(super) title: String,
-    /// `None` if a caller of the library has made the selection. The menu then stands below the picture.
+    /// The menu's anchor, or `None` if a caller of the library made the selection. The menu then
+    /// appears below the picture.
     pub(super) anchor: Option<MenuAnchor>,
-    /// The number of its choices. It is placed again when that changes.
+    /// The number of choices. The menu is repositioned when this number changes.
     pub(super) choices: usize,
-    /// Closes it without a choice.
+    /// The callback that closes the menu without a choice.
     pub(super) dismiss: Callback<()>,
     pub(super) children: Html,
 }

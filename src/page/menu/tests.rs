@@ -1,4 +1,4 @@
-//! The menu's choices, made as a press on them would.
+//! Tests of the menu's choices, and of when the menu closes.
 
 use super::content::MenuSubject;
 use super::*;

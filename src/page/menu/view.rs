@@ -21,15 +21,15 @@ pub(in crate::page) struct MenuViewProps {
     pub(in crate::page) subject: MenuSubject,
     pub(in crate::page) anchor: Option<MenuAnchor>,
     pub(in crate::page) act: Callback<Act>,
-    /// Closes the menu, before a choice is carried out or without one.
+    /// The callback that closes the menu. It runs on dismissal, and before a choice is carried out.
     pub(in crate::page) close: Callback<()>,
     /// The run's longest timer, if the picture knows it already.
     #[prop_or_default]
     pub(in crate::page) longest_timer: Option<Span>,
-    /// The move that a lesson waits for. It comes first.
+    /// The action that a lesson asks the learner for. The menu lists it first.
     #[prop_or_default]
     pub(in crate::page) lesson_move: Option<MenuChoice>,
-    /// The buttons that are no faults.
+    /// Extra buttons that do not inject faults.
     #[prop_or_default]
     pub(in crate::page) children: Html,
 }
@@ -43,7 +43,7 @@ pub(in crate::page) fn MenuView(props: &MenuViewProps) -> Html {
         menu.a_while(props.longest_timer.unwrap_or_else(|| Timers::of(&run, &nodes).longest()))
     });
     let shows_rare = use_state(|| false);
-    // The stage draws many frames for each step.
+    // Memoise the content, because the stage draws many frames for each step.
     let inputs = (props.run.clone(), lang, props.subject.clone(), *length, *shows_rare);
     let known = use_memo(inputs, |_| {
         let mut content = menu.content(&props.subject, *length)?;
@@ -92,8 +92,9 @@ pub(in crate::page) fn MenuView(props: &MenuViewProps) -> Html {
     }
 }
 
-/// Draws a choice. Only one of those that share `is_spent` can be made: a message is known by its place in a queue,
-/// which another may have after a click.
+/// Draws the button of a choice. Among buttons that share `is_spent`, only the first click counts:
+/// a message is identified by its queue position, which may belong to another message after that
+/// click.
 fn button(props: &MenuViewProps, choice: &MenuChoice, is_spent: &Rc<Cell<bool>>) -> Html {
     let acts = choice.acts(props.run.look().position());
     let is_asked = match (&acts[..], props.run.lecture()) {
@@ -102,7 +103,7 @@ fn button(props: &MenuViewProps, choice: &MenuChoice, is_spent: &Rc<Cell<bool>>)
     };
     let (act, close, is_spent) = (props.act.clone(), props.close.clone(), Rc::clone(is_spent));
     let onclick = move |event: MouseEvent| {
-        // A double click on More may end on a choice, as the menu grows.
+        // Ignore the second click of a double click on More, which may land on a choice as the menu grows.
         if event.detail() != 2 && !is_spent.replace(true) {
             close.emit(());
             acts.iter().for_each(|next| act.emit(next.clone()));

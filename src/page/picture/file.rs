@@ -16,7 +16,7 @@ use crate::page::view::written;
 use crate::page::weak_spots;
 use crate::words::Lang;
 
-/// In pixels. The height follows from the number of lanes.
+/// The picture's width in pixels. The height follows from the number of lanes.
 const WIDTH: i32 = 1280;
 const STYLE: &str = include_str!("../../../static/diagram.css");
 
@@ -48,7 +48,7 @@ fn drawn(children: Html) -> String {
     file(&written::<Drawn>(ChildrenProps { children }))
 }
 
-/// Makes a file of the first drawing in some markup.
+/// Converts the first `<svg>` element in `diagram` to a standalone file.
 fn file(diagram: &str) -> String {
     // A script's texts may contain characters that XML forbids.
     let is_forbidden = |it: char| it.is_control() || matches!(it, '\u{fffe}' | '\u{ffff}');

@@ -9,7 +9,7 @@ use roxmltree::{Document, Node};
 use super::selector::{specificity, split};
 use crate::words::text::escaped;
 
-/// The beginnings of the properties that SVG also has as attributes.
+/// The name prefixes of the CSS properties that SVG also accepts as attributes.
 const ATTRIBUTES: [&str; 8] = [
     "fill",
     "stroke",
@@ -27,7 +27,7 @@ type Rule<'c> = (&'c str, &'c str);
 /// Values by the name of their property or attribute.
 type Values<'t> = BTreeMap<&'t str, String>;
 
-/// Returns `svg` with what `css` says about each element in that element's attributes.
+/// Returns `svg` with the rules of `css` inlined as attributes.
 pub(super) fn styled(svg: &str, css: &str) -> Result<String, roxmltree::Error> {
     let css: String = css.split("*/").filter_map(|part| part.split("/*").next()).collect();
     let css = css.split_whitespace().collect::<Vec<_>>().join(" ");

@@ -15,7 +15,7 @@ use crate::words::Lang;
 /// The width in pixels. The other measures are in the figure's units.
 const WIDTH: f64 = 1_280.0;
 const MARGIN: f64 = 16.0;
-/// The size of `.diagram-headline`.
+/// The font size of `.diagram-headline`.
 const HEADLINE: f64 = 17.0;
 /// The room for a sentence's number.
 const INDENT: f64 = 24.0;
@@ -27,7 +27,7 @@ pub(crate) fn poster(run: &Timeline, explanation: &Rc<Explanation>, lang: Lang) 
     let (frame, mut parts, mut y) = (scene.frame, Vec::new(), MARGIN);
     let room = frame.width - 2.0 * MARGIN;
     let write = |class, line, x, y| text(class, &Some(Label::at(line, Face::Sans, x, y)));
-    // Lines of about equal length leave no word alone.
+    // Balance the lines' lengths, so that no word is alone on the last line.
     let (whole, most) = (width(&explanation.headline, Face::Strong), room * TEXT / HEADLINE);
     let even = whole / (whole / most).ceil() + 4.0 * TEXT;
     for line in wrapped(&explanation.headline, Face::Strong, even.min(most)) {

@@ -1,7 +1,7 @@
-//! Matches CSS selectors in a picture that nobody hovers over or focuses.
+//! Matches CSS selectors against a static picture, without hover or focus.
 //!
-//! It knows what `static/diagram.css` needs: names, classes, `:root`, `:is()`, `:not()`, `:has()`, descendants and children.
-//! Anything else matches nothing.
+//! Supports only what `static/diagram.css` needs: names, classes, `:root`, `:is()`, `:not()`,
+//! `:has()`, descendants and children. Other selectors never match.
 
 use roxmltree::Node;
 

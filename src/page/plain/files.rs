@@ -1,4 +1,4 @@
-//! The files of the plain pages: each page in its frame, and the sitemap.
+//! The files of the plain pages: a complete HTML document for each page, and the sitemap.
 
 use yew::prelude::*;
 
@@ -9,7 +9,7 @@ use crate::page::view::written;
 use crate::words::text::escaped;
 use crate::words::{Lang, Text};
 
-/// The size of a preview, as `tests/page/previews.mjs` takes it.
+/// The size in pixels of the preview images that `tests/page/previews.mjs` captures.
 const PREVIEW: (u32, u32) = (1200, 630);
 
 /// A page's place in the site: its language, and its lesson unless it is the index.
@@ -24,7 +24,7 @@ impl PagePath {
         path(self.lang, self.lesson)
     }
 
-    /// Links to a path of the site, wherever the site is.
+    /// Returns a relative link to `path`, so that the site works under any base URL.
     fn link(self, path: &str) -> String {
         "../".repeat(self.path().matches('/').count()) + path
     }
@@ -34,20 +34,20 @@ impl PagePath {
         self.link(&path(self.lang, Some(lesson)))
     }
 
-    /// Links to a lesson in the page itself.
+    /// Returns a link to the interactive version of a lesson.
     pub(super) fn to_live(self, lesson: &str) -> String {
         self.link(&format!("?lang={}#learn/{lesson}", self.lang.short()))
     }
 }
 
-/// The parts of a page that its frame surrounds.
+/// The parts of a page that go into the shared HTML template.
 pub(super) struct Content {
     pub(super) title: String,
     pub(super) description: String,
     pub(super) main: Html,
 }
 
-/// Lists all files with their paths in the site. `site` is its address with a slash at the end, if that is known.
+/// Lists the path and the content of every file. `site` is the site's URL with a trailing slash, if known.
 pub(crate) fn all(site: Option<&str>) -> impl Iterator<Item = (String, String)> {
     let pages = addresses().filter_map(move |address| {
         let content = match address.lesson {

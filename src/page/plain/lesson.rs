@@ -28,10 +28,10 @@ const CURE: Text = Text::new("The cure", "修复");
 const RULE: Text = Text::new("The rule to remember", "记住这一条");
 const NEXT: Text = Text::new("Next lesson", "下一课");
 
-/// The stage on the cover, and beside the story, where it also fits a phone.
+/// The sizes of the stage on the cover and beside the story. `NARROW` also fits a phone.
 const WIDE: (i32, i32) = (1000, 400);
 const NARROW: (i32, i32) = (400, 470);
-/// So many parts share a picture.
+/// The number of lesson parts that share one picture.
 const PARTS_OF_SCENE: usize = 2;
 
 pub(super) fn content(address: PagePath, lesson: &Arc<Lesson>) -> Option<Content> {
@@ -41,7 +41,7 @@ pub(super) fn content(address: PagePath, lesson: &Arc<Lesson>) -> Option<Content
     let subject = [chapters::position(id)?.chapter.title, listed.next()?.subtitle];
     let next = listed.next().and_then(|next| find(next.id));
     let count = run.lecture()?.count();
-    // The last part is the advice, and the others go by the run that they tell of.
+    // The last part is the advice. The other parts are grouped by the run that they describe.
     let mut parts = Vec::new();
     for number in 1..count {
         parts.push((turn_to(&mut run, number)?, number));
@@ -71,7 +71,7 @@ pub(super) fn content(address: PagePath, lesson: &Arc<Lesson>) -> Option<Content
     }
     turn_to(&mut run, count)?;
     let advice = words(lang, &*run.lecture()?);
-    // An introduction has no damage, and shows its end.
+    // An introduction has no damage to show, so its header shows the end of the run.
     turn_to(&mut run, if lesson.has_cover() { 0 } else { count })?;
     let open = html! { <a class="open" href={address.to_live(id)}>{ OPEN.say(lang) }</a> };
     let main = html! {
@@ -109,7 +109,7 @@ fn turn_to(run: &mut Run, number: usize) -> Option<usize> {
     })
 }
 
-/// Draws the words of some parts beside the picture of the last.
+/// Draws the texts of `parts` beside a picture of the last part.
 fn scene(lang: Lang, run: &mut Run, parts: &[(usize, usize)]) -> Option<Html> {
     let mut texts = Vec::new();
     for (_, number) in parts {
@@ -119,7 +119,7 @@ fn scene(lang: Lang, run: &mut Run, parts: &[(usize, usize)]) -> Option<Html> {
     Some(html! { <div class="scene"><div>{ texts }</div>{ picture(lang, run, NARROW) }</div> })
 }
 
-/// Draws a part's event, and of its text the sentences that do not repeat that.
+/// Draws a part's event and its text, without the sentences that repeat the event.
 fn words(lang: Lang, lecture: &LessonState) -> Html {
     let event = if lecture.has_slide() { lecture.key(lang, false) } else { "" };
     let news = |paragraph: &str| -> String {
@@ -127,7 +127,7 @@ fn words(lang: Lang, lecture: &LessonState) -> Html {
         sentences.filter(|sentence| !event.contains(sentence.trim())).collect()
     };
     let paragraphs = lecture.text(lang).into_iter().map(news).filter(|text| !text.is_empty());
-    // Some faults are told only by the task that makes them.
+    // Some faults are mentioned only in the task that asks the learner to inject them.
     let fault = match lecture.try_kind() {
         TryKind::Plain | TryKind::Hold => lecture.your_turn(lang),
         _ => None,
@@ -141,7 +141,7 @@ fn words(lang: Lang, lecture: &LessonState) -> Html {
     }
 }
 
-/// Draws the timeline of the run that has just been told. If it did damage, that is its explanation.
+/// Draws a run's timeline. If the run broke a law, draws the explanation of the damage instead.
 fn timeline(lang: Lang, run: &Run) -> Html {
     let run = run.look().clone();
     let why =
@@ -171,7 +171,7 @@ fn timeline(lang: Lang, run: &Run) -> Html {
     }
 }
 
-/// Draws the stage at once, as the run goes on to the next part.
+/// Renders the stage immediately, because the shared run then moves on to the next part.
 fn picture(lang: Lang, run: &Run, size: (i32, i32)) -> Html {
     let laws = run.look().broken().into_iter().map(|(law, _)| law);
     let (verdict, is_bad) = narrate::news_of_run(lang, &run.look(), laws);

@@ -14,11 +14,11 @@ use crate::page::run::Run;
 use crate::page::state::{Act, State};
 use crate::protocols::settings::Setting;
 
-/// The least time between two steady deposits, and the most of them that wait for an answer.
+/// The minimum time between two steady deposits, and the maximum number of unanswered deposits.
 const BETWEEN_DEPOSITS: Span = Span::ms(60);
 const MOST_WAITING: usize = 5;
 
-/// An action of free play. Numbers are places in the lists that the page shows.
+/// An action of free play. Each `usize` is an index into the corresponding list on the page.
 #[derive(Clone, Debug, PartialEq)]
 pub enum PlayAct {
     /// Press a customer's button.
@@ -28,7 +28,7 @@ pub enum PlayAct {
     /// Perform a task, and play from just before its first fault.
     Approach(usize),
     RemoveFault(usize),
-    /// Let a fault last this long, or for good.
+    /// Set a fault's length. `None` makes the fault permanent.
     FaultLasts(usize, Option<Span>),
     /// Take back the last fault, request or change.
     Undo,
@@ -62,7 +62,7 @@ impl State {
         }
     }
 
-    /// Returns the guide for a run that is made from the one that is shown.
+    /// Returns the guide for a new run that is derived from the shown run.
     pub(crate) fn guide(&self) -> Guide {
         match self.run().lecture() {
             Some(lecture) => Guide { lesson: Some(lecture.lesson().id.into()), ..Guide::default() },
@@ -160,7 +160,7 @@ impl State {
         );
     }
 
-    /// Shows the result of other faults in the place of the run's own.
+    /// Replays the run with `faults` instead of its own faults, and shows the result.
     pub(crate) fn replay_with(&mut self, faults: &[Interference]) {
         let old = self.run().look();
         let (mut new, lapses) = replay::played_out(&old, faults, old.setup().clone());
@@ -172,12 +172,13 @@ impl State {
         self.perform(Act::Seek(result));
     }
 
-    /// Opens a protocol at its beginning. It takes the place of one that nobody has touched.
+    /// Opens a new run of a protocol. Replaces the shown run if the user has not changed it.
     pub(crate) fn open_protocol(&mut self, entry: &'static Entry) {
         self.enter_place(Place::Playground);
         self.make_way();
         let run = Run::new(super::opening(entry));
-        // Without the shown run, its protocol would reopen with an older one.
+        // Keep the shown run if its protocol has other open runs, or the protocol would reopen with
+        // an older run.
         let is_rival = |run: &&Run| Route::of_run(run.place, run) == self.route();
         let is_alone = self.runs.iter().filter(is_rival).count() == 1;
         let is_past_opening =
@@ -199,7 +200,7 @@ impl State {
         self.selected = None;
     }
 
-    /// Goes back to the run of a protocol that was shown last, or opens it.
+    /// Shows the most recently shown run of a protocol, or opens a new run.
     pub(crate) fn return_to(&mut self, entry: &'static Entry) {
         let route = Route::Run(self.screen.place, entry);
         let is_it = |run: &&Run| Route::of_run(run.place, run) == route;
@@ -225,7 +226,7 @@ impl State {
         self.is_free() && !super::cluster::members(&self.run().look()).is_empty()
     }
 
-    /// Presses a customer's button. That starts a run which was paused.
+    /// Presses a customer's button, which also resumes a paused run.
     pub(crate) fn request(&mut self, nth: usize, replica: Option<NodeId>) {
         self.playback.is_paused = false;
         let (old, wait) = (self.run().look(), self.wait_for_fault());
@@ -271,7 +272,7 @@ impl State {
         self.playback.streams = streams;
     }
 
-    /// Makes the next of the steady deposits, if it is due. Customers hold back while many wait for their answers.
+    /// Makes the next steady deposit if it is due and fewer than `MOST_WAITING` deposits are unanswered.
     pub(crate) fn stream(&mut self) {
         let run = self.run().look();
         let log = run.branch().log();
@@ -287,7 +288,7 @@ impl State {
         let press = RequestButton::all(run.setup()).first().map(|button| button.press(&run));
         drop(run);
         match press {
-            // These are no moves to undo one by one.
+            // Steady deposits add no entries to the undo history.
             Some(Ok(RequestAction::Give(deposit))) => {
                 self.notice = self
                     .change(|run| run.give(Span::ZERO, &deposit, None))
@@ -299,7 +300,7 @@ impl State {
         }
     }
 
-    /// Changes the list of faults, and shows the run that comes of it.
+    /// Applies `edit` to the list of faults, and shows the replayed run.
     fn edit(&mut self, nth: usize, edit: impl FnOnce(&mut Vec<Interference>)) {
         let old = self.run().look();
         let mut list = interference::list(&old, old.len());
@@ -312,7 +313,8 @@ impl State {
         self.revise(revised);
     }
 
-    /// Shows another course in the place of the run. A run stays open beside it if it has more than the new one says.
+    /// Replaces the shown run with a revised timeline. The old run stays open too if it is not free
+    /// play, or has a script or several branches.
     pub(crate) fn revise(&mut self, (timeline, lapses): (Timeline, Vec<Lapse>)) {
         let mut run = self.run().revised(timeline);
         run.lacks_a_fault = !lapses.is_empty();
@@ -333,7 +335,7 @@ impl State {
     }
 }
 
-/// Goes to the damage of a run that is played out, or else to the step at which its cure works.
+/// Moves a finished run to its damage or, if there is none, to the step at which its cure takes effect.
 pub(crate) fn seek_result(run: &mut Timeline) {
     run.seek(run.len());
     if !run.broken().is_empty() {
@@ -350,7 +352,7 @@ fn is_untouched(run: &Timeline) -> bool {
     is_unchanged_since(run, &super::opening(run.setup().entry))
 }
 
-/// Tells whether a run has only been played since an opening.
+/// Returns whether `run` differs from `opening` only in how far it has been played.
 fn is_unchanged_since(run: &Timeline, opening: &Timeline) -> bool {
     let list = |run: &Timeline| {
         interference::list(run, run.len()).into_iter().map(|it| it.instructions).collect::<Vec<_>>()

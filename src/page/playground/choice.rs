@@ -1,4 +1,4 @@
-//! The choice of protocols, and the runs that one can go on with.
+//! The state of the Playground's home: choosing a protocol, or resuming an open run.
 
 use crate::catalog::{self, Entry};
 use crate::page::find::Found;
@@ -11,7 +11,8 @@ pub(super) fn guarantee(entry: &Entry) -> Option<&'static Guarantee> {
     entry.descriptor().guarantee.as_ref()
 }
 
-/// Lists the protocols that a query names. If it names none, as a symptom does, lists those of its lessons.
+/// Lists the protocols that a query names. If it names none, for example a symptom, lists the
+/// protocols of the matching lessons.
 pub(super) fn protocols_in(found: &Found) -> Vec<&'static Entry> {
     let nearest = found.known.iter().filter_map(|(known, _)| super::find(known.nearest));
     let mut all: Vec<_> = nearest.chain(found.protocols.iter().map(|(entry, _)| *entry)).collect();
@@ -23,9 +24,9 @@ pub(super) fn protocols_in(found: &Found) -> Vec<&'static Entry> {
 
 #[derive(Clone, PartialEq)]
 pub(crate) enum Choice {
-    /// Go on with the run at this index.
+    /// Resume the run at this index.
     Run(usize),
-    /// Show only the protocols that these words find.
+    /// Show only the protocols that match this query.
     Find(String),
 }
 

@@ -1,4 +1,4 @@
-//! A cluster in free play: its size, whether a majority can talk, and the things that one press does to it.
+//! A cluster in free play: its size, whether a majority is connected, and its one-click faults.
 
 use crate::catalog::{Entry, Setup};
 use crate::engine::partition::Partition;
@@ -49,7 +49,7 @@ const NO_LEADER: Text = Text::new(
 
 /// The time for which an overwrite, a restart or a time-out stays in the caption.
 const LATELY: Span = Span::ms(400);
-/// A replica's patience with its leader. The second timer starts when the first has ended.
+/// The timers that must fire before a replica starts an election. The second starts when the first fires.
 const TIME_OUTS: [&str; 2] = ["leader-silent", "election-timeout"];
 
 pub(crate) fn replicas(world: &Simulation) -> Vec<NodeId> {
@@ -70,7 +70,7 @@ pub(crate) fn members(run: &Timeline) -> Vec<NodeId> {
     Some(of_kind(run.world(), kind)).filter(|members| members.len() > 1).unwrap_or_default()
 }
 
-/// Finds the setting that counts a cluster's members, with its least and its most.
+/// Returns the setting for a cluster's size, with its minimum and maximum.
 pub(super) fn size(setup: &Setup) -> Option<(&'static Quantity, u64, u64)> {
     let name = if is_peer_lock(setup.entry) { "workers" } else { "replicas" };
     let quantity = setup.entry.knobs.quantities.iter().find(|it| it.name == name)?;
@@ -78,7 +78,7 @@ pub(super) fn size(setup: &Setup) -> Option<(&'static Quantity, u64, u64)> {
     Some((quantity, least, most))
 }
 
-/// Lists the running replicas that take themselves for the leader, that of the latest term last.
+/// Lists the running replicas that believe they are the leader, in ascending order of term.
 fn leaders(run: &Timeline) -> Vec<NodeId> {
     let mut leaders: Vec<(u32, NodeId)> = Vec::new();
     for claim in run.index().claims(run.position()) {
@@ -92,7 +92,7 @@ fn leaders(run: &Timeline) -> Vec<NodeId> {
     leaders.into_iter().map(|(_, leader)| leader).collect()
 }
 
-/// Tells whether the protocol has leaders: the others have no timer that runs from the start.
+/// Returns whether the protocol has leaders. Only such protocols have a timer running from the start.
 pub(crate) fn has_leaders(run: &Timeline) -> bool {
     run.branch().world(0).horizon().is_some()
 }
@@ -101,7 +101,7 @@ pub(super) fn leader(run: &Timeline) -> Option<NodeId> {
     leaders(run).pop()
 }
 
-/// Returns the cuts that leave the leader, or else the first member, with a minority of its neighbours.
+/// Returns the cuts that put the leader, or the first member if there is no leader, into a minority partition.
 pub(super) fn split(run: &Timeline) -> Vec<Instruction> {
     let mut others = members(run);
     let first = others.iter().position(|node| Some(*node) == leader(run)).unwrap_or(0);
@@ -111,7 +111,8 @@ pub(super) fn split(run: &Timeline) -> Vec<Instruction> {
     wall.cuts().map(|(from, to)| Instruction::Do(Action::Cut(from, to))).collect()
 }
 
-/// Returns the instructions that use up a replica's patience with its leader. Empty if it waits for none.
+/// Returns the instructions that fire a replica's election timers. The list is empty if neither
+/// timer is running.
 pub(crate) fn time_out(world: &Simulation, node: NodeId) -> Vec<Instruction> {
     let mut world = world.clone();
     let fire = |name: &str| {
@@ -125,14 +126,14 @@ pub(crate) fn time_out(world: &Simulation, node: NodeId) -> Vec<Instruction> {
 /// The replicas of a protocol that needs a majority of them.
 pub(crate) struct Quorum<'r> {
     run: &'r Timeline,
-    /// Without those that most others have removed, or not added yet.
+    /// The replicas, except any that most other replicas have removed or not yet added.
     members: Vec<NodeId>,
 }
 
 impl<'r> Quorum<'r> {
     pub(crate) fn of(run: &'r Timeline) -> Option<Quorum<'r>> {
         run.setup().entry.descriptor().needs_majority.then(|| {
-            // A score takes long, and only these settings change who belongs to the cluster.
+            // Computing the score is slow, and only these settings change the cluster's membership.
             let changed = run.setup().settings.changed();
             let may_change = changed.iter().any(|set| ["joins", "membership"].contains(&set.name));
             let removed = if may_change { run.world().score().removed } else { Vec::new() };
@@ -147,7 +148,8 @@ impl<'r> Quorum<'r> {
         self.members.len() / 2 + 1
     }
 
-    /// Counts the running members that a running replica can ask and hear, itself included.
+    /// Counts the running members that are connected to `node` in both directions, including
+    /// `node`. Returns 0 if `node` is not running.
     fn reach(&self, node: NodeId) -> usize {
         let (world, cuts) = (self.run.world(), self.run.world().cuts());
         let talks = |other: &&NodeId| {
@@ -166,13 +168,14 @@ impl<'r> Quorum<'r> {
         self.most_talking() >= self.needed()
     }
 
-    /// Says how many can talk.
+    /// Describes how many members can communicate, and whether they are a majority.
     pub(crate) fn count(&self) -> Phrase {
         let text = if self.has_majority() { CAN_TALK } else { TOO_FEW };
         text.with([self.most_talking().into(), self.members.len().into()])
     }
 
-    /// Says what has lately happened to a follower of a working leader, if the picture alone would leave one wondering.
+    /// Describes a recent overwrite, restart or failed pre-vote of a follower of `leader`, which
+    /// the picture alone does not explain.
     fn news(&self, leader: NodeId) -> Option<Phrase> {
         let (run, names) = (self.run, self.run.world().names());
         let name = |node: NodeId| Phrase::from(&names[node.index()]);
@@ -203,7 +206,8 @@ impl<'r> Quorum<'r> {
         })
     }
 
-    /// Says in a sentence how the cluster stands. Nothing for a working one that has no leaders at all.
+    /// Describes the cluster's state in a sentence. Returns `None` for a leaderless protocol that
+    /// has a majority.
     pub(crate) fn state(&self) -> Option<Phrase> {
         let (leaders, names) = (leaders(self.run), self.run.world().names());
         let name = |node: &NodeId| Phrase::from(&names[node.index()]);

@@ -1,4 +1,5 @@
-//! The slider for the length of one fault in the list. The page replays the run as it moves, and the worker colours it.
+//! The slider for the length of one fault in the list. The page replays the run as the slider
+//! moves, and the worker computes the track's colours.
 
 use std::rc::Rc;
 
@@ -16,18 +17,19 @@ use crate::page::scripts;
 use crate::page::state::{Dialog, State};
 use crate::words::Lang;
 
-/// The shortest length. A wire that is slowed by nothing would be a repair.
+/// The minimum length. Slowing a wire by zero would count as a repair.
 const SHORTEST: Span = Span::ms(1);
-/// The least length in the middle of a slider, except in a cluster: its elections take less than a second.
+/// The minimum value of a slider's midpoint. It does not apply to a cluster, whose elections take
+/// less than a second.
 const LEAST_MIDDLE: Span = Span::s(30);
-/// A longer run is not replayed dozens of times for a track.
+/// The maximum length of a run that gets a coloured track, which takes dozens of replays.
 const MOST_STEPS: usize = 5_000;
 
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum LengthMessage {
     /// Open the card of the fault with this index in the run's list.
     Open(usize),
-    /// Let the open fault last this long, or for good.
+    /// Set the open fault's length. `None` makes the fault permanent.
     Set { length: Option<Span>, is_held: bool },
 }
 
@@ -35,13 +37,13 @@ pub(crate) enum LengthMessage {
 #[derive(Clone, PartialEq)]
 pub(crate) struct LengthSlider {
     pub(super) range: LengthRange,
-    /// `None` for a fault that never ends.
+    /// The fault's length, or `None` if the fault never ends.
     pub(super) length: Option<Span>,
     /// The lengths and names of the protocol's time-outs.
     pub(super) ticks: Rc<[(Span, String)]>,
     pub(super) track: TrackState,
     lang: Lang,
-    /// The setup and faults of the run that it belongs to.
+    /// The setup and faults of the run that the slider belongs to.
     course: Rc<(Setup, Vec<Interference>)>,
     slide: Option<LengthSlide>,
 }
@@ -49,7 +51,7 @@ pub(crate) struct LengthSlider {
 #[derive(Clone, PartialEq)]
 pub(super) enum TrackState {
     Unasked,
-    /// The worker has the request with this number.
+    /// The worker is processing the request with this number.
     Awaited(u32),
     Painted(Rc<Track>),
     Failed,
@@ -58,7 +60,8 @@ pub(super) enum TrackState {
 /// Consecutive moves of the thumb, which one Undo takes back.
 #[derive(Clone, PartialEq)]
 struct LengthSlide {
-    /// The run that each move replays. A later fault that one length leaves out thus returns with the next.
+    /// The run from before the slide, which every move replays. If one length prevents a later
+    /// fault, another length can therefore bring that fault back.
     base: Run,
     /// The run of the last move.
     shown: Run,
@@ -66,7 +69,8 @@ struct LengthSlide {
 }
 
 impl LengthSlider {
-    /// Makes the slider of an entry in the run's list, if that has a length. It takes over the ticks of an `old` one.
+    /// Creates the slider for an entry of the run's list, or `None` if the entry has no length.
+    /// Reuses the ticks of `old` if the setup and language are the same.
     fn of(run: &Timeline, entry: usize, lang: Lang, old: Option<&LengthSlider>) -> Option<Self> {
         let course = super::course(run);
         let made = course.1.get(entry)?;
@@ -75,7 +79,8 @@ impl LengthSlider {
             Some(old) if old.lang == lang && old.course.0 == course.0 => Rc::clone(&old.ticks),
             _ => {
                 let nodes: Vec<_> = run.world().world().node_ids().collect();
-                // After the fault, retries back off to lengths that are no time-out of the protocol.
+                // Collect timers only before the fault. After it, retries back off to lengths that
+                // are not time-outs of the protocol.
                 let before = happened(run, made).map_or(0, |fault| fault.step - 1);
                 Timers::of(&run.until(before), &nodes).ticks(lang).into()
             }
@@ -100,7 +105,8 @@ fn happened(run: &Timeline, made: &Interference) -> Option<RunFault> {
     RunFault::all(run).into_iter().find(|fault| fault.made == *made)
 }
 
-/// Replays a run to its result, with another length for an entry of its list. That replaces a repair by hand.
+/// Replays a run to its result, with a new length for an entry of its list. The length replaces any
+/// manual repair of that fault.
 fn with_length(run: &Run, entry: usize, length: Option<Span>) -> Option<Timeline> {
     let run = &*run.look();
     let mut list = interference::list(run, run.len());
@@ -142,7 +148,7 @@ impl State {
     fn set_length(&mut self, length: Option<Span>, is_held: bool) {
         let Some(mut slider) = self.length_slider.take() else { return };
         let before = self.run().clone();
-        // The choice of "for good" is a change of its own.
+        // Choosing "for good" is a separate undo step.
         slider.slide.take_if(|slide| !slide.shown.is(&before) || length.is_none());
         let base = slider.slide.as_ref().map_or(&before, |slide| &slide.base).clone();
         if slider.length != length
@@ -154,7 +160,7 @@ impl State {
             self.show_turned(new, slider.slide.is_some());
             let run = &mut self.runs[self.at];
             run.lacks_a_fault = lacks_a_fault;
-            // Without its script, the run would get another column, and the hand would lose the thumb.
+            // Keep the run's script. Otherwise the side column would be replaced, which would end the drag.
             run.origin = before.origin;
             slider.slide =
                 length.and(Some(LengthSlide { base: base.clone(), shown: run.clone(), is_held }));
@@ -164,7 +170,7 @@ impl State {
         self.length_slider = Some(slider);
     }
 
-    /// Keeps the slider in step with the run. When a fault comes or goes, the last one's card opens.
+    /// Synchronises the slider with the run. When a fault is added or removed, opens the last fault's card.
     pub(crate) fn renew_length_slider(&mut self) {
         if !self.is_free() {
             return self.open_length_slider(None);
@@ -185,7 +191,8 @@ impl State {
         }
     }
 
-    /// Tells whether the slider is in sight, and its replays would hold up neither a live cluster nor another answer.
+    /// Returns whether the slider is visible, and computing its track would delay neither a live
+    /// cluster nor another job.
     fn wants_length_track(&self) -> bool {
         let is_in_sight = match self.top_screen() {
             Layer::Home => matches!(self.screen.place, Place::Code(_)) && self.shows_own_run(),
@@ -234,7 +241,7 @@ impl State {
         true
     }
 
-    /// Hands a track to the slider that awaits it: the open fault's, or one in Settings.
+    /// Delivers a track to the slider that requested it, in the open fault's card or in Settings.
     pub(crate) fn receive_track(&mut self, report: TrackReport) {
         match &mut self.length_slider {
             Some(slider) if slider.track == TrackState::Awaited(report.number) => {

@@ -28,9 +28,9 @@ pub(crate) use tasks::{Attack, Task, tasks};
 #[derive(Clone, Default, PartialEq, serde::Serialize, serde::Deserialize)]
 #[serde(default)]
 pub(crate) struct Guide {
-    /// The id of the lesson that it was opened from.
+    /// The id of the lesson that free play was opened from.
     pub(crate) lesson: Option<String>,
-    /// Whether it was opened from that lesson's closing challenge.
+    /// Whether free play was opened from that lesson's closing challenge.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_challenged: bool,
     /// The [id](Task::id) of the chosen task.
@@ -56,7 +56,7 @@ impl Guide {
         lessons::find(self.lesson.as_ref()?)?.closing()
     }
 
-    /// Finds the lesson whose mistake free play follows. An introduction leaves a healthy system.
+    /// Returns the lesson that free play was opened from, unless it is an introduction, which has no mistake.
     pub(crate) fn lesson(&self) -> Option<&'static Lesson> {
         Some(lessons::find(self.lesson.as_ref()?).filter(|lesson| !lesson.is_introduction())?)
     }
@@ -88,7 +88,7 @@ fn defaults(entry: &'static Entry) -> Setup {
     stories::opening(entry).map_or_else(|| Setup::of(entry), |story| story.setup)
 }
 
-/// Takes back the numbers that only a protocol's story needs, such as an empty account.
+/// Resets the numeric settings that only a protocol's story needs, such as an empty account.
 pub(crate) fn without_story(setup: &Setup) -> Setup {
     let (default_settings, mut plain) = (defaults(setup.entry).settings, setup.clone());
     for usual in Setup::of(setup.entry)
@@ -97,26 +97,26 @@ pub(crate) fn without_story(setup: &Setup) -> Setup {
         .filter(|usual| !matches!(usual.value, Value::Choice(_)))
     {
         if setup.settings.get(usual.name) == default_settings.get(usual.name) {
-            // It is the default.
+            // Setting a default value cannot fail.
             let _ = plain.settings.set(usual.name, &usual.value.to_string());
         }
     }
     plain
 }
 
-/// Opens the setup of a run with the requests of its rules, and without its faults.
+/// Starts a new run with the setup and the scripted requests of `run`, but without its faults.
 pub(crate) fn begun_again(run: &Timeline) -> Timeline {
     begun_under(run, run.setup().clone())
 }
 
-/// The same under a setup that has the same requests.
+/// Starts a new run with the scripted requests of `run` under `setup`, which must offer the same requests.
 fn begun_under(run: &Timeline, setup: Setup) -> Timeline {
     let is_request = |rule: &&Rule| matches!(rule.instruction, Instruction::Do(Action::Command(_)));
     under_way(setup, run.rules().iter().filter(is_request).cloned().collect())
 }
 
-/// Starts a run, and makes its first request if that is due at once. Where statements interleave, it makes all. A run
-/// without requests gets the usual ones.
+/// Starts a run, and makes its first request if that is due at time zero. If statements interleave,
+/// makes all requests. Uses the default requests if `requests` is empty.
 pub(crate) fn under_way(setup: Setup, mut requests: Vec<Rule>) -> Timeline {
     let (interleaves, at_once) = (setup.open().interleaves(), Trigger::At(Span::ZERO));
     if requests.is_empty() {
@@ -129,18 +129,19 @@ pub(crate) fn under_way(setup: Setup, mut requests: Vec<Rule>) -> Timeline {
     let is_due = requests.iter().any(|request| request.trigger == at_once);
     let steps = if interleaves { requests.len() as u32 } else { is_due.into() };
     let mut run = Timeline::new(setup, requests);
-    // A rule is always a step.
+    // Playing cannot fail, because each rule yields a step.
     let _ = run.play(Until::Steps(steps));
     run
 }
 
-/// Finds the last fault, booking, answer or refusal of a branch: what follows only tidies up.
+/// Returns the step of a branch's last fault, booking, answer or refusal. Later steps only clean up.
 pub(crate) fn last_decisive_step(run: &Timeline) -> usize {
     let last = run.index().news().iter().rfind(|(_, news)| *news >= News::Fault);
     last.map_or(0, |(step, _)| *step as usize)
 }
 
-/// Returns a value that stays the same while a run only plays.
+/// Returns a run's setup and its list of faults and requests. Playback does not change them, so
+/// they serve as a cache key.
 pub(crate) fn course(run: &Timeline) -> (Setup, Vec<Interference>) {
     (run.setup().clone(), interference::list(run, run.len()))
 }

@@ -1,4 +1,4 @@
-//! The customers' buttons. A run's workload grows when it has no further request of a kind.
+//! The customers' buttons. If the workload has no unused request of a kind, a press enlarges the workload.
 
 use super::cluster;
 use crate::catalog::Setup;
@@ -25,11 +25,11 @@ pub(crate) struct RequestButton {
     further: Further,
 }
 
-/// The meaning of a press.
+/// The effect of pressing a customer's button.
 #[derive(Debug, PartialEq)]
 pub(crate) enum RequestAction {
     Give(Instruction),
-    /// The instruction is one of another workload.
+    /// Switch to this setup, which has a different workload, and then give the instruction.
     Grow(Setup, Instruction),
 }
 
@@ -55,7 +55,8 @@ impl RequestButton {
         buttons
     }
 
-    /// Counts the button's requests in a run, and states its limit if a few presses reach that.
+    /// Returns the note below the button: the number of requests sent, and the limit if a few
+    /// presses can reach it.
     pub(crate) fn limit(&self, run: &Timeline) -> Phrase {
         match self.further {
             Further::Retry => REPEATS.into(),
@@ -70,7 +71,7 @@ impl RequestButton {
         matches!(self.further, Further::Added { .. })
     }
 
-    /// Tells whether an obstacle lasts until the run begins again.
+    /// Returns whether `obstacle` is the per-run limit, which lasts until the run is restarted.
     pub(crate) fn is_limit(obstacle: &Phrase) -> bool {
         matches!(obstacle, Phrase::Words(text, _) if *text == USED_UP)
     }
@@ -83,7 +84,7 @@ impl RequestButton {
         self.press_at(run, None)
     }
 
-    /// The same, where a deposit goes to a replica of one's choice, and not to the leader.
+    /// Decides what a press does now. A deposit goes to `replica`, or to the leader if `replica` is `None`.
     pub(super) fn press_at(
         &self,
         run: &Timeline,
@@ -112,7 +113,8 @@ impl RequestButton {
         }
     }
 
-    /// Chooses a further command. Before the first, the workload is cut down to the requests that are `used`.
+    /// Chooses a command beyond the workload. Before the first such command, trims the workload to
+    /// the `used` requests.
     fn add(
         run: &Timeline,
         replica: Option<NodeId>,
@@ -189,7 +191,7 @@ fn largest(setup: &Setup, further: Further) -> Setup {
     setup
 }
 
-/// Refuses a node that is paused or down. One that joins with the request is running.
+/// Returns an error if the named node is paused or down. A node that the request itself adds counts as running.
 fn check_running(run: &Timeline, name: &str) -> Result<(), Phrase> {
     let world = run.world();
     let node = world.world().node_ids().zip(world.names()).find(|(_, known)| known == name);

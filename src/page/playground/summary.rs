@@ -8,8 +8,9 @@ use crate::words::{Lang, Text, narrate};
 
 const OVER: Text = Text::new("The run is over after {}. {}.", "运行结束，历时 {}。{}。");
 
-/// Sums up a run that stands at its end. Returns `None` where the step's own caption says more: in a lesson, at a fault or
-/// the damage, and while somebody waits. A cluster has no end.
+/// Summarises a run that is at its end. Returns `None` where the step's own caption says more: in a
+/// lesson, at a fault or the damage, and while a request or node is still waiting. Also returns
+/// `None` for a cluster, which never ends.
 pub(crate) fn summary(lang: Lang, run: &Run) -> Option<String> {
     if run.lecture().is_some() {
         return None;

@@ -1,7 +1,8 @@
-//! The tasks of free play: a lesson's closing challenge or its faults, the protocol's own failures, and the arena's things to try.
+//! The tasks of free play: a lesson's closing challenge or its faults, the protocol's own failures,
+//! and the arena's things to try.
 //!
-//! A task from a script begins as that script without its faults. The script's rules say when each fault is due. It is
-//! then made by hand, so that the learner can move it.
+//! A task from a script begins as that script without its faults. The script's rules say when each
+//! fault is due. The fault is then injected as a manual action, so that the learner can move it.
 
 use super::{Guide, stories, tries};
 use crate::catalog::Setup;
@@ -15,9 +16,9 @@ use crate::page::run::go_to;
 use crate::protocols::playground::{Deed, Try};
 use crate::words::text::Said;
 
-/// The most things to try, and the most tasks after a lesson.
+/// The maximum number of an arena's things to try, and of all tasks after a lesson.
 const OFFERED: usize = 3;
-/// A moment that has not come after so many steps will not come.
+/// The number of steps that are searched for a task's moment before giving up.
 const PATIENCE: usize = 150;
 
 pub(crate) enum Task {
@@ -36,19 +37,19 @@ pub(crate) struct Par {
     setup: Setup,
 }
 
-/// The faults of a script, which are made by hand.
+/// The faults of a script, to be injected as manual actions.
 pub(crate) struct Attack {
     /// The script's setup and requests, without its faults.
     pub(crate) opening: Timeline,
     pub(crate) faults: Vec<Interference>,
-    /// Whether the script breaks a law. Some only show a cost, or a protocol that holds.
+    /// Whether the script breaks a law. Some scripts only show a cost, or that a protocol survives.
     pub(crate) does_damage: bool,
 }
 
 /// Lists the tasks for a run.
 pub(crate) fn tasks(run: &Timeline, guide: &Guide) -> Vec<Task> {
     let Some(playground) = super::playground(run.setup().entry) else { return Vec::new() };
-    // The run's own value is newer, if its protocol has the switch.
+    // Prefer the run's current value, which is newer, if its protocol has the switch.
     let latest = |(name, value): &(String, String)| {
         (name.clone(), run.setup().settings.get(name).map_or(value.clone(), |now| now.to_string()))
     };
@@ -61,7 +62,7 @@ pub(crate) fn tasks(run: &Timeline, guide: &Guide) -> Vec<Task> {
     }
     let taught = guide.lesson().map(|lesson| Attack::of(&lesson.script, &flipped));
     let entry = guide.lesson().map_or(run.setup().entry, |lesson| lesson.script.setup.entry);
-    // A story would replace somebody's own program.
+    // Offer no suggestions that would replace the user's own program.
     let has_program = run.setup().settings.program().is_some();
     let suggestions = if has_program { Vec::new() } else { stories::suggestions(entry).collect() };
     let own = suggestions.iter().enumerate().filter_map(|(nth, script)| {
@@ -108,8 +109,9 @@ impl Task {
         }
     }
 
-    /// Makes the task's faults and requests: in its own opening, or else in a copy of `run`. The new run ends with the last
-    /// of them, and stands just before the first. Returns `None` if a thing to try has no chance.
+    /// Returns a run with the task's faults and requests, based on the task's own opening or else
+    /// on a copy of `run`. The run ends with the last of these actions, and is positioned just
+    /// before the first. Returns `None` if a `Task::Try` is not possible at any step.
     pub(super) fn performed(&self, run: &Timeline) -> Option<Timeline> {
         let to_try = match self {
             Task::Try(to_try) => to_try,
@@ -126,8 +128,9 @@ impl Task {
         continued.or_else(|| tried(super::begun_again(run)))
     }
 
-    /// Tells whether a thing to try adds to `run`. After damage, nothing would tell what it adds. The past of an untouched
-    /// run is not worth a branch.
+    /// Returns whether a `Task::Try` continues `run` instead of restarting it. It restarts after
+    /// damage, which would hide the task's effect, and rather than branch off the past of an
+    /// untouched run.
     fn continues(&self, run: &Timeline) -> bool {
         let is_touched = !interference::list(run, run.len()).iter().all(Interference::is_routine);
         run.first_damage(run.position()).is_none()
@@ -135,7 +138,7 @@ impl Task {
             && (is_touched || self.moment(run) >= Some(run.len()))
     }
 
-    /// Makes as many faults of the task's attack as have a moment: a flipped switch may prevent some.
+    /// Injects the attack's faults until one is not possible, for example because of a flipped switch.
     fn attacked(&self, attack: &Attack) -> Timeline {
         let mut run = attack.opening.clone();
         let mut start = None;
@@ -151,19 +154,20 @@ impl Task {
         run
     }
 
-    /// Tells whether it is a closing challenge whose law the run has broken.
+    /// Returns whether the task is a closing challenge whose law the run has broken.
     pub(crate) fn is_won(&self, run: &Timeline) -> bool {
         matches!(self, Task::Closing(_, goal, ..) if run.broken().iter().any(|(law, _)| law == goal))
     }
 
-    /// Returns the faults that a run has used so far, and a challenge's par. Under other settings there is no par.
+    /// Returns the number of faults used so far, and the number in the challenge's solution.
+    /// Returns `None` if the run's setup differs from the solution's.
     pub(crate) fn score(&self, run: &Timeline) -> Option<(usize, usize)> {
         let Task::Closing(_, _, par, _) = self else { return None };
         let used = RunFault::all(run).iter().filter(|fault| fault.step <= run.position()).count();
         (*run.setup() == par.setup).then_some((used, par.faults))
     }
 
-    /// Tells whether all its faults were made by hand in this branch.
+    /// Returns whether all of the task's faults were injected manually in this branch, or the task is won.
     pub(crate) fn is_done(&self, run: &Timeline) -> bool {
         match self {
             Task::Closing(..) if self.is_won(run) => true,
@@ -181,7 +185,7 @@ impl Task {
         }
     }
 
-    /// Finds the next step at which it can be done, or else the first.
+    /// Finds the next step at which the task can be performed. If there is none, searches again from the start.
     pub(crate) fn moment(&self, run: &Timeline) -> Option<usize> {
         let mut scout = run.clone();
         [run.position(), 0].into_iter().find_map(|start| {
@@ -195,7 +199,7 @@ impl Task {
 }
 
 impl Attack {
-    /// Takes the faults of a script, but for those that come after its damage.
+    /// Collects the faults of a script, except faults that come after its damage.
     fn of(script: &Script, flipped: &[(String, String)]) -> Attack {
         let run = script.play().timeline;
         let damage = run.first_damage(run.len()).map_or(run.len(), |(_, step)| step);
@@ -209,7 +213,7 @@ impl Attack {
         });
         let mut setup = script.setup.clone();
         for (name, value) in flipped {
-            // The script's protocol may not have it.
+            // Ignore a switch that the script's protocol does not have.
             let _ = setup.settings.set(name, value);
         }
         let does_damage = script
@@ -230,7 +234,7 @@ impl Attack {
         first(self) == first(other) && self.does_damage == other.does_damage
     }
 
-    /// Returns the kind of its fault, if it has only one.
+    /// Returns the kind of the attack's fault, if there is exactly one fault.
     fn deed(&self) -> Option<Deed> {
         let [fault] = &self.faults[..] else { return None };
         Some(tries::deed(fault.action()?)?.0)
@@ -239,7 +243,8 @@ impl Attack {
     /// Returns the fault to make at the run's current step, if this is its moment.
     fn due_fault(&self, run: &Timeline) -> Option<Interference> {
         let mut fault = self.left(run).into_iter().find(|fault| is_due(run, fault))?;
-        // By hand it begins with a step, a little early. It must end when the script's does.
+        // A manual fault starts at a step, a little before the script's time. Lengthen it so that
+        // it ends at the same time.
         if let Source::Rule(Trigger::At(time), _) = fault.source {
             let early = Span::ms(time.minus(run.now()).as_ms());
             fault.lasts = fault.lasts.map(|lasts| lasts + early);
@@ -273,7 +278,7 @@ pub(super) fn give(run: &mut Timeline, fault: &Interference) -> Option<()> {
     instructions.try_for_each(|instruction| run.give(Span::ZERO, instruction, fault.lasts)).ok()
 }
 
-/// Tells whether a script would make its fault next.
+/// Returns whether the script would inject `fault` as the run's next step.
 fn is_due(run: &Timeline, fault: &Interference) -> bool {
     let has_come = match fault.source {
         Source::Rule(Trigger::At(time), _) => {

@@ -1,4 +1,4 @@
-//! Free play, as somebody at the page has it.
+//! Tests of free play, driven by the same actions that the page sends.
 
 mod breaking;
 mod challenges;
@@ -70,7 +70,7 @@ impl Page {
         self.run().world().books().payments.iter().map(|it| it.times()).sum()
     }
 
-    /// Names the cure that the page offers to switch off, and does so.
+    /// Switches off the cure that the page offers to switch off, and returns the changed settings as text.
     fn risk(&mut self) -> String {
         let setup = self.run().setup().clone();
         let harms = cures::avoided_mistakes(&setup)
@@ -104,7 +104,7 @@ impl Page {
         self.0.update(crate::page::message::Message::GoToStep(moment));
     }
 
-    /// The Redis lock, with its holder paused for 40 s.
+    /// Opens the Redis lock, pauses the holder for 40 s, and plays to the end.
     fn paused() -> Page {
         let mut page = Page::of("lock/redis");
         page.go_to_moment(2);
@@ -121,7 +121,7 @@ fn every_protocol_opens_with_a_request_under_way_and_three_things_to_try() {
         if run.world().interleaves() {
             assert!([0, 1].iter().all(|app| has_turn(run.world(), NodeId(*app))), "{}", entry.id);
         } else if entry.id == "raft" {
-            // Its story begins with the election, and the deposit follows.
+            // Raft's story begins with the election, and the deposit follows.
             assert_eq!((run.position(), run.rules().len()), (0, 1));
         } else {
             // A scheduled job waits for its time.

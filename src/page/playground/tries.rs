@@ -1,4 +1,4 @@
-//! An arena's things to try. They tick themselves off from what was done to the run.
+//! An arena's suggested actions (`Try`): performing them, and detecting from a run that they are done.
 
 use super::{RequestAction, RequestButton, tasks};
 use crate::engine::interference::{self, Interference, Source};
@@ -8,13 +8,13 @@ use crate::kernel::{Action, InFlight, NodeId, Span};
 use crate::protocols::playground::{Deed, Try};
 use crate::protocols::simulation::{Health, Simulation};
 
-/// Only so many of the latest steps by hand are looked at.
+/// The number of most recent manual steps that `is_done` checks.
 const MOST_BY_HAND: usize = 64;
-/// Only so many of the first further deposits are looked at.
+/// The number of earliest extra deposits that `is_done` checks.
 const MOST_DEPOSITS: usize = 8;
 const PAUSE: Span = Span::s(40);
 
-/// Lists the nodes that it can be done to in this world.
+/// Lists the nodes to which `to_try` can be applied in `world`.
 pub(super) fn chances(world: &Simulation, to_try: &Try) -> Vec<NodeId> {
     let mut targets = (to_try.targets)(world);
     targets.retain(|node| match to_try.deed {
@@ -24,12 +24,14 @@ pub(super) fn chances(world: &Simulation, to_try: &Try) -> Vec<NodeId> {
     targets
 }
 
-/// Finds a node's message to the machine with the highest number: customers come first, and matter least.
+/// Finds the message from `node` to the highest-numbered machine. Customers have the lowest
+/// numbers, and their messages matter least.
 fn last_from(world: &Simulation, node: NodeId) -> Option<InFlight> {
     world.world().network().flights().map(|(at, _)| at).filter(|at| at.from == node).last()
 }
 
-/// Makes the fault and the request of a thing to try at the run's current step. Returns `None` if one is refused.
+/// Performs the fault and the request of `to_try` at the run's current step. Returns `None` if
+/// either is refused.
 pub(super) fn perform(run: &mut Timeline, to_try: &Try) -> Option<()> {
     if let Some(fault) = fault(run, to_try) {
         tasks::give(run, &fault)?;
@@ -47,7 +49,7 @@ pub(super) fn perform(run: &mut Timeline, to_try: &Try) -> Option<()> {
     run.give(Span::ZERO, &request, None).ok()
 }
 
-/// Returns the fault that it asks for at the run's current step.
+/// Returns the fault that `to_try` asks for at the run's current step.
 fn fault(run: &Timeline, to_try: &Try) -> Option<Interference> {
     let world = run.world();
     let node = *chances(world, to_try).first()?;
@@ -81,11 +83,11 @@ pub(super) fn deed(action: Action) -> Option<(Deed, NodeId)> {
     }
 }
 
-/// Tells whether somebody has done it by hand in this branch.
+/// Returns whether `to_try` has been performed manually in this branch.
 pub(super) fn is_done(run: &Timeline, to_try: &Try) -> bool {
     let log = run.branch().log().iter().enumerate().rev();
     let by_hand = log.filter(|(_, entry)| matches!(entry.by, By::Hand { .. }));
-    // Of a stream of deposits, the first few and the latest tell enough.
+    // In a stream of deposits, checking the first few and the latest is enough.
     let mut deposits = by_hand.clone().filter(|(_, entry)| entry.step.action.further().is_some());
     let deposits: Vec<_> =
         deposits.next().into_iter().chain(deposits.rev().take(MOST_DEPOSITS)).collect();

@@ -1,16 +1,17 @@
-//! The clock of a rush hour. It is read against the browser's, so a frame needs no message.
+//! The clock of a rush hour. Its time is computed from the browser's clock, so drawing a frame
+//! needs no message.
 
 use crate::kernel::Span;
 
-/// Seconds of a rush hour in one of the viewer's.
+/// The number of simulated seconds per real second.
 const SPEED: f64 = 4.0;
 
 #[derive(Clone, Copy, PartialEq)]
 pub(super) struct RushClock {
-    /// The time when it was last set. `None`: the end of all runs.
+    /// The simulated time that the clock was last set to. `None` means the end of all runs.
     set_to: Option<Span>,
     plays: bool,
-    /// The browser's time when it began to run.
+    /// The browser's time when the clock started running, or `None` while it is stopped.
     since_ms: Option<f64>,
 }
 
@@ -21,7 +22,7 @@ impl RushClock {
         RushClock { set_to: Some(time), ..RushClock::ENDED }
     }
 
-    /// Makes a clock that runs as soon as it is allowed to.
+    /// Creates a clock that starts running as soon as `allow` permits.
     pub(super) fn playing(time: Span) -> RushClock {
         RushClock { plays: true, ..RushClock::stopped(time) }
     }

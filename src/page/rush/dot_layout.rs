@@ -6,24 +6,25 @@ use yew::{Html, html};
 
 use crate::engine::rush::DotKind;
 
-/// The picture's units in a pixel. They are whole numbers, which print quickly.
+/// The number of drawing units per pixel. Coordinates are integers, which are fast to format.
 pub(super) const UNITS: i32 = 10;
 const LARGEST_RADIUS: i32 = 8 * UNITS;
-/// A press within this distance of a bad dot means that dot, if dots are too small for a finger.
+/// The distance within which a press selects a dot. If the dots are too small for a finger, harmed
+/// customers take priority.
 const FINGER: i32 = 14 * UNITS;
 
 #[derive(Clone, Copy, PartialEq)]
 pub(super) struct DotLayout {
     pub(super) width: i32,
     pub(super) height: i32,
-    /// The dots of a column.
+    /// The number of dots in a column.
     pub(super) lines: usize,
     columns: usize,
     customers: usize,
 }
 
 impl DotLayout {
-    /// Spreads the customers over a place, whose size is in pixels.
+    /// Lays out one dot per customer in an area whose size is in pixels.
     pub(super) fn new(customers: usize, (width, height): (i32, i32)) -> DotLayout {
         let (width, height) = (width.max(1) * UNITS, height.max(1) * UNITS);
         let lines = (customers * height as usize / width as usize).isqrt().max(1);
@@ -45,12 +46,12 @@ impl DotLayout {
         (pitch * 2 / 5).clamp(1, LARGEST_RADIUS)
     }
 
-    /// Returns the share of the width at which a share of the rush hour's time lies, in percent.
+    /// Converts a fraction of the rush hour's duration to a percentage of the width.
     pub(super) fn percent(&self, share: f64) -> f64 {
         (100.0 * share * self.customers as f64 / (self.columns * self.lines) as f64).min(100.0)
     }
 
-    /// Finds the dot that a pointer means.
+    /// Finds the dot that a pointer selects. The position is in pixels.
     pub(super) fn aim(&self, kinds: &[DotKind], (x, y): (i32, i32)) -> Option<usize> {
         let distance = |nth: &usize| {
             let centre = self.centre(*nth);
@@ -71,14 +72,14 @@ impl DotLayout {
         let mut paths: [String; CLASSES.len()] = Default::default();
         for (nth, kind) in kinds.iter().enumerate() {
             let ((x, y), class) = (self.centre(nth), class(*kind));
-            // A string takes whatever is written.
+            // Writing to a `String` cannot fail.
             let _ = write!(paths[class], "M{x} {y}{}", shapes[class]);
         }
         paths.into_iter().enumerate().map(|(class, d)| path(class, self.radius(), d)).collect()
     }
 }
 
-/// Draws the dot of a kind alone, for a counter.
+/// Draws a single dot of `kind`, as a counter's legend.
 pub(super) fn legend(kind: DotKind) -> Html {
     let d = format!("M0 0{}", shape(class(kind), 50));
     html! { <svg viewBox="-60 -60 120 120" aria-hidden="true">{ path(class(kind), 50, d) }</svg> }
@@ -89,7 +90,7 @@ fn path(class: usize, radius: i32, d: String) -> Html {
     html! { <path class={CLASSES[class]} stroke-width={(radius * percent / 100).to_string()} {d} /> }
 }
 
-/// The style sheet's names for the kinds.
+/// The CSS classes of the dots, indexed by the result of `class`.
 pub(super) const CLASSES: [&str; 6] =
     ["under-way", "at-once", "waited", "declined", "unanswered", "broken"];
 
@@ -104,7 +105,8 @@ pub(super) fn class(kind: DotKind) -> usize {
     }
 }
 
-/// Draws a class's shape from its centre: a speck, a disc, a triangle, a dash, an empty square, a cross.
+/// Returns the path data of a class's shape, relative to its centre. In the order of `CLASSES`: a
+/// small disc, a disc, a triangle, a dash, an empty square, a cross.
 fn shape(class: usize, radius: i32) -> String {
     let (r, d) = (radius, 2 * radius);
     let (inner, across) = (r * 3 / 4, r * 3 / 4 * 2);

@@ -1,7 +1,8 @@
-//! Rush hour, which the Playground's home shows in place of its protocols. `engine::rush` plays it, in the worker.
+//! Rush hour, which replaces the list of protocols on the Playground's home. `engine::rush`
+//! simulates it in the worker.
 //!
-//! The dots are computed ahead, and the clock only reveals them. A fault that is made now replaces the dots whose runs
-//! are not over yet.
+//! The dots are computed ahead, and the clock only reveals them. Injecting a fault recomputes the
+//! dots whose runs have not finished by then.
 
 mod clock;
 mod dot_layout;
@@ -32,7 +33,7 @@ use crate::words::{Text, rush as words};
 use clock::RushClock;
 
 const CUSTOMER: Text = Text::new("Customer {}", "第 {} 位用户");
-/// After the end, a fault is shown from so long before it.
+/// The time before a fault at which playback restarts, if the fault is added after the end.
 const LEAD: Span = Span::s(4);
 
 /// The rush hour that was opened last.
@@ -41,20 +42,20 @@ pub(crate) struct Rush {
     plan: Rc<RushHour>,
     rows: Vec<PlayedRow>,
     clock: RushClock,
-    /// Whether the Playground's home shows it.
+    /// Whether the Playground's home shows the rush hour instead of the protocols.
     pub(crate) hides_protocols: bool,
-    /// The latest request, which replaces all before it. `view::worker` delivers it.
+    /// The latest request to the worker, which supersedes all earlier requests. `view::worker` sends it.
     pub(crate) request: Option<Rc<str>>,
     number: u32,
     /// The row and the customer whose run was opened last.
     watched: Option<(usize, usize)>,
-    /// The run that it has opened last.
+    /// The run that was last opened from the rush hour.
     run: Option<Run>,
-    /// The lesson that has led here.
+    /// The lesson from which the rush hour was opened.
     lesson: Option<Route>,
 }
 
-/// A row, and its dots as far as the worker has come.
+/// A row, with the dots that the worker has computed so far.
 #[derive(Clone, PartialEq)]
 struct PlayedRow {
     row: Rc<RushRow>,
@@ -66,7 +67,7 @@ pub(crate) enum RushMessage {
     Turn(RushDial, u32),
     /// Make this fault now.
     Strike(Fault),
-    /// End the fault at this place of the plan now.
+    /// End the fault with this index in the plan now.
     Mend(usize),
     ClearFaults,
     /// Turn off a cure that has prevented the harm, and show the fault again.
@@ -92,7 +93,7 @@ pub(crate) enum RushMessage {
 }
 
 impl Rush {
-    /// Begins a rush hour without dots. `still`: motion is unwanted, so it stands at its end.
+    /// Creates a rush hour without dots. If `still` (reduced motion) is true, the clock starts at the end.
     fn new(plan: RushHour, still: bool) -> Rush {
         let unplayed = |row| PlayedRow { row: Rc::new(row), dots: Rc::default() };
         Rush {
@@ -108,7 +109,7 @@ impl Rush {
         }
     }
 
-    /// Changes the plan, and asks for the dots that are not known to stay.
+    /// Changes the plan, and asks the worker to recompute the dots that the change may affect.
     fn replan(&mut self, change: impl FnOnce(&mut RushHour)) {
         change(Rc::make_mut(&mut self.plan));
         let played = |(nth, row): (usize, RushRow)| {
@@ -135,13 +136,14 @@ impl Rush {
         now.map_or(self.plan.customers(), |now| self.plan.arrived_by(now))
     }
 
-    /// Returns a row's dots of those who have arrived.
+    /// Returns a row's dots for the customers who have arrived.
     fn dots(&self, row: usize, now: Option<Span>) -> &[Dot] {
         let dots = self.rows.get(row).map_or(&[][..], |played| &played.dots);
         &dots[..dots.len().min(self.arrived(now))]
     }
 
-    /// Finds the next wanted dot of these rows after the one that was watched, or else the first.
+    /// Finds the row and index of the next dot that satisfies `is_wanted`, after the last watched
+    /// dot. Wraps around.
     fn next(
         &self,
         now: Option<Span>,
@@ -156,20 +158,21 @@ impl Rush {
         [first].into_iter().chain(wanted).find(|dot| Some(*dot) > self.watched).or(Some(first))
     }
 
-    /// Finds the first row's fault that keeps a node away. At the end, only one that lasts for ever does.
+    /// Finds the fault of the first row that has `node` paused or down at `now`. At the end, only a
+    /// permanent fault counts.
     fn outage(&self, node: &str, now: Option<Span>) -> Option<&Fault> {
         let is_on = |fault: &Fault| now.map_or(fault.lasts.is_none(), |now| fault.covers(now));
         self.rows[0].row.faults.iter().find(|fault| fault.harm.nodes() == [node] && is_on(fault))
     }
 
-    /// Finds an outage among the plan's own faults. A random pause is not there.
+    /// Returns the index of an outage among the plan's faults, or `None` for a random pause.
     fn planned(&self, outage: &Fault) -> Option<usize> {
         let begins =
             |fault: &Fault| fault.at == outage.at || fault.when.is_some() && fault.at < outage.at;
         self.plan.faults.iter().rposition(|fault| fault.harm == outage.harm && begins(fault))
     }
 
-    /// Chooses a time for a fault that is made after the end: an early one, at which its node is there.
+    /// Chooses an early time at which the target has no other fault, for a fault that is added after the end.
     fn free_moment(&self, harm: &FaultEffect) -> Span {
         let (length, faults) = (self.plan.length(), &self.rows[0].row.faults);
         let tenths = (2..10).map(|nth| Span::s(length.as_ms() / 1000 * nth / 10));
@@ -186,12 +189,12 @@ impl State {
         self.rush.as_ref().filter(|rush| is_home && rush.hides_protocols)
     }
 
-    /// Returns the route to the rush hour that the Playground's home has, in sight or not.
+    /// Returns the route of the rush hour on the Playground's home, even if another screen is shown.
     pub(crate) fn rush_route(&self) -> Option<Route> {
         self.rush.as_ref().filter(|rush| rush.hides_protocols).map(|rush| Route::rush(&rush.plan))
     }
 
-    /// Returns the way back from a run that the rush hour has opened, or that its search has found.
+    /// Returns the route back to the rush hour from a run that it opened or that its search found.
     pub(crate) fn back_to_rush(&self) -> Option<Route> {
         let rush = self.rush.as_ref()?;
         let is_its_own =
@@ -199,20 +202,21 @@ impl State {
         (is_its_own || self.lab.has_curves()).then(|| Route::rush(&rush.plan))
     }
 
-    /// Returns the way back from the measured curves, unless one of their runs was opened.
+    /// Returns the route back to the rush hour from the measured curves, unless one of their runs was opened.
     pub(crate) fn rush_behind_curves(&self) -> Option<Route> {
         let rush = self.rush.as_ref()?;
         (self.lab.has_curves() && self.lab.is_about(self.run())).then(|| Route::rush(&rush.plan))
     }
 
-    /// Returns the route to the rush hour of a setup: the last one, or a new one.
+    /// Returns the route to the last rush hour if it has this setup, or else to a new rush hour.
     pub(crate) fn rush_of(&self, setup: &Setup) -> Option<Route> {
         let new = RushHour::of(setup)?;
         let last = self.rush.as_ref().filter(|rush| rush.plan.setup() == new.setup());
         Some(Route::rush(last.map_or(&new, |rush| &rush.plan)))
     }
 
-    /// Opens the rush hour of a link, or says what is wrong with that. `from` is the route that has led here.
+    /// Opens the rush hour that a link describes, or shows an error if the link is invalid. `from`
+    /// is the previous route.
     pub(crate) fn open_rush(&mut self, text: &str, from: Route) {
         let plan = match RushHour::read(text) {
             Ok(plan) => plan,
@@ -226,7 +230,7 @@ impl State {
         self.stop_playing();
         self.screen.is_home = true;
         self.tables.hides_home = false;
-        // A first visit stands at a cover before it follows its address.
+        // Ignore a lesson's cover: every first visit starts at a cover before it follows its address.
         let lesson =
             matches!(&from, Route::Lesson { part, .. } if !part.is_empty()).then_some(from);
         match &mut self.rush {
@@ -241,7 +245,7 @@ impl State {
         }
     }
 
-    /// Asks for the first dots of a rush hour that has come into sight.
+    /// Requests the first dots of a rush hour that has become visible.
     pub(crate) fn ask_for_dots(&mut self) {
         if self.rush_shown().is_some_and(|rush| rush.request.is_none())
             && let Some(rush) = &mut self.rush
@@ -306,7 +310,7 @@ impl State {
                     Some(now) if rush.clock.plays() => RushClock::stopped(now),
                     _ => RushClock::playing(now.unwrap_or_default()),
                 };
-                // The worker may have failed.
+                // Request the missing dots again, in case the worker has failed.
                 if !rush.is_computed() {
                     rush.replan(|_| {});
                 }
@@ -339,7 +343,7 @@ impl State {
         }
     }
 
-    /// Opens the measured curves beside the user's run, if that is of the rush hour's protocol.
+    /// Opens the measured curves. Keeps the user's run beside them if it uses the rush hour's protocol.
     fn open_curves(&mut self) {
         let entry = self.run().look().setup().entry;
         if self.shows_own_run()
@@ -352,7 +356,7 @@ impl State {
         }
     }
 
-    /// Opens a sheet beside one order of a row's protocol.
+    /// Opens a single-order run with a row's setup, and starts the job `command` on it.
     fn ask_about_row(&mut self, row: usize, command: Command) {
         let Some(played) = self.rush.as_ref().and_then(|rush| rush.rows.get(row)) else { return };
         self.open_from_rush(Run::new(playground::under_way(played.row.setup.clone(), Vec::new())));
@@ -373,7 +377,7 @@ impl State {
         self.perform(Act::Seek(damage.map_or(timeline.len(), |(_, step)| step)));
     }
 
-    /// Shows a run in the place of the one that the rush hour has opened before, unless that was changed.
+    /// Shows `run`, replacing the previous run opened from the rush hour unless the user has changed that run.
     fn open_from_rush(&mut self, run: Run) {
         let before = self.rush.as_mut().and_then(|rush| rush.run.replace(run.clone()));
         let before = before.and_then(|before| self.index_of(&before));
@@ -388,7 +392,7 @@ impl State {
         self.fit = true;
     }
 
-    /// Returns to the free play of a setup, or begins it.
+    /// Shows the open free-play run with `setup`, or starts a new run.
     fn show_one_order(&mut self, setup: Setup) {
         let is_it = |run: &Run| {
             let own = RushHour::of(run.look().setup());

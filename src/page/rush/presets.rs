@@ -1,4 +1,4 @@
-//! The fault and the fix that are ready for a protocol, and the lessons that lead to them.
+//! The suggested fault and fix for a protocol's rush hour, and the lessons that link to them.
 
 use super::{Rush, RushMessage};
 use crate::engine::rush::{DotKind, Fault, RushHour};
@@ -8,9 +8,9 @@ use crate::page::route::Route;
 use crate::words::Text;
 
 struct Preset {
-    /// The lesson that lends its setup, and offers the rush hour at its end.
+    /// The lesson that provides the setup, and offers the rush hour at its end.
     lesson: &'static str,
-    /// The button and the fault, whose time is that of the press.
+    /// The button's label and the fault. The time of the press replaces the fault's time.
     fault: Option<(Text, &'static str)>,
     /// The buttons and the settings that turn off the cures which would prevent the harm.
     mistakes: &'static [(Text, &'static str)],
@@ -69,7 +69,7 @@ const PRESETS: [Preset; 4] = [
 pub(super) type SuggestedStep = (Text, RushMessage);
 
 impl Route {
-    /// Returns the route to a lesson's rush hour, on its last screen.
+    /// Returns the route to a lesson's rush hour, if the lesson has a preset and is on its last screen.
     pub(crate) fn rush_after(lecture: &LessonState) -> Option<Route> {
         let lesson = lecture.lesson();
         let has_preset = PRESETS.iter().any(|preset| preset.lesson == lesson.id);
@@ -93,8 +93,9 @@ impl Rush {
         RushHour::with_options(self.plan.setup(), &[option]).ok()
     }
 
-    /// Offers the protocol's fault until it is made or somebody is harmed. If it ends without harm, offers to turn a
-    /// cure off. Only harm leads to the fix.
+    /// Returns the suggested next step. This is the preset fault, until it is injected or a
+    /// customer is harmed. After harm it is the fix, and after a harmless end it is turning a cure
+    /// off.
     pub(super) fn offer(&self, now: Option<Span>) -> Option<SuggestedStep> {
         let Preset { fault, mistakes, fix, .. } = self.preset()?;
         let is_harmed =
@@ -117,7 +118,8 @@ impl Rush {
         (now.is_none() && self.is_computed()).then_some((button, RushMessage::DropCure(mistake)))
     }
 
-    /// Chooses what a slide clicker does: the fault, its result, the fix, and then the way back.
+    /// Chooses the next action of a slide clicker: inject the fault, skip to the result, apply the
+    /// fix, then leave.
     pub(super) fn next_step(&self, now: Option<Span>) -> RushMessage {
         match self.offer(now) {
             Some((_, strike @ RushMessage::Strike(_))) => strike,

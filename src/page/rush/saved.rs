@@ -1,4 +1,5 @@
-//! A rush hour in a session. Its dots are not stored: the worker plays them again once it is in sight.
+//! A rush hour in a saved session. Its dots are not stored: the worker recomputes them when the
+//! rush hour is shown.
 
 use serde::{Deserialize, Serialize};
 
@@ -10,12 +11,12 @@ use crate::page::state::State;
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) struct SavedRush {
-    /// The plan, as in its link.
+    /// The plan, in the format used in links.
     plan: String,
     hides_protocols: bool,
-    /// The address of the lesson that has led here.
+    /// The address of the lesson from which the rush hour was opened.
     lesson: Option<String>,
-    /// The place of the run that leads back to it.
+    /// The index of the run that was last opened from the rush hour.
     run: Option<usize>,
 }
 
@@ -30,7 +31,7 @@ impl SavedRush {
         })
     }
 
-    /// Restores the rush hour. `run` finds a saved run among the open ones.
+    /// Restores the rush hour. `run` maps a saved run's index to the open run.
     pub(crate) fn restore(&self, run: impl Fn(usize) -> Option<Run>, still: bool) -> Option<Rush> {
         Some(Rush {
             hides_protocols: self.hides_protocols,

@@ -1,4 +1,5 @@
-//! The sliders of Settings. The page replays the run as one moves, and the worker colours their tracks.
+//! The sliders of Settings. The page replays the run as a slider moves, and the worker computes the
+//! tracks' colours.
 
 pub(crate) mod numbers;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -20,11 +21,11 @@ use crate::words::Lang;
 /// The sliders, which exist while Settings is open.
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct Sliders {
-    /// The lengths of the faults, then the protocol's numbers.
+    /// The sliders for the faults' lengths, followed by the sliders for the protocol's numeric settings.
     pub(crate) all: Vec<NumberSlider>,
-    /// The latest request, which replaces all before it. `view::worker` delivers it.
+    /// The latest request to the worker, which supersedes all earlier requests. `view::worker` sends it.
     pub(crate) request: Option<Rc<str>>,
-    /// The number of that request; reports with another come too late.
+    /// The number of the latest request. Reports with any other number are stale.
     number: u32,
     /// The language, setup and faults that the tracks were asked for.
     asked_for: Option<(Lang, (Setup, Vec<Interference>))>,
@@ -37,12 +38,13 @@ pub(crate) struct NumberSlider {
     /// A name that stays the same when the run is replayed.
     id: String,
     dial: Dial,
-    /// The run that each move replays. A fault that one value leaves out thus returns with the next.
+    /// The run that every move replays. If one value prevents a fault, another value can therefore
+    /// bring that fault back.
     base: Run,
     value: u64,
     least: u64,
     most: u64,
-    /// The track, which is that of an earlier run while a sweep is awaited.
+    /// The coloured track. While `awaited_sweep` is set, it still belongs to an earlier run.
     track: Option<Rc<Track>>,
     awaited_sweep: Option<usize>,
 }
@@ -93,7 +95,7 @@ impl Sliders {
         self.number
     }
 
-    /// Stops the work on a request, unless another has replaced it.
+    /// Cancels the request with `number`, unless a newer request has replaced it.
     pub(super) fn cancel(&mut self, number: u32) {
         if number == self.number {
             self.ask(|_| TracksAsk::nothing());
@@ -107,7 +109,8 @@ impl Sliders {
         }
     }
 
-    /// Makes the sliders of another run. The one that has led to it keeps its place, its base and its track.
+    /// Rebuilds the sliders for a new run. The slider whose move produced the run keeps its index,
+    /// base and track.
     fn renew(&mut self, SweptRun { run, sweeps }: SweptRun) {
         let base = Run::new(run);
         let old = std::mem::take(&mut self.all);
@@ -136,11 +139,13 @@ impl Sliders {
     }
 }
 
-/// Names a sweep by its setting or its fault's target, and numbers it among the `earlier` ones of that name.
+/// Builds a slider's id from its setting or its fault's target. Appends a number if `earlier`
+/// sweeps have the same name.
 fn slider_id(earlier: &[Sweep], sweep: &Sweep) -> String {
     let name = |sweep: &Sweep| match sweep.dial {
         Dial::Setting(quantity) => quantity.name.to_owned(),
-        // A fault for good is listed by its repair until it gets a length.
+        // The dial of a permanent fault holds its repair until the fault gets a length, so both
+        // need the same id.
         Dial::Fault(
             _,
             Instruction::Do(
@@ -214,7 +219,8 @@ impl State {
         self.sliders.slide = Some(Slide { slider: id, run: self.run().clone(), is_held });
     }
 
-    /// Shows a slider's run. If a slide `goes_on`, that run replaces the last one and adds nothing to undo.
+    /// Shows the run that a slider produced. If `goes_on` is true, the move continues a slide and
+    /// adds no undo step.
     pub(super) fn show_turned(&mut self, turned: Timeline, goes_on: bool) {
         let before = self.run().clone();
         let guide = self.guide();

@@ -56,16 +56,16 @@ pub(crate) fn numbers(lang: Lang, settings: &Settings, sliders: &[NumberSlider])
 struct NumberFieldProps {
     id: AttrValue,
     title: AttrValue,
-    /// The value as it is typed.
+    /// The value, formatted as the user would type it.
     text: String,
-    /// `None` for the length of a fault.
+    /// The setting, or `None` for the length of a fault.
     #[prop_or_default]
     quantity: Option<&'static Quantity>,
-    /// `None` for a number whose values have no order.
+    /// The slider, or `None` for a number whose values have no order.
     slider: Option<NumberSlider>,
 }
 
-/// One number. An invalid text shows an error and changes nothing.
+/// Draws the field and the slider of one number. Invalid input shows an error and changes nothing.
 #[component]
 fn NumberField(props: &NumberFieldProps) -> Html {
     let &NumberFieldProps { ref id, ref title, ref text, quantity, ref slider } = props;
@@ -101,9 +101,9 @@ fn NumberField(props: &NumberFieldProps) -> Html {
     }
 }
 
-/// Turns a typed text into the message that sets it, or says what is wrong with it.
+/// Parses the user's input into the message that sets the value, or returns an error text.
 fn read(lang: Lang, id: &str, quantity: Option<&Quantity>, text: &str) -> Result<Message, String> {
-    // The page itself writes “30 s”.
+    // Accept a space before the unit, because the page itself writes “30 s”.
     let text = text.replace(" s", "s").replace(" m", "m");
     if let Some(quantity) = quantity {
         quantity.read(&text).map_err(|why| narrate::setting_error(lang, &why))?;

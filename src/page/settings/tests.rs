@@ -18,7 +18,7 @@ fn settings_of(script: &str) -> State {
     page
 }
 
-/// Drags a thumb over some seconds, and lets it go at the last.
+/// Drags a slider through the values in `seconds`, and releases it at the last value.
 fn slide(page: &mut State, id: &str, seconds: &[u64]) {
     for (nth, second) in (1..).zip(seconds) {
         let (value, is_held) = (second * 1_000_000, nth < seconds.len());

@@ -21,7 +21,7 @@ pub(super) fn clock(lang: Lang, leg: &Leg, time: Span) -> Html {
     }
 }
 
-/// Says how many simulated seconds pass in a real one, to one digit.
+/// Formats the ratio of simulated time to real time, rounded to one significant digit.
 fn speed(lang: Lang, rate: f64) -> String {
     let (text, times) = match rate {
         ..1e-6 => (STANDS, 1.0),

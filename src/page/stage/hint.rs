@@ -48,7 +48,8 @@ pub(super) fn your_turn(run: &Run, layout: &Layout, picture: &Picture) -> Option
     }
 }
 
-/// Writes "tap or drag" beside the envelope that is `asked` for, or else the first under way, where it covers nothing.
+/// Draws "tap or drag" in a free space beside the `asked` envelope, or else beside the first
+/// envelope in flight.
 pub(super) fn at_an_envelope(
     lang: Lang,
     layout: &Layout,

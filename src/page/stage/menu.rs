@@ -1,4 +1,5 @@
-//! Opens the menu for a machine, an envelope, a wire or a wall, and decides what pulling an envelope does.
+//! Opens the menu for a machine, an envelope, a wire or a partition, and decides what dragging an
+//! envelope does.
 
 use std::rc::Rc;
 
@@ -21,9 +22,9 @@ use crate::stage::{Envelope, Icon, Point, around};
 use crate::words::Text;
 use crate::words::diagram::diagram;
 
-/// An envelope that is pulled so far from its wire is lost.
+/// The distance from its wire at which dropping an envelope loses the message.
 const OFF_THE_WIRE: f64 = 40.0;
-/// An envelope reaches its receiver as a square of this size.
+/// The side of the square around a dragged envelope that must touch the receiver to deliver the message.
 const DOOR: f64 = 12.0;
 
 const DEPOSIT: Text = Text::new("Deposit here", "向它存款");
@@ -32,12 +33,13 @@ pub(super) fn faults(motion: &Motion) -> FaultMenu<'_> {
     FaultMenu { run: &motion.run, lang: motion.survey.lang }
 }
 
-/// Returns the length that a fault has unless another is chosen.
+/// Returns the default length of a fault.
 pub(super) fn a_while(motion: &Motion) -> Span {
     faults(motion).a_while(motion.survey.longest_timer())
 }
 
-/// Offers the step that a lesson's button stands for on its machine or envelope too, unless the menu has it anyway.
+/// Returns the action of a lesson's button as a menu choice, if it applies to `target` and the menu
+/// does not already have it.
 pub(super) fn for_move(motion: &Motion, target: Target) -> Option<MenuChoice> {
     let lecture = motion.run.lecture().filter(|lecture| lecture.try_kind() == TryKind::Next)?;
     let is_offered = matches!(lecture.solution()?, Action::Resume(_) | Action::Restart(_));
@@ -56,7 +58,7 @@ fn takes_deposit(motion: &Motion, run: &Timeline, node: NodeId) -> bool {
         && buttons().first().is_some_and(|button| button.adds() && button.press(run).is_ok())
 }
 
-/// Decides what it means to let go of an envelope there.
+/// Decides whether dropping an envelope at `to` delivers, delays or loses the message.
 pub(super) fn for_pull(motion: &Motion, envelope: &Envelope, to: Point) -> MenuChoice {
     let [delay, lose, _] = faults(motion).for_message(envelope.at, a_while(motion));
     let wire = motion.layout.wire(envelope.at.from, envelope.at.to);

@@ -1,5 +1,8 @@
-//! The stage between two steps. In Play it glides through a [`Leg`]. A single step is a move with two beats: time passes
-//! and an envelope arrives; then the node changes, and its envelopes leave. A stage that stands still asks for no frames.
+//! Animates the stage between two steps.
+//!
+//! During playback the stage moves continuously ("glides") through a [`Leg`]. A single step is a
+//! `Move` with two phases. First, time passes and an envelope arrives. Then the node changes, and
+//! its envelopes leave. An idle stage requests no animation frames.
 
 use std::rc::Rc;
 
@@ -16,14 +19,14 @@ use crate::stage::{
     Wall,
 };
 
-/// The shares of a move at which its first beat ends, and its second. Then the eye has a moment to read.
+/// The fractions of a `Move` at which its first and second phase end. The rest is a pause for reading.
 const TURN: f64 = 0.5;
 pub(crate) const END: f64 = 0.85;
-/// An envelope that is not due yet keeps between these shares of its wire, clear of the machines.
+/// The fractions of a wire between which an envelope stays until it is due, clear of the machines.
 const CLEAR: (f64, f64) = (0.2, 0.8);
 const FLIGHT_MS: f64 = 450.0;
 
-/// A moment with its envelopes in place.
+/// The stage at one step, with its envelopes positioned.
 pub(super) struct Picture {
     pub(super) walls: Vec<Wall>,
     pub(super) moment: StageState,
@@ -36,28 +39,29 @@ pub(super) struct Motion {
     pub(super) survey: StageNeeds,
     pub(super) layout: Layout,
     pub(super) now: Rc<Picture>,
-    /// The step that was drawn last: during the first beat, the one before.
+    /// The step that was drawn last. During the first phase of a `Move`, this is the previous step.
     pub(super) shown: usize,
-    /// What survey and layout were made for.
+    /// The inputs from which `survey` and `layout` were computed.
     pub(super) run: Run,
     setup: Setup,
     tryout: Option<usize>,
     planned: (Cast, (i32, i32)),
-    /// Whether the layout was made for the run's own place. A new run is first drawn in the size of the screen before.
+    /// Whether the layout uses the size measured for this run. A new run is first drawn at the
+    /// previous screen's size.
     is_measured: bool,
     under_way: Option<Move>,
-    /// The leg that follows the picture, and whether it plays.
+    /// The leg that starts at `now`, and whether it is being played.
     leg: Option<Leg>,
     pub(super) glides: bool,
-    /// The shares of their wires at which envelopes were drawn last, by their numbers.
+    /// Each envelope's message number and last drawn position, as a fraction of its wire.
     shares: Vec<(u32, f64)>,
-    /// The same where the glide or the move began, and the share of the leg that was done then.
+    /// The value of `shares` when the current animation began, and the fraction of the leg completed by then.
     starts: (Vec<(u32, f64)>, f64),
     next_frame: Option<AnimationFrame>,
 }
 
 struct Move {
-    /// `None` after a glide, which was the first beat.
+    /// The starting picture, or `None` after a glide, which replaces the first phase.
     from: Option<Rc<Picture>>,
     began_ms: f64,
     lasts_ms: f64,
@@ -75,7 +79,7 @@ pub(super) struct MovingEnvelope {
     pub(super) envelope: Envelope,
     pub(super) at: Point,
     pub(super) size: f64,
-    /// Whether it is a mere dot, as a heartbeat in a ring that plays.
+    /// Whether the envelope is drawn as a dot, as heartbeats are in a ring layout during playback.
     pub(super) is_dot: bool,
 }
 
@@ -101,7 +105,7 @@ fn lay_out(cast: &Cast, props: &StageViewProps, before: Option<&Motion>) -> Layo
     let is_near = |width: i32| 3 * width.min(props.size.0) > 2 * width.max(props.size.0) - 60;
     match (before, props.usual_size) {
         (Some(Motion { layout, planned: (_, size), tryout, .. }), _) if is_near(size.0) => {
-            // A lesson's cards take their usual shapes again after a smaller stage, or a run with other needs.
+            // Restore the usual shapes of a lesson's cards when the stage grows again or a tryout ends.
             let has_grown = props.size.0 > size.0 || props.size.1 > size.1;
             let is_back = tryout.is_some() && props.run.tryout_number().is_none();
             match props.run.lecture() {
@@ -127,7 +131,7 @@ impl Motion {
     fn after(before: Option<&Motion>, props: &StageViewProps) -> Motion {
         let run = props.run.look();
         let mut survey = plan::survey(&props.run, props.lang);
-        // Cards that have grown stay so when a fault is changed or taken back.
+        // Cards that have grown keep their size when a fault is changed or undone.
         if let Some(before) = before
             && before.survey.names == survey.names
             && (before.run.can_undo() || props.run.can_undo())
@@ -155,7 +159,7 @@ impl Motion {
         }
     }
 
-    /// Sets out for where the run stands now. Returns whether anything has changed.
+    /// Starts the animation towards the run's current step. Returns whether the picture has changed.
     pub(super) fn follow(&mut self, props: &StageViewProps) -> bool {
         let run = props.run.look();
         let is_same = self.run.is(&props.run) && self.tryout == props.run.tryout_number();
@@ -199,9 +203,9 @@ impl Motion {
         is_changed
     }
 
-    /// Works out what to draw now, and asks for the next frame while there is more to come.
+    /// Computes the frame to draw now, and requests another frame if the animation is still running.
     pub(super) fn frame(&mut self, held_at: Option<f64>, redraw: UseForceUpdateHandle) -> Frame {
-        // Without a browser, nothing moves and there is no clock.
+        // Read the clock only during an animation: outside a browser there is no clock, and nothing animates.
         let is_timed = self.under_way.is_some() || self.leg.is_some();
         let now_ms = if is_timed { js_sys::Date::now() } else { 0.0 };
         let progress =
@@ -222,7 +226,7 @@ impl Motion {
         let moving = |&(envelope, share): &(&Envelope, f64)| {
             let at =
                 self.layout.wire(envelope.at.from, envelope.at.to)?.at(envelope.at.from, share);
-            // It comes out of a card, and goes into one.
+            // An envelope grows as it leaves a card, and shrinks as it enters another.
             let edge = if self.glides && envelope.delivery == Delivery::Travelling {
                 0.5
             } else {
@@ -232,7 +236,7 @@ impl Motion {
             let is_dot = self.glides && envelope.is_routine && !self.layout.ring.is_empty();
             let mut envelope = envelope.clone();
             envelope.remaining = envelope.remaining.minus(passed);
-            // It leaves its wire as it comes to rest.
+            // An envelope moves sideways off its wire as it nears its resting position.
             let is_flying = self.glides && envelope.delivery == Delivery::Travelling;
             let rests =
                 if is_flying { 0.0 } else { (1.0 - 4.0 * (share - envelope.share).abs()).max(0.0) };
@@ -255,7 +259,8 @@ impl Motion {
         frame
     }
 
-    /// Places the envelopes at a share of a leg. Each covers as much of its way as the leg does of its time.
+    /// Positions the envelopes when the fraction `done` of a leg has passed. Each envelope advances
+    /// in proportion to the part of its remaining travel time that the leg covers.
     fn gliding(&self, leg: &Leg, done: f64) -> Vec<(&Envelope, f64)> {
         let (starts, began) = &self.starts;
         let part = ((done - began) / (1.0 - began).max(0.001)).clamp(0.0, 1.0);
@@ -274,7 +279,8 @@ impl Motion {
                 }
                 _ => envelope.share,
             };
-            // One that only has to reach a door or a wall does not take all of a long wait for it.
+            // An envelope that stops at a node or a partition gets there within `FLIGHT_MS`, even
+            // during a long wait.
             let is_early =
                 envelope.delivery != Delivery::Travelling && envelope.remaining < leg.wait;
             let haste = if is_early { (leg.ms / FLIGHT_MS).max(1.0) } else { 1.0 };
@@ -285,7 +291,8 @@ impl Motion {
         envelopes.map(|envelope| (envelope, share(envelope))).collect()
     }
 
-    /// Chooses the picture for a share of a move, with the time that has passed since and the places of its envelopes.
+    /// Returns the picture at the fraction `progress` of a `Move`, the simulated time since that
+    /// picture, and the envelopes' positions.
     fn moving(&self, progress: f64) -> (&Rc<Picture>, Span, Vec<(&Envelope, f64)>) {
         let (now, from) = (&self.now, self.under_way.as_ref().and_then(|it| it.from.as_ref()));
         let wait = from.map_or(Span::ZERO, |from| now.moment.time.minus(from.moment.time));
@@ -294,7 +301,7 @@ impl Motion {
                 .filter(|it| it.delivery != Delivery::Read)
                 .map_or(1.0, |it| it.share)
         };
-        // A fault needs no first beat.
+        // Skip the first phase if no time passes and no envelope moves, as for a fault.
         let first = from.filter(|from| {
             !wait.is_zero()
                 || from.envelopes.iter().any(|it| it.is_under_way() && goal(it) != it.share)

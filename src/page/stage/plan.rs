@@ -4,7 +4,7 @@ use crate::page::run::Run;
 use crate::stage::StageNeeds;
 use crate::words::Lang;
 
-/// Surveys a run, with room for a lesson's other runs.
+/// Computes the space that the stage needs for a run, and for the other runs of its lesson.
 pub(super) fn survey(run: &Run, lang: Lang) -> StageNeeds {
     let now = run.look();
     let mut survey = if run.lecture().is_some() {
@@ -22,7 +22,8 @@ pub(super) fn survey(run: &Run, lang: Lang) -> StageNeeds {
     survey
 }
 
-/// Tells whether a run takes over the stage of the one before: in one lesson, or in free play with one system.
+/// Returns whether `run` reuses the layout of `before`: within one lesson, or in free play with the
+/// same protocol and program.
 pub(super) fn continues(before: &Run, run: &Run) -> bool {
     let (old, new) = (before.look(), run.look());
     let (old, new) = (old.setup(), new.setup());

@@ -9,7 +9,7 @@ pub(crate) fn shapes(shapes: &[Shape]) -> Html {
     shapes.iter().map(shape).collect()
 }
 
-/// Draws a group that is left alone while its shapes stay the same.
+/// Draws a group that is re-rendered only when its shapes change.
 pub(super) fn layer(class: &'static str, shapes: Vec<Shape>) -> Html {
     html! { <ShapeLayer {class} {shapes} /> }
 }

@@ -1,4 +1,4 @@
-//! Machines keep their places.
+//! Tests that machines keep their positions on the stage.
 
 use faultline_tiers::sweep;
 
@@ -10,7 +10,7 @@ use crate::page::state::{PlayAct, State};
 use crate::scene::labels::Rect;
 
 pub(super) const DESKTOP: (i32, i32) = (1069, 489);
-/// The stage's place on a phone: at a lesson's cover, and above a question.
+/// The stage's sizes on a phone: at a lesson's cover, and above a question.
 pub(super) const PHONE: [(i32, i32); 2] = [(390, 510), (390, 350)];
 
 pub(super) fn props(run: &Run, size: (i32, i32)) -> StageViewProps {

@@ -1,7 +1,9 @@
-//! Mouse, finger and keyboard on the stage. A touch holds time up, so nobody has to hit a moving envelope twice.
+//! Handles mouse, touch and keyboard input on the stage. A touch slows or stops playback, so that
+//! the user need not catch a moving envelope twice.
 //!
-//! A tap opens a menu. An envelope that is pulled along its wire is delayed, onto its receiver delivered, and elsewhere lost.
-//! A stroke cuts the wires that it crosses, or puts a wall between the machines on its two sides.
+//! A tap opens a menu. Dragging an envelope along its wire delays it, onto its receiver delivers
+//! it, and anywhere else loses it. A stroke cuts the wires that it crosses, or partitions the
+//! machines on its two sides.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -18,21 +20,21 @@ use crate::page::menu::popover::MenuAnchor;
 use crate::page::state::{Act, PlayAct};
 use crate::stage::Point;
 
-/// A pointer that moves less has tapped.
+/// The distance that a pointer must move before a tap becomes a drag.
 const SLACK: f64 = 12.0;
-/// An envelope slows down within this distance of the mouse.
+/// The distance between the mouse and an envelope within which playback slows down.
 const NEAR: f64 = 56.0;
-/// A longer stroke between machines of a kind is a wall, whatever wires it misses.
+/// The length above which a stroke between machines of one kind is a partition, even if it misses some wires.
 const WALL: f64 = 110.0;
 
-/// Something that can be touched.
+/// An element of the stage that can be clicked or tapped.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Target {
     Node(NodeId),
     Message(u32),
-    /// A place in the layout's wires.
+    /// An index into the layout's wires.
     Wire(usize),
-    /// A place in the picture's walls.
+    /// An index into the picture's walls (partitions).
     Wall(usize),
     /// The button that lets a node run its next statement.
     Turn(NodeId),
@@ -64,7 +66,8 @@ impl Target {
         }
     }
 
-    /// Wraps its drawing into a button. The stage listens for all of them. A task asks for the one that `is_next`.
+    /// Wraps the target's drawing in a button. One listener on the stage handles all buttons.
+    /// `is_next` marks the target that a task asks for.
     pub(super) fn button(self, class: String, label: String, drawn: Html, is_next: bool) -> Html {
         html! {
             <g {class} data-target={self.code()} role="button" tabindex="0" aria-haspopup={(!matches!(self, Target::Turn(_))).then_some("true")}
@@ -80,7 +83,7 @@ impl Target {
 struct PointerPress {
     target: Option<Target>,
     from: Point,
-    /// The pointer, once it has moved beyond the slack.
+    /// The pointer's position, once it has moved further than `SLACK`.
     to: Option<Point>,
 }
 
@@ -92,7 +95,7 @@ pub(super) struct Touch {
     press: Cell<Option<PointerPress>>,
     /// The last press, for the click that follows it.
     released: Cell<Option<PointerPress>>,
-    /// The place to which a mouse has been moved.
+    /// The mouse's position on the stage. `None` for touch input.
     mouse: Cell<Option<Point>>,
     /// The step at which time was stopped.
     step: Cell<usize>,
@@ -111,14 +114,16 @@ impl Touch {
         Touch { drawing, open, anchor, press, released, mouse, step, motion, act, redraw }
     }
 
-    /// Closes the menu when the run has gone on. Only one that plays slowly goes on behind it.
+    /// Closes the menu if the run has moved to another step. During playback, the menu stays open
+    /// while the run continues slowly.
     pub(super) fn forget_unless_at(&self, step: usize, is_playing: bool) {
         if self.step.replace(step) != step && !is_playing {
             self.open.set(None);
         }
     }
 
-    /// Tells how time is held up: by the menu that is open, the gesture that is being made, or a mouse near an envelope.
+    /// Returns how playback is slowed or stopped by an open menu, a gesture in progress, or a mouse
+    /// near an envelope.
     pub(super) fn hold(&self, frame: &Frame) -> Option<Hold> {
         let touched = self.press.get().filter(|press| press.target.is_some() || press.to.is_some());
         match self.open.get().map(Some).or(touched.map(|press| press.target)) {
@@ -141,7 +146,7 @@ impl Touch {
         self.mouse.set(None);
     }
 
-    /// Returns where an envelope is pulled to.
+    /// Returns the position to which an envelope is being dragged.
     pub(super) fn pulled(&self, number: u32) -> Option<Point> {
         self.press.get().filter(|it| it.target == Some(Target::Message(number)))?.to
     }
@@ -163,8 +168,8 @@ impl Touch {
         )
     }
 
-    /// Notes the step that is touched. For an envelope that has arrived it goes back to where that was under way, so the
-    /// run branches there.
+    /// Records the step at which the user touched the stage. If a touched envelope has already
+    /// arrived, rewinds to when it was in flight, so that the run branches there.
     fn stop_time(&self, target: Option<Target>) {
         let motion = self.motion.borrow();
         let has_arrived = |number| !motion.now.envelope(number).is_some_and(|it| it.is_under_way());
@@ -198,7 +203,7 @@ impl Touch {
         let Some(press) = self.press.get() else { return };
         let to = self.point(event);
         if press.to.is_some() || (to.0 - press.from.0).hypot(to.1 - press.from.1) > SLACK {
-            // It fails only for a pointer that is gone.
+            // Capturing fails only if the pointer is no longer active.
             let _ =
                 self.drawing.cast::<Element>().map(|it| it.set_pointer_capture(event.pointer_id()));
             self.press.set(Some(PointerPress { to: Some(to), ..press }));
@@ -228,7 +233,8 @@ impl Touch {
             motion.layout.wires.iter().filter(|it| !it.is_spoke && it.is_crossed(from, to));
         let crossed: Vec<_> = crossed.flat_map(|it| it.directions()).collect();
         let wall = motion.layout.divided([from, to], &motion.survey.cast.machines);
-        // A stroke means a wall if it is long and parts machines of a kind, or if it crosses all of several wires.
+        // A stroke is a partition if it is long and separates machines of one kind, or if it
+        // crosses several wires that include every wire between the two sides.
         let is_meant = |wall: &Partition| {
             let kind = |node| motion.survey.cast.kind(node);
             let parts_kin = wall.cuts().any(|(one, other)| kind(one) == kind(other));
@@ -243,7 +249,7 @@ impl Touch {
 
     pub(super) fn click(&self, event: &MouseEvent) {
         self.anchor.replace(MenuAnchor::of_click(event));
-        // A screen reader clicks without a press.
+        // A screen reader's click has no `pointerdown`, and its `detail` is 0.
         let is_by_pointer = event.detail() > 0;
         match self.released.take() {
             Some(PointerPress { to: Some(_), .. }) if is_by_pointer => {}
@@ -272,7 +278,7 @@ impl Touch {
     }
 
     fn show(&self, menu: Option<Target>) {
-        // A statement has one thing to do, and so needs no menu.
+        // A statement's button has only one action, so it needs no menu.
         if let Some(Target::Turn(node)) = menu {
             self.open.set(None);
             return self.act.emit(Act::Play(PlayAct::Turn(node)));

@@ -10,7 +10,7 @@ use crate::words::Text;
 
 const UNKNOWN: Text = Text::new("unknown", "状态未知");
 
-/// Reads a run's moment, without what its lesson veils.
+/// Returns the stage's state, without what the lesson hides from the viewpoint machine.
 pub(super) fn moment(run: &Run, survey: &mut StageNeeds) -> StageState {
     let mut moment = StageState::of(&run.look(), survey);
     if let Some(lecture) = run.lecture()
@@ -21,7 +21,7 @@ pub(super) fn moment(run: &Run, survey: &mut StageNeeds) -> StageState {
     moment
 }
 
-/// Draws another machine with nothing but its name.
+/// Draws a machine whose state is hidden, showing only its name.
 pub(super) fn card(survey: &StageNeeds, layout: &Layout, node: NodeId) -> Option<Html> {
     let card = layout.place(node)?.card;
     let (x, y) = card.centre();

@@ -21,7 +21,8 @@ fn tasks(id: &str) -> Vec<usize> {
     parts.filter(|(_, part)| !part.exercise.is_empty()).map(|(number, _)| number).collect()
 }
 
-/// Finds the part in which the learner makes a lesson's fault. The one before it sends the request.
+/// Returns the part in which the learner injects a lesson's fault. This is the second task; the
+/// first sends the request.
 fn fault(id: &str) -> usize {
     tasks(id)[1]
 }
@@ -55,7 +56,8 @@ fn has_gone_on(page: &State, task: usize) -> bool {
     is_further && lecture.arrived() && !lecture.shows_own_try() || lecture.is_scheduling()
 }
 
-/// Presses what the stage points at, and picks from its menu what "How?" says, or else Resume or Restart.
+/// Returns the act for pressing the stage's hinted target and choosing the menu item that "How?"
+/// names, or else Resume or Restart.
 fn scripted_gesture(page: &State, size: (i32, i32)) -> Option<Act> {
     let motion = Motion::new(&props(page.run(), size));
     let (survey, layout, length) = (&motion.survey, &motion.layout, menu::a_while(&motion));

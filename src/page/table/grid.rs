@@ -1,4 +1,4 @@
-//! A table with a row for each protocol. The rows with other settings are folded away below it.
+//! A table with a row for each protocol. A protocol's variants with other settings are collapsed below its row.
 
 use yew::prelude::*;
 
@@ -17,13 +17,14 @@ const VARIANTS: Text = Text::new("{} variants", "{} 种变体");
 #[derive(Properties, PartialEq)]
 pub(super) struct ProtocolGridProps {
     pub(super) heads: Vec<String>,
-    /// A head's text names the protocol, and its note the settings of a variant.
+    /// The rows. A row's `head.text` names the protocol, and its `head.note` gives a variant's settings.
     pub(super) lines: Vec<Line>,
     /// The keys of the rows whose variants are shown.
     pub(super) unfolded: Vec<String>,
 }
 
-/// A phone lays out the rows as grids. The roles keep them a table for screen readers.
+/// Draws the table. Phones lay out the rows as CSS grids, so explicit ARIA roles keep it a table
+/// for screen readers.
 #[component]
 pub(super) fn ProtocolGrid(
     ProtocolGridProps { heads, lines, unfolded }: &ProtocolGridProps,
@@ -39,7 +40,7 @@ pub(super) fn ProtocolGrid(
     };
     let protocol = |lines: &[Line]| {
         let (title, variants) = (&lines[0].head.text, &lines[1..]);
-        // The first head tells the costs from the outcomes.
+        // The first column heading distinguishes the table of costs from the table of outcomes.
         let key = format!("{title}/{}", heads[0]);
         let is_unfolded = unfolded.contains(&key);
         let toggle = Message::Table(TableMessage::ToggleVariants(key));
@@ -75,7 +76,7 @@ pub(super) fn ProtocolGrid(
 
 fn cell(item: &Item, act: &Callback<Act>) -> Html {
     let outcome = (!item.note.is_empty()).then(|| item.note.clone());
-    // A footnote's star stays in sight where there is no room for the words.
+    // Split off a footnote's asterisk, so that it stays visible when there is no room for the words.
     let (words, star) = item.text.split_at(item.text.trim_end_matches('*').len());
     html! {
         <td role="cell" class={item.tone.name()} title={outcome}>

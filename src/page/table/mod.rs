@@ -1,5 +1,6 @@
-//! The tables that a home shows in its own place: a chapter's designs in Learn, and an arena's protocols in the
-//! Playground. The worker computes them (`lab::designs`, `lab::table`), and each cell opens a run.
+//! The tables that replace a home screen: a chapter's designs in Learn, and an arena's protocols in
+//! the Playground. The worker computes them (`lab::designs`, `lab::table`), and each cell opens a
+//! run.
 
 mod grid;
 #[cfg(test)]
@@ -61,16 +62,16 @@ impl TableSubject {
 
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct Tables {
-    /// The tables of this visit, the latest last. None is computed twice.
+    /// The tables opened during this visit, most recent last. They are kept so that no table is computed twice.
     opened: Vec<Table>,
-    /// Whether the latest stands in the place of its home.
+    /// Whether the most recent table is shown instead of its home screen.
     pub(crate) hides_home: bool,
 }
 
 #[derive(Clone, PartialEq)]
 pub(crate) struct Table {
     subject: TableSubject,
-    /// The number and the language of the ask for it.
+    /// The number and the language of the request that computes the table.
     asked: Option<(u32, Lang)>,
     sheet: Rc<Sheet>,
     is_done: bool,
@@ -78,9 +79,10 @@ pub(crate) struct Table {
     unfolded: Vec<String>,
     /// The run of the cell that was opened last.
     run: Option<Run>,
-    /// The step of that run that shows the cell's outcome.
+    /// The step of `run` that shows the cell's outcome.
     outcome_step: usize,
-    /// The entries of Undo that the run was opened with. Any further one is a change by the user.
+    /// The length of the undo history when `run` was opened. A longer history means that the user
+    /// has changed the run.
     undo_depth: usize,
 }
 
@@ -138,7 +140,7 @@ impl State {
             .rfind(|run| run.look().setup().entry.arena == arena && self.is_users_own(run))
     }
 
-    /// Tells whether a run is neither a cell's nor a lesson's cover.
+    /// Returns whether `run` was neither opened from a cell nor is a lesson at its cover.
     fn is_users_own(&self, run: &Run) -> bool {
         self.tables.of_run(run).is_none()
             && run.lecture().is_none_or(|lecture| lecture.number() > 0)
@@ -150,7 +152,7 @@ impl State {
         let known = self.tables.opened.extract_if(.., |table| table.subject == subject).next();
         self.tables.opened.push(known.unwrap_or_else(|| Table::new(subject)));
         self.tables.hides_home = true;
-        // A cell's run may have the same address as the user's. Back and a reload must find the user's.
+        // A cell's run may have the same address as the user's run. Back and a reload must find the user's run.
         if let Some(at) = self.run_behind_table().and_then(|run| self.index_of(run)) {
             self.recent_runs.retain(|run| self.tables.of_run(run).is_none());
             if self.runs[at].place == Place::Playground {
@@ -180,7 +182,7 @@ impl State {
         }
     }
 
-    /// Asks for the table on the screen, unless it is there or on its way in the page's language.
+    /// Requests the shown table, unless it is already computed or being computed in the page's language.
     pub(crate) fn ask_for_table(&mut self) {
         let Some(&Table { subject, asked, is_done, .. }) = self.table() else { return };
         let stands = |(number, lang)| lang == self.lang && (is_done || number == self.lab.number());
@@ -194,7 +196,7 @@ impl State {
         }
     }
 
-    /// Takes the laboratory's report if it is about a table, and returns any other.
+    /// Consumes a report that belongs to a table. Returns any other report unchanged.
     pub(crate) fn receive_table_report(&mut self, report: Report) -> Option<Report> {
         let has_asked =
             |table: &&mut Table| table.asked.is_some_and(|(number, _)| number == report.number);
@@ -204,13 +206,15 @@ impl State {
         table.sheet = Rc::new(report.sheet);
         table.is_done = report.is_done;
         if report.is_done {
-            // The table may have displaced that search.
+            // The table's job may have cancelled the search for a challenge's par, so request that
+            // search again.
             self.ask_for_par();
         }
         None
     }
 
-    /// Opens a cell's run and plays it to its outcome. It replaces the last cell's run, unless that was changed.
+    /// Opens a cell's run and plays it to its outcome. Replaces the previous cell's run, unless the
+    /// user has changed that run.
     pub(crate) fn open_cell(&mut self, cell: sheet::Place) {
         let mine = self
             .recent_runs
@@ -240,7 +244,8 @@ impl State {
         self.to_beat = false;
     }
 
-    /// Counts the steps to a cell's outcome. `None` past it, and in any run but the cell's unchanged one.
+    /// Returns the number of steps left to a cell's outcome. Returns `None` after the outcome, or
+    /// if the shown run is not a cell's unchanged run.
     pub(crate) fn steps_to_cell_outcome(&self) -> Option<usize> {
         let table = self.tables.of_run(self.run())?;
         if self.run().earlier.len() > table.undo_depth {

@@ -1,4 +1,4 @@
-//! The tables' addresses, their cells, and the ways back.
+//! Tests of the tables' addresses, their cells, and navigating back.
 
 use super::*;
 use crate::lab::Runner;
@@ -9,7 +9,7 @@ fn act(state: &mut State, act: Act) {
     state.update(Message::Act(act));
 }
 
-/// Delivers the last ask to a laboratory, and its first answer to the page.
+/// Delivers the last request to a new `Runner`, and its first answer to the page.
 fn begin(state: &mut State) -> Runner {
     let mut runner = Runner::default();
     let answer = runner.ask(&state.lab.outgoing(0).last().unwrap()).unwrap();

@@ -1,4 +1,4 @@
-//! A table's page: the way back, the title, the worker's sheet, and the links onward.
+//! A table's page: the back link, the title, the worker's sheet, and links to what comes next.
 
 use yew::prelude::*;
 

@@ -28,7 +28,8 @@ pub struct BoardProps {
 const HEADLINE_LAWS: [Law; 3] =
     [Law::AN_ORDER_IS_CHARGED_ONCE, Law::MONEY_IS_CONSERVED, Law::EVERY_ORDER_IS_SETTLED];
 
-/// More payments are counted, and only the latest are listed.
+/// The maximum number of payments listed. Above this, the headline gives counts and only the latest
+/// payments are listed.
 const MOST_NAMED: usize = 6;
 
 /// Writes a headline that counts the payments of each outcome, and names the first of the `broken` laws.
@@ -50,7 +51,7 @@ fn counted(lang: Lang, arena: &Arena, books: &Books, broken: impl Iterator<Item 
     labelled(lang, what.say(lang), &summary)
 }
 
-/// A headline in which only what went wrong has the colour of errors.
+/// Draws a headline in which only the parts that went wrong have the error colour.
 pub(crate) fn marked_headline(
     lang: Lang,
     arena: &Arena,
@@ -72,9 +73,9 @@ pub(crate) fn marked_headline(
 /// Chooses the broken law that the verdict is about, with the step that broke it.
 pub(crate) fn headline_law(run: &Timeline) -> Option<(Law, u32)> {
     let breaks = run.broken();
-    // Two leases by themselves cost nobody money.
+    // Prefer any other law, because two lock holders alone lose no money.
     let named = breaks.iter().min_by_key(|(law, _)| *law == Law::AT_MOST_ONE_HOLDER)?;
-    // The verdict names that law, unless the books show the damage.
+    // The verdict names this law, unless the books themselves show damage.
     let (books, outcome) = (run.world().books(), run.setup().entry.arena.outcome);
     if books.drift().0 == 0 && !books.payments.iter().any(|payment| outcome(payment).is_bad) {
         return Some(*named);
@@ -87,7 +88,7 @@ pub fn board(props: &BoardProps) -> Html {
     verdict(props, true)
 }
 
-/// Draws the verdict. `has_why`: no other Why? stands beside it.
+/// Draws the verdict, with its own Why? button if `has_why` is true.
 pub(super) fn verdict(props: &BoardProps, has_why: bool) -> Html {
     let ui = Ui::of(props.lang);
     let run = props.run.look();
@@ -131,7 +132,7 @@ pub(super) fn verdict(props: &BoardProps, has_why: bool) -> Html {
     } else {
         ("panel board", Icon::Good)
     };
-    // A lesson's stage has a verdict only when there is one to give.
+    // A lesson's stage hides the verdict while it is pending.
     let is_pending = untested.is_empty() && !bad && (run.position() == 0 || is_unsettled);
     let class = classes!(class, is_pending.then_some("pending"));
     let has_balances = narrate::has_balances(&run);

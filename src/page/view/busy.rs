@@ -1,6 +1,7 @@
-//! Lists what the page is busy with in the attribute `data-busy` of `<html>`. The browser tests wait for it.
+//! Lists the page's ongoing activities in the attribute `data-busy` of `<html>`. The browser tests
+//! wait for them to end.
 //!
-//! The steps of a run that plays do not count, or such a page would never be at rest.
+//! Playback does not count as an activity, or a playing page would never be idle.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -61,7 +62,7 @@ fn count(activity: Activity, change: i32) {
     }
 }
 
-/// Runs a future that loads something.
+/// Spawns a future, and marks the page as loading until the future completes.
 pub(crate) fn spawn(future: impl Future<Output = ()> + 'static) {
     let busy = Busy::with(Activity::Loading);
     spawn_local(async move {
@@ -70,7 +71,7 @@ pub(crate) fn spawn(future: impl Future<Output = ()> + 'static) {
     });
 }
 
-/// Starts a timer for a part of the drawing that was put off.
+/// Calls `draw` after `ms` milliseconds, and marks the page as busy until the result is drawn.
 pub(crate) fn draw_after(ms: u32, draw: impl FnOnce() + 'static) -> Timeout {
     let busy = Busy::with(Activity::Drawing);
     Timeout::new(ms, move || {
@@ -80,7 +81,8 @@ pub(crate) fn draw_after(ms: u32, draw: impl FnOnce() + 'static) -> Timeout {
     })
 }
 
-/// Marks the page as busy after each input: a component may answer one without a message.
+/// Marks the page as busy after each input event, because a component may handle an event without
+/// sending a message.
 pub(super) fn watch_input() {
     for name in ["click", "keydown", "input", "change", "pointerup", "resize"] {
         let capture = EventListenerOptions::run_in_capture_phase();
@@ -111,10 +113,10 @@ pub(crate) async fn next_frame() {
     let _ = Promise::new(&mut |done, _| drop(window().request_animation_frame(&done))).await;
 }
 
-/// Waits for a task in which Yew has nothing to do.
+/// Waits for a browser task in which Yew's scheduler is idle.
 ///
-/// An idle scheduler runs a job in the next microtask. One that has yielded in the middle of its work goes on only in
-/// a later task.
+/// An idle scheduler runs a new job in the next microtask. A scheduler that has yielded in the
+/// middle of its work resumes only in a later task.
 pub(crate) async fn yew_is_idle() {
     struct Probe(Rc<Cell<bool>>);
     impl Runnable for Probe {

@@ -1,4 +1,4 @@
-//! The context of every component: the language, and the way to send a message.
+//! The context of every component: the language, and the callbacks that send messages.
 
 use yew::prelude::*;
 
@@ -12,12 +12,12 @@ use crate::words::Lang;
 pub(crate) struct Shell {
     pub(crate) lang: Lang,
     pub(crate) send: Callback<Message>,
-    /// `send`, for the player's acts.
+    /// The callback that sends an `Act` as a message.
     pub(crate) act: Callback<Act>,
 }
 
 impl Shell {
-    /// Makes the context for a caller of the library, who takes only acts.
+    /// Creates the context for a caller of the library, who handles only `Act`s.
     pub(crate) fn of_acts(lang: Lang, act: &Callback<Act>) -> Shell {
         let to = act.clone();
         let send = Callback::from(move |message| match message {
@@ -59,13 +59,14 @@ pub(crate) struct LinkProps {
     pub(crate) class: Classes,
     #[prop_or_default]
     pub(crate) is_current: bool,
-    /// The message of a plain press, if that says more than the address can.
+    /// The message for a plain click, if the route `to` is not specific enough.
     #[prop_or_default]
     pub(crate) sends: Option<Message>,
     pub(crate) children: Html,
 }
 
-/// A link within the page. With a modifier key, the browser opens it elsewhere.
+/// Draws a link within the page. A click with a modifier key is left to the browser, for example to
+/// open a new tab.
 #[component]
 pub(crate) fn Link(LinkProps { to, class, is_current, sends, children }: &LinkProps) -> Html {
     let (send, message) = (use_send(), sends.clone().unwrap_or(Message::Go(to.clone())));

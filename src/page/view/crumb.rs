@@ -1,4 +1,4 @@
-//! The line above a story: where one is, and the way back to the place's home.
+//! The breadcrumb above a story: the current location, and a link back to the place's home.
 
 use yew::prelude::*;
 
@@ -32,7 +32,7 @@ pub(crate) fn crumb(state: &State) -> Html {
     }
     let position =
         state.run().lecture().and_then(|lecture| chapters::position(lecture.lesson().id));
-    // A course counts its lessons itself.
+    // A custom course has its own numbering of lessons.
     let follows_map = place == Place::Learn && state.plan.lessons.is_empty();
     if follows_map && let Some(Position { chapter, number, count, is_core }) = position {
         let counted = fill(

@@ -9,10 +9,10 @@ use crate::words::Text;
 
 const NAME: Text = Text::new("Height of the timeline", "时间线的高度");
 
-/// The least and the most percent of the pictures' height for the timeline.
+/// The timeline's minimum and maximum height, as a percentage of stage and timeline together.
 const LEAST: i32 = 20;
 const MOST: i32 = 75;
-/// The Playground's share in player.css, and the change for a key.
+/// The Playground's default percentage in player.css, and the change per key press.
 const USUAL: i32 = 36;
 const STEP: i32 = 5;
 

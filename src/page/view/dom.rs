@@ -11,7 +11,7 @@ pub(crate) fn element(tag: &str, attributes: &[(&str, &str)]) -> Result<Element,
     Ok(element)
 }
 
-/// Copies an element with all that it holds.
+/// Returns a deep copy of an element.
 pub(crate) fn copy(element: &Element) -> Result<Element, JsValue> {
     Ok(element.clone_node_with_deep(true)?.unchecked_into())
 }

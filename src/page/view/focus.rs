@@ -1,6 +1,7 @@
-//! Moves the focus to the next thing to do: the element with the attribute `data-next`.
+//! Moves the focus to the control for the user's next action: the element with the attribute `data-next`.
 //!
-//! The focus goes there when a new screen comes, when the focused control has gone, and when the attribute leaves it.
+//! The focus moves when a new screen appears, when the focused control is removed, and when that
+//! control loses the attribute.
 
 use std::cell::Cell;
 
@@ -16,11 +17,12 @@ use crate::page::state::State;
 pub(crate) const NEXT: &str = "data-next";
 
 thread_local! {
-    /// The element that last got the focus, and whether it was the next thing to do.
+    /// The element that last got the focus, and whether it was the control for the next action.
     static FOCUSED: Cell<Option<(Element, bool)>> = const { Cell::new(None) };
 }
 
-/// Looks after the focus whenever the page is drawn. The first screen takes none: it may be part of another page.
+/// Updates the focus after each render. The first screen does not take the focus, because it may be
+/// embedded in another page.
 #[hook]
 pub(super) fn use_next(state: &State) {
     use_effect_with((), |()| {
@@ -45,13 +47,13 @@ pub(super) fn use_next(state: &State) {
         if before.replace(screen) == screen {
             return follow();
         }
-        // On a phone, the last screen may have been longer than the window.
+        // On a phone, the user may have scrolled down on the previous screen.
         gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
         focus_next();
     });
 }
 
-/// Moves the focus on if its control has gone, or is no longer the next thing to do.
+/// Moves the focus if the focused control was removed or disabled, or is no longer the next action.
 pub(crate) fn follow() {
     let Some((focused, was_next)) = FOCUSED.take() else { return };
     let has_gone = !focused.is_connected() || focused.has_attribute("disabled");
@@ -62,8 +64,8 @@ pub(crate) fn follow() {
     }
 }
 
-/// Finds the next thing to do. A move’s button, its slider or Play comes first, and then the stage, unless
-/// a sheet hides the lesson.
+/// Finds the control for the next action. Prefers a move's button or slider, or Play, and then the
+/// stage. Skips Play and the stage while a sheet hides the lesson.
 fn next() -> Option<Element> {
     [
         ".move, .slider input, .page:not(.asks) .transport [data-next]",
@@ -75,16 +77,16 @@ fn next() -> Option<Element> {
 }
 
 fn focus_next() {
-    // Behind a dialog nothing takes the focus, and it stays where it is.
+    // An element behind a modal dialog cannot be focused, so an open dialog keeps the focus.
     let Some(next) = next() else { return };
     let _ = focus_without_scrolling(&next);
-    // An element that had the focus already gets no event.
+    // An element that already had the focus gets no `focusin` event, so record it here.
     if document().active_element().as_ref() == Some(&next) {
         FOCUSED.set(Some((next, true)));
     }
 }
 
-/// Focuses an element of HTML or SVG, which share no type with that method.
+/// Focuses an HTML or SVG element. Uses reflection, because their common type `Element` has no `focus` method.
 pub(crate) fn focus_without_scrolling(element: &Element) -> Result<JsValue, JsValue> {
     let options = Object::new();
     Reflect::set(&options, &"preventScroll".into(), &JsValue::TRUE)?;

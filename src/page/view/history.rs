@@ -36,14 +36,16 @@ thread_local! {
     static SHOWN: RefCell<Option<HistoryEntry>> = const { RefCell::new(None) };
 }
 
-/// Notes where the page starts. That adds no entry.
+/// Records the page's initial state without adding a history entry.
 pub(super) fn begin(state: &State) {
     SHOWN.take();
     note(state);
 }
 
-/// Follows a change of the page. Another home, lesson or protocol gets an entry of its own, unless the address led to it.
-/// So do a comparison, Why?, and the lesson that follows the first screen.
+/// Updates the address and the title after a change of state.
+///
+/// Adds a history entry for another home, lesson or protocol, unless the change came from the
+/// address bar. A comparison, Why?, and the lesson after the first screen also get an entry.
 pub(super) fn note(state: &State) {
     let route = state.route();
     let title = if route.in_bar().is_empty() {
@@ -82,7 +84,7 @@ pub(super) fn note(state: &State) {
     }
 }
 
-/// Puts the page's own address in the place of a link.
+/// Replaces a shared link in the address bar with the page's own address.
 pub(super) fn show() {
     if let Some(address) = SHOWN.with_borrow(Clone::clone) {
         address.write(false);

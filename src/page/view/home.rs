@@ -1,4 +1,4 @@
-//! The frame around a place's home. It comes back scrolled as it was left, also after a reload.
+//! The frame around a place's home. It restores the scroll position on return and after a reload.
 
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -19,7 +19,7 @@ pub(super) fn use_home(state: &State, act: &Callback<Act>) -> Html {
         if screen.is_home { state.route().without_part() } else { Route::Home(screen.place) };
     let mut key = format!("faultline-scroll-{home}");
     if home == Route::Home(Place::Learn) && state.follows_course() {
-        // A course's card is at the top of the map, wherever that was left before the lesson.
+        // Use a new key for each lesson, so that the map opens at the top, where the course's card is.
         key += state.run().lecture().map_or("", |lecture| lecture.lesson().id);
     }
     use_effect_with((screen, key.clone()), {
@@ -28,7 +28,7 @@ pub(super) fn use_home(state: &State, act: &Callback<Act>) -> Html {
             if let Some(main) = main.cast::<HtmlElement>() {
                 let top =
                     browser::tab_storage().and_then(|tab| tab.get_item(&key).ok()??.parse().ok());
-                // So that keys scroll it. This fails only if it has left the page.
+                // Focus the home, so that keys scroll it. This fails only if the element has been removed.
                 let _ = main.focus();
                 main.set_scroll_top(top.unwrap_or(0));
             }
@@ -50,7 +50,8 @@ pub(super) fn use_home(state: &State, act: &Callback<Act>) -> Html {
                     { content(state, act) }
                 </main>
             }
-            // A table's styles stay while a cell's run is shown, so that it has its full height when it comes back.
+            // Keep a table's styles loaded while a cell's run is shown, so that the table has its
+            // full height on return.
             if state.tables.hides_home { <link rel="stylesheet" href="static/lab.css" /> }
         </>
     }

@@ -1,4 +1,4 @@
-//! Icons in the colour of the surrounding text, which always carries the meaning.
+//! Decorative icons in the colour of the surrounding text. An icon never carries a meaning without a text.
 
 use yew::prelude::*;
 
@@ -81,7 +81,7 @@ pub(super) fn timeline() -> Html {
     drawn("icon", "M1 3h14M1 13h14M3.5 3 7 13M9 13l3.500-10")
 }
 
-/// Draws an arrow that goes round.
+/// Draws a circular arrow.
 pub(super) fn endless() -> Html {
     drawn("icon", "M13.3 9.5A5.5 5.5 0 1 1 13 5.7M13.5 2v4h-4")
 }

@@ -1,14 +1,14 @@
-//! Scrolling to a section of a home. An anchor cannot do it: the fragment is the page's route.
+//! Scrolls to a section of a home. Anchor links cannot be used, because the fragment holds the page's route.
 
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// Scrolls to a section, and lets Tab go on from there. The section needs a `tabindex`.
+/// Scrolls to a section and focuses it, so that Tab continues from there. The section needs a `tabindex`.
 pub(crate) fn jump_to(id: &str) {
     if let Some(section) = gloo::utils::document().get_element_by_id(id) {
         section.scroll_into_view();
-        // Fails only if it has left the page.
+        // Focusing fails only if the element has been removed.
         let _ = section.unchecked_into::<HtmlElement>().focus();
     }
 }

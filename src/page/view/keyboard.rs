@@ -14,10 +14,10 @@ pub use crate::page::compat::use_keys;
 use crate::page::keys::{self, Focus};
 use crate::page::state::{Act, Dialog};
 
-/// Listens on the whole document. `unshifted` may change what keys without Shift mean.
+/// Listens for shortcuts on the whole document. `unshifted` remaps the acts of keys pressed without Shift.
 #[hook]
 pub(crate) fn use_shortcuts(act: &Callback<Act>, unshifted: Option<fn(Act) -> Act>) {
-    // Updated while drawing, since Yew may run effects some time later.
+    // Store the mapping during rendering, because Yew may run effects some time later.
     let now = use_mut_ref(|| unshifted);
     *now.borrow_mut() = unshifted;
     use_effect_with(act.clone(), move |act| {
@@ -39,7 +39,8 @@ pub(crate) fn use_shortcuts(act: &Callback<Act>, unshifted: Option<fn(Act) -> Ac
                 let focus = event.target().and_then(|target| target.dyn_into::<Element>().ok());
                 let focus =
                     focus.map_or_else(|| Some(Focus::default()), |element| focus_in(&element));
-                // After a drag of the playhead, these keys still go by parts and key moments.
+                // Page Up and Page Down still move by parts and key moments when a drag has left
+                // the focus on the scrubber.
                 let pages = event.key().starts_with("Page")
                     && matches!(
                         gloo::utils::document().query_selector(".scrubber :focus"),
@@ -61,17 +62,19 @@ pub(crate) fn use_shortcuts(act: &Callback<Act>, unshifted: Option<fn(Act) -> Ac
     });
 }
 
-/// Tells whether a sign or a digit is meant for the page, and not for a field, a dialog or the browser.
+/// Returns whether a symbol or digit key is meant for the page, rather than for a field, a dialog
+/// or the browser.
 pub(crate) fn is_shortcut(event: &KeyboardEvent) -> bool {
     let focus = event
         .target_dyn_into::<Element>()
         .map_or(Some(Focus::default()), |element| focus_in(&element));
-    // Some keyboards type brackets with AltGr, which comes as Ctrl and Alt.
+    // Some keyboards type brackets with AltGr, which browsers report as Ctrl and Alt.
     let is_modified = event.meta_key() || event.ctrl_key() && !event.alt_key();
     !is_modified && focus.is_some_and(|focus| !focus.writing && !focus.clicking)
 }
 
-/// Tells whether a key's act fits the screen. A place's home and a map leave the player's keys to the browser.
+/// Returns whether a shortcut applies to the current screen. On a home or a map, the player's keys
+/// keep their browser defaults.
 fn applies(act: &Act) -> bool {
     let screens = match act {
         Act::NextLang | Act::NextTheme | Act::Dialog(Some(Dialog::Keys)) => return true,
@@ -81,7 +84,7 @@ fn applies(act: &Act) -> bool {
     !matches!(gloo::utils::document().query_selector(screens), Ok(Some(_)))
 }
 
-/// Finds the Undo that Ctrl+Z presses. A text field and a dialog keep the key.
+/// Returns the Undo button if the event is Ctrl+Z or Cmd+Z outside a text field or dialog.
 fn undo_button(event: &KeyboardEvent) -> Option<HtmlElement> {
     let is_undo =
         (event.ctrl_key() || event.meta_key()) && !event.shift_key() && event.key() == "z";
@@ -97,8 +100,8 @@ fn answer(key: &str) -> Option<HtmlElement> {
     gloo::utils::document().query_selector(&selector).ok()??.dyn_into().ok()
 }
 
-/// Lets Space play although a button has the focus: one that a pointer pressed, or that the page chose for somebody
-/// who does not use Tab.
+/// Makes Space toggle playback even though a button has the focus. This applies if the button was
+/// clicked, or if the page focused it and the user is not navigating with Tab.
 fn listen_for_space(act: Callback<Act>) -> [EventListener; 2] {
     let document = gloo::utils::document();
     let pressed = Rc::new(RefCell::new(None::<Element>));
@@ -115,7 +118,7 @@ fn listen_for_space(act: Callback<Act>) -> [EventListener; 2] {
         used_tab.set(false);
         drop(last.replace(button(event)))
     });
-    // Before the button has it.
+    // Use the capture phase, to get the key before the button does.
     let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     let key = EventListener::new_with_options(&document, "keydown", options, move |event| {
         let key = event.dyn_ref::<KeyboardEvent>().map(KeyboardEvent::key).unwrap_or_default();
@@ -135,14 +138,15 @@ fn listen_for_space(act: Callback<Act>) -> [EventListener; 2] {
     [pointer, key]
 }
 
-/// What takes Space when it has the focus.
+/// The selector for elements that handle Space themselves when focused.
 const PRESSING: &str = "button, a, summary, select, input[type=radio], [role=button]";
 
-/// `None` in an open dialog, which has its own keys.
+/// Classifies the focused element by the keys that it handles. Returns `None` in an open dialog,
+/// which has its own keys, except in a class's invitation.
 fn focus_in(element: &Element) -> Option<Focus> {
     let is = |selector: &str| element.closest(selector).ok().flatten().is_some();
     let invites = is("dialog:has(.invitation)");
-    // A closed dialog stays for a moment.
+    // Check `[open]`, because a closed dialog stays in the document for a moment.
     if is("dialog[open]") && !invites {
         return None;
     }

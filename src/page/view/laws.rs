@@ -25,7 +25,7 @@ pub fn laws(props: &BoardProps) -> Html {
     }
 }
 
-/// Asks the laboratory about the current run.
+/// Returns the act that runs `command` on the current run in the laboratory.
 pub(crate) fn ask(command: Command) -> Act {
     Act::Lab(LabAct::Ask(command, None))
 }

@@ -1,4 +1,4 @@
-//! Names of nodes in a text, in the colours of their cards and lanes, and its `code` as code.
+//! Formats a text: node names get the colours of their cards and lanes, and backticks mark code.
 
 use web_sys::Element;
 use yew::prelude::*;

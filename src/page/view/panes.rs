@@ -1,6 +1,6 @@
-//! Which of code and timeline are on the screen, and the buttons that choose.
+//! Decides whether the code and the timeline are shown, and draws the buttons that toggle them.
 //!
-//! The user's choice comes first and is remembered. Without one, a lesson's part calls in what it needs.
+//! The user's choice has priority and is remembered. Otherwise, a lesson's part opens the panes that it needs.
 
 use yew::prelude::*;
 
@@ -18,14 +18,14 @@ use crate::words::{Text, stage as words};
 
 const CODE: Text = Text::new("Code", "代码");
 
-/// A narrower window has the phone's layout of player.css.
+/// The window width below which player.css uses the phone layout.
 const PHONE_WIDTH: i32 = 700;
 
 fn is_phone() -> bool {
     gloo::utils::document_element().client_width() < PHONE_WIDTH
 }
 
-/// How much of the code is shown.
+/// The amount of code that is shown.
 #[derive(Clone, PartialEq)]
 pub(super) enum CodeExtent {
     Hidden,
@@ -35,11 +35,11 @@ pub(super) enum CodeExtent {
 }
 
 pub(super) struct Panes {
-    /// `None` leaves the timeline's height to the style sheet.
+    /// The pictures to show. `None` leaves the timeline's height to the style sheet.
     pub(super) view: Option<View>,
-    /// Whether the lesson has put the timeline there.
+    /// Whether the lesson, rather than the user, has opened the timeline.
     pub(super) is_called: bool,
-    /// Whether a lesson's before and after have the stage's place.
+    /// Whether a lesson's before-and-after comparison replaces the stage.
     pub(super) is_ending: bool,
     pub(super) code: CodeExtent,
     /// Whether the story is a band below the picture, and not a column beside it.
@@ -54,7 +54,7 @@ pub(super) fn use_panes(state: &State) -> Panes {
     let lesson = lecture.as_ref().map(|lecture| lecture.lesson().clone()).or_else(|| run.script());
     let source = lesson.map(|lesson| lesson.source.clone());
     let of_script = *use_memo(source, |source| View::of_script(source.as_ref()?));
-    // The part whose timeline the learner has put away.
+    // The lesson part whose timeline the learner has closed.
     let dismissed = use_state_eq(|| None);
     let part = lecture
         .as_ref()
@@ -65,7 +65,7 @@ pub(super) fn use_panes(state: &State) -> Panes {
             || lecture.your_turn(state.lang).is_some()
     });
     let reset = (state.shows_code == Some(true)).then(|| send.clone());
-    // On a phone the code takes the stage's place, where a lesson begins and where its moves are made.
+    // On a phone the code replaces the stage, so close the code when a lesson begins or asks for a move.
     use_effect_with(if needs_stage { part } else { None }, move |part| {
         if let Some(send) = reset
             && part.is_some()
@@ -87,10 +87,10 @@ pub(super) fn use_panes(state: &State) -> Panes {
     let view = match lacks_timeline {
         _ if state.comparison.is_some() || state.asked_why().is_some() => Some(View::Timeline),
         _ if state.shows_goal_lanes() => Some(View::Both),
-        // A timeline would show what is veiled.
+        // A timeline would reveal the machines that the lesson hides.
         _ if matches!(show, Show::Only(_)) => Some(View::Stage),
         true if is_called => Some(View::Timeline),
-        // A sheet points at the timeline.
+        // Keep the timeline available while a sheet is open, because the sheet refers to it.
         true if !is_narrated => chosen,
         true => Some(View::Stage),
         false => chosen,
@@ -104,12 +104,12 @@ pub(super) fn use_panes(state: &State) -> Panes {
     let code = match show {
         _ if state.shows_whole_code() => CodeExtent::Whole,
         _ if is_narrated && run.review_task() == Some(ReviewTask::Mark) => CodeExtent::Whole,
-        // Only the advice behind More speaks of the code.
+        // At the end of a lesson, only the advice behind More refers to the code.
         _ if (is_at_ending || is_summary) && !state.shows_more() => CodeExtent::Hidden,
         Show::Code(text) => CodeExtent::Excerpt(text),
         _ => CodeExtent::Hidden,
     };
-    // Putting it away in a lesson must not take it from the Playground.
+    // Closing the timeline in a lesson must not close it in the Playground.
     let without = (!is_narrated || of_script.is_some()).then_some(View::Stage);
     let hide_timeline = use_callback(
         (part, without, dismissed.setter(), send),
@@ -124,18 +124,20 @@ pub(super) fn use_panes(state: &State) -> Panes {
 }
 
 impl State {
-    /// Tells whether the run's story is in sight, and neither a sheet nor Why? has its place.
+    /// Returns whether the run's story is visible, and not replaced by a sheet or by Why?.
     pub(super) fn shows_story(&self) -> bool {
         !self.lab.is_open() && self.asked_why().is_none()
     }
 
-    /// Tells whether a goal's lanes have the timeline's place. The timeline of an attempt can be asked for.
+    /// Returns whether a goal's lanes replace the timeline. After an attempt, the user can switch
+    /// to that attempt's timeline.
     pub(super) fn shows_goal_lanes(&self) -> bool {
         let has_tried = || self.run().lecture().is_some_and(|lecture| lecture.shows_own_try());
         self.hands_out_fault() && !(self.view == Some(View::Timeline) && has_tried())
     }
 
-    /// Tells whether the whole code is asked for. Somebody's own program is, and a review's at its fixes, until they put it away.
+    /// Returns whether the whole code is shown. Unless the user has chosen, it is shown for the
+    /// user's own program and at a review's fixes.
     pub(crate) fn shows_whole_code(&self) -> bool {
         let is_python =
             || self.run().look().setup().entry.knobs.language() == Some(Language::Python);
@@ -151,7 +153,7 @@ impl State {
 impl Panes {
     pub(super) fn buttons(&self, state: &State, has_timeline: bool) -> Html {
         let can_inspect = state.guise == DisplayMode::Whole && state.run().review_task().is_none();
-        // A projector has no Inspect, through which a lesson reaches Compare.
+        // Lessons offer Compare inside Inspect. A presentation has no Inspect, so it needs the button here.
         let offers_compare = !can_inspect
             && state.is_at_fix()
             && state.has_left_a_run()
@@ -171,9 +173,9 @@ struct PaneButtonsProps {
     view: Option<View>,
     has_timeline: bool,
     is_lesson: bool,
-    /// Whether a comparison or Why? has the place of stage and timeline.
+    /// Whether a comparison or Why? replaces the stage and the timeline.
     has_other_picture: bool,
-    /// `None` where there is no Inspect.
+    /// Whether Inspect is open, or `None` if Inspect is not available.
     is_inspecting: Option<bool>,
     compare: Html,
     hide_timeline: Callback<MouseEvent>,
@@ -229,7 +231,8 @@ fn sign(d: &'static str) -> Html {
     html! { <svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path {d} /></svg> }
 }
 
-/// Wraps a pane's button, so that on a phone it also closes the `other` pane: both need the stage's place.
+/// Wraps a pane's click handler so that, on a phone, it also closes the `other` pane. Both panes
+/// need the stage's space there.
 fn closing_other_pane(
     own: &Callback<MouseEvent>,
     other: Option<&Callback<MouseEvent>>,

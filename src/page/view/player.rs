@@ -1,4 +1,4 @@
-//! The player: a run's story, its picture and verdict, and whatever else is called in.
+//! The player: a run's story, picture and verdict, and the optional panes.
 
 use std::rc::Rc;
 
@@ -40,13 +40,13 @@ use crate::protocols::program::Language;
 use crate::scene::Frame;
 use crate::words::Ui;
 
-/// So many machines need the timeline's room.
+/// The number of machines from which the stage also needs the timeline's space.
 const CROWD: usize = 7;
 
 #[derive(Properties)]
 pub(super) struct PlayerProps {
     pub(super) state: Rc<State>,
-    /// The likely size of the timeline's place, until it is measured.
+    /// The estimated size of the timeline's container, used until it is measured.
     pub(super) size: (i32, i32),
 }
 
@@ -78,7 +78,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         && !state.is_at_fix()
         && state.comparison.is_none();
     let is_cluster = state.shows_cluster();
-    // These are too slow to follow a dragged playhead or fault.
+    // Reuse the side panels during a drag of the playhead or a fault, because they are too slow to redraw.
     let mut beside = beside.borrow_mut();
     if !state.dragged && state.hand.as_deref().is_none_or(HeldFault::is_of_goal) {
         *beside = None;
@@ -89,7 +89,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         } else {
             story(state, &act)
         }),
-        // A lesson's story has it, in the place of its sentence.
+        // A lesson shows the caption in its story instead, in place of its own sentence.
         caption: if has_sentence { Html::default() } else { under_stage(state, &facts) },
         drawer: frozen(
             state
@@ -159,7 +159,8 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
                 <section class="stage" aria-label={Ui::of(lang).stage}>
                     { challenge(state, &act) }
                     { run_label(state) }
-                    // An `Option` would shift its neighbours, and Yew would replace the places that are measured.
+                    // An `Option` would shift its siblings, and Yew would then recreate the
+                    // elements whose size is observed.
                     { state.why.as_ref().map(why::view::headline).unwrap_or_default() }
                     { ending }
                     if has_maps { <LessonMaps run={run.clone()} /> }
@@ -203,7 +204,7 @@ struct SidePanels {
     drawer: Html,
 }
 
-/// Wraps a drawing, so that Yew does not compare its elements when it gets a clone of it.
+/// Wraps rendered HTML, so that Yew skips diffing when it gets a clone of the same wrapper.
 fn frozen(drawn: Html) -> Html {
     html! { <Frozen drawn={Rc::new(drawn)} /> }
 }

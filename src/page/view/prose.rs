@@ -2,12 +2,12 @@
 
 use yew::prelude::*;
 
-/// Draws a text with its code set as code.
+/// Draws a text, with the spans between backticks as `<code>`.
 pub(crate) fn prose(text: &str) -> Html {
     with_code(text, Html::from)
 }
 
-/// Sets what stands between backticks as code, and has `draw` draw the rest. A lone backtick stays text.
+/// Draws the spans between backticks as `<code>`, and the rest with `draw`. An unmatched backtick stays text.
 pub(super) fn with_code<'t>(mut text: &'t str, draw: impl Fn(&'t str) -> Html) -> Html {
     let mut pieces = Vec::new();
     while let [words, code, rest] = text.splitn(3, '`').collect::<Vec<_>>()[..] {

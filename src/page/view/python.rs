@@ -15,7 +15,7 @@ use crate::page::notice::Notice;
 use crate::page::state::Act;
 use crate::protocols::program::{self, Language};
 
-/// `then` gets whether it is there.
+/// Loads the Python interpreter, and calls `then` with whether loading succeeded.
 pub fn load(then: Callback<bool>) {
     load_language(Language::Python, then);
 }
@@ -37,14 +37,14 @@ pub(super) fn load_language(language: Language, then: Callback<bool>) {
     };
     once(&gloo::utils::window(), name, true);
     once(&gloo::utils::window(), failed, false);
-    // A script runs once for each address, also if it failed.
+    // A module runs only once per URL, even if it failed, so the timestamp makes a retry possible.
     match run_script(&format!("static/{name}.js?{}", js_sys::Date::now())) {
         Ok(script) => once(&script, "error", false),
         Err(_) => then.emit(false),
     }
 }
 
-/// Loads the interpreter if the run that is shown was played without, and plays the run again.
+/// Loads the interpreter if the shown run was played without it, and then replays the run.
 #[hook]
 pub fn use_python(act: &Callback<Act>) {
     let act = act.clone();
@@ -62,7 +62,7 @@ pub fn use_python(act: &Callback<Act>) {
                     } else {
                         Act::Notice(Some(missing.clone()))
                     });
-                    // The link that brought the program can go, as its run is whole now.
+                    // The run is now complete and saved, so its link can be removed from the address bar.
                     if loaded && memory::keep_changes() {
                         history::show();
                     }
@@ -72,7 +72,8 @@ pub fn use_python(act: &Callback<Act>) {
     });
 }
 
-/// Loads the code for a language, and tells whether it is there. While that is `None` it is loading, so set that to try again.
+/// Loads a language's interpreter or parser. The returned state is `None` while loading, and then
+/// says whether loading succeeded. Set the state to `None` to retry.
 #[hook]
 pub(crate) fn use_loaded(language: Option<Language>) -> UseStateHandle<Option<bool>> {
     let loaded = use_state(|| language.is_none_or(Language::is_loaded).then_some(true));

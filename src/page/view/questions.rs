@@ -22,7 +22,7 @@ const NOTHING_BROKE: Text = Text::new("Nothing has broken so far.", "目前还�
 const MAKE_LESSON: Text = Text::new("Make a lesson of this run", "把这次运行做成一课");
 const ALL_SETTINGS: Text = Text::new("All settings", "全部设置");
 
-/// Draws the row. Where the story is out of sight, it also has the protocol's name and Undo.
+/// Draws the row. On screens that hide the story, the row also shows the protocol's name and Undo.
 #[inline(never)]
 pub(super) fn run_head(state: &State, facts: &BoardProps) -> Html {
     let verdict = match &state.hand {
@@ -56,7 +56,7 @@ pub(crate) fn questions(state: &State, act: &Callback<Act>) -> Html {
     let is_off = !is_open && !can_explain(&state.run().look());
     html! {
         <div class="questions" role="group" aria-label={QUESTIONS.say(lang)}>
-            // A lesson's verdict has its own.
+            // A lesson's verdict has its own Why? button.
             if state.run().lecture().is_none() {
                 <button type="button" name="why" disabled={is_off} title={is_off.then_some(NOTHING_BROKE.say(lang))}
                     aria-pressed={is_open.to_string()} onclick={on_click(act, ask(Command::Why(String::new())))}>{ Ui::of(lang).why }</button>

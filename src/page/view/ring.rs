@@ -1,4 +1,4 @@
-//! Keys on a hash ring and, beside it, the same keys placed by a remainder.
+//! Draws keys on a hash ring and, for comparison, the same keys placed by modulo hashing.
 
 use yew::prelude::*;
 
@@ -6,7 +6,8 @@ use crate::protocols::{HashRing, HashedKey};
 use crate::scene::colours;
 use crate::words::{Lang, Text, text::fill};
 
-/// Which node, how many keys, of how many.
+/// The sentence above a ring. Its arguments are the node, the number of keys that move, and the
+/// total number of keys.
 const MOVES: Text =
     Text::new("If {} joins or leaves, {} of {} move.", "{} 加入或退出时，搬家的键：{} / {}。");
 const DOT: Text = Text::new(
@@ -14,7 +15,7 @@ const DOT: Text = Text::new(
     "带圆点的键会搬家：在当前节点和圆点颜色所示的节点之间。",
 );
 
-/// The rows of the inspector say in words where the keys are. `lanes` are the names of all nodes.
+/// Draws the rings. The inspector's rows give the same placement as text. `lanes` are the names of all nodes.
 pub(super) fn pictures(lang: Lang, rings: &[HashRing], lanes: &[String]) -> Html {
     html! {
         <>
@@ -26,7 +27,7 @@ pub(super) fn pictures(lang: Lang, rings: &[HashRing], lanes: &[String]) -> Html
     }
 }
 
-/// Place 0 is at the top.
+/// Draws one ring, with position 0 at the top.
 fn picture(lang: Lang, ring: &HashRing, lanes: &[String]) -> Html {
     let colours = |node: u8| {
         let lane = lanes.iter().position(|lane| *lane == ring.nodes[usize::from(node)]);
@@ -65,7 +66,7 @@ fn picture(lang: Lang, ring: &HashRing, lanes: &[String]) -> Html {
     }
 }
 
-/// Written outwards on the right, and inwards on the left.
+/// Draws a key. Its name reads outwards on the ring's right half, and inwards on the left half.
 fn key(key: &HashedKey, [colours, others]: [String; 2]) -> Html {
     let degrees = f64::from(key.place) * 360.0 / f64::from(u32::MAX);
     let (turn, side, anchor) =

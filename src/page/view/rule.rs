@@ -16,22 +16,22 @@ use crate::words::{Lang, Ui};
 /// The state of loading a protocol's sources.
 #[derive(Clone, PartialEq)]
 pub enum Reading {
-    /// Not part of the first visit: they are loaded on request.
+    /// Not requested yet. The sources are not part of the initial download.
     Unasked,
     Awaited,
     Done(Rc<Sources>),
     Failed,
 }
 
-/// The sources, and how to request them.
+/// A protocol's sources, and the callback that requests them.
 #[derive(Clone, PartialEq)]
 pub struct Shelf {
     reading: Reading,
     pub(crate) ask: Callback<MouseEvent>,
 }
 
-/// Loads the current protocol's sources on request, and retries on the next request. After that, the
-/// next protocol's are loaded automatically.
+/// Loads the current protocol's sources on request. After a failure, the next request retries.
+/// After a success, other protocols' sources load automatically.
 #[hook]
 pub fn use_sources(entry: &'static Entry) -> Shelf {
     let reading = use_state(|| Reading::Unasked);
@@ -56,7 +56,7 @@ async fn read_all(entry: &'static Entry) -> Option<Sources> {
     Sources::read(entry, &joined.await.ok()?)
 }
 
-/// The rule that ran in the current step.
+/// Draws the source of the rule that ran in the current step.
 pub fn rule_that_ran(run: &Timeline, lang: Lang, shelf: &Shelf) -> Html {
     let ui = Ui::of(lang);
     let rule = run.record(run.position()).and_then(|record| record.rule);
@@ -92,7 +92,7 @@ pub fn rule_that_ran(run: &Timeline, lang: Lang, shelf: &Shelf) -> Html {
     }
 }
 
-/// Of somebody's own worker, if that is what ran.
+/// Returns the line of the user's own program that the current step ran, if any.
 fn own_line(run: &Timeline) -> Option<String> {
     let line = own::line_of(run, run.position())?;
     Some(run.setup().settings.program()?.line(line).to_owned())

@@ -36,7 +36,8 @@ pub(super) fn settings(props: &BoardProps, sliders: &[NumberSlider]) -> Html {
     });
     html! {
         <div class="settings">
-            // A disabled button would drop the focus, and Escape would miss the dialog.
+            // Use `aria-disabled`: a disabled button would lose the focus, and Escape would no
+            // longer reach the dialog.
             <button type="button" class="undo" aria-disabled={(!props.run.can_undo()).to_string()}
                 onclick={on_click(&props.act, Act::Play(PlayAct::Undo))}>{ UNDO.say(props.lang) }</button>
             <label class="field">
@@ -66,11 +67,11 @@ pub(super) fn settings(props: &BoardProps, sliders: &[NumberSlider]) -> Html {
     }
 }
 
-/// The values side by side, with the common mistake marked.
+/// Draws a switch's values side by side, and marks the common mistake.
 fn choice(props: &BoardProps, settings: &Settings, switch: &'static Switch) -> Html {
     let ui = Ui::of(props.lang);
     let now = settings.get(switch.name);
-    let tells = props.run.script_to_cure().is_none(); // or somebody is to find it
+    let tells = props.run.script_to_cure().is_none(); // Hide a mistake that the user must find.
     let value = |value: &'static Choice| {
         let is_mistake = tells && value.is_mistake;
         let chosen = now == Some(Value::Choice(value));
@@ -83,7 +84,7 @@ fn choice(props: &BoardProps, settings: &Settings, switch: &'static Switch) -> H
             </label>
         }
     };
-    // So that the user can compare the values before choosing.
+    // Explain every value, so that the user can compare them before choosing.
     let meaning = |value: &'static Choice| {
         let chosen = now == Some(Value::Choice(value));
         html! {

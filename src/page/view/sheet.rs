@@ -45,7 +45,7 @@ pub(crate) fn SheetBlock(BlockProps { block }: &BlockProps) -> Html {
         Block::Buttons(buttons) => html! {
             <div class="buttons-row">{ for buttons.iter().map(|one| button(one, act)) }</div>
         },
-        // The job has escaped its texts.
+        // The job that produced the SVG has already escaped its texts.
         Block::Figure(svg) => html! {
             <div class="lab-figure" role="group" tabindex="0">{ Html::from_html_unchecked(svg.clone().into()) }</div>
         },
@@ -125,7 +125,7 @@ fn button(button: &Button, act: &Callback<Act>) -> Html {
     html! { <button type="button" class={button.primary.then_some("primary")} {onclick}>{ &button.label }</button> }
 }
 
-/// Draws a link that has the file's content in its address.
+/// Draws a download link whose `data:` URL holds the file's content.
 fn download(file: &File) -> Html {
     let encoded = |byte: u8| match byte {
         b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' | b'.' | b'-' | b',' => {

@@ -24,10 +24,10 @@ use crate::words::{Lang, Text, Ui, narrate, stage};
 
 const WIRE_TEXT: Text = Text::new("Wire text", "报文");
 
-/// Steps listed before the current one.
+/// The number of steps listed before the current step.
 const LISTED: usize = 12;
 
-/// Tells the current step. Screen readers announce it.
+/// Draws the current step's caption, which screen readers announce.
 pub fn caption(props: &BoardProps) -> Html {
     let run = props.run.look();
     let ui = Ui::of(props.lang);
@@ -42,14 +42,15 @@ pub fn caption(props: &BoardProps) -> Html {
         Some(caption) => caption,
         None => ui.before_first.to_owned(),
     };
-    // A new element for each step: words that move within one count as a shift of the page.
+    // The key creates a new element for each caption. Words that move within one element would
+    // count as a layout shift.
     html! {
         <p class="caption" aria-live="polite"><span key={text.clone()}>{ coloured(run.world(), &text) }</span></p>
     }
 }
 
-/// Draws the line below the stage. A run that plays is too fast for captions, so that line holds its latest key moment,
-/// or tells how a cluster stands.
+/// Draws the line below the stage. Playback is too fast for captions, so the line then shows the
+/// latest key moment or the cluster's state.
 pub(super) fn under_stage(state: &State, props: &BoardProps) -> Html {
     let run = props.run.look();
     let held = || match Quorum::of(&run).and_then(|quorum| quorum.state()) {
@@ -66,7 +67,8 @@ pub(super) fn under_stage(state: &State, props: &BoardProps) -> Html {
     }
 }
 
-/// Draws the caption, with the step's messages a tap away. One that is not shown is still read aloud.
+/// Draws the caption, with the step's messages collapsed below it. If `is_shown` is false, only
+/// screen readers get the caption.
 pub(crate) fn step_caption(props: &BoardProps, is_shown: bool) -> Html {
     let run = props.run.look();
     let names = run.world().names();
@@ -92,11 +94,11 @@ pub(crate) fn step_caption(props: &BoardProps, is_shown: bool) -> Html {
 #[derive(Clone)]
 pub struct List {
     element: NodeRef,
-    /// Which rows show which steps.
+    /// The assignment of steps to rows.
     lines: Rc<RefCell<Slots>>,
 }
 
-/// Keeps the current step visible.
+/// Returns the state of the list of steps, and keeps the current step scrolled into view.
 #[hook]
 pub fn use_steps(state: &State) -> List {
     let here = (!state.dragged).then(|| state.run().look().position());
@@ -113,7 +115,7 @@ pub fn steps(props: &BoardProps, list: &List) -> Html {
     let ui = Ui::of(props.lang);
     let run = props.run.look();
     let here = run.position();
-    // What is still to come may be the answer to a question.
+    // List no later steps, which may give away the answer to a question.
     let first = here.saturating_sub(LISTED).max(1);
     let names = narrate::spoken_names(props.lang, run.world());
     let slots = list.lines.borrow_mut().assign((first..=here).map(|step| step as u64).collect());
@@ -132,7 +134,7 @@ pub fn steps(props: &BoardProps, list: &List) -> Html {
     }
 }
 
-/// Scrolls only the list, not the page.
+/// Scrolls the list to the current step, without scrolling the page.
 fn show_current(list: &HtmlElement) {
     let current = list.query_selector(".here").ok().flatten();
     if let Some(current) = current.and_then(|current| current.dyn_into::<HtmlElement>().ok()) {
@@ -177,7 +179,7 @@ fn item(
     }
 }
 
-/// Messages sent, and timers set and cancelled.
+/// Draws the messages that a step sent, and the timers that it set or cancelled.
 fn effects(lang: Lang, names: &[String], record: &StepRecord) -> Html {
     let ui = Ui::of(lang);
     if record.sent.is_empty() && record.timers.is_empty() {

@@ -1,7 +1,7 @@
-//! Warns that the browser may delete what the page keeps, unless it grants lasting storage.
+//! Warns that the browser may delete the page's data, unless it grants persistent storage.
 //!
-//! Firefox puts the request to the user. So the page asks only beside something worth keeping, once, and never on a
-//! first visit.
+//! Firefox prompts the user for this permission. The page therefore requests it only beside data
+//! worth keeping, only once, and never on a first visit.
 
 use std::cell::{Cell, OnceCell};
 
@@ -21,7 +21,7 @@ const WARNING: Text = Text::new(
 
 thread_local! {
     static IS_GRANTED: Cell<bool> = const { Cell::new(false) };
-    /// The request, which all warnings wait for.
+    /// The request for persistent storage, shared by all warnings.
     static REQUEST: OnceCell<Option<Promise>> = const { OnceCell::new() };
 }
 
@@ -58,7 +58,7 @@ async fn says_yes(answer: Option<Promise>) -> bool {
     answer.await.is_ok_and(|answer| answer.is_truthy())
 }
 
-/// Calls a method of `navigator.storage`. Only pages on HTTPS or localhost have that.
+/// Calls a method of `navigator.storage`, which exists only on HTTPS and localhost.
 fn call(method: &str) -> Option<Promise> {
     let storage = Reflect::get(&gloo::utils::window().navigator(), &"storage".into()).ok()?;
     let method: Function = Reflect::get(&storage, &method.into()).ok()?.dyn_into().ok()?;

@@ -1,6 +1,7 @@
 //! Holds the state, and performs the side effects of each message.
 //!
-//! They follow the reducer at once. An effect of Yew may run a while later, when the page has been closed.
+//! The side effects run right after the reducer. A Yew effect may be delayed until after the page
+//! has been closed.
 
 use std::rc::Rc;
 

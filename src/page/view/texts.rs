@@ -1,8 +1,9 @@
-//! Loads what the first screen does not need: the second part of the page's program, and `lessons.txt` with the lessons'
-//! texts, listings and glossary. The program itself has only the first lesson.
+//! Loads what the first screen does not need: the second part of the page's program, and
+//! `lessons.txt` with the lessons' texts, listings and glossary. The program itself has only the
+//! first lesson.
 //!
-//! A first visit starts without them, and holds back what needs them. A link or a saved session waits for them, so that
-//! it opens whole.
+//! A first visit starts without these files, and queues the messages that need them. A link or a
+//! saved session waits for the files, so that it opens completely.
 
 use js_sys::{Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
@@ -16,7 +17,7 @@ use crate::page::state::{Act, State};
 use crate::words::terms;
 use crate::{listings, scripts};
 
-/// Requests a file beside the page at once, and returns its text when that has come.
+/// Starts fetching a file relative to the page immediately, and returns a future of its text.
 pub(super) fn fetch(address: &str) -> impl Future<Output = Result<String, JsValue>> + use<> {
     let asked = gloo::utils::window().fetch_with_str(address);
     async {
@@ -35,7 +36,8 @@ fn load_second_part() -> Option<Promise> {
     Some(load.dyn_into::<Function>().ok()?.call0(&JsValue::NULL).ok()?.unchecked_into())
 }
 
-/// Loads the second part and the texts, and tells whether both are there. The texts count as loaded only then.
+/// Loads the second part and the texts, and calls `then` with whether both succeeded. The texts
+/// count as loaded only if the second part has loaded too.
 pub(crate) fn load(then: Callback<bool>) {
     busy::spawn(async move {
         let second_part = load_second_part();
@@ -69,7 +71,7 @@ pub(super) fn are_awaited_by(message: &Message, state: &State) -> bool {
     }
 }
 
-/// Loads the texts after the start, and again for each act that has to wait.
+/// Loads the texts after startup, and retries whenever another message is queued for them.
 #[hook]
 pub(super) fn use_texts(waiting: usize, act: &Callback<Act>) {
     use_effect_with((waiting, act.clone()), |(waiting, act)| {
@@ -78,7 +80,7 @@ pub(super) fn use_texts(waiting: usize, act: &Callback<Act>) {
     });
 }
 
-/// Handles "Try again". A reload would lose the acts that wait, and without a network the page too.
+/// Handles "Try again" without a reload, which would lose the queued acts and, when offline, the page itself.
 pub(super) fn retry(act: &Callback<Act>) -> Callback<MouseEvent> {
     let act = act.clone();
     Callback::from(move |_| {
@@ -87,7 +89,8 @@ pub(super) fn retry(act: &Callback<Act>) -> Callback<MouseEvent> {
     })
 }
 
-/// Lets the waiting acts go on, which any act does, or reports that the loading failed.
+/// Returns the callback for the end of loading. On success it sends `Act::Rest`, because any act
+/// flushes the queue. On failure it shows a notice.
 fn resume(act: &Callback<Act>) -> Callback<bool> {
     act.reform(|is_loaded| if is_loaded { Act::Rest } else { Act::Notice(Some(Notice::NoLessons)) })
 }

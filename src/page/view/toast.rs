@@ -13,7 +13,7 @@ use crate::words::{Lang, Text, Ui};
 
 pub(crate) const TRY_AGAIN: Text = Text::new("Try again", "重试");
 
-/// How long news stays.
+/// The time after which an informational notice disappears.
 const NEWS_MS: u32 = 6_000;
 
 #[hook]
@@ -37,7 +37,7 @@ fn look(notice: &Notice) -> (&'static str, Html) {
     }
 }
 
-/// Always in the page, so that screen readers announce new notices.
+/// Draws the current notice. The container is always in the page, so that screen readers announce new notices.
 pub fn toast(notice: &Option<Notice>, names: &[String], lang: Lang, act: &Callback<Act>) -> Html {
     let ui = Ui::of(lang);
     html! {

@@ -7,25 +7,25 @@ use super::context::use_lang;
 use crate::lab::tracks::TrackStretch;
 use crate::words::text::labelled;
 
-/// A long track has between this many steps and ten times as many.
+/// The minimum number of steps on a long track. The maximum is ten times as many.
 const FEWEST_STEPS: u64 = 20;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct TrackSliderProps {
     pub(crate) label: AttrValue,
-    /// The thumb stands at the end for a value above `most`.
+    /// The current value. Above `most`, the thumb stays at the end.
     pub(crate) value: u64,
     /// The value with its unit, for screen readers.
     pub(crate) value_text: AttrValue,
     pub(crate) least: u64,
     pub(crate) most: u64,
-    /// The stretches in ascending order.
+    /// The ranges of values with the same outcome, in ascending order.
     pub(crate) stretches: Vec<TrackStretch>,
     /// Whether the colours are still being computed.
     pub(crate) is_pending: bool,
-    /// Gets each value that the thumb passes.
+    /// The callback for each value that the thumb passes.
     pub(crate) on_move: Callback<u64>,
-    /// Gets the value at which the thumb is let go, perhaps twice.
+    /// The callback for the value at which the thumb is released. It may be called twice.
     pub(crate) on_release: Callback<u64>,
 }
 
@@ -38,21 +38,22 @@ pub(crate) fn TrackSlider(props: &TrackSliderProps) -> Html {
     let &TrackSliderProps { value, least, most, is_pending, .. } = props;
     let lang = use_lang();
     let step = 10u64.pow((most / FEWEST_STEPS).max(1).ilog10());
-    // Steps count from the start, so a round start gives round values.
+    // The browser counts steps from `min`, so a round minimum gives round values.
     let start = least / step * step;
     let read = move |event: &Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
         input.value().parse().unwrap_or(least).max(least)
     };
     let input = use_node_ref();
-    // Yew would set the value before the bounds, and the browser would clamp it to the old ones.
+    // Yew would set the value before the bounds, and the browser would clamp the value to the old bounds.
     use_effect_with((input.clone(), value.min(most), start, most), |(input, value, ..)| {
         if let Some(input) = input.cast::<HtmlInputElement>() {
             input.set_value(&value.to_string());
         }
     });
     let stretches = if is_pending { &[][..] } else { &props.stretches };
-    // Each colour begins halfway between two stretches, and the next one covers its rest.
+    // Each colour runs from the midpoint between two stretches to the end, and the next colour is
+    // painted over it.
     let borders = stretches.windows(2).map(|pair| (pair[0].to + pair[1].from) as f64 / 2.0);
     let colours = [start as f64].into_iter().chain(borders).zip(stretches).map(|(from, stretch)| {
         let percent = (from - start as f64) * 100.0 / most.saturating_sub(start).max(1) as f64;
@@ -69,7 +70,7 @@ pub(crate) fn TrackSlider(props: &TrackSliderProps) -> Html {
                 min={start.to_string()} max={most.to_string()} step={step.to_string()}
                 oninput={props.on_move.reform(move |event: InputEvent| read(&event))}
                 onchange={props.on_release.reform(move |event: Event| read(&event))}
-                // A thumb that returns to where it was taken causes no `change`.
+                // A thumb that is released at its starting value fires no `change` event.
                 onpointerup={props.on_release.reform(move |_| value)} />
         </div>
     }

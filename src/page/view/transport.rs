@@ -1,4 +1,4 @@
-//! The transport: step, play and seek.
+//! The playback controls: step, play and seek.
 
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -18,7 +18,7 @@ use crate::words::{Lang, Text, Ui};
 const AGAIN: Text = Text::new("Play again", "再看一遍");
 const LIVE: Text = Text::new("Live", "实时");
 
-/// More marks of faults would only fill the slider.
+/// The maximum number of fault marks on the slider. More marks would only clutter it.
 const MOST_MARKS: usize = 40;
 
 pub fn transport(state: &State, act: &Callback<Act>) -> Html {
@@ -68,7 +68,7 @@ struct LiveProps {
     is_live: bool,
 }
 
-/// The button that returns to the last step of a cluster, and lets it play on.
+/// Draws the button that jumps to a cluster's last step and resumes playback.
 #[component]
 fn Live(LiveProps { is_live }: &LiveProps) -> Html {
     let (lang, send) = (use_lang(), use_send());
@@ -77,7 +77,7 @@ fn Live(LiveProps { is_live }: &LiveProps) -> Html {
     }
 }
 
-/// A slider over all steps, with marks where faults are made and laws break.
+/// Draws a slider over all steps, with marks for faults, forks and broken laws.
 fn scrubber(run: &Timeline, seen: usize, lang: Lang, act: &Callback<Act>) -> Html {
     let ui = Ui::of(lang);
     let last = run.len();

@@ -9,7 +9,8 @@ use crate::words::{Lang, Text};
 
 const NOT_TESTED: Text = Text::new("Not tested. ", "未测到。");
 
-/// Names the first fault that can no longer happen. One that still can is named only where the run looks finished.
+/// Names the first fault that can no longer happen. A fault that can still happen is named only if
+/// the run looks finished.
 pub(super) fn note(lang: Lang, run: &Timeline, untested: &[Untested]) -> Html {
     let looks_finished = || {
         !run.is_empty()

@@ -1,8 +1,8 @@
 //! Starts a first visit in short tasks.
 //!
-//! Chromium compiles a function of WebAssembly when it is first called, which is most of the time of the first drawing.
-//! So a worker, which shares what is compiled, computes that drawing once before. What needs a document is then drawn
-//! out of sight, each part in a task of its own.
+//! Chromium compiles a WebAssembly function on its first call, which takes most of the first
+//! render's time. A worker shares the compiled code, so it computes that render once in advance.
+//! The parts that need a document are then rendered off screen, each in its own task.
 
 use std::hint::black_box;
 
@@ -23,7 +23,7 @@ use crate::words::Lang;
 /// Width and height of the stage that the worker computes. Other sizes call nearly the same functions.
 const ANY_SIZE: (f64, f64) = (1000.0, 400.0);
 
-/// Computes all of the first drawing that needs no document, and forgets it.
+/// Computes the parts of the first render that need no document, and discards the results.
 pub(super) fn compute_first_drawing() {
     let state = State::new(Lang::En, false);
     let (run, lang) = (state.run().look(), state.lang);
@@ -50,7 +50,7 @@ pub(super) fn begin_first_visit() {
     });
 }
 
-/// Draws each part into an element that is not in the document, and then begins.
+/// Renders each part into a detached element, and then starts the app.
 fn draw_unseen(state: State, parts: &'static [fn(&State) -> Html]) {
     let root = gloo::utils::document().create_element("div").ok();
     let Some(((part, rest), root)) = parts.split_first().zip(root) else { return begin(state) };

@@ -1,5 +1,5 @@
-//! Delivers asks to the laboratory's web worker, and its answers to the page. The first ask starts the
-//! worker.
+//! Delivers requests to the laboratory's web worker, and its answers to the page. The first request
+//! starts the worker.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -14,10 +14,10 @@ use super::busy::{Activity, Busy};
 use crate::lab::run_text::RunTextAsk;
 use crate::page::state::{Act, Lab, LabAct};
 
-/// Starts the laboratory.
+/// The script that starts the laboratory's worker.
 pub(super) const STARTER: &str = "static/lab.js";
 
-/// Asks a new worker for a text, so that a search in the page's worker goes on.
+/// Computes a text in a new worker, so that a search in the page's main worker is not interrupted.
 pub(crate) async fn text_of(ask: &RunTextAsk) -> Option<String> {
     let worker = Worker::new(STARTER).ok()?;
     worker.post_message(&ask.write().into()).ok()?;
@@ -32,9 +32,9 @@ pub(crate) async fn text_of(ask: &RunTextAsk) -> Option<String> {
 
 pub(crate) struct WorkerConnection {
     worker: Worker,
-    /// Whether it failed or could not be loaded.
+    /// Whether the worker has failed or could not be loaded.
     dead: Rc<Cell<bool>>,
-    /// A guard for each ask whose work may still go on.
+    /// A guard for each request that may still be in progress.
     asks: Rc<RefCell<Vec<Busy>>>,
     _hear: Closure<dyn FnMut(MessageEvent)>,
     _fail: Closure<dyn FnMut(Event)>,
@@ -75,13 +75,14 @@ impl Drop for WorkerConnection {
     }
 }
 
-/// Sends new asks, and passes the answers on.
+/// Sends new requests to the worker, and forwards its answers to `act`.
 #[hook]
 pub fn use_worker(lab: &Lab, act: &Callback<Act>) {
     use_worker_for(lab, Default::default(), act);
 }
 
-/// Also sends each new request of Fix it, Rush hour, Weak spots, Settings and Compare with….
+/// Sends the new requests of `lab` to the worker, and also the `requests` of Fix it, Rush hour,
+/// Weak spots, Settings and Compare with….
 #[hook]
 pub(super) fn use_worker_for(lab: &Lab, requests: [Option<Rc<str>>; 5], act: &Callback<Act>) {
     let [fix, rush, spots, tracks, rivals] = requests;
@@ -107,7 +108,7 @@ pub(super) fn use_worker_for(lab: &Lab, requests: [Option<Rc<str>>; 5], act: &Ca
     });
 }
 
-/// Starts the worker if there is none. `None` if that fails.
+/// Posts a message to the worker, starting the worker if necessary. Returns `None` on failure.
 pub(crate) fn post(
     connection: &mut Option<WorkerConnection>,
     text: &str,

@@ -21,7 +21,7 @@ const WINDOW: Text = Text::new("window of {}", "窗口 {}");
 const STEP: Text = Text::new("step", "步骤");
 const WITHIN_A_STEP: Text = Text::new("within a step", "步骤执行到一半");
 
-/// The least width of a window that hurts, and of the room in which it can be pressed.
+/// The minimum drawn width of a harmful window, and the minimum width of its click target.
 const LEAST_WIDTH: f64 = 7.0;
 const LEAST_TARGET: f64 = 24.0;
 pub(super) const LINE_HEIGHT: f64 = 26.0;
@@ -63,13 +63,13 @@ pub(super) fn legend(fault: SpotFault) -> impl Iterator<Item = (Html, Text)> {
     words::LEGEND.into_iter().map(|(outcome, meaning)| (swatch(outcome), meaning)).chain(within)
 }
 
-/// Widens a stretch around its middle.
+/// Widens an interval around its middle to a width of at least `least`.
 fn at_least(least: f64, (from, to): (f64, f64)) -> (f64, f64) {
     let more = (least - (to - from)).max(0.0) / 2.0;
     (from - more, to + more)
 }
 
-/// Lists a row's windows so that the worst lie on top.
+/// Lists a row's windows in drawing order, so that the worst outcomes are on top.
 fn layers(map: &SpotMap, row: usize) -> Vec<SpotWindow<'_>> {
     let mut windows = map.rows.get(row).map(|row| row.windows()).unwrap_or_default();
     sorted::sort_by_key(&mut windows, |window| {
@@ -78,7 +78,7 @@ fn layers(map: &SpotMap, row: usize) -> Vec<SpotWindow<'_>> {
     windows
 }
 
-/// Writes the attribute by which a press finds a mark.
+/// Returns the `data-spot` value that identifies a mark.
 fn code(map: &SpotMap, row: usize, mark: &SpotMark) -> String {
     format!(
         "{row}-{}",
@@ -86,7 +86,7 @@ fn code(map: &SpotMap, row: usize, mark: &SpotMark) -> String {
     )
 }
 
-/// Finds the row and the mark of an event, and its element.
+/// Returns the row, the mark and the element that an event targets.
 pub(super) fn mark_of<'m>(
     map: &'m SpotMap,
     event: &Event,
@@ -101,7 +101,8 @@ pub(super) fn mark_of<'m>(
 /// Draws the run with its marks.
 pub(super) fn lanes(scene: &Rc<Scene>, plan: &SpotPlan, map: &SpotMap, lang: Lang) -> Html {
     let painter = LanePainter { scene, plan, map, lang };
-    // The worst mark is drawn last, to lie on top. So Tab stops only there, and the arrow keys lead to the others.
+    // The worst mark is drawn last, to be on top. Make it the only tab stop; the arrow keys reach
+    // the other marks.
     let worst =
         map.worst_window(plan).or_else(|| layers(map, 0).pop()).map(|window| window.first().spot);
     let mark = |window: SpotWindow| {
@@ -172,15 +173,15 @@ impl LanePainter<'_> {
         (self.x_at(first.spot.after, first.time.0), end)
     }
 
-    /// Points at the place of the user's own fault. For a message, that is its arrival, as several may leave
-    /// from one point.
+    /// Draws a pointer to the user's own fault. For a message it points at the arrival, because
+    /// several messages may leave from one point.
     fn mine(&self) -> Html {
         let Some(Spot { after, node, target, wait_us }) = self.plan.my_spot() else {
             return Html::default();
         };
         let mut lane = NodeId(node);
         let x = match target {
-            // The pointer is a little inside its mark, so that it cannot be taken for the one before.
+            // Move the pointer slightly into its mark, so that it does not seem to point at the previous mark.
             SpotTarget::Lane => self
                 .x_at(after, self.plan.baseline.run.index().time(after).as_us() + wait_us)
                 .max(self.x(after) + LEAST_WIDTH / 2.0),
@@ -233,7 +234,7 @@ impl LanePainter<'_> {
         best
     }
 
-    /// Numbers the steps that have room.
+    /// Draws the step numbers, skipping numbers that would overlap.
     fn ruler(&self) -> Html {
         let (frame, mut free) = (&self.scene.frame, 0.0);
         let numbers = self.plan.steps.clone().filter_map(|step| {
@@ -277,7 +278,7 @@ impl LanePainter<'_> {
         }
     }
 
-    /// Writes the width of a window that hurts on it, and its harm if there is room.
+    /// Returns the label of a harmful window: its duration, and its harm if there is room.
     fn label(&self, window: &SpotWindow) -> Option<Label> {
         let first = Some(window.first())
             .filter(|mark| mark.outcome.hurts() && mark.spot.target == SpotTarget::Lane)?;
@@ -345,7 +346,7 @@ pub(super) fn fix_line(map: &SpotMap, nth: usize, length: f64) -> Html {
     html! { <g class="spot-small">{ path("diagram-lane", way((0.0, y), (length, y))) }{ for marks }</g> }
 }
 
-/// Returns the class of a text that tells an outcome.
+/// Returns the CSS class for a text that describes an outcome.
 pub(super) fn tone(outcome: SpotOutcome) -> &'static str {
     match outcome {
         SpotOutcome::Harm => "diagram-wrong",

@@ -1,4 +1,4 @@
-//! The positions of spots on a timeline, for the map and for a fault in the hand.
+//! The positions of spots on a timeline, for the map and for a dragged fault.
 
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -13,7 +13,7 @@ use crate::scene::{Focus, Frame, Point, Scene, Sight, Viewport, Zoom};
 const TAIL: f64 = 28.0;
 /// The distance between the marks of one step's sends.
 pub(super) const PIN: f64 = Frame::PIN;
-/// The number of straight pieces that stand for an arrow's curve.
+/// The number of line segments that approximate an arrow's curve.
 const PIECES: u8 = 8;
 
 pub(crate) struct SpotGeometry<'a> {
@@ -61,7 +61,7 @@ impl SpotGeometry<'_> {
         (self.x(after + 1) + PIN * nth as f64, frame.pins(NodeId(node)))
     }
 
-    /// Lists points along a message's arrow. One that the scene leaves out goes straight.
+    /// Lists points along a message's arrow. A message that the scene omits gets a straight line.
     pub(crate) fn wire(&self, number: u32) -> Vec<Point> {
         let (scene, line) = (self.scene, self.run.index().messages()[number as usize]);
         let arrows = scene.arrows.iter().map(|arrow| (arrow.number, &arrow.route));

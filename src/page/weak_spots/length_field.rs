@@ -16,7 +16,8 @@ const ADVICE: Text = Text::new(
 #[derive(Properties, PartialEq)]
 pub(super) struct LengthProps {
     pub(super) fault: SpotFault,
-    /// Gets the fault with the typed length, or unchanged if the field is left empty.
+    /// The callback that receives the fault with the typed length, or the unchanged fault if the
+    /// field is left empty.
     pub(super) choose: Callback<SpotFault>,
 }
 

@@ -1,6 +1,8 @@
-//! Weak spots: a map of where the shown run's fault, or another, would hurt. It takes the player's place.
+//! Weak spots: a map of where the shown run's fault, or another fault, would do harm. The map
+//! replaces the player.
 //!
-//! The page plans the map and the worker paints it. Nothing of it is stored: its address asks for it again.
+//! The page plans the map and the worker computes it. The map is not saved: opening its address
+//! computes it again.
 
 pub(super) mod drawing;
 pub(super) mod geometry;
@@ -31,11 +33,11 @@ pub(crate) enum SpotsMessage {
     Open,
     Close,
     Try(SpotFault),
-    /// Map the steps around this one.
+    /// Map the steps around the given step.
     Around(usize),
     /// Watch the run of a mark in a row: 0 for the run itself, then the fixes.
     Watch(usize, Spot),
-    /// Watch the run that refutes a fix, or else go to the map of its setup.
+    /// Watch the run that refutes a fix or, if there is none, open the map of the fix's setup.
     Fix(usize),
 }
 
@@ -51,7 +53,7 @@ pub(crate) struct WeakSpots {
 /// The map from which a run was opened.
 #[derive(Clone, PartialEq)]
 struct WayBack {
-    /// The entry of Undo that the press has left.
+    /// The undo entry that opening the run created.
     entry: Rc<SavedTimeline>,
     map: ShownMap,
     /// The row that was pressed: 0 for the run itself, then the fixes.
@@ -65,7 +67,7 @@ pub(crate) struct ShownMap {
     lang: Lang,
     plan: Rc<SpotPlan>,
     map: Rc<SpotMap>,
-    /// The link to it, unless its run is too large for one.
+    /// The link to the map, or `None` if the run is too large for a link.
     pub(super) link: Option<Rc<str>>,
 }
 
@@ -80,7 +82,7 @@ impl ShownMap {
         self.plan.steps.start().midpoint(*self.plan.steps.end())
     }
 
-    /// Writes what follows a run's link to open this map: `/weak-spots/FAULT/STEP/LESSON`.
+    /// Returns the suffix that makes a run's link open this map: `/weak-spots/FAULT/STEP/LESSON`.
     fn link_tail(&self) -> String {
         let lesson =
             self.run.guide.lesson().map(|lesson| format!("/{}", lesson.id)).unwrap_or_default();
@@ -133,7 +135,7 @@ impl State {
         spots.shown = Some(shown);
     }
 
-    /// Opens the map that an address or a link's tail names. Back, from a mark's run, is Undo.
+    /// Opens the map that an address or a link's suffix names. Going Back from a mark's run acts as Undo.
     pub(super) fn follow_to_weak_spots(&mut self, tail: &str) {
         let mut names = tail.split('/').filter(|name| !name.is_empty());
         let fault = names.next().and_then(|fault| SpotFault::parse(fault, SpotFault::USUAL_LENGTH));
@@ -153,7 +155,8 @@ impl State {
         }
     }
 
-    /// Closes a map whose run has changed or gone, and asks for it again in another language.
+    /// Closes the map if its run has changed or is no longer shown. Recomputes the map if the
+    /// language has changed.
     pub(super) fn renew_weak_spots(&mut self) {
         let Some(shown) = &self.weak_spots.shown else { return };
         if shown.run != *self.run()
@@ -196,7 +199,7 @@ impl State {
         ))
     }
 
-    /// Lets a clicker go through a mark's run by key moments, and then back to the map.
+    /// Handles a slide clicker in a mark's run: moves by key moments, and finally returns to the map.
     pub(super) fn turn_in_run_from_map(&mut self, onward: bool) {
         let here = self.run().look().position();
         if onward && !self.run().look().broken().is_empty()
@@ -208,7 +211,7 @@ impl State {
         }
     }
 
-    /// Lets a clicker walk a map: into its worst window, or else to the run without the cure.
+    /// Handles a slide clicker on a map: opens the run of the worst window, or else the setup without the cure.
     pub(super) fn turn_on_map(&mut self, onward: bool) {
         let Some(ShownMap { plan, map, .. }) = self.weak_spots.shown.clone() else { return };
         match map.worst_window(&plan) {
@@ -235,7 +238,7 @@ impl State {
     /// Plays a run from `step` on. Undo returns to the map.
     fn watch_from_map(&mut self, shown: &ShownMap, row: usize, struck: Timeline, step: usize) {
         self.close_weak_spots();
-        // The other rows have other setups, whose machines may have other numbers.
+        // Check only row 0: the other rows have other setups, which may number their machines differently.
         let lapses =
             if row == 0 { shown.plan.baseline.lapses(&struck, Some(step)) } else { Vec::new() };
         self.watch_from(struck, step, lapses);
@@ -297,7 +300,7 @@ impl State {
         (!is_unfixed).then(|| words::fix(self.lang, &map.plan, nth).0)
     }
 
-    /// Takes back the last change, and shows the map on which it was made.
+    /// Undoes the last change. If the change was made from a map, reopens that map.
     pub(super) fn undo(&mut self) {
         let back = self.way_back_to_map().cloned();
         self.take_back_change();

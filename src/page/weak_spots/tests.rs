@@ -75,7 +75,7 @@ impl Visitor {
         words::finding(self.0.lang, &self.shown().plan, &self.shown().map)
     }
 
-    /// Plays the shown run from its script, as somebody would who got it in a link.
+    /// Replays the shown run from its script to the end, as the recipient of a link would.
     fn ending(&self) -> Timeline {
         let mut run = Script::parse(&scripts::whole(&self.0.run().look())).unwrap().play().timeline;
         run.play_out();
@@ -191,7 +191,7 @@ fn every_protocol_has_a_classic_fault_whose_remedies_exist() {
     }
 }
 
-/// 280 marks in the thorough tier: of each protocol, two on its classic map and two on another.
+/// Checks 280 marks in the thorough tier: for each protocol, two on its classic map and two on another map.
 #[test]
 fn an_opened_run_has_the_outcome_that_was_painted() {
     let (mut rng, mut seen) = (Pcg32::seed_from_u64(1), Vec::new());
@@ -210,7 +210,7 @@ fn an_opened_run_has_the_outcome_that_was_painted() {
                 .enumerate()
                 .flat_map(|(nth, row)| row.marks.iter().map(move |mark| (nth, mark)))
                 .collect();
-            // Most marks are harmless, so the outcome is drawn first.
+            // Most marks are harmless, so every second round picks only among the marks with the worst outcome.
             let worst = marks.iter().map(|(_, mark)| mark.outcome).max();
             marks.retain(|(_, mark)| round % 2 == 0 || Some(mark.outcome) == worst);
             let (row, mark) = marks[rng.random_range(0..marks.len())];

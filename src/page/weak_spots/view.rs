@@ -47,9 +47,9 @@ const PICTURES: [(Format, Text); 2] = [
     (Format::Png, Text::new("Map as PNG", "导出为 PNG")),
     (Format::Svg, Text::new("Map as SVG", "导出为 SVG")),
 ];
-/// A step has at least so many pixels. A narrow window scrolls.
+/// The minimum width of a step in pixels. In a narrower window, the map scrolls.
 const LEAST_STEP: usize = 12;
-/// The room for key moments that a map does not need at its top, and all that it does not need.
+/// The height cropped from the top of the scene, where key moments would go, and the total height cropped.
 pub(super) const CROPPED: (f64, f64) = (22.0, 36.0);
 
 fn sends(send: &Callback<Message>, message: SpotsMessage) -> Callback<MouseEvent> {
@@ -74,7 +74,7 @@ pub(crate) fn ToWeakSpots() -> Html {
     }
 }
 
-/// Names the fix of a run that was opened from its row.
+/// Draws a note that names the fix, if the shown run was opened from a fix's row.
 pub(crate) fn watched_fix_note(state: &State) -> Html {
     html! {
         if let Some(fix) = state.watched_fix() {
@@ -144,7 +144,8 @@ pub(crate) fn WeakSpotsScreen(MapProps { shown, guise }: &MapProps) -> Html {
     }
 }
 
-/// The question, with a button for each kind of fault and the lengths of the chosen one.
+/// Draws the map's question, with a button for each kind of fault and a choice of lengths for the
+/// selected kind.
 #[component]
 fn FaultChoice(MapProps { shown: ShownMap { plan, lang, .. }, .. }: &MapProps) -> Html {
     let (send, lang, chosen) = (use_send(), *lang, plan.fault);
@@ -189,7 +190,7 @@ fn FaultChoice(MapProps { shown: ShownMap { plan, lang, .. }, .. }: &MapProps) -
     html! { <div class="spots-question" role="group" aria-label={words::question(lang, chosen)}>{ before }{ for plan.kinds().into_iter().map(kind) }{ after }</div> }
 }
 
-/// Lists the plan's kind of fault with each length that the menu of faults has.
+/// Lists the plan's fault once for each length that the fault menu offers.
 fn variants(plan: &SpotPlan) -> Vec<SpotFault> {
     let run = &plan.baseline.run;
     let mut lengths: Vec<Span> =
@@ -209,12 +210,13 @@ fn variants(plan: &SpotPlan) -> Vec<SpotFault> {
 #[derive(Properties, PartialEq)]
 pub(super) struct MarksProps {
     pub(super) shown: ShownMap,
-    /// Gets the row and the spot of the mark that is pressed.
+    /// The callback that receives the row and the spot of a pressed mark.
     pub(super) watch: Callback<(usize, Spot)>,
     pub(super) children: Html,
 }
 
-/// Listens to the marks among its children: pointing tells one, and pressing plays it.
+/// Handles events on the marks among its children. Hovering over a mark shows a tooltip, and
+/// pressing it plays its run.
 #[component]
 pub(super) fn Marks(MarksProps { shown, watch, children }: &MarksProps) -> Html {
     let (watch, lang) = (watch.clone(), shown.lang);
@@ -248,13 +250,15 @@ pub(super) fn Marks(MarksProps { shown, watch, children }: &MarksProps) -> Html 
             onpointerover={move |event| _ = onpointerover.emit(event)} onfocusin={point.reform(FocusEvent::into)}
             onpointerleave={point.reform(PointerEvent::into)}>
             { children.clone() }
-            // Always a node: Yew would else build the marks anew, between a press and its click.
+            // Always render a node here. Otherwise Yew would rebuild the marks between
+            // `pointerdown` and `click`.
             { (*pointed).clone().filter(|(plan, _)| *plan == Rc::as_ptr(&shown.plan)).map(|(_, tip)| tip).unwrap_or_default() }
         </div>
     }
 }
 
-/// Lets the arrow keys go round a map's marks. Right leads to those that lie below, and do less harm.
+/// Cycles the focus through a map's marks on an arrow key. Right moves to marks that are drawn
+/// earlier and do less harm.
 fn focus_neighbour(event: &KeyboardEvent) -> Option<()> {
     let focused = event.target_dyn_into::<Element>()?;
     let marks = focused.closest("svg").ok()??.query_selector_all(".spot").ok()?;
@@ -283,7 +287,7 @@ struct TipProps {
 #[component]
 fn Tip(TipProps { at, children }: &TipProps) -> Html {
     let place = use_node_ref();
-    // The page's policy forbids the attribute `style`.
+    // The Content-Security-Policy forbids a `style` attribute.
     use_effect_with((*at, place.clone()), |((x, y), place)| {
         if let Some(tip) = place.cast::<web_sys::HtmlElement>() {
             tip.style().set_css_text(&format!("--x:{}px;top:{}px", px(*x), px(*y)));
@@ -305,7 +309,7 @@ pub(super) fn MapLanes(
     let (viewport, factor) =
         Viewport::enlarged((least.max(width.into()), height.max(150).into()), *lang);
     let viewport = Viewport { height: viewport.height + CROPPED.1, ..viewport };
-    // The memo keeps the plan, so that no other gets its address.
+    // The memo is keyed by the plan's address, so it keeps the plan alive to prevent reuse of that address.
     let laid = use_memo((Rc::as_ptr(plan), viewport), |_| {
         ((width > 0).then(|| drawing::scene(plan, viewport)), Rc::clone(plan))
     });
@@ -355,7 +359,7 @@ fn FixRows(MapProps { shown: ShownMap { plan, map, lang, .. }, .. }: &MapProps) 
 #[component]
 pub(crate) fn ShareMap(MapProps { shown, .. }: &MapProps) -> Html {
     let lang = shown.lang;
-    // A link ends at the playhead, and faults may lie beyond it.
+    // Link to the last step, because a link ends at the playhead and faults may come after it.
     let whole = use_memo(shown.run.clone(), Run::copy_at_last_step);
     let mut link = use_link(&whole);
     if let ShareLink::Made(link) = &mut link {

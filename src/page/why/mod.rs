@@ -1,7 +1,9 @@
-//! Why?: a headline, the timeline with only the causes, and a few numbered sentences. A lesson's recap shows the same.
+//! Why?: a headline, the timeline with only the causes, and a few numbered sentences. A lesson's
+//! recap shows the same.
 //!
-//! The page computes the explanation itself: a recap and a report need it at once, and so the worker's program does
-//! without that code. It is not stored: its address carries the run.
+//! The page computes the explanation itself, because a recap and a report need it immediately. This
+//! also keeps the code out of the worker's program. An explanation is not saved: its address
+//! contains the run.
 
 pub(crate) mod share;
 mod stepping;
@@ -23,13 +25,13 @@ use crate::ledger::Law;
 use crate::lessons::Interlude;
 use crate::words::{Lang, narrate};
 
-/// The word in a link between the run and the step that is asked about.
+/// The separator in a link between the run and the step to explain.
 pub(super) const WHY: &str = "/why/";
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum WhyMessage {
-    /// Open the explanation of a law, or close it if it is open. Without a law's name, the verdict is explained.
-    /// `found` is one of the runs of the open sheet.
+    /// Open the explanation of a law, or close it if it is open. An empty `law` explains the
+    /// verdict. `found` is the index of a run in the open sheet.
     Toggle {
         law: String,
         found: Option<u32>,
@@ -44,7 +46,7 @@ pub(crate) enum WhyMessage {
 pub(crate) struct OpenWhy {
     pub(crate) explanation: Rc<Explanation>,
     lang: Lang,
-    /// `None` if no harm was done.
+    /// The broken law, or `None` if no harm was done.
     law: Option<Law>,
     /// A copy of the run, at the step that was asked about.
     asked: Run,
@@ -54,11 +56,11 @@ pub(crate) struct OpenWhy {
     is_recap: bool,
     shown: Run,
     home: WhyHome,
-    /// The link to it, unless the run is too large for one.
+    /// The link to the explanation, or `None` if the run is too large for a link.
     pub(super) link: Option<String>,
 }
 
-/// The screen and the course of the run that an explanation belongs to.
+/// The screen and the run that an explanation belongs to. The explanation closes when any field changes.
 #[derive(Clone, PartialEq)]
 struct WhyHome {
     route: Route,
@@ -115,7 +117,8 @@ fn explain(run: &Timeline, law: Option<Law>, lang: Lang) -> Rc<Explanation> {
 }
 
 impl State {
-    /// Returns the explanation that the user has asked for, which has the whole player.
+    /// Returns the explanation that the user has asked for, which fills the player. Returns `None`
+    /// for a lesson's recap.
     pub(crate) fn asked_why(&self) -> Option<&Rc<OpenWhy>> {
         self.why.as_ref().filter(|why| !why.is_recap)
     }
@@ -256,7 +259,8 @@ impl State {
         self.why = Some(why);
     }
 
-    /// Explains the damage of a lesson. One that breaks no law keeps its whole timeline.
+    /// Opens the explanation of a lesson's damage. A lesson that breaks no law keeps its whole
+    /// timeline instead.
     #[inline(never)]
     fn open_recap(&mut self) {
         let is_covered = self.screen.is_home || self.comparison.is_some() || self.lab.is_open();

@@ -32,7 +32,7 @@ pub(crate) fn report(lang: Lang, run: &Timeline, explanation: Option<&Explanatio
 }
 
 impl OpenWhy {
-    /// Returns what the timeline draws of it.
+    /// Returns the data that the timeline needs to draw the explanation.
     pub(crate) fn drawn(&self) -> ExplainedSteps {
         ExplainedSteps {
             explanation: Rc::clone(&self.explanation),
@@ -41,7 +41,7 @@ impl OpenWhy {
         }
     }
 
-    /// Draws the picture for a file. `static/drawing.js` makes a line of each part of a heading.
+    /// Draws the picture to export. `static/drawing.js` puts each child of a heading on its own line.
     fn picture(&self) -> Html {
         if !self.shows_all {
             return poster(&self.shown.look(), &self.explanation, self.lang);
@@ -64,7 +64,7 @@ pub(crate) struct ShareWhyProps {
     pub(crate) why: Rc<OpenWhy>,
 }
 
-/// The Share dialog of Why?. A recap adds only its pictures to the lesson's dialog.
+/// Draws the Share dialog of Why?. For a recap, adds only the picture exports to the lesson's dialog.
 #[component]
 pub(crate) fn ShareWhy(ShareWhyProps { why }: &ShareWhyProps) -> Html {
     let (lang, title) = (why.lang, Ui::of(why.lang).report);

@@ -3,11 +3,11 @@
 use super::OpenWhy;
 use crate::page::state::{Act, State};
 
-/// The time that Play stays at a step with a sentence, and at another.
+/// The time that playback stays at a step with a sentence, and at a step without a sentence.
 const SENTENCE_MS: f64 = 1_800.0;
 const STEP_MS: f64 = 450.0;
 
-/// Finds the nearest of some sorted steps after `here`, or before it.
+/// Returns the nearest of the sorted `steps` after `here`, or before `here` if `onward` is false.
 fn beside(steps: &[usize], here: usize, onward: bool) -> Option<usize> {
     let mut steps = steps.iter().copied();
     if onward { steps.find(|step| *step > here) } else { steps.rfind(|step| *step < here) }
@@ -27,7 +27,7 @@ impl OpenWhy {
         self.explanation.sentences.iter().map(|sentence| sentence.step).collect()
     }
 
-    /// Finds the step of the next sentence, or of the one before.
+    /// Returns the step of the next or the previous sentence.
     fn sentence_beside(&self, here: usize, onward: bool) -> Option<usize> {
         beside(&self.numbered_steps(), here.min(self.last_drawn()), onward)
     }
@@ -40,7 +40,8 @@ impl OpenWhy {
 }
 
 impl State {
-    /// Carries out an act of the transport within the open explanation. Returns `false` for any other act.
+    /// Performs a playback act within the open explanation. Returns `false` for any other act, or
+    /// if no explanation is open.
     #[inline(never)]
     pub(in crate::page) fn step_in_why(&mut self, act: &Act) -> bool {
         let Some(why) = &self.why else { return false };
@@ -59,7 +60,8 @@ impl State {
         true
     }
 
-    /// Goes to the next sentence, or the one before. After the last, a lesson comes back, as a clicker has no Escape.
+    /// Goes to the next or the previous sentence. After the last sentence, returns to an open
+    /// lesson, because a slide clicker has no Escape key.
     #[inline(never)]
     pub(in crate::page) fn turn_in_why(&mut self, onward: bool) {
         let here = self.run().look().position();

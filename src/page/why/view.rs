@@ -49,7 +49,8 @@ pub(crate) fn sentences(state: &State, why: &Rc<OpenWhy>) -> Html {
     html! { <WhySentences why={Rc::clone(why)} position={state.run().look().position()} /> }
 }
 
-/// The headline. Unless a lesson has opened it, it takes the focus, and gives it back when it closes.
+/// Draws the headline. Except in a lesson's recap, it takes the focus on opening and restores the
+/// focus on closing.
 #[component]
 fn WhyHeadline(WhyProps { why, .. }: &WhyProps) -> Html {
     let (send, heading) = (use_send(), use_node_ref());

@@ -1,4 +1,4 @@
-//! A goal played by hand: the moment, the marks, and the way on from a win.
+//! Tests of placing a goal's fault: the preview, the marks of attempts, and the screen after a win.
 
 use crate::engine::weak_spots::{Spot, SpotTarget};
 use crate::lessons::GoalTry;

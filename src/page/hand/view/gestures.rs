@@ -1,7 +1,8 @@
-//! Mouse, finger and keys on a fault.
+//! Handles mouse, touch and keyboard input on a fault.
 //!
-//! Any element with `data-fault` can be dragged. A click on one of the class `takes` picks its fault up without a drag;
-//! taps and keys then move it. The listeners are on the document, since a drag crosses the whole screen.
+//! Any element with `data-fault` can be dragged. Clicking an element of the class `takes` picks its
+//! fault up without a drag; taps and keys then move the fault. The listeners are on the window,
+//! since a drag crosses the whole screen.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -19,24 +20,24 @@ use crate::page::diagram::shapes::px;
 use crate::page::hand::{FaultAim, FaultSource, HandMessage, HeldFault};
 use crate::scene::Point;
 
-/// A pointer that moves fewer pixels has tapped.
+/// The distance in pixels that a pointer must move before a tap becomes a drag.
 const SLACK: f64 = 8.0;
-/// A fault must be pulled this far to leave the run.
+/// The distance in pixels that a fault must be dragged to remove it from the run.
 const OUT: f64 = 70.0;
-/// A pull that stays within so many pixels of its height goes along the lane.
+/// The vertical distance in pixels within which a dragged fault stays on its lane.
 const SIDEWAYS: f64 = 22.0;
-/// The pixels above and below the lanes that still count as on them.
+/// The margin around the lanes, in pixels, within which a pointer still counts as over them.
 const MARGIN: f64 = 36.0;
-/// The window's pixels for each step that the timeline shows.
+/// The window width, in pixels, per step shown on the timeline.
 const STEP_WIDTH: i32 = 18;
 const SCROLL_EVERY_MS: u32 = 280;
 
 #[derive(Clone, Copy)]
 struct FaultPress {
-    /// `None` if the fault is in the hand already.
+    /// The source of the pressed fault, or `None` if a fault is already held.
     source: Option<FaultSource>,
     from: Point,
-    /// The pointer, once it has moved beyond the slack.
+    /// The pointer's position, once it has moved further than `SLACK`.
     to: Option<Point>,
 }
 
@@ -48,10 +49,10 @@ pub(super) struct HandGestures {
     /// The label that follows the pointer.
     pub(super) chip: NodeRef,
     held: RefCell<Option<Rc<HeldFault>>>,
-    /// A goal's fault, whose lanes are in sight before it is taken.
+    /// A goal's fault before it is picked up. Its lanes are already visible then.
     pub(super) resting: RefCell<Option<Rc<HeldFault>>>,
     press: Cell<Option<FaultPress>>,
-    /// Whether the last press has moved or aimed a fault, so that its click means nothing.
+    /// Whether the last press moved or aimed a fault, in which case the click that follows is ignored.
     is_press_used: Cell<bool>,
     send: Callback<HandMessage>,
 }
@@ -123,7 +124,7 @@ impl HandGestures {
         self.held.borrow().clone()
     }
 
-    /// Tells whether the fault was taken by the press that still lasts.
+    /// Returns whether the drag that picked the fault up is still in progress.
     pub(super) fn is_dragging(&self) -> bool {
         self.press.get().is_some_and(|press| press.source.is_some() && press.to.is_some())
     }
@@ -137,7 +138,8 @@ impl HandGestures {
         self.send.emit(HandMessage::Take(source, room_for_steps()));
     }
 
-    /// Takes a goal's fault if an event has hit its lanes. Returns whether it did.
+    /// Picks up a goal's fault if the event's target is the goal's lanes. Returns whether the fault
+    /// was picked up.
     fn take_from_ground(&self, event: &Event) -> bool {
         let is_taken = self.held().is_none() && closest(event, ".hand-ground").is_some();
         if is_taken {
@@ -152,7 +154,7 @@ impl HandGestures {
             self.press.set(self.press.get().filter(|press| press.to.is_some()));
             return;
         }
-        // A mouse is exact, so its click on a goal's lane is a whole try. A finger's tap only aims.
+        // A mouse is precise, so a click on a goal's lane also drops the fault. A tap only aims it.
         let is_try = self.take_from_ground(event) && event.pointer_type() == "mouse";
         let aims = self.held().is_some() && closest(event, ".hand-ground, .stage-place").is_some();
         let source = if aims { None } else { source_of(event, "[data-fault]") };
@@ -163,7 +165,7 @@ impl HandGestures {
             to: is_try.then(|| point(event)),
         }));
         if aims {
-            // The stage has gestures of its own.
+            // Keep the stage's own gesture handlers from seeing this press.
             event.stop_propagation();
             self.aim(point(event));
         }
@@ -171,7 +173,7 @@ impl HandGestures {
 
     fn drag(&self, event: &PointerEvent) {
         let Some(press) = self.press.get() else { return };
-        // The timeline would pan.
+        // Keep the timeline from panning.
         event.stop_propagation();
         let to = point(event);
         if !event.is_primary() || press.to.is_none() && distance(press.from, to) < SLACK {
@@ -185,7 +187,7 @@ impl HandGestures {
         }
     }
 
-    /// Scrolls under a pointer that rests at an edge, and keeps the fault under it.
+    /// Scrolls while the pointer rests at an edge, and keeps the fault under the pointer.
     fn rest(&self) {
         let Some((press, held)) = self.press.get().zip(self.held()) else { return };
         let pointer = press.to.unwrap_or(press.from);
@@ -200,7 +202,7 @@ impl HandGestures {
         if !event.is_primary() {
             return;
         }
-        // A flick may end before the lanes were there to aim at.
+        // A fast drag may have made its last move before the lanes were drawn, so aim once more.
         if self.is_dragging() && self.held().is_some_and(|held| held.aim == FaultAim::Nothing) {
             self.aim(point(event));
         }
@@ -210,7 +212,7 @@ impl HandGestures {
     }
 
     fn click(&self, event: &MouseEvent) {
-        // Keys and screen readers click without a press.
+        // A click from a key or a screen reader has no `pointerdown`, and its `detail` is 0.
         let is_by_pointer = event.detail() > 0;
         if self.is_press_used.take() && is_by_pointer {
             event.stop_propagation();
@@ -252,11 +254,11 @@ impl HandGestures {
         self.send.emit(message);
     }
 
-    /// Converts a pointer that is over the lanes to the units of their layout.
+    /// Converts a pointer's position to layout units. Returns `None` if the pointer is not over the lanes.
     fn on_ground(&self, (x, y): Point) -> Option<(Rc<GroundLayout>, Point)> {
         let (layout, room) = (self.layout.borrow().clone()?, self.room.cast::<Element>()?);
         let area = room.get_bounding_client_rect();
-        // A presentation is zoomed.
+        // Account for the CSS zoom of a presentation.
         let scale = f64::from(room.client_width()) / area.width() / layout.factor;
         let is_over = (area.left()..area.right() + MARGIN).contains(&x)
             && (area.top() - MARGIN..area.bottom() + MARGIN).contains(&y);
@@ -266,7 +268,7 @@ impl HandGestures {
     fn aim(&self, pointer: Point) {
         let Some((press, held)) = self.press.get().zip(self.held()) else { return };
         if let Some(chip) = self.chip.cast::<HtmlElement>() {
-            // The page's policy forbids the attribute `style`.
+            // The Content-Security-Policy forbids a `style` attribute.
             chip.style().set_css_text(&format!(
                 "translate:{}px {}px",
                 px(pointer.0),
@@ -279,7 +281,8 @@ impl HandGestures {
             let code = under.closest(".s-target").ok()??.get_attribute("data-target")?;
             held.on_stage.iter().copied().find(|spot| stage_code(spot) == code)
         };
-        // Without the fault, the run may have other lanes. A fault that is pulled sideways keeps its own.
+        // Removing the fault may rearrange the lanes. A fault that is dragged sideways stays on its
+        // node's lane.
         let is_sideways = matches!(press.source, Some(FaultSource::Step(_)))
             && (pointer.1 - press.from.1).abs() < SIDEWAYS;
         let on_timeline =

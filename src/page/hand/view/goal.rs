@@ -1,4 +1,4 @@
-//! The lanes of a lesson's goal, which stay in sight between two tries and keep the mark of each.
+//! The lanes of a lesson's goal. They stay visible between attempts and show a mark for each attempt.
 
 use std::rc::Rc;
 
@@ -21,9 +21,9 @@ use crate::scene::Point;
 #[derive(Clone, Default, PartialEq)]
 pub(super) struct GoalMarks {
     tries: Vec<GoalTry>,
-    /// The places that win, as far as the hint has found them.
+    /// The winning spots that the hint has found so far.
     winning: Vec<Spot>,
-    /// The step on the stage, unless that shows an attempt.
+    /// The step shown on the stage, or `None` while the stage shows an attempt or the fault is held.
     pub(super) playhead: Option<usize>,
 }
 
@@ -32,7 +32,7 @@ impl GoalMarks {
         self.winning.contains(&spot).then_some(SpotOutcome::Harm)
     }
 
-    /// Draws the tries at a place: a tick or a cross for one, and the number of several.
+    /// Draws the attempts at a spot: a tick or a cross for a single attempt, or the count for several.
     pub(super) fn badge(&self, spot: Spot, (x, y): Point) -> Option<Html> {
         let mut here = self.tries.iter().filter(|tried| tried.spot == Some(spot));
         let (is_won, count) = (here.next()?.is_won, 1 + here.count());

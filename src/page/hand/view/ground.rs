@@ -1,4 +1,4 @@
-//! The timeline under a held fault: the run without it, the places that it can take, and their marks.
+//! The timeline shown while a fault is held: the run without the fault, the possible spots, and their marks.
 
 use std::rc::Rc;
 
@@ -15,7 +15,7 @@ use crate::page::weak_spots::geometry::SpotGeometry;
 use crate::scene::labels::{Face, Rect, width};
 use crate::scene::{Frame, Point, Scene, Viewport};
 
-/// The axis below the lanes, which is left out.
+/// The height of the axis below the lanes, which is not drawn.
 const AXIS: f64 = 20.0;
 /// The width of the margins in which a held fault scrolls the run.
 const EDGE: f64 = 22.0;
@@ -24,14 +24,14 @@ const STICKY: f64 = 6.0;
 
 pub(super) struct GroundLayout {
     scene: Rc<Scene>,
-    /// The pixels for a unit of the scene.
+    /// The number of pixels per scene unit.
     pub(super) factor: f64,
     places: Vec<DrawnPlace>,
 }
 
 struct DrawnPlace {
     spot: Spot,
-    /// A stretch of a lane, the way of a message, or the one point of a crash within a step.
+    /// The points of a lane segment or of a message's path, or a single point for a crash within a step.
     line: Vec<Point>,
     path: AttrValue,
 }
@@ -60,7 +60,7 @@ impl DrawnPlace {
         (one.0.midpoint(other.0), one.1.midpoint(other.1))
     }
 
-    /// Returns the point for the mark of a try. An arrow has its label in the middle.
+    /// Returns the position of an attempt's mark. Avoids the middle of an arrow, where its label is.
     fn badge_point(&self) -> Point {
         if self.line.len() > 2 { self.line[1] } else { self.middle() }
     }
@@ -73,7 +73,7 @@ impl DrawnPlace {
             (from.0 + part * dx - x).hypot(from.1 + part * dy - y)
         };
         let segments = self.line.windows(2).map(|ends| to_segment(ends[0], ends[1]));
-        // A pin has to be aimed at: a hand that slides along the lane is not to catch on it.
+        // Double the distance to a single point, so that a drag along the lane does not snap to it.
         segments.fold(2.0 * to_segment(self.line[0], self.line[0]), f64::min)
     }
 }
@@ -87,7 +87,7 @@ impl GroundLayout {
         GroundLayout { scene, factor, places }
     }
 
-    /// Finds the place that is nearest to a point, for a fault that comes `from` another.
+    /// Finds the spot nearest to `point`. Slightly prefers the lane of `from`, the fault's previous spot.
     pub(super) fn nearest(&self, point: Point, from: Option<Spot>) -> Option<Spot> {
         let lane = from.filter(|from| from.target == SpotTarget::Lane).map(|from| from.node);
         let distance = |place: &&DrawnPlace| {
@@ -113,7 +113,7 @@ impl GroundLayout {
         self.scene.frame.line(NodeId(spot.node))
     }
 
-    /// Tells whether `x` is at the later edge or at the earlier one. Returns `None` between them.
+    /// Returns `Some(true)` if `x` is at the right edge, `Some(false)` at the left edge, and `None` in between.
     pub(super) fn edge(&self, x: f64) -> Option<bool> {
         let frame = &self.scene.frame;
         (!(frame.gutter..frame.width - EDGE).contains(&x)).then_some(x > frame.gutter)

@@ -1,4 +1,4 @@
-//! The tray, and what takes the timeline's place while a fault is held.
+//! The tray of faults, and the view that replaces the timeline while a fault is held.
 
 mod gestures;
 pub(crate) mod goal;
@@ -51,10 +51,10 @@ const LATER: Text = Text::new("Later", "推后");
 const DROP: Text = Text::new("Drop here", "放在这里");
 const CANCEL: Text = Text::new("Cancel", "取消");
 
-/// The milliseconds of work between two chances to draw.
+/// The time budget for work between two frames, in milliseconds.
 const WORK_MS: f64 = 8.0;
 
-/// Draws the tray. The story has one for wide screens, and the timeline one for phones.
+/// Draws the tray. It appears in the story panel on wide screens, and at the timeline on phones.
 pub(crate) fn tray(state: &State) -> Html {
     if !state.has_tray() {
         return Html::default();
@@ -75,7 +75,7 @@ pub(crate) fn tray(state: &State) -> Html {
 }
 
 impl HeldFault {
-    /// Draws the verdict's place if the place under the hand has no outcome, or none yet.
+    /// Draws a placeholder for the verdict if the outcome is pending or the fault is impossible at its target.
     pub(crate) fn open_verdict(&self) -> Option<Html> {
         (self.is_pending() || self.is_refused()).then(|| {
             html! { <div class="panel board awaited"><p class="headline">{ self.why_no_outcome() }</p></div> }
@@ -96,7 +96,7 @@ impl HeldFault {
         self.fault.length().map_or(name.into(), |length| format!("{name} {}", duration(length)))
     }
 
-    /// Names the place under the hand, or says what to do.
+    /// Describes the spot under the pointer, or tells the user what to do.
     fn caption(&self) -> String {
         let (lang, run) = (self.lang, &self.baseline.run);
         match self.aim.spot() {
@@ -117,7 +117,7 @@ impl HeldFault {
         }
     }
 
-    /// Lists the stage's machines and envelopes that respond, by their codes, and tells which is under the hand.
+    /// Lists the codes of the stage's drop targets, each with whether the fault is over that target.
     pub(crate) fn stage_targets(&self) -> Vec<(String, bool)> {
         let spots = if self.staged().is(&self.run) { &self.on_stage[..] } else { &[] };
         let target = |spot: &_| (stage_code(spot), self.aim == FaultAim::Stage(*spot));
@@ -134,7 +134,7 @@ impl HeldFault {
     }
 }
 
-/// Writes the `data-target` that a spot's machine or envelope has on the stage.
+/// Returns the `data-target` value of a spot's machine or envelope on the stage.
 fn stage_code(spot: &Spot) -> String {
     match spot.target {
         SpotTarget::Message(number) => format!("m{number}"),
@@ -167,7 +167,7 @@ struct HeldProps {
     /// Whether a goal's fault waits to be taken.
     #[prop_or_default]
     is_resting: bool,
-    /// Whether to take it is the next thing to do.
+    /// Whether picking the fault up is the learner's next action.
     #[prop_or_default]
     is_next: bool,
 }
@@ -218,7 +218,7 @@ fn HeldView(HeldProps { held, gestures, goal, is_resting, is_next }: &HeldProps)
     }
 }
 
-/// Plays the places that wait for their outcome, between two frames.
+/// Computes the outcomes of the untried spots between frames.
 #[hook]
 fn use_work(held: &Rc<HeldFault>, send: &Callback<HandMessage>) {
     let send = send.clone();
@@ -228,7 +228,7 @@ fn use_work(held: &Rc<HeldFault>, send: &Callback<HandMessage>) {
     });
 }
 
-/// Repeats a message for a part of the next frame, unless the returned timer is dropped before.
+/// Schedules `message` to be sent repeatedly for up to `WORK_MS`. Dropping the returned timer cancels this.
 fn work_in_slices(send: Callback<HandMessage>, message: HandMessage) -> impl Sized {
     const MOST_SLICES: usize = 8;
     busy::draw_after(0, move || {
@@ -239,8 +239,8 @@ fn work_in_slices(send: Callback<HandMessage>, message: HandMessage) -> impl Siz
     })
 }
 
-/// Takes the focus to the held fault, and afterwards to Play. On a phone, it also brings the pictures into sight. A goal's
-/// lanes stay where they are, and keep the focus.
+/// Moves the focus to the held fault, and to Play after the drop. Also scrolls to the top, so that
+/// a phone shows the pictures. For a goal, nothing scrolls and the lanes keep the focus.
 #[hook]
 fn use_focus(ground: &NodeRef, source: Option<FaultSource>) {
     use_effect_with((ground.clone(), source), |(ground, source)| {
@@ -248,7 +248,7 @@ fn use_focus(ground: &NodeRef, source: Option<FaultSource>) {
         if is_free {
             gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
         }
-        // An element that has left the page takes no focus, and needs none.
+        // Focusing fails only if the element has been removed, which is harmless.
         let _ = source.and(ground.cast()).map(|ground| focus_without_scrolling(&ground));
         move || {
             if is_free

@@ -1,4 +1,5 @@
-//! The place of a fault that is in the run: its name, which picks the fault up, and a window that it has just missed.
+//! Shows where a fault is in the run: a button that names the spot and picks the fault up, and a
+//! hint if a neighbouring spot would do harm.
 
 use std::rc::Rc;
 
@@ -17,7 +18,7 @@ use crate::words::Text;
 
 const MOVE: Text = Text::new("Move", "移动");
 const MOVE_THERE: Text = Text::new("Move it there", "移到那里");
-/// A longer run is not played again for a fault's name or its neighbours.
+/// The maximum length of a run that is replayed to name a fault's spot and try its neighbours.
 const MOST_STEPS: usize = 400;
 
 #[derive(Properties, PartialEq)]
@@ -25,7 +26,7 @@ pub(crate) struct FaultPlaceProps {
     pub(crate) run: Run,
     /// The fault's index in the run's list.
     pub(crate) entry: usize,
-    /// Whether there is time for the replays that find its name and its neighbours.
+    /// Whether there is time to replay the run, to name the fault's spot and try its neighbours.
     pub(crate) may_replay: bool,
 }
 

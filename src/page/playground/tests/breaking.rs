@@ -1,4 +1,4 @@
-//! "Break it yourself": the lesson's system, its tasks, and no waiting for nothing.
+//! Tests of "Break it yourself": the lesson's setup, its tasks, and that playback wastes no time.
 
 use faultline_tiers::sweep;
 

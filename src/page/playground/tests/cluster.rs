@@ -1,4 +1,4 @@
-//! A cluster that runs, as a student meets it: each effect shows without a further press.
+//! Tests of a live cluster: each effect must appear without a further press.
 
 use super::*;
 use crate::engine::Script;
@@ -10,7 +10,7 @@ use crate::protocols::card::{Cell, Item};
 use crate::stage::{GridDrawing, Layout, StageNeeds, StageState};
 
 impl Page {
-    /// Opens a protocol with so many replicas, where motion is wanted.
+    /// Opens a protocol with `replicas` replicas and with animation enabled.
     fn live(id: &str, replicas: u64) -> Page {
         let mut page = Page(State::new(Lang::En, false));
         page.0.act(Act::Follow(format!("playground/agree/{id}")));
@@ -25,7 +25,7 @@ impl Page {
         page
     }
 
-    /// Watches until something is so, for at most so many seconds.
+    /// Plays until `is_so` holds. Panics after `seconds` of viewing time.
     #[track_caller]
     fn within(&mut self, seconds: u32, is_so: impl Fn(&Page) -> bool) {
         let mut watched = 0;
@@ -36,7 +36,8 @@ impl Page {
         }
     }
 
-    /// Reads each log: `d` for a deposit or else `-`, its term, and `?` until it is committed.
+    /// Formats each replica's log. An entry is `d` for a deposit or else `-`, then its term, then
+    /// `?` if it is uncommitted.
     fn logs(&self) -> Vec<String> {
         let cell = |Cell { term, is_payment, is_committed, .. }: &Cell| {
             let (kind, doubt) =

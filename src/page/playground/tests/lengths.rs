@@ -25,7 +25,7 @@ impl Page {
 #[test]
 fn the_run_follows_the_thumb_as_the_track_says_and_a_slide_is_one_undo() {
     let mut page = Page::suggested("lock/redis");
-    // Settings borrows the worker meanwhile.
+    // Opening Settings takes over the worker, so the track must be requested again afterwards.
     page.0.act(Act::Dialog(Some(Dialog::Settings)));
     page.0.act(Act::Dialog(None));
     let mut runner = Runner::for_page();

@@ -63,7 +63,7 @@ pub(crate) fn home(state: &State, _: &Callback<Act>) -> Html {
     }
 }
 
-/// Scrolls the finder's field to the top: below the cards, its results would be out of sight.
+/// Scrolls the search field to the top. It is below the cards, so its results would otherwise be off screen.
 fn show_results(event: InputEvent) {
     event.target_unchecked_into::<Element>().scroll_into_view();
 }

@@ -1,4 +1,5 @@
-//! A cluster's controls: above the stage its majority, its partition and its size, and further buttons for its customers.
+//! A cluster's controls: a bar above the stage for its majority, partition and size, and extra
+//! customer buttons.
 
 use yew::prelude::*;
 

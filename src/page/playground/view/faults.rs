@@ -40,7 +40,7 @@ pub(crate) fn faults(state: &State, act: &Callback<Act>) -> Html {
     let (lang, run) = (state.lang, state.run().look());
     let all = interference::list(&run, run.len());
     let mut own: Vec<_> = all.iter().enumerate().filter(|(_, it)| !it.is_routine()).collect();
-    // More deposits would hide the faults.
+    // List only the latest deposits, so that they do not crowd out the faults.
     let is_deposit = |made: &Interference| made.action().and_then(Action::further).is_some();
     let older_deposits =
         own.iter().filter(|(_, made)| is_deposit(made)).skip(MOST_DEPOSITS).count();
@@ -67,14 +67,14 @@ pub(crate) fn faults(state: &State, act: &Callback<Act>) -> Html {
             if own.is_empty() { <p class="gloss">{ Ui::of(lang).opening_more }</p> }
             if unlisted > 0 { <p class="gloss">{ fill(EARLIER.say(lang), &[unlisted.to_string()]) }</p> }
             <ul>{ for listed.iter().map(|(nth, _)| card(state, &all, *nth, act)) }</ul>
-            // Without its own element, a button that goes would make Yew rebuild the list, and drop a held slider.
+            // Without this wrapper, removing a button would make Yew rebuild the list and end a slider's drag.
             <div>{ for restarts.into_iter().map(|restart| restart.button("restart", on_click(act, restart.act.clone()))) }</div>
             <LeftBehind run={state.run().clone()} />
         </section>
     }
 }
 
-/// Names the later faults that stayed in the old branch when this one began.
+/// Lists the later faults that stayed in the parent branch when the current branch was forked.
 #[component]
 fn LeftBehind(PlayProps { run }: &PlayProps) -> Html {
     let (lang, act) = (use_lang(), &use_act());

@@ -1,4 +1,4 @@
-//! The cards that the Playground opens on: the systems that people come for, each with a close-up of a real run.
+//! The cards at the top of the Playground: the best-known systems, each with a close-up of a real run.
 
 use yew::prelude::*;
 
@@ -18,7 +18,7 @@ struct FeaturedSystem {
     /// The idea that the picture shows.
     line: Text,
     cover: Cover,
-    /// The step of the lesson's run that shows the idea, unless its damage does.
+    /// The step of the lesson's run to show, or `None` to show the damage.
     step: Option<usize>,
 }
 

@@ -29,7 +29,7 @@ pub(super) struct FaultLengthProps {
     /// Whether a later move ends the fault.
     pub(super) is_repaired: bool,
     pub(super) may_last_for_good: bool,
-    /// `None` while the card is closed.
+    /// The slider, or `None` while the card is closed.
     pub(super) slider: Option<LengthSlider>,
     /// The rest of the card's first row.
     pub(super) children: Html,
@@ -106,7 +106,8 @@ fn ticks(lang: Lang, slider: &LengthSlider, value: u64) -> Html {
     }
 }
 
-/// Names the outcome of the shortest length, and one other: the thumb's, or else the last.
+/// Draws the outcome of the shortest length and one different outcome, preferably at the thumb, or
+/// else the last on the track.
 fn outcomes(lang: Lang, stretches: &[TrackStretch], value: u64) -> Html {
     let Some(first) = stretches.first() else { return Html::default() };
     let current = stretches.iter().find(|stretch| value <= stretch.to);

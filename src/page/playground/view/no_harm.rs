@@ -1,5 +1,6 @@
-//! Says why a run's faults did no harm, as Why? does, and offers a cure's switch. After a harmless delay, it offers a
-//! slow wire if that does harm. If a machine is still paused, it offers to wake it instead.
+//! The note that explains why a run's faults did no harm, as Why? does, and offers to switch the
+//! cure off. After a harmless delay, the note offers to slow the whole wire if that does harm. If a
+//! machine is still paused, the note offers to wake the machine instead.
 
 use yew::prelude::*;
 
@@ -30,10 +31,10 @@ const SLOWER: Text = Text::new(
     "只有一条消息迟到了。如果 {} 发往 {} 的消息全都慢 {}：{}。",
 );
 const SLOW_WIRE: Text = Text::new("Slow the whole wire", "让整条链路变慢");
-/// A run with a later fault is not played again for this.
+/// The last step at which a fault may occur for the run to be replayed for this note.
 const MOST_STEPS: usize = 2_000;
 
-/// Tells whether somebody has interfered, and has seen that all went well.
+/// Returns whether the user has interfered with the run, and has played far enough to see that no law broke.
 fn is_unharmed(run: &Timeline, list: &[Interference]) -> bool {
     let is_past = |it: &Interference| !matches!(&it.source, Source::Hand(steps, _) if steps.start > run.position().min(MOST_STEPS));
     run.index().standing_breaks(run.len()).next().is_none()
@@ -62,7 +63,7 @@ pub(crate) fn NoHarmNote(PlayProps { run }: &PlayProps) -> Html {
     let result = playground::last_decisive_step(&run.look());
     let asked = (run.look().position() >= result && is_unharmed(&run.look(), &course.1))
         .then_some((course, result, lang));
-    // The run that is looked into, and the search for its reason.
+    // The key of the run under analysis, and the search for the reason why it is unharmed.
     let search = use_mut_ref(|| (None, None::<HarmlessInquiry>));
     let repeat = use_mut_ref(|| None);
     let slowed = use_mut_ref(|| None);
@@ -78,7 +79,7 @@ pub(crate) fn NoHarmNote(PlayProps { run }: &PlayProps) -> Html {
         Some(inquiry) => (!inquiry.is_done(), inquiry.reason.clone()),
         None => (false, None),
     };
-    // One try a task, so that the page keeps answering.
+    // Run one attempt per browser task, so that the page stays responsive.
     use_effect_with((is_due, *tries), move |_| {
         let next = move || {
             search.borrow_mut().1.iter_mut().for_each(HarmlessInquiry::go_on);

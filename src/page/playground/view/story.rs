@@ -30,7 +30,7 @@ use crate::words::{Text, Ui};
 const DEFAULTS: Text = Text::new("Use the defaults", "改用默认设置");
 const CUSTOMERS: Text = Text::new("Customers", "用户");
 
-/// Draws the story outside the lessons.
+/// Draws the side panel of a run that is not a lesson.
 #[inline(never)]
 pub(crate) fn free_play(state: &State, act: &Callback<Act>) -> Html {
     let (lang, ui, run) = (state.lang, Ui::of(state.lang), state.run());
@@ -57,10 +57,10 @@ pub(crate) fn free_play(state: &State, act: &Callback<Act>) -> Html {
                     } else {
                         { made() }
                     }
-                    // It plays the run again and again, which would hold up a live one, or a slide.
+                    // The note replays the run many times, which would stall a live cluster or a slider's drag.
                     if !(state.playing && state.is_endless() || state.holds_length_slider()) { <NoHarmNote run={run.clone()} /> }
                 }
-                // Whoever is to cure it begins with the settings.
+                // Hide these buttons if the user's task is to cure the run, which begins with the settings.
                 if run.script_to_cure().is_none() {
                     <div class="buttons-row">
                         { to_search(lang, act) }
@@ -87,7 +87,8 @@ pub(crate) struct PlayProps {
     pub(crate) run: Run,
 }
 
-/// Scrolls the story until an element is in sight, whenever `news` changes. The page itself stays where it is.
+/// Returns a reference to an element, and scrolls the story panel to that element whenever `news`
+/// changes. The page itself does not scroll.
 #[hook]
 pub(super) fn use_in_sight<T: PartialEq + 'static>(news: Option<T>) -> NodeRef {
     let place = use_node_ref();

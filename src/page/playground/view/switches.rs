@@ -1,4 +1,5 @@
-//! The few switches that matter in free play, and the cures that are on besides. A flip plays the same faults again.
+//! The switches most relevant to free play, and the list of cures in use. Flipping a switch replays
+//! the same faults.
 
 use yew::prelude::*;
 
@@ -42,7 +43,7 @@ pub(crate) fn switches(state: &State, act: &Callback<Act>) -> Html {
         });
         row(switch.title.say(lang), values.collect())
     };
-    // SQL offers its other recipes once it is broken.
+    // A SQL run offers its other recipes separately, once a law is broken.
     let rivals = if run.world().interleaves() { None } else { lesson.and_then(rivals) };
     let rivals = rivals.map(|ids| {
         let protocols = ids.into_iter().filter_map(|id| playground::find(&id)).map(|entry| {
@@ -73,7 +74,7 @@ pub(crate) fn switches(state: &State, act: &Callback<Act>) -> Html {
     };
     let curable: Vec<_> = curable.filter_map(chosen).collect();
     let cured = curable.iter().filter(|(_, value)| !value.is_mistake).count();
-    // A lesson's switches say all, unless a further mistake is made.
+    // After a lesson, list the cures only if a switch that is not shown is set to a mistake.
     let is_listed = curable
         .iter()
         .any(|(switch, value)| lesson.is_none() || value.is_mistake && !shown.contains(switch));
@@ -99,8 +100,9 @@ pub(crate) fn switches(state: &State, act: &Callback<Act>) -> Html {
     }
 }
 
-/// Picks the switches that the lesson cures or gets wrong. Without any, that of the protocol's classic failure, else the one
-/// whose cure hides others, or the first.
+/// Picks the switches that the lesson cures or sets to a mistake. Without a lesson, picks the
+/// switch of the protocol's classic failure. Falls back to the switch whose cure masks other
+/// mistakes, or else to the first switch that has a mistake.
 fn relevant_switches(setup: &Setup, lesson: Option<&Lesson>) -> Vec<&'static Switch> {
     let all = setup.entry.knobs.switches;
     let named = |name: &str| all.iter().find(|switch| switch.name == name);
@@ -136,7 +138,7 @@ fn cures(lesson: &Lesson) -> impl Iterator<Item = &Change> {
     lesson.script.task.cure.iter().flat_map(|cure| &cure.changes).map(Change::itself)
 }
 
-/// Returns a lesson's protocol and the one that cures it, if another does.
+/// Returns the ids of a lesson's protocol and of its replacement, if the cure is a different protocol.
 fn rivals(lesson: &Lesson) -> Option<[String; 2]> {
     let Change::Run(arena, id) = cures(lesson).next()? else { return None };
     Some([playground::id(lesson.script.setup.entry), format!("{arena}/{id}")])

@@ -30,7 +30,7 @@ const SOLUTION: Text = Text::new("Show a solution", "演示一种解法");
 #[derive(Properties, PartialEq)]
 pub(crate) struct TasksProps {
     pub(crate) run: Run,
-    /// The faults that were made. They stand right below the chosen task.
+    /// The list of injected faults, shown right below the chosen task.
     pub(crate) children: Html,
 }
 
@@ -51,7 +51,7 @@ pub(crate) fn Tasks(props: &TasksProps) -> Html {
     let in_sight = use_in_sight(Some((chosen, now.setup().entry.id)));
     let line = |nth: usize| {
         let (task, is_chosen, is_first) = (&tasks[nth], chosen == Some(nth), is_fresh && nth == 0);
-        // The same fault at another moment may do nothing, so only its damage ticks an attack off.
+        // The same fault may be harmless at another step, so an attack counts as done only after its damage.
         let is_ticked = match task {
             Task::Closing(..) => task.is_won(&now),
             Task::Story(.., attack) if !attack.does_damage => {
@@ -97,7 +97,7 @@ pub(crate) fn Tasks(props: &TasksProps) -> Html {
             </li>
         }
     };
-    // One suggestion at a time. The others are one press away.
+    // Show one suggestion at a time, and collapse the others.
     let suggested = chosen.or((is_fresh && !tasks.is_empty()).then_some(0));
     let others: Vec<_> = (0..tasks.len()).filter(|nth| Some(*nth) != suggested).collect();
     html! {
@@ -134,9 +134,11 @@ fn text(lang: Lang, task: &Task) -> String {
     fill(AS_TAUGHT.say(lang), &[what])
 }
 
-/// Says how a task's setup differs from the run's. Once the run has it, from the one that free play began with.
+/// Describes how a task's setup differs from the run's. If they are equal, compares with the setup
+/// that free play began with.
 fn setup_note(lang: Lang, run: &Run, task: &Task) -> Option<String> {
-    // A challenge says that itself, and so does a story, but for the details.
+    // A challenge's text already describes its setup. So does a story's, whose details appear only
+    // once it is chosen.
     if matches!(task, Task::Closing(..))
         || matches!(task, Task::Story(..)) && !run.guide.follows(task)
     {

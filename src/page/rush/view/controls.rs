@@ -27,7 +27,7 @@ const NONE: Text = Text::new("none", "无");
 const FIX: Text = Text::new("Second row", "第二行");
 const NO_FIX: Text = Text::new("Try a fix…", "试一种修复…");
 
-/// A pause outlasts the usual lease.
+/// The length of a pause, chosen to outlast the usual lease.
 const PAUSE_LASTS: Span = Span::s(40);
 const CRASH_LASTS: Span = Span::s(30);
 
@@ -136,7 +136,7 @@ pub(super) fn dials(plan: &RushHour, lang: Lang, send: &Sender) -> Html {
     html! { <div class="rush-dials">{ for DIALS.map(slider) }{ fixes(plan, lang, send) }</div> }
 }
 
-/// Draws the choice of the second row. One that a link has brought stays in the list.
+/// Draws the drop-down for the second row's fix. A custom fix from a link is listed too.
 fn fixes(plan: &RushHour, lang: Lang, send: &Sender) -> Html {
     let mut all: Vec<Vec<Change>> = plan.fixes().into_iter().map(|change| vec![change]).collect();
     if !plan.fix.is_empty() && !all.contains(&plan.fix) {
@@ -157,7 +157,8 @@ fn fixes(plan: &RushHour, lang: Lang, send: &Sender) -> Html {
             html! { <option selected={*fix == plan.fix}>{ text }</option> }
         })
         .collect();
-    // A list that somebody has used no longer follows `selected`, so it is made anew for each choice.
+    // Browsers ignore `selected` once the user has chosen an option, so the key recreates the
+    // options for each choice.
     let list = html! { <optgroup key={words::changes(lang, plan, &plan.fix)} label={FIX.say(lang)}>{ options }</optgroup> };
     let onchange = send.0.reform(move |event: Event| {
         let place = event.target_unchecked_into::<HtmlSelectElement>().selected_index();

@@ -51,7 +51,7 @@ const COMMAND: Text = Text::new("The command for the same counts", "得到同样
 /// The time between two drawings while the clock runs.
 const FRAME_MS: u32 = 33;
 
-/// Makes the handlers of the screen's buttons.
+/// A callback from which the screen's click handlers are made.
 #[derive(Clone, PartialEq)]
 struct Sender(Callback<RushMessage>);
 
@@ -61,11 +61,11 @@ impl Sender {
     }
 }
 
-/// What every part of the screen is drawn from.
+/// The data that every part of the screen is drawn from.
 #[derive(Clone, Copy)]
 struct Moment<'a> {
     rush: &'a Rush,
-    /// `None` at the end.
+    /// The simulated time, or `None` at the end.
     now: Option<Span>,
     lang: Lang,
     send: &'a Sender,
@@ -112,7 +112,7 @@ fn RushScreen(ScreenProps { rush, now_ms, guise }: &ScreenProps) -> Html {
     let offer = use_memo((Rc::clone(&rush.plan), counted[0].1.harmed().count(), is_over), |_| {
         rush.offer(now)
     });
-    // The reason comes before the fix.
+    // Suggest watching a harmed customer before trying the fix.
     let asks_why = is_harmed && rush.watched.is_none() && rush.rows.len() == 1;
     let sentence = if is_over {
         words::verdict(lang, &counted)
@@ -184,7 +184,7 @@ fn head(moment: Moment, guise: DisplayMode, act: &Callback<Act>) -> Html {
     }
 }
 
-/// Brings the second row into sight when it is added: on a phone it begins below the first screen.
+/// Scrolls to the second row when it is added, because on a phone it is off screen.
 #[hook]
 fn use_sight_of_fix(rows: usize) {
     let before = use_mut_ref(|| rows);
@@ -223,7 +223,7 @@ fn use_keys(send: &Sender, presents: bool) {
             event.prevent_default();
             send.emit(message);
         };
-        // The window hears a key last, when a row has taken its own.
+        // Listen on the window, which gets a key last, so that a row can handle its own keys first.
         let options = EventListenerOptions::enable_prevent_default();
         let keys =
             EventListener::new_with_options(&gloo::utils::window(), "keydown", options, handle);

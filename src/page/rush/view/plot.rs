@@ -1,4 +1,5 @@
-//! The dots of a row, over the times of its faults. A pointer or the arrow keys choose one.
+//! The dots of a row, drawn over bands that show when its faults are active. A pointer or the arrow
+//! keys select a dot.
 
 use std::rc::Rc;
 
@@ -23,7 +24,7 @@ const KEYS: Text = Text::new(
 #[derive(Properties, PartialEq)]
 pub(super) struct PlotProps {
     pub(super) row: Rc<RushRow>,
-    /// Of those who have arrived.
+    /// The dot kinds of the customers who have arrived.
     pub(super) kinds: Rc<Vec<DotKind>>,
     pub(super) customers: usize,
     pub(super) length: Span,

@@ -51,7 +51,7 @@ pub(super) fn row(moment: Moment, nth: usize, counts: &Counts) -> Html {
     }
 }
 
-/// Draws the usual counters even at zero, and the others once they count somebody.
+/// Draws the counters. The usual counters are always shown, and the others only when they are not zero.
 fn counters(Moment { rush, now, lang, send }: Moment, nth: usize, counts: &Counts) -> Html {
     let counter = |counter: Counter, text: String| {
         let class = class(counter.kind);
@@ -77,7 +77,7 @@ fn counters(Moment { rush, now, lang, send }: Moment, nth: usize, counts: &Count
         .map(|one| counter(one, words::kind(lang, &rush.rows[nth].row, one.kind)))
         .collect();
     if counts.harmed().next().is_none() {
-        // The second row names what the first one suffers from.
+        // Label the zero with the first row's kind of harm, so that the rows can be compared.
         let first = rush.dots(0, now).iter().map(|dot| dot.kind(now));
         let text = match first.max() {
             Some(kind) if kind.is_harm() => words::kind(lang, &rush.rows[0].row, kind),

@@ -1,4 +1,4 @@
-//! Exports a run as a film. A stage out of sight is held at each frame, and `static/film.js` takes its picture.
+//! Exports a run as an animated GIF. A hidden stage is frozen at each frame, and `static/film.js` captures it.
 
 use std::sync::Arc;
 
@@ -42,14 +42,15 @@ extern "C" {
 }
 
 const STAGE: (i32, i32) = (960, 420);
-/// The bytes that the film may have at its start and at its end. While it has more, frames are left out.
-/// The rest of 2 MB is for the frame that passes the limit, and for the last one.
+/// The size budget in bytes at the film's start and at its end. Frames are skipped while the film
+/// is over budget. The rest of 2 MB is reserved for the frame that exceeds the budget and for the
+/// last frame.
 const BYTES: [f64; 2] = [400_000.0, 1_650_000.0];
-/// The most frames of a film, and of one move.
+/// The maximum number of frames per film, and per step.
 const MOST_FRAMES: usize = 480;
 const FRAMES_OF_MOVE: usize = 8;
 const FRAME_MS: u32 = 50;
-/// The rest after each move, and at the end.
+/// The pause after each step, and at the end of the film.
 const REST_MS: u32 = 200;
 const END_MS: u32 = 4_000;
 
@@ -77,7 +78,8 @@ impl FilmTitles {
     }
 }
 
-/// Records a run from its start to its current step, and saves the file. It stops when `place` leaves the page.
+/// Records a run from its start to its current step, and saves the file. Stops if `place` is
+/// removed from the document.
 pub(super) async fn save(
     lang: Lang,
     (run, title): (&Run, &str),
@@ -115,7 +117,7 @@ pub(super) async fn save(
                 let drawing = easel.query_selector("svg")?.filter(|svg| svg.is_connected());
                 let drawing = drawing.ok_or("stopped")?;
                 let ends = step == last && frame == frames;
-                // Words come when their event has happened.
+                // Show a step's texts only after its event has happened.
                 let (FilmTitles { heading, verdict, is_bad, words }, ms) = match frame == frames {
                     true if ends => (&after, END_MS),
                     true if after.words != before.words => (&after, reading_ms(&after.words)),
@@ -137,7 +139,8 @@ pub(super) async fn save(
     download(&camera.finish()?, &format!("faultline-{name}.gif"))
 }
 
-/// Lists a lesson's words for the run that it shows, or else the key moments, each with the step from which it stands.
+/// Lists the captions, each with the step at which it appears. Uses the lesson's texts for the
+/// shown run, or else the key moments.
 fn captions(lang: Lang, run: &Run) -> Vec<(usize, String)> {
     let own = || {
         let run = run.look();
@@ -148,7 +151,8 @@ fn captions(lang: Lang, run: &Run) -> Vec<(usize, String)> {
     };
     let Some(shown) = run.lecture() else { return own() };
     let Ok(mut lecture) = LessonState::new(Arc::clone(shown.lesson())) else { return own() };
-    // The lesson does not tell of a run that the learner has changed, and a review must not.
+    // A lesson's texts do not describe a run that the learner has changed, and a review's texts
+    // would give away the answer.
     if !shown.is_on_its_way() || shown.tryout_number().is_some() || shown.review.is_some() {
         return own();
     }

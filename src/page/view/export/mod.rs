@@ -1,4 +1,5 @@
-//! Exports: a picture or a film as a file, a text to paste, or paper. What needs a layout is first drawn out of sight.
+//! Exports a picture or a film as a file, a text to paste, or pages to print. Content that needs a
+//! layout is first rendered in a hidden element.
 
 mod film;
 mod paper;
@@ -43,14 +44,14 @@ pub(crate) enum Export {
     /// A run up to its current step, and its title.
     Film(Run, String),
     Mermaid(RunTextAsk),
-    /// The code that embeds this link, with this query.
+    /// The HTML that embeds a run, given its link and the query to add.
     Embed(String, String),
     Handout(Html),
-    /// A course, after a slide with this agenda, and whether with the speaker's notes.
+    /// A course's slides, given the agenda slide, the course, and whether to include the speaker's notes.
     Slides(Html, Plan, bool),
 }
 
-/// Draws a button for each choice. `export` says what the chosen one exports.
+/// Draws a button for each choice, and a status line. `export` maps the pressed choice to its `Export`.
 #[hook]
 pub(crate) fn use_exports<Choice: Copy + 'static>(
     lang: Lang,
@@ -100,7 +101,8 @@ pub(crate) fn use_exports<Choice: Copy + 'static>(
 /// An export that is under way.
 struct Job {
     lang: Lang,
-    /// The hidden element that it is drawn in, which leaves the page when the dialog closes or another export begins.
+    /// The hidden element in which the export is rendered. It is removed when the dialog closes or
+    /// another export begins.
     source: Element,
     status: UseStateSetter<Html>,
     stop: Callback<MouseEvent>,
@@ -109,7 +111,7 @@ struct Job {
 impl Job {
     async fn finish(self, export: Export) {
         self.show_status(Html::default());
-        // A text is copied as it appears, so the same text has to leave first.
+        // `Pasteable` copies its text when it is mounted, so an identical earlier text must be unmounted first.
         busy::yew_is_idle().await;
         match self.run(export).await {
             Ok(outcome) => self.show_status(outcome),
@@ -121,7 +123,7 @@ impl Job {
         }
     }
 
-    /// Returns what the dialog shows afterwards.
+    /// Performs the export, and returns the status for the dialog to show.
     async fn run(&self, export: Export) -> Result<Html, JsValue> {
         let Job { lang, source, .. } = self;
         let pasteable = |text: String, advice| html! { <Pasteable lang={*lang} {text} {advice} /> };
@@ -138,7 +140,7 @@ impl Job {
                 return Ok(NO_STEPS.say(*lang).into());
             }
             Export::Film(run, title) => {
-                // Each new status draws the whole dialog again.
+                // Report only every 10 %, because each new status redraws the whole dialog.
                 let announced = Cell::new(None);
                 let progress = |percent: usize| {
                     let tens = percent / 10 * 10;

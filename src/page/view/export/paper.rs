@@ -1,4 +1,4 @@
-//! Prints pages in the place of the page.
+//! Prints a hand-out or slides instead of the page's own content.
 
 use gloo::events::EventListener;
 use gloo::utils::{body, document_element, head, window};
@@ -9,13 +9,14 @@ use web_sys::{Element, HtmlElement};
 use super::picture::image;
 use crate::page::view::{busy, dom};
 
-/// Loads a style sheet, makes the pages, and prints them, unless `source` has left the page by then.
+/// Loads a style sheet, builds the pages, and prints them, unless `source` has been removed from
+/// the document by then.
 pub(super) async fn print(
     source: &Element,
     css: &str,
     pages: impl Future<Output = Result<Element, JsValue>>,
 ) -> Result<(), JsValue> {
-    // Not every browser tells when it has printed.
+    // Remove leftovers of the last print, because not every browser fires `afterprint`.
     dom::all(&document_element(), "#handout, #handout-style").iter().for_each(Element::remove);
     let attributes = [("id", "handout-style"), ("rel", "stylesheet"), ("href", css)];
     let style: HtmlElement = dom::element("link", &attributes)?.unchecked_into();
@@ -41,7 +42,7 @@ pub(super) async fn print(
     window().print()
 }
 
-/// Copies the hand-out in `source`, with pictures in the place of its timelines.
+/// Copies the hand-out in `source`, replacing its timelines with images.
 pub(super) async fn handout(source: &Element) -> Result<Element, JsValue> {
     busy::laid_out().await;
     let pages = dom::copy(source)?;

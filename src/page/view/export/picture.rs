@@ -1,4 +1,4 @@
-//! Exports a drawing as a picture. `static/drawing.js` writes its computed styles into it.
+//! Exports a drawing as a picture. `static/drawing.js` inlines the drawing's computed styles.
 
 use js_sys::Promise;
 use wasm_bindgen::prelude::*;
@@ -44,7 +44,7 @@ pub(super) async fn save(source: &Element, format: Format, subject: &str) -> Res
     download(&address, &format!("faultline-{subject}.{extension}"))
 }
 
-/// Has the browser save the file at an address.
+/// Downloads the file at `address` under the file name `name`.
 pub(super) fn download(address: &JsValue, name: &str) -> Result<(), JsValue> {
     let address = address.as_string().unwrap_or_default();
     let link = dom::element("a", &[("href", &address), ("download", name)])?;

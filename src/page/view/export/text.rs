@@ -25,7 +25,7 @@ pub(super) async fn mermaid(ask: &RunTextAsk) -> Result<String, JsValue> {
     text.filter(|text| text.starts_with("sequenceDiagram")).ok_or_else(|| "no diagram".into())
 }
 
-/// Writes the HTML that embeds a link. A link for others has no query.
+/// Returns the `<iframe>` that embeds `link`. The link must not have a query yet, which holds for shared links.
 pub(super) fn iframe(link: &str, query: &str) -> String {
     let src =
         link.replacen('#', &format!("?{query}#"), 1).replace('&', "&amp;").replace('"', "&quot;");
@@ -39,7 +39,8 @@ pub(super) struct PasteableProps {
     pub(super) advice: Text,
 }
 
-/// A text that is copied as it appears. It is also shown, as a browser may refuse the clipboard.
+/// Copies a text to the clipboard when mounted. Also shows the text, because the browser may deny
+/// clipboard access.
 #[component]
 pub(super) fn Pasteable(PasteableProps { lang, text, advice }: &PasteableProps) -> Html {
     let (area, outcome) = (use_node_ref(), use_state(|| None));

@@ -1,4 +1,4 @@
-//! The map is about the user's own fault, and its fixes are judged as Fix it judges them.
+//! Tests that the map shows the user's own fault, and judges fixes as Fix it does.
 
 use super::*;
 use crate::engine::script::fix_it::Expected;
