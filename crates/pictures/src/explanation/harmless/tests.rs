@@ -56,3 +56,12 @@ fn no_cause_is_claimed_for_an_open_run_or_a_fault_that_never_matters() {
         assert!(!told.has_cause && told.headline.contains(outcome), "{told:?}");
     }
 }
+
+#[test]
+fn no_retry_has_made_up_for_a_fault_that_cost_the_payment() {
+    // The gateway asks again, but the restarted coordinator declines.
+    let start = "run commit/tcc\nat 0s submit transfer 7";
+    let told =
+        explain(start, "play 2 steps\ncrash transfers 5s\nplay until quiet", Lang::En).unwrap();
+    assert_eq!(told.headline, "The coordinator came back after 5 s, and the work went on.");
+}

@@ -151,3 +151,14 @@ fn a_transfer_that_one_bank_repeats_is_not_done_twice() {
     assert!(why.sentences.last().unwrap().text.ends_with("booked twice by a bank."));
     assert_eq!(run.world().books().drift().to_string(), "-100.00");
 }
+
+#[test]
+fn a_lease_that_expires_around_a_transaction_is_told() {
+    let run = played(
+        "run wallet/unlock-after-commit\nat 0s submit payment 1\nat 300ms submit payment 2\nplay 11 steps\npause app-a 40s\nplay until quiet",
+    );
+    assert_eq!(
+        explained(&run, Lang::En).sentences[2].text,
+        "redis deletes the expired lock of app-a."
+    );
+}

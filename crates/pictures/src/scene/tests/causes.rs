@@ -2,7 +2,7 @@
 
 use faultline_tiers::sweep;
 
-use super::figures::{EXPIRY, lanes, played, says};
+use super::figures::{BLOCKED, EXPIRY, lanes, played, says};
 use crate::engine::Script;
 use crate::scene::*;
 use crate::scripts::BUILT_IN;
@@ -38,7 +38,23 @@ fn the_servers_of_redlock_share_a_lane() {
     assert_eq!(lanes(&scene), ["redis ×5", "worker-a", "worker-b", "bank"]);
     assert!(scene.arrows.len() <= 8);
     // The worker waits for all five replies.
-    super::figures::says(&scene, &["5× OK"]);
+    says(&scene, &["5× OK"]);
+}
+
+#[test]
+fn a_server_that_is_down_is_not_counted_in_the_shared_lane() {
+    let (scene, _) = figure(
+        "run lock/redlock\nat 0s crash redis-1\nat 0s submit order 42\nwhen worker-a acquires pause worker-a 40s",
+    );
+    says(&scene, &["redis ×4"]);
+}
+
+#[test]
+fn a_crash_for_good_lasts_as_long_as_the_bars_beside_it() {
+    let (scene, _) = figure(BLOCKED);
+    let crash = &scene.blocks[0].area;
+    let last_bar = scene.bars.iter().map(|bar| bar.x + bar.w).reduce(f64::max).unwrap();
+    assert!((crash.x + crash.w).round() >= last_bar.round());
 }
 
 #[test]

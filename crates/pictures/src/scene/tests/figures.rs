@@ -7,7 +7,7 @@ use crate::scene::*;
 use crate::words::Lang;
 
 pub(super) const EXPIRY: &str = "run lock/redis\nset fencing off\nat 0s submit order 42\nwhen worker-a acquires pause worker-a 40s";
-const BLOCKED: &str =
+pub(super) const BLOCKED: &str =
     "run commit/two-phase\nat 0s submit transfer 7\nwhen bank-south promises crash transfers";
 
 pub(super) fn played(script: &str) -> Timeline {

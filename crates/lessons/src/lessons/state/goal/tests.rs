@@ -336,3 +336,11 @@ fn a_goals_condition_covers_a_deadlock_by_a_cut_of_the_database() {
     assert_eq!(verdict_on(&mut lecture, "2 database"), Some(WON));
     assert!(lecture.goal_texts().unwrap().reason.say(Lang::En).contains("each worker must"));
 }
+
+#[test]
+fn a_winner_skips_the_part_that_only_repeats_the_win() {
+    let mut winner = at_goal("whose-lock-did-you-delete");
+    assert_eq!((verdict_on(&mut winner, "5 worker-a"), winner.at), (Some(WON), 1));
+    winner.resume_after_win();
+    assert_eq!(winner.at, 3);
+}
