@@ -52,16 +52,19 @@ test("one key leaves picture and sentence, with no text around them below 24 pix
   await close();
 });
 
-test("machines stay where they are when a slide asks its question", async () => {
-  const { page, close } = await site.open({ ...still, width: 1280, height: 720, path: "?present#learn/did-the-charge-go-through/charge", first: true });
-  const places = () => page.locator(".s-card .s-shadow").evaluateAll((cards) => cards.map((card) => card.getBoundingClientRect().toJSON()));
-  await page.locator(".s-card").first().waitFor();
-  const before = await places();
-  await page.keyboard.press("PageDown");
-  await page.locator(".question").waitFor();
-  await expect.poll(places).toStrictEqual(before);
-  await close();
-});
+// The second question veils all machines but one.
+for (const [part, shown] of [["double-spend/updates", (cards) => cards], ["did-the-charge-go-through/charge", (cards) => [cards[1]]]]) {
+  test(`machines stay where they are when ${part} asks its question`, async () => {
+    const { page, close } = await site.open({ ...still, width: 1280, height: 720, path: `?present#learn/${part}`, first: true });
+    const places = () => page.locator(".s-card .s-shadow").evaluateAll((cards) => cards.map((card) => card.getBoundingClientRect().toJSON()));
+    await page.locator(".s-card").first().waitFor();
+    const before = await places();
+    await page.keyboard.press("PageDown");
+    await page.locator(".question").waitFor();
+    await expect.poll(places).toStrictEqual(shown(before));
+    await close();
+  });
+}
 
 test("presenting is in the link, and at 1280 × 720 all lanes are in sight", async () => {
   const { page, close } = await site.open({ ...still, width: 1280, height: 720, path: "?present#learn/the-lock-that-expired/damage", first: true });

@@ -69,6 +69,7 @@ test("keys pick, watch again and return, and the answer outlasts another place a
   await focusIs(page.locator(".fix-it"));
   await page.keyboard.press(await title(page, LEASE).getAttribute("aria-keyshortcuts"));
   await answerIs(page, LEASE, "broken");
+  await tabTo(page, page.locator(".chosen .diff"), 1); // a long one scrolls
   await tabTo(page, button(page, "Play it again"), 1);
   await page.keyboard.press("Enter");
   await headlineIs(page, TWICE);

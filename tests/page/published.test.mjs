@@ -60,6 +60,8 @@ for (const [recipe, books, again, forth, back] of [
     await expect(page.locator(".stage > .comparison > div")).toHaveCount(2);
     await assertAccessible(page, "the end of a cure");
     await go(page, back, 4);
+    await page.keyboard.press(back);
+    await page.locator(".why-words.recap").waitFor();
     await go(page, back, 3);
     await headlineIs(page, books);
     await close();
