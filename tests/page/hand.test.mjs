@@ -1,5 +1,6 @@
 // A fault in the hand, with a real mouse and real touches. tests/web/hand.rs has the classic failures.
 import { after, before, test } from "node:test";
+import { middle, pickUp, place } from "./dragging.mjs";
 import { assertAccessible, expect, start } from "./harness.mjs";
 import { headline, headlineIs, walk } from "./visitor.mjs";
 
@@ -10,26 +11,6 @@ after(() => site.stop());
 const PHONE = { width: 390, height: 664, touch: true };
 const open = (protocol, how) => site.open({ first: true, reducedMotion: "reduce", path: `#playground/${protocol}`, ...how });
 const button = (page, name) => page.getByRole("button", { name, exact: true });
-
-async function middle(target) {
-  const { x, y, width, height } = await target.first().boundingBox();
-  return [x + width / 2, y + height / 2];
-}
-
-/** Finds the point of a lane that is below or above a message's label. */
-async function place(page, lane, message) {
-  const [x] = await middle(page.locator(".hand .diagram-wire", { hasText: message }));
-  const [, y] = await middle(page.locator(".hand .diagram-name", { hasText: lane }));
-  return [x, y];
-}
-
-async function pickUp(page, fault) {
-  const [x, y] = await middle(fault);
-  await page.mouse.move(x, y);
-  await page.mouse.down();
-  await page.mouse.move(x + 20, y);
-  await page.locator(".hand-ground svg").waitFor();
-}
 
 test("journey: a pause is dropped on the lock's holder, picked up from the timeline, and put back by Escape", async () => {
   const { page, close } = await open("lock/redis");

@@ -2,12 +2,12 @@
 // `make shots`, after a change of how the page looks.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { mkdirSync, readFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { begin, devices } from "./classroom.mjs";
+import { filmDrag } from "./film.mjs";
 import { editorIn, here, root, start } from "./harness.mjs";
 import { followTutorial } from "./tutorial.mjs";
-import { sheet } from "./visitor.mjs";
 
 process.env.FONTCONFIG_FILE = join(here, "readme-fonts.conf");
 assert.match(String(execFileSync("fc-match", ["sans-serif", "family"])), /Inter/, "install the font Inter: on Debian, fonts-inter");
@@ -16,7 +16,7 @@ const folder = join(here, "../../docs/pictures");
 mkdirSync(folder, { recursive: true });
 
 async function picture(page, name) {
-  await page.mouse.move(0, 0);
+  if (!(await page.locator(".dragging").count())) await page.mouse.move(0, 0);
   await page.evaluate(() => document.fonts.ready);
   await page.screenshot({ path: join(folder, `${name}.png`) });
   console.log(`${name}.png`);
@@ -85,10 +85,6 @@ for (const { name, act, ...how } of pictures) {
 }
 await takeClass();
 
-const { page, close } = await site.open({ reducedMotion: "reduce", first: true });
-await sheet(page, "Share");
-const [film] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Stage as a film" }).click()]);
-await film.saveAs(join(folder, "the-lock-that-expired.gif"));
+writeFileSync(join(folder, "the-lock-that-expired.gif"), await filmDrag(site));
 console.log("the-lock-that-expired.gif");
-await close();
 await site.stop();

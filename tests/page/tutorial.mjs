@@ -1,4 +1,5 @@
 // The steps of docs/tutorial.md, each with the result that it promises.
+import { pickUp, place } from "./dragging.mjs";
 import { expect } from "./harness.mjs";
 import { headlineIs, stepIs } from "./visitor.mjs";
 
@@ -10,17 +11,17 @@ export async function followTutorial(site, picture = async () => {}) {
 
   await page.getByRole("link", { name: "Playground" }).click();
   await page.locator("a[href='#playground/lock/redis']").first().click();
-  await press("Both");
   await press("off");
   await press("To the end");
   await headlineIs(page, "Order 42 charged once");
-  await picture(page, "run");
 
-  await page.locator(".scrubber input").fill("6");
-  await page.locator(".stage-place").getByRole("button", { name: /^worker-a[:,]/ }).first().click();
+  await pickUp(page, page.getByRole("button", { name: "Take “Pause”" }));
+  await page.mouse.move(...(await place(page, "worker-a", "pay 42")));
+  await headlineIs(page, "Order 42 charged once");
+  await page.mouse.move(...(await place(page, "worker-a", "unpaid")));
+  await headlineIs(page, "Order 42 charged twice");
   await picture(page, "break");
-  await page.locator(".fault-menu").getByRole("button", { name: /^Pause.*40 s/ }).click();
-  await press("To the end");
+  await page.mouse.up();
   await headlineIs(page, "Order 42 charged twice");
   await page.getByRole("slider", { name: "How long: pause worker-a" }).fill("10000000");
   await headlineIs(page, "Order 42 charged once");
@@ -53,7 +54,6 @@ export async function followTutorial(site, picture = async () => {}) {
   await page.keyboard.press("Escape");
 
   await press("Share");
-  await picture(page, "share");
   const colleague = await site.open({ ...how, path: new URL(await page.locator("#share-link").inputValue()).hash });
   await headlineIs(colleague.page, "Order 42 charged once");
   await colleague.close();
