@@ -17,6 +17,11 @@ const LIMITS: &[(&str, &[Limit])] = &[
     // Without a lock, and with one that has no fencing, only the bank's books are safe.
     ("none", &[Limit::Law(CHARGED_ONCE), Limit::Law(ONE_HOLDER)]),
     ("python", &[Limit::Law(CHARGED_ONCE)]),
+    // The example of a transfer takes a time-out for a refusal, also in a repeat after "done".
+    (
+        "python",
+        &[Limit::Law("a_declined_payment_is_not_charged"), Limit::Law("a_transfer_is_atomic")],
+    ),
     ("redlock", &[Limit::Law(CHARGED_ONCE)]),
     // A server that is held up for longer than the lock lasts runs the tick again.
     ("scheduled", &[Limit::Law(CHARGED_ONCE)]),

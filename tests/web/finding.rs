@@ -11,11 +11,11 @@ async fn the_map_has_every_lesson_and_the_playground_every_protocol() {
     let page = Page::open("#learn").await;
     let count = |selector| document().query_selector_all(selector).unwrap().length();
     assert_eq!((count(".map-chapter .map-row"), count(".map-recipes .map-row")), (72, 8));
-    assert_eq!(part(".map-row").all().len(), 37, "the core is in sight");
+    assert_eq!(part(".map-row").all().len(), 37 + 6, "the core and the levels are in sight");
     page.press(link("Playground")).await;
     let links = part("li a[href^='#playground/']").all();
     let protocols: HashSet<_> = links.iter().map(|link| link.get_attribute("href")).collect();
-    assert_eq!(protocols.len(), 72);
+    assert_eq!(protocols.len(), 73);
 }
 
 #[wasm_bindgen_test]

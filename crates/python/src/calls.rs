@@ -207,6 +207,10 @@ impl<'p> Interpreter<'p> {
         if function.env.file == PROGRAM {
             return self.fail("TypeError", format!("{name}() {why}"));
         }
+        if crate::modules::name_of(function.env.file) == crate::transfer::BANKS {
+            // A `TypeError` could hide in an `except Exception`.
+            return self.gap(format!("{name}() {why}"));
+        }
         let owner = match function.env.variables.get("__class__") {
             Some(Value::Class(class)) => class.name,
             _ => modules::name_of(function.env.file),

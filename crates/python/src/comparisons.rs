@@ -35,7 +35,7 @@ fn satisfies(op: CmpOp, order: Option<Ordering>) -> bool {
 }
 
 /// Whether both are surely the same object.
-fn is_same<'p>(left: &Value<'p>, right: &Value<'p>) -> bool {
+pub(super) fn is_same<'p>(left: &Value<'p>, right: &Value<'p>) -> bool {
     match (left, right) {
         (Value::None, Value::None) => true,
         (Value::Bool(a), Value::Bool(b)) => a == b,

@@ -3,8 +3,10 @@
 use crate::gaps::REMEDY;
 
 /// For `import …`.
-pub(super) fn instead_of_module(name: &str) -> &'static str {
+pub(super) fn instead_of_module(name: &str, is_transfer: bool) -> &'static str {
     match name {
+        _ if is_transfer => "a transfer talks only to north, south and log",
+        "banks" => "it is for a program that defines transfer(id) and no pay(order)",
         "psycopg" | "psycopg2" | "pymysql" | "sqlite3" | "pymongo" | "sqlalchemy" | "django" => {
             "there is no database here: keep what workers share in `redis`"
         }
@@ -17,6 +19,7 @@ pub(super) fn instead_of_module(name: &str) -> &'static str {
 /// For `of.name`, where `of` is a module or a class.
 pub(super) fn instead_of_attribute(of: &str) -> &'static str {
     match of {
+        "banks" => "there are north, south, log and Refused",
         "bank" => "there are bank.is_paid(order) and bank.charge(order, key=None, token=None)",
         _ => REMEDY,
     }

@@ -7,8 +7,9 @@ use crate::coverage::Coverage;
 use crate::digest::Digest;
 use crate::gaps::Gap;
 use crate::modules::PROGRAM;
+use crate::scopes::Env;
 use crate::value::Value;
-use crate::{Interpreter, Run, Stop};
+use crate::{Interpreter, Run, Stop, transfer};
 
 /// What the program calls when it has nothing to do.
 const NEXT_ORDER: &str = "order";
@@ -24,6 +25,7 @@ impl<'p> Interpreter<'p> {
     pub(super) fn serve(&mut self) -> Paused {
         let paused = match self.work() {
             Err(Stop::Pause(paused)) => *paused,
+            Err(Stop::Gap(gap)) if self.is_transfer => at_gap(transfer::without_remedy(*gap)),
             Err(Stop::Gap(gap)) => at_gap(*gap),
             _ => Paused::dead(""),
         };
@@ -42,6 +44,7 @@ impl<'p> Interpreter<'p> {
     fn work(&mut self) -> Run<'p, ()> {
         self.load_builtins()?;
         let mut order = self.host(NEXT_ORDER, &[])?;
+        self.is_transfer = matches!(order, Value::List(_));
         let program = self.program;
         let body = match &program.body {
             Ok(body) => body,
@@ -57,26 +60,40 @@ impl<'p> Interpreter<'p> {
         let module = self.new_module(PROGRAM);
         self.coverage.has_loaded = self.replies.is_empty();
         self.hold(&order);
-        if let Err(stop) = self.block(body, &module) {
+        let loaded = if self.is_transfer {
+            self.load_transfer(body, &module)
+        } else {
+            self.block(body, &module)
+        };
+        if let Err(stop) = loaded {
             self.ended = Some(self.ending(Err(stop))?);
             return Ok(());
         }
         loop {
             self.ended = None;
             self.held.clear();
-            let result = if module.variables.has("pay") {
-                self.look_up("pay", &module).and_then(|pay| self.call(&pay, vec![order], vec![]))
+            let ended = if self.is_transfer {
+                self.transfer(&order, &module)
             } else {
-                self.fail("NameError", "define a function pay(order)")
+                self.pay(order, &module)
             };
-            self.ended = Some(self.ending(result)?);
+            self.ended = Some(ended?);
             self.held.clear();
             order = self.host(NEXT_ORDER, &[])?;
         }
     }
 
+    fn pay(&mut self, order: Value<'p>, module: &Env<'p>) -> Run<'p, Ending> {
+        let result = if module.variables.has("pay") {
+            self.look_up("pay", module).and_then(|pay| self.call(&pay, vec![order], vec![]))
+        } else {
+            self.fail("NameError", "define a function pay(order)")
+        };
+        self.ending(result)
+    }
+
     /// Fails only if there is no end yet.
-    fn ending(&mut self, result: Run<'p>) -> Run<'p, Ending> {
+    pub(super) fn ending(&mut self, result: Run<'p>) -> Run<'p, Ending> {
         match result {
             Ok(value) => {
                 self.spend_on_export(&value)?;

@@ -49,6 +49,7 @@ mod statements;
 mod strings;
 mod subscripts;
 mod table;
+mod transfer;
 mod value;
 
 use std::cell::RefCell;
@@ -152,6 +153,12 @@ struct Interpreter<'p> {
     /// Since the last reply.
     printed: String,
     coverage: coverage::Coverage,
+    /// Whether the world asks for `transfer(id)` rather than `pay(order)`.
+    is_transfer: bool,
+    /// The offset of the program's statement that began or returned last.
+    last_statement: u32,
+    /// The offset of its last `return`, after which a `finally` may have run.
+    last_return: u32,
 }
 
 /// How far the stacks of an [`Interpreter`] reach.
@@ -185,6 +192,9 @@ impl<'p> Interpreter<'p> {
             hashing: 0,
             printed: String::new(),
             coverage: coverage::Coverage::default(),
+            is_transfer: false,
+            last_statement: 0,
+            last_return: 0,
         }
     }
 

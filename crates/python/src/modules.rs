@@ -23,11 +23,13 @@ macro_rules! texts {
     };
 }
 
+/// A module's position is part of a program's state, so a new one goes last.
 const TEXTS: &[(&str, &str)] = texts! {
     "builtins" "_calendar" "_json_reader" "_json_writer" "_redis_commands" "_redis_connection" "_redis_url"
     "_requests_encoding" "_world" "bank" "base64" "contextlib" "dataclasses" "datetime" "functools" "hashlib" "hmac"
     "json" "logging" "math" "os" "random" "redis" "redis.backoff" "redis.client" "redis.exceptions" "redis.lock"
     "redis.retry" "requests" "requests.exceptions" "secrets" "socket" "string" "threading" "time" "uuid"
+    "banks"
 };
 
 /// Only for annotations, which are not looked at.
@@ -95,9 +97,10 @@ impl<'p> Interpreter<'p> {
         let mut parts = path.split('.');
         let first = parts.next().unwrap_or_default();
         let is_private = first.starts_with('_') && self.file() == PROGRAM;
-        let found = if is_private { None } else { self.module(first)? };
+        let found =
+            if is_private || self.lacks_servers_of(first) { None } else { self.module(first)? };
         let Some(mut module) = found else {
-            let instead = hints::instead_of_module(first);
+            let instead = hints::instead_of_module(first, self.is_transfer);
             return self.gap(format!("the module {first} is not simulated; {instead}"));
         };
         for part in parts {

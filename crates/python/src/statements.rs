@@ -15,6 +15,7 @@ impl<'p> Interpreter<'p> {
     pub(super) fn block(&mut self, body: &'p [Stmt], env: &Env<'p>) -> Run<'p, ()> {
         let first = self.resumed_at().unwrap_or(0);
         for (at, statement) in body.iter().enumerate().skip(first) {
+            self.note_statement(statement, env);
             if env.file == PROGRAM && self.replies.is_empty() && self.resuming.is_empty() {
                 self.coverage.begin(statement);
             }
@@ -25,6 +26,15 @@ impl<'p> Interpreter<'p> {
             }
         }
         Ok(())
+    }
+
+    fn note_statement(&mut self, statement: &Stmt, env: &Env<'p>) {
+        if env.file == PROGRAM {
+            self.last_statement = statement.start().into();
+            if statement.is_return_stmt() {
+                self.last_return = self.last_statement;
+            }
+        }
     }
 
     fn statement(&mut self, statement: &'p Stmt, env: &Env<'p>) -> Run<'p, ()> {
@@ -38,7 +48,11 @@ impl<'p> Interpreter<'p> {
             Stmt::Pass(_) => Ok(()),
             Stmt::Break(_) => Err(Stop::Break),
             Stmt::Continue(_) => Err(Stop::Continue),
-            Stmt::Return(it) => Err(Stop::Return(self.eval_or_none(it.value.as_deref(), env)?)),
+            Stmt::Return(it) => {
+                let value = self.eval_or_none(it.value.as_deref(), env)?;
+                self.note_statement(statement, env);
+                Err(Stop::Return(value))
+            }
             Stmt::Assign(it) => {
                 let value = self.eval(&it.value, env)?;
                 it.targets.iter().try_for_each(|target| self.assign(target, &value, env))

@@ -19,7 +19,8 @@ pub enum Reading {
     /// Not requested yet. The sources are not part of the initial download.
     Unasked,
     Awaited,
-    Done(Rc<Sources>),
+    /// The sources and the id of their arena, as a protocol's id is unique only there.
+    Done(Rc<Sources>, &'static str),
     Failed,
 }
 
@@ -40,14 +41,17 @@ pub fn use_sources(entry: &'static Entry) -> Shelf {
         let set = set.clone();
         set.set(Reading::Awaited);
         busy::spawn(async move {
-            let read = read_all(entry).await.map(|sources| Reading::Done(Rc::new(sources)));
+            let read = read_all(entry)
+                .await
+                .map(|sources| Reading::Done(Rc::new(sources), entry.arena.id));
             set.set(read.unwrap_or(Reading::Failed));
         });
     };
-    if matches!(&*reading, Reading::Done(sources) if sources.of != entry.id) {
+    let protocol = (entry.arena.id, entry.id);
+    if matches!(&*reading, Reading::Done(sources, arena) if (*arena, sources.of) != protocol) {
         read();
     }
-    let ask = use_callback(entry.id, move |_, _| read());
+    let ask = use_callback(protocol, move |_, _| read());
     Shelf { reading: (*reading).clone(), ask }
 }
 
@@ -61,7 +65,7 @@ pub fn rule_that_ran(run: &Timeline, lang: Lang, shelf: &Shelf) -> Html {
     let ui = Ui::of(lang);
     let rule = run.record(run.position()).and_then(|record| record.rule);
     let found = match &shelf.reading {
-        Reading::Done(sources) => rule.and_then(|rule| sources.find(run.setup().entry, rule)),
+        Reading::Done(sources, _) => rule.and_then(|rule| sources.find(run.setup().entry, rule)),
         _ => None,
     };
     let names = run.world().names();

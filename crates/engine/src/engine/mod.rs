@@ -27,7 +27,7 @@ pub use explain::{cures, weak_spots};
 #[doc(hidden)]
 pub use measure::rush;
 #[doc(hidden)]
-pub use own_code::grid;
+pub use own_code::{bank_calls, blame, grid};
 #[doc(hidden)]
 pub use replay::{fault::RunFault, interference};
 #[doc(hidden)]

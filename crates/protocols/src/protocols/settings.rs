@@ -6,7 +6,7 @@ use std::fmt;
 use std::sync::Arc;
 
 use super::descriptor;
-use super::program::{Language, Program};
+use super::program::{Language, Program, transfer};
 use crate::kernel::Span;
 use crate::text::{Short, Text};
 
@@ -99,6 +99,12 @@ impl Knobs {
     /// Tells whether the protocol runs a user's program.
     pub fn run_programs(&self) -> bool {
         self.language().is_some()
+    }
+
+    /// Tells whether the user's program defines `transfer(id)`.
+    #[doc(hidden)]
+    pub fn run_transfers(&self) -> bool {
+        self.switches.contains(&transfer::CALLS)
     }
 
     /// Returns the language of the user's program, as declared by the built-in protocol that has these switches.
@@ -287,13 +293,16 @@ impl Settings {
     }
 
     /// Copies the changed settings to a protocol with other `knobs`, and drops those that it does not accept. Keeps the
-    /// user's program if the language is the same.
+    /// user's program if that protocol can run it.
     pub fn under(&self, knobs: Knobs) -> Settings {
         let mut settings = Settings::defaults(knobs);
         for Setting { name, value, .. } in self.changed() {
             let _ = settings.set(name, &value.to_string());
         }
-        if self.program.is_some() && knobs.language() == self.knobs.language() {
+        if self.program.is_some()
+            && knobs.language() == self.knobs.language()
+            && knobs.run_transfers() == self.knobs.run_transfers()
+        {
             settings.program.clone_from(&self.program);
         }
         settings

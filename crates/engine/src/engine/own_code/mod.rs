@@ -1,4 +1,6 @@
-//! Runs the user's Python or SQL without faults.
+//! Runs the user's Python or SQL without faults, and finds the line to blame in a transfer.
 
+pub mod bank_calls;
+pub mod blame;
 pub mod grid;
 pub mod program;

@@ -13,15 +13,17 @@ use crate::kernel::{Span, TimerChange};
 use crate::ledger::{Law, Verdict};
 use crate::protocols::lock::event::{CALLS_BANK, CHARGES, GIVES_UP, RAISES, SUBMITS};
 use crate::protocols::program::settings::{HIDDEN_CLOCK, TIME_OF_DAY, UNPAID};
+use crate::protocols::program::transfer::is_transfer;
 use crate::protocols::program::{Language, NOT_PAID, Program};
 use crate::protocols::settings::Setting;
 use crate::protocols::wallet::{self, ENGINE};
 
-const UNDISTURBED: &str = "run lock/python\n\nat 0s submit order 42\n\nplay until quiet\n";
+const ONE_TRANSFER: &str = "run commit/python\n\nat 0s submit transfer 7\n\nplay until quiet\n";
+const ONE_ORDER: &str = "run lock/python\n\nat 0s submit order 42\n\nplay until quiet\n";
 
 /// Returns the default script for a program that was given without a script.
 pub fn script_of(program: &str) -> String {
-    format!("{UNDISTURBED}\nprogram\n{program}")
+    script_with(program, &[])
 }
 
 /// Returns a script for the program if it needs non-default settings: a clock, or a bank that answers 200 for an unpaid
@@ -46,14 +48,25 @@ pub fn script_that_fits(setup: &Setup) -> Option<String> {
 /// Returns the default script for a program, with `settings` added.
 #[doc(hidden)]
 pub fn script_with(program: &str, settings: &[Setting]) -> String {
+    script_from(if is_transfer(program) { ONE_TRANSFER } else { ONE_ORDER }, program, settings)
+}
+
+/// Returns the script that runs a program as a transfer, whatever it defines.
+#[doc(hidden)]
+pub fn transfer_script(program: &str, settings: &[Setting]) -> String {
+    script_from(ONE_TRANSFER, program, settings)
+}
+
+fn script_from(opening: &str, program: &str, settings: &[Setting]) -> String {
     let lines = settings
         .iter()
         .fold(String::from("\n"), |lines, setting| format!("{lines}set {setting}\n"));
-    script_of(program).replacen('\n', &lines, 1)
+    format!("{opening}\nprogram\n{program}").replacen('\n', &lines, 1)
 }
 
 /// Returns `setup` with the workers' clocks enabled, if a missing clock caused `gap`.
-pub(crate) fn with_clock_for(gap: &Raised, setup: &Setup) -> Option<Setup> {
+#[doc(hidden)]
+pub fn with_clock_for(gap: &Raised, setup: &Setup) -> Option<Setup> {
     let mut timed = setup.clone();
     timed.settings.set(TIME_OF_DAY.name, "on").ok()?;
     (gap.error == HIDDEN_CLOCK && timed != *setup).then_some(timed)
@@ -102,10 +115,11 @@ impl fmt::Display for Raised {
     }
 }
 
-/// Plays one order without faults.
+/// Plays one order or transfer without faults.
 fn undisturbed(setup: &Setup) -> Option<Timeline> {
     setup.settings.program_in(Language::Python)?;
-    Some(Script::parse_in(UNDISTURBED, setup).ok()?.play().timeline)
+    let script = if setup.entry.knobs.run_transfers() { ONE_TRANSFER } else { ONE_ORDER };
+    Some(Script::parse_in(script, setup).ok()?.play().timeline)
 }
 
 pub fn fails_undisturbed(setup: &Setup) -> Option<Failure> {
@@ -125,6 +139,9 @@ pub fn failure_in(run: &Timeline) -> Option<Failure> {
         exception(run, step).or(denied)
     };
     let raised = (1..=run.len()).find_map(first);
+    if run.setup().entry.knobs.run_transfers() {
+        return raised.is_some().then_some(Failure { law: broken.law, raised });
+    }
     // A double charge without a fault is not reported here: the search reports it as a verdict.
     let is_verdict = raised.is_none() && broken.law == Law::AN_ORDER_IS_CHARGED_ONCE;
     let raised = raised.or_else(|| other_order(run)).or_else(|| too_late(run));
@@ -229,4 +246,12 @@ fn reported_error(run: &Timeline, step: usize, verb: &str) -> Option<Raised> {
 /// Returns the error that prevents a program from starting, if any.
 pub fn cannot_begin(program: &Program) -> Option<Raised> {
     program.trouble().map(|(line, error)| Raised { line, error })
+}
+
+/// Returns the error that prevents a setup's Python from starting under its protocol, if any.
+#[doc(hidden)]
+pub fn cannot_begin_in(setup: &Setup) -> Option<Raised> {
+    let program = setup.settings.program_in(Language::Python)?;
+    let (line, error) = program.trouble_as(setup.entry.knobs.run_transfers())?;
+    Some(Raised { line, error })
 }

@@ -31,6 +31,8 @@ impl Timeline {
             && self.world().books().payments.iter().any(is_uneven)
         {
             Law { breach: BOOKED_TWICE, ..law }
+        } else if law == Law::A_DECLINED_PAYMENT_IS_NOT_CHARGED {
+            self.world().as_broken(law)
         } else {
             law
         }

@@ -63,7 +63,7 @@ pub fn spoken_names(lang: Lang, world: &Simulation) -> Vec<String> {
 
 /// Capitalises the article of a [spoken name](spoken_names) that begins `text`. Names from scripts stay in lower case.
 pub fn capitalised(mut text: String) -> String {
-    if text.starts_with("the ") {
+    if text.starts_with("the ") || text.starts_with("your ") {
         text[..1].make_ascii_uppercase();
     }
     text

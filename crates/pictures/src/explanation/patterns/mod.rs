@@ -8,6 +8,7 @@ mod decisions;
 mod missing;
 mod network;
 mod outdated;
+mod own_code;
 mod silence;
 mod waiting;
 
@@ -21,7 +22,8 @@ use super::outline::Outline;
 type Pattern = fn(&Damage<'_>, &mut Outline<'_>) -> Option<String>;
 
 /// The patterns, the most specific first.
-pub(super) const PATTERNS: [Pattern; 16] = [
+pub(super) const PATTERNS: [Pattern; 17] = [
+    own_code::blamed_line,
     waiting::deadlock,
     waiting::for_a_machine_that_is_gone,
     waiting::for_an_orphaned_lock,

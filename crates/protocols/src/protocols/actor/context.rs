@@ -21,6 +21,13 @@ impl<'a, 'w, A: Actor> Cx<'a, 'w, A> {
         Cx { system, context, of: PhantomData }
     }
 
+    /// Lends the context to an actor that this one wraps.
+    pub(crate) fn for_inner<B: Actor<Disk = A::Disk, Timer = A::Timer>>(
+        &mut self,
+    ) -> Cx<'_, 'w, B> {
+        Cx::new(self.system, self.context)
+    }
+
     /// Returns this node's id.
     pub fn me(&self) -> NodeId {
         self.context.me()

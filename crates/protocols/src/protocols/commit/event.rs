@@ -1,6 +1,7 @@
 //! The events that the nodes of the Commit arena emit. In a run, `dialect.rs` says whom a bank debits or credits.
 
 use crate::protocols::event::Verb;
+use crate::protocols::lock::event::{MEETS_GAP, RAISES, SLEEPS};
 use crate::text::Text;
 
 pub static VERBS: [&Verb; 21] = [
@@ -28,10 +29,22 @@ pub static VERBS: [&Verb; 21] = [
 ];
 
 /// All of the arena's verbs. [`VERBS`] cannot grow, because its length is part of its released type.
-pub(super) static ALL: [&Verb; 23] = {
-    let mut all = [&BARS; 23];
-    all.split_at_mut(VERBS.len()).0.copy_from_slice(&VERBS);
-    all[VERBS.len()] = &FINDS_NOTHING;
+pub(super) static ALL: [&Verb; 31] = {
+    let mut all = [&BARS; 31];
+    let (released, later) = all.split_at_mut(VERBS.len());
+    released.copy_from_slice(&VERBS);
+    later.copy_from_slice(&[
+        &FINDS_NOTHING,
+        &BARS,
+        &CALLS,
+        &TIMES_OUT,
+        &GETS_REFUSAL,
+        &LOGS,
+        &RETURNS,
+        &RAISES,
+        &SLEEPS,
+        &MEETS_GAP,
+    ]);
     all
 };
 
@@ -296,5 +309,53 @@ pub static TOTALS: Verb = Verb {
             "{who} finds {total}.00 in all accounts together",
             "{who}算出所有账户共有 {total}.00",
         )
+    },
+};
+
+// The events of a user's program
+
+/// A call to a bank. `operation` is an index into `Operation::ALL`, and `keyed` is 1 if the call has a key.
+#[doc(hidden)]
+pub static CALLS: Verb = Verb {
+    name: "calls-bank",
+    label: Text::new("calls the bank", "调用银行"),
+    numbers: &["line", "node", "operation", "keyed"],
+    says: |_| Text::new("{who} calls {node} in line {line}", "{who}在第 {line} 行调用 {node}"),
+};
+
+#[doc(hidden)]
+pub static TIMES_OUT: Verb = Verb {
+    name: "times-out",
+    label: Text::new("time-out", "超时"),
+    numbers: &["line"],
+    says: |_| {
+        Text::new("{who} gets TimeoutError in line {line}", "{who}在第 {line} 行遇到 TimeoutError")
+    },
+};
+
+#[doc(hidden)]
+pub static GETS_REFUSAL: Verb = Verb {
+    name: "is-refused",
+    label: Text::new("is refused", "被拒绝"),
+    numbers: &["line"],
+    says: |_| Text::new("{who} gets Refused in line {line}", "{who}在第 {line} 行遇到 Refused"),
+};
+
+#[doc(hidden)]
+pub static LOGS: Verb = Verb {
+    name: "logs",
+    label: Text::new("writes log", "写日志"),
+    numbers: &["line"],
+    says: |_| Text::new("{who} writes to its log in line {line}", "{who}在第 {line} 行写日志"),
+};
+
+#[doc(hidden)]
+pub static RETURNS: Verb = Verb {
+    name: "returns",
+    label: Text::new("returns", "返回"),
+    numbers: &["line", "done"],
+    says: |number| match number("done") {
+        Some(0) => Text::new("{who} returns False in line {line}", "{who}在第 {line} 行返回 False"),
+        _ => Text::new("{who} returns True in line {line}", "{who}在第 {line} 行返回 True"),
     },
 };

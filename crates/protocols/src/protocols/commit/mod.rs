@@ -28,6 +28,7 @@ pub mod outbox;
 pub mod paxos_commit;
 pub mod percolator;
 pub(super) mod playground;
+mod python;
 mod remedies;
 pub mod saga;
 pub mod seata_at;
@@ -68,6 +69,7 @@ protocols! {
     outbox = ("outbox", "Local transaction and outbox", "本地事务与消息表");
     percolator = ("percolator", "Percolator", "Percolator 事务");
     xa = ("xa", "2PC in databases (XA)", "数据库的两阶段提交（XA）");
+    python = ("python", "Your own transfer", "你自己的转账");
 }
 
 pub static ARENA: Arena = Arena {
@@ -197,6 +199,20 @@ impl Workload {
         if transfer == SECOND { NodeId(FIRST_BANK + self.banks) } else { GATEWAY }
     }
 
+    /// Makes the gateway that sends a transfer's request to the nodes in `asks`.
+    fn gateway(self, transfer: PaymentId, asks: Vec<NodeId>) -> Gateway {
+        let parts = self.banks().map(|bank| self.part(transfer, bank).0).collect();
+        Gateway {
+            payment: transfer,
+            amount: AMOUNT,
+            asks,
+            patience: self.patience,
+            errand: &wire::ERRAND,
+            call: Some((&call::TRANSFER, parts)),
+            tells: None,
+        }
+    }
+
     /// Returns the service that runs the transfer.
     pub fn service_of(self, transfer: PaymentId) -> NodeId {
         let has_its_own = transfer == SECOND && self.services > 1;
@@ -282,16 +298,7 @@ impl Nodes {
     pub fn open(mut self, settings: &Settings, laws: &'static [Law]) -> Simulation {
         let workload = self.workload;
         let gateway = |(transfer, asks)| {
-            let parts = workload.banks().map(|it| workload.part(transfer, it).0).collect();
-            let gateway = Gateway {
-                payment: transfer,
-                amount: AMOUNT,
-                asks,
-                patience: workload.patience,
-                errand: &wire::ERRAND,
-                call: Some((&call::TRANSFER, parts)),
-                tells: None,
-            };
+            let gateway = workload.gateway(transfer, asks);
             Member::new(named("gateway", transfer), Role::Gateway, gateway)
         };
         let mut members: Vec<Member> = workload.transfers().zip(self.asks).map(gateway).collect();
@@ -304,21 +311,24 @@ impl Nodes {
         };
         let mut commands: Vec<_> = workload.transfers().map(submit).collect();
         commands.insert(1, (auditor, Message::new(audit::Begin)));
-        let near = (Span::ms(1), Span::ms(4));
-        let delivery = self.delivery;
-        let mut system =
-            System::new(settings, laws, members, commands, |from, to| match (from.role, to.role) {
-                (Role::Gateway, Role::Server | Role::Acceptor)
-                | (Role::Server | Role::Acceptor, Role::Gateway) => {
-                    Link { delivery: Delivery::Unordered, latency: (Span::ms(5), Span::ms(20)) }
-                }
-                (Role::Gateway, _) | (_, Role::Gateway) => {
-                    Link { delivery: Delivery::Fifo, latency: near }
-                }
-                _ => Link { delivery, latency: near },
-            });
+        let mut system = System::new(settings, laws, members, commands, |from, to| {
+            link(from, to, self.delivery)
+        });
         system.dialect = &dialect::DIALECT;
         Simulation::new(system.repeating())
+    }
+}
+
+/// Returns the link between two nodes. `delivery` applies between the protocol's own nodes.
+fn link(from: &Member, to: &Member, delivery: Delivery) -> Link {
+    let near = (Span::ms(1), Span::ms(4));
+    match (from.role, to.role) {
+        (Role::Gateway, Role::Server | Role::Acceptor)
+        | (Role::Server | Role::Acceptor, Role::Gateway) => {
+            Link { delivery: Delivery::Unordered, latency: (Span::ms(5), Span::ms(20)) }
+        }
+        (Role::Gateway, _) | (_, Role::Gateway) => Link { delivery: Delivery::Fifo, latency: near },
+        _ => Link { delivery, latency: near },
     }
 }
 

@@ -7,6 +7,7 @@
 #[allow(deprecated)]
 pub use super::compat::{Call, exception, from_redis, nothing, text};
 use super::http;
+use super::transfer::TransferCall;
 use crate::kernel::Span;
 use crate::ledger::PaymentId;
 use crate::python::{Data, Reply};
@@ -32,6 +33,7 @@ pub(crate) enum Need {
     Order,
     /// The program has met something that is not simulated, and never goes on.
     Gap(String),
+    Transfer(TransferCall),
 }
 
 /// A request or timer that a program begins on a channel before it waits.
@@ -154,6 +156,8 @@ pub(super) fn read(name: &str, arguments: &[Data]) -> (Need, Vec<(Channel, Start
         ("pid", []) => Need::Pid,
         ("hostname", []) => Need::Hostname,
         ("gap", [Data::Str(what)]) => Need::Gap(what.clone()),
+        ("banks", [Data::Str(name), arguments @ ..]) => TransferCall::read(name, arguments)
+            .map_or_else(|| Need::Gap(not_understood(name)), Need::Transfer),
         ("wait" | "order", items) => match starts(items) {
             Ok(starts) => return (if name == "wait" { Need::Wait } else { Need::Order }, starts),
             Err(what) => Need::Gap(what),

@@ -17,6 +17,8 @@ pub struct Coverage {
     ran: BTreeSet<u32>,
     /// The classes of the exceptions that `pay` did not catch, with their lines.
     pub raised: BTreeMap<String, BTreeSet<u32>>,
+    /// The first uncaught exception of each class on each line, with its message.
+    pub errors: Vec<(u32, String)>,
     pub uses_http: bool,
     pub uses_random: bool,
     pub uses_clock: bool,
@@ -80,7 +82,9 @@ impl Coverage {
         self.unset.extend(lines.unset.iter().cloned());
         if let Some(Ending::Raised { error, line }) = &next.ended {
             let class = error.split(':').next().unwrap_or_default();
-            self.raised.entry(class.into()).or_default().insert(*line);
+            if self.raised.entry(class.into()).or_default().insert(*line) {
+                self.errors.push((*line, error.clone()));
+            }
         }
         let is_http = |start: &Start| matches!(start, Start::Bank(it) if it.api != Api::Module);
         self.uses_http |= next.place.starts.iter().any(|(_, start)| is_http(start));
@@ -98,6 +102,11 @@ impl Coverage {
         if self.keys.iter().all(|key| key.order != order) {
             self.keys.push(SentKey { order, line, text: key.into() });
         }
+    }
+
+    /// Lists the first line of each statement that ran, in order.
+    pub fn ran(&self) -> Vec<u32> {
+        self.ran.iter().copied().collect()
     }
 
     /// Lists the statements that never ran, as the first and last line of each stretch.

@@ -10,12 +10,16 @@ pub(crate) mod answers;
 pub mod call;
 mod compat;
 mod coverage;
+mod display;
+pub(crate) mod gap;
 mod http;
 pub mod recipes;
 #[doc(hidden)]
 pub mod recording;
 #[doc(hidden)]
 pub mod settings;
+#[doc(hidden)]
+pub mod transfer;
 
 use std::collections::HashMap;
 use std::fmt;
@@ -286,7 +290,18 @@ impl Program {
     /// Returns the line and the error that prevent the program from starting: invalid syntax, an unknown import, or a
     /// missing `pay`.
     pub fn trouble(&self) -> Option<(u32, String)> {
-        let Paused { call, ended, .. } = self.paused(&[Reply::Value(Data::Int(FIRST_ORDER))])?;
+        self.trouble_as(transfer::is_transfer(self.source()))
+    }
+
+    /// Returns the [`Program::trouble`] of a program that must define `transfer`, or else `pay`.
+    #[doc(hidden)]
+    pub fn trouble_as(&self, is_transfer: bool) -> Option<(u32, String)> {
+        let request = if is_transfer {
+            transfer::request(super::commit::TRANSFER.0)
+        } else {
+            Data::Int(FIRST_ORDER)
+        };
+        let Paused { call, ended, .. } = self.paused(&[Reply::Value(request)])?;
         match ended? {
             python::Ending::Raised { error, line } if call.is_none() || line == 0 => {
                 Some((line, error))

@@ -12,6 +12,7 @@ macro_rules! recipe {
         Recipe { title: Text::new($en, $zh), text: include_str!(concat!("recipes/", $file, ".py")) }
     };
 }
+pub(super) use recipe;
 
 pub static ALL: &[Recipe] = &[
     recipe!("compare-and-delete", "SET NX with the owner’s token", "SET NX，锁里写入持有者标识"),

@@ -1,7 +1,6 @@
 //! A worker that runs the user's program. Each blocking call becomes a message or a timer, and each reply is a step.
 
-use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use xxhash_rust::xxh3::xxh3_64;
 
@@ -14,6 +13,7 @@ use super::wire::{
 };
 use crate::kernel::{NodeId, Rule, Span};
 use crate::ledger::{Claim, Claimed, PaymentId, Score};
+use crate::protocols::Glance;
 use crate::protocols::actor::{Actor, Cursor, Cx, Message, Seen, Source};
 use crate::protocols::card::Card;
 use crate::protocols::lock::ledger::Fence;
@@ -23,7 +23,6 @@ use crate::protocols::program::answers::from_bank;
 use crate::protocols::program::call::{Api, BankRequest, Channel, Event, Need, Start};
 use crate::protocols::program::settings::HIDDEN_CLOCK;
 use crate::protocols::program::{Ending, Place, Program};
-use crate::protocols::{Glance, Row};
 use crate::python::{Data, Reply};
 use crate::services::redis;
 use crate::text::Text;
@@ -156,7 +155,7 @@ impl Actor for Worker {
         if let Some(Unclear) = message.get() {
             memory.has_gap = true;
             gap::tell(memory.place.line, SECOND_BANK.into(), cx);
-            return rule_of(memory.place.line);
+            return rule_of(&memory.place);
         }
         Rule("ignore")
     }
@@ -172,19 +171,7 @@ impl Actor for Worker {
     }
 
     fn glance(&self, node: &Seen<'_, Self>) -> Glance {
-        let Some(Memory { place, .. }) = node.memory else { return Glance::default() };
-        if place.need == Need::Order {
-            return Glance { badge: Some(Text::new("idle", "空闲").into()), ..Glance::default() };
-        }
-        let line = Text::new("line {}", "第 {} 行").with([place.line.into()]);
-        let code = Row::new(line.clone(), self.program.line(place.line));
-        let variables = place.variables.iter().map(|(name, value)| Row::new(name, value));
-        Glance {
-            badge: Some(line),
-            busy: true,
-            memory: [code].into_iter().chain(variables).collect(),
-            ..Glance::default()
-        }
+        node.memory.map(|memory| self.program.glance_at(&memory.place)).unwrap_or_default()
     }
 
     fn card(&self, _: &Seen<'_, Self>) -> Card {
@@ -192,13 +179,11 @@ impl Actor for Worker {
     }
 
     fn source(&self, _: NodeId) -> Option<Source> {
-        let lines = (1..).zip(self.program.source().lines().map(String::from)).collect();
-        Some(Source { title: Text::new("Every worker", "每个 worker").into(), lines })
+        Some(self.program.listing(Text::new("Every worker", "每个 worker")))
     }
 
     fn cursor(&self, node: &Seen<'_, Self>) -> Option<Cursor> {
-        let place = &node.memory.filter(|memory| memory.place.need != Need::Order)?.place;
-        Some(Cursor { line: place.line, is_ready: false, values: place.variables.clone() })
+        node.memory?.place.cursor()
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
@@ -262,7 +247,7 @@ impl Memory {
 
 impl Worker {
     fn resume_program(&self, memory: &mut Memory, reply: Reply, cx: &mut Context) -> Rule {
-        let rule = rule_of(memory.place.line);
+        let rule = rule_of(&memory.place);
         if let Err(what) = self.run(memory, reply, cx) {
             memory.has_gap = true;
             gap::tell(memory.place.line, what, cx);
@@ -286,6 +271,7 @@ impl Worker {
             reply = Reply::Value(match &next.place.need {
                 Need::Wait | Need::Order => return self.begin(memory, &next.place.starts, cx),
                 Need::Gap(what) => return Err(what.clone()),
+                Need::Transfer(_) => return Err("only a transfer can use the module banks".into()),
                 Need::Now => Data::float(host::time_of_day(cx).ok_or(HIDDEN_CLOCK)? + lead(0)),
                 Need::Monotonic => Data::float(host::monotonic(cx) + lead(1)),
                 Need::Unique => Data::Str(self.unique(cx)),
@@ -433,13 +419,6 @@ fn releases_lock(request: &redis::Request) -> bool {
     }
 }
 
-/// Returns a rule named after the line at which the program resumed, instead of after a function.
-fn rule_of(line: u32) -> Rule {
-    /// The leaked names, since a rule's name must be static. The leak is small, because programs have few lines.
-    static NAMES: Mutex<BTreeMap<u32, &'static str>> = Mutex::new(BTreeMap::new());
-    if line == 0 {
-        return Rule("pay");
-    }
-    let mut names = NAMES.lock().unwrap_or_else(PoisonError::into_inner);
-    Rule(names.entry(line).or_insert_with(|| Box::leak(format!("line {line}").into_boxed_str())))
+fn rule_of(place: &Place) -> Rule {
+    place.rule().unwrap_or(Rule("pay"))
 }

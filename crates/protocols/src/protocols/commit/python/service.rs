@@ -1,0 +1,239 @@
+//! The service that runs the user's program. A call to a bank, a write to the log and a sleep each end a step.
+
+use std::sync::Arc;
+
+use super::wire::{CallTimer, TransferMessage};
+use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::ledger::Score;
+use crate::protocols::actor::{Actor, Cursor, Cx, Message, Seen, Source};
+use crate::protocols::card::{Card, Machine, Slip, Stamp};
+use crate::protocols::commit::wire::Request;
+use crate::protocols::commit::{FIRST_BANK, GATEWAY, TRANSFER, event};
+use crate::protocols::connection::{Connection, Numbering};
+use crate::protocols::lock::event::{MEETS_GAP, RAISES, SLEEPS};
+use crate::protocols::program::call::{Need, Start};
+use crate::protocols::program::transfer::{
+    self, DurableLog, LogRecord, MOST_CALLS, Operation, TIMEOUT, TransferCall,
+};
+use crate::protocols::program::{Ending, Place, Program, gap};
+use crate::protocols::wording::{Phrase, phrase};
+use crate::protocols::{Glance, Row};
+use crate::python::{Data, Reply};
+use crate::text::{Short, Text};
+
+pub(super) const YOUR_CODE: Text = Text::new("your code", "你的代码");
+
+/// The time from a write until `log.put` returns, in which a crash can strike. It is also the shortest sleep.
+const WRITE_TIME: Span = Span::ms(1);
+
+/// The most records of the log on the service's card.
+const MOST_SHOWN: usize = 4;
+
+pub(super) struct TransferService {
+    pub program: Arc<Program>,
+    pub offers_saga: bool,
+    pub offers_two_phase: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct ServiceMemory {
+    place: Arc<Place>,
+    banks: Connection,
+    /// The program's calls since the attempt began, or since its last time-out.
+    calls: u8,
+    /// The number of random values drawn. It wraps, so that an endless loop returns to an earlier state.
+    drawn: u8,
+    has_gap: bool,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) struct ServiceDisk {
+    starts: u32,
+    log: DurableLog,
+}
+
+impl Dated for ServiceDisk {}
+
+impl Actor for TransferService {
+    type Memory = ServiceMemory;
+    type Disk = ServiceDisk;
+    type Timer = CallTimer;
+
+    fn new_disk(&self) -> ServiceDisk {
+        ServiceDisk::default()
+    }
+
+    fn boot(&self, cx: &mut Cx<Self>) -> ServiceMemory {
+        cx.write(|disk| disk.starts += 1);
+        cx.sync();
+        let banks = Connection::new(Numbering::Unordered, cx.disk().starts);
+        ServiceMemory { place: self.program.start(), banks, calls: 0, drawn: 0, has_gap: false }
+    }
+
+    fn on_message(
+        &self,
+        memory: &mut ServiceMemory,
+        _: NodeId,
+        message: &Message,
+        cx: &mut Cx<Self>,
+    ) -> Rule {
+        if let (Some(Request::Transfer(id)), Need::Order) = (message.get(), &memory.place.need) {
+            return self.resume(memory, transfer::request(id.0), cx);
+        }
+        if let Some(TransferMessage::Reply(ticket, state)) = message.get()
+            && memory.banks.accept(*ticket)
+        {
+            cx.cancel_timer(CallTimer::BankTimeout);
+            if state.is_none() {
+                cx.happens(event::GETS_REFUSAL.of([memory.place.line.into()]));
+            }
+            return self.resume(memory, Data::Bool(state.is_some()), cx);
+        }
+        Rule("ignore")
+    }
+
+    fn on_timer(&self, memory: &mut ServiceMemory, timer: CallTimer, cx: &mut Cx<Self>) -> Rule {
+        if timer == CallTimer::BankTimeout {
+            memory.banks.abandon();
+            memory.calls = 0;
+            cx.happens(event::TIMES_OUT.of([memory.place.line.into()]));
+        }
+        self.resume(memory, Data::None, cx)
+    }
+
+    fn glance(&self, node: &Seen<'_, Self>) -> Glance {
+        let running = node.memory.map(|memory| self.program.glance_at(&memory.place));
+        let row = |record: &LogRecord| Row::new(label(&record.key), &record.shown);
+        Glance { disk: node.disk.log.0.iter().map(row).collect(), ..running.unwrap_or_default() }
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let DurableLog(records) = &node.disk.log;
+        let mut card = Card { status: self.glance(node).badge, ..Card::default() }.role(YOUR_CODE);
+        for LogRecord { key, shown, .. } in &records[records.len().saturating_sub(MOST_SHOWN)..] {
+            card.disk.push(Slip::new(label(Short(key)), Short(shown), Stamp::Done).into());
+        }
+        let Some(LogRecord { key, shown, .. }) = records.last() else { return card };
+        let full = phrase!("{}: {}", "{}：{}", label(Short(key)), Short(shown));
+        card.bar(Stamp::Done, full, Short(shown).into())
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Coordinator)
+    }
+
+    fn source(&self, _: NodeId) -> Option<Source> {
+        Some(self.program.listing(Text::new("The transfer service", "转账服务")))
+    }
+
+    fn cursor(&self, node: &Seen<'_, Self>) -> Option<Cursor> {
+        node.memory?.place.cursor()
+    }
+
+    fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
+        if node.memory.is_some_and(|memory| memory.has_gap) {
+            score.claims.push(gap::claim(node.id));
+        }
+    }
+}
+
+impl TransferService {
+    fn resume(&self, memory: &mut ServiceMemory, reply: Data, cx: &mut Cx<Self>) -> Rule {
+        let rule = memory.place.rule().unwrap_or(transfer::BEGINS);
+        if let Err(what) = self.run(memory, reply, cx) {
+            let line = memory.place.line;
+            memory.has_gap = true;
+            cx.happens(MEETS_GAP.of([line.into()]));
+            cx.send(GATEWAY, TransferMessage::NotSimulated { line, what });
+        }
+        rule
+    }
+
+    /// Runs the program up to its next call that takes time. Fails with the reason if it meets a gap.
+    fn run(
+        &self,
+        memory: &mut ServiceMemory,
+        mut reply: Data,
+        cx: &mut Cx<Self>,
+    ) -> Result<(), String> {
+        loop {
+            let next = self.program.step(&memory.place, Reply::Value(reply));
+            let line = u64::from(next.place.line);
+            memory.place = Arc::clone(&next.place);
+            memory.calls += 1;
+            if let Some(Ending::Raised { error, line }) = next.ended {
+                cx.happens(RAISES.of([line.into()]));
+                cx.send(GATEWAY, TransferMessage::Raised { line, error });
+            }
+            reply = match (&next.place.need, &next.place.starts[..]) {
+                (Need::Order, _) => {
+                    memory.calls = 0;
+                    return Ok(());
+                }
+                (Need::Gap(what), _) => return Err(what.clone()),
+                (&Need::Transfer(TransferCall::Return { is_done, line }), _) => {
+                    cx.happens(event::RETURNS.of([line.into(), is_done.into()]));
+                    let answer = if is_done { Request::Done } else { Request::Declined };
+                    cx.send(GATEWAY, answer(TRANSFER));
+                    Data::None
+                }
+                _ if memory.calls > MOST_CALLS => {
+                    return Err(format!(
+                        "transfer(id) has made {MOST_CALLS} calls without returning; look for a loop that never ends"
+                    ));
+                }
+                (Need::Transfer(TransferCall::Bank { operation, is_south, key }), _) => {
+                    let bank = NodeId(FIRST_BANK + u8::from(*is_south));
+                    return self.call_bank(memory, bank, *operation, key.clone(), cx);
+                }
+                (Need::Transfer(TransferCall::Get(key)), _) => cx.disk().log.get(key),
+                (Need::Transfer(TransferCall::Put(record)), _) => {
+                    cx.write(|disk| disk.log.put(record));
+                    cx.sync();
+                    cx.happens(event::LOGS.of([line]));
+                    cx.set_timer(CallTimer::Written, WRITE_TIME);
+                    return Ok(());
+                }
+                (Need::Wait, [(_, Start::Sleep(time))]) => {
+                    cx.happens(SLEEPS.of([line]));
+                    cx.set_timer(CallTimer::Slept, WRITE_TIME.max(*time));
+                    return Ok(());
+                }
+                (need @ (Need::Unique | Need::Random), _) => {
+                    memory.drawn = memory.drawn.wrapping_add(1);
+                    transfer::draw(need, [cx.disk().starts as u8, memory.drawn])
+                }
+                (Need::Now | Need::Monotonic, _) => {
+                    return Err("the clock is not simulated in a transfer".into());
+                }
+                _ => return Err("the host and its process are not simulated in a transfer".into()),
+            };
+        }
+    }
+
+    fn call_bank(
+        &self,
+        memory: &mut ServiceMemory,
+        bank: NodeId,
+        operation: Operation,
+        key: Option<String>,
+        cx: &mut Cx<Self>,
+    ) -> Result<(), String> {
+        let (is_offered, others) = match operation.is_two_phase() {
+            true => (self.offers_two_phase, "debit, credit and undo"),
+            false => (self.offers_saga, "prepare, commit and rollback"),
+        };
+        if !is_offered {
+            return Err(format!("these banks have no {}; they offer {others}", operation.name()));
+        }
+        let line = memory.place.line.into();
+        cx.happens(event::CALLS.of([line, bank.into(), operation as u64, key.is_some().into()]));
+        let ticket = memory.banks.ask(CallTimer::BankTimeout, TIMEOUT, cx);
+        cx.send(bank, TransferMessage::Call { ticket, operation, key });
+        Ok(())
+    }
+}
+
+fn label(key: impl Into<Phrase>) -> Phrase {
+    phrase!("log {}", "日志 {}", key)
+}

@@ -1,0 +1,127 @@
+//! The messages and timers of a program's transfer.
+
+use crate::kernel::Dated;
+use crate::protocols::connection::Ticket;
+use crate::protocols::program::transfer::Operation;
+use crate::protocols::wording::{
+    MessageWords, Phrase, Timed, TimerWords, Worded, bank_timeout, phrase, says,
+};
+use crate::text::{Short, Text};
+
+/// The state of a key at a bank.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) enum KeyState {
+    Booked,
+    Undone,
+    Prepared,
+    Committed,
+    RolledBack,
+}
+
+impl KeyState {
+    pub(super) fn has_moved_money(self) -> bool {
+        matches!(self, KeyState::Booked | KeyState::Committed)
+    }
+
+    pub(super) fn word(self) -> Text {
+        match self {
+            KeyState::Booked => Text::new("booked", "已记账"),
+            KeyState::Undone => Text::new("undone", "已撤销"),
+            KeyState::Prepared => Text::new("prepared", "已准备"),
+            KeyState::Committed => Text::new("committed", "已提交"),
+            KeyState::RolledBack => Text::new("rolled back", "已回滚"),
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) enum TransferMessage {
+    Call {
+        ticket: Ticket,
+        operation: Operation,
+        key: Option<String>,
+    },
+    /// A bank's reply: the state that the key now has, or `None` for a refusal.
+    Reply(Ticket, Option<KeyState>),
+    /// An uncaught exception. The gateway ignores it, and asks again at its usual time.
+    Raised {
+        line: u32,
+        error: String,
+    },
+    NotSimulated {
+        line: u32,
+        what: String,
+    },
+}
+
+impl Dated for TransferMessage {}
+
+impl Worded for TransferMessage {
+    fn words(&self) -> MessageWords {
+        match self {
+            Self::Call { operation, key, .. } => {
+                let key = key.as_ref().map(|key| format!("key={}", Short(key))).unwrap_or_default();
+                let call = format!("{}({key})", operation.name());
+                MessageWords::new(&call, phrase!("asks {} for {}", "向 {} 请求 {}", &call))
+            }
+            Self::Reply(_, Some(state)) => MessageWords::new(
+                format!("200 {}", state.word().en),
+                phrase!("answers {}: “{}”", "回复 {}：“{}”", state.word()),
+            ),
+            Self::Reply(_, None) => says!("409 refused", "says no to {}", "回复 {}：不行"),
+            Self::Raised { line, error } => MessageWords::new(
+                format!("500 line {line}: {error}"),
+                phrase!(
+                    "tells {} that line {} raised “{}”",
+                    "告诉 {}：第 {} 行抛出了“{}”",
+                    line,
+                    error
+                ),
+            ),
+            Self::NotSimulated { line, what } => MessageWords::new(
+                format!("501 line {line}: {what}"),
+                phrase!(
+                    "tells {} that line {} is not simulated",
+                    "告诉 {}：第 {} 行无法模拟",
+                    line
+                ),
+            ),
+        }
+    }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Self::Call { operation, .. } => operation.name().into(),
+            Self::Reply(_, Some(state)) => state.word().into(),
+            Self::Reply(_, None) => phrase!("refused", "已拒绝"),
+            Self::Raised { .. } => phrase!("failed", "失败"),
+            Self::NotSimulated { .. } => phrase!("not simulated", "无法模拟"),
+        }
+    }
+}
+
+/// The timer that ends the call at which the program waits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) enum CallTimer {
+    BankTimeout,
+    Written,
+    Slept,
+}
+
+impl Timed for CallTimer {
+    fn words(&self) -> TimerWords {
+        match self {
+            CallTimer::BankTimeout => bank_timeout(),
+            CallTimer::Written => TimerWords::new(
+                "written",
+                Text::new("writes log", "写日志"),
+                Text::new("{it} has written its log", "{it}写完了日志"),
+            ),
+            CallTimer::Slept => TimerWords::new(
+                "sleep",
+                Text::new("sleeps", "休眠"),
+                Text::new("{it} has slept", "{it}休眠结束"),
+            ),
+        }
+    }
+}

@@ -1,0 +1,8 @@
+def transfer(id):
+    try:
+        north.debit(key=id)
+        south.credit(key=id)
+    except (Refused, TimeoutError):  # the mistake
+        north.undo(key=id)
+        return False
+    return True
