@@ -7,6 +7,7 @@
 //! | `sheet`, the default | the job of an [`Ask`] | [`Answer`]s |
 //! | `designs` | a chapter's table of designs | [`Answer`]s |
 //! | `fix` | the verdict on a lesson's fix | its progress, then the verdict |
+//! | `repair` | the checks of a level's program, or of a transfer | each passed check, then the verdict |
 //! | `rush` | the customers of a rush hour | their outcomes, in batches |
 //! | `spots` | a map of weak spots | its marks, in batches |
 //! | `tracks` | the coloured tracks of a run's sliders | each track when it is finished |
@@ -46,6 +47,8 @@ pub mod message;
 mod my_faults;
 mod occupancy;
 pub mod operations;
+#[doc(hidden)]
+pub mod repair;
 #[doc(hidden)]
 pub mod rivals;
 mod run_lesson;

@@ -7,6 +7,7 @@ use crate::ask::{Ask, Report};
 use crate::designs::DesignsAsk;
 use crate::fix::{FixAsk, FixReport};
 use crate::json;
+use crate::repair::{RepairAsk, RepairReport};
 use crate::rivals::{RivalReport, RivalsAsk};
 use crate::run_text::RunTextAsk;
 use crate::rush::{RushAsk, RushReport};
@@ -21,6 +22,7 @@ pub enum Topic {
     #[default]
     Sheet,
     Fix,
+    Repair,
     Tracks,
     Rush,
     Spots,
@@ -50,6 +52,7 @@ impl Topic {
 pub(crate) enum ToWorker {
     Sheet(Ask),
     Fix(FixAsk),
+    Repair(RepairAsk),
     Tracks(TracksAsk),
     Rush(RushAsk),
     Spots(SpotsAsk),
@@ -69,6 +72,7 @@ impl ToWorker {
                 })
             }
             Topic::Fix => json::read(text).map(ToWorker::Fix),
+            Topic::Repair => json::read(text).map(ToWorker::Repair),
             Topic::Tracks => json::read(text).map(ToWorker::Tracks),
             Topic::Rush => json::read(text).map(ToWorker::Rush),
             Topic::Spots => json::read(text).map(ToWorker::Spots),
@@ -84,6 +88,7 @@ impl ToWorker {
 pub enum FromWorker {
     Sheet(Report),
     Fix(FixReport),
+    Repair(RepairReport),
     Track(TrackReport),
     Rush(RushReport),
     Spots(SpotsReport),
@@ -96,6 +101,7 @@ impl FromWorker {
         match Topic::of(text)? {
             Topic::Sheet => json::read(text).map(FromWorker::Sheet),
             Topic::Fix => json::read(text).map(FromWorker::Fix),
+            Topic::Repair => json::read(text).map(FromWorker::Repair),
             Topic::Tracks => json::read(text).map(FromWorker::Track),
             Topic::Rush => json::read(text).map(FromWorker::Rush),
             Topic::Spots => json::read(text).map(FromWorker::Spots),

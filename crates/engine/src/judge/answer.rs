@@ -32,7 +32,7 @@ const OUTLASTING: Text = Text::new("delays that outlast a key, ", "超过幂等�
 impl Judge {
     /// Gives the answer in one line. `shown` is the breach whose run comes with it.
     pub fn headline(&self, lang: Lang, shown: Option<(&Finding, Law)>) -> String {
-        if self.program().is_none() {
+        if self.program().is_none() && !self.cannot_tell() {
             return say::headline(lang, &self.survey, shown);
         }
         if let Some((_, gap)) = self.gap() {
@@ -203,7 +203,7 @@ fn nothing_found(lang: Lang, survey: &SearchPlan, bounds: &Bounds) -> String {
 }
 
 /// Names the lines that never ran, such as `Lines 5–6, 9 never ran.`
-fn never_ran(lang: Lang, coverage: &Coverage) -> Option<String> {
+pub(super) fn never_ran(lang: Lang, coverage: &Coverage) -> Option<String> {
     let stretches = coverage.never_ran();
     let words = match stretches[..] {
         [(first, last)] if first == last => Text::new("Line {} never ran.", "第 {} 行从未执行。"),

@@ -6,7 +6,6 @@ use crate::kernel::{Action, NodeId, Span};
 use crate::ledger::Law;
 use crate::protocols::Role;
 use crate::protocols::lock::event::{CALLS_BANK, CALLS_REDIS, CHARGES, DELETES, EXPIRES, GRANTS};
-use crate::protocols::program::Language;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Diagnosis {
@@ -69,7 +68,7 @@ pub(super) enum Flaw {
 
 /// Diagnoses a run that breaks `law`. Returns `None` if the run has no Python program or no flaw is identified.
 pub(super) fn diagnose(run: &Timeline, law: Law) -> Option<Diagnosis> {
-    let program = run.setup().settings.program_in(Language::Python)?;
+    let program = super::program_of(run)?;
     let end = run.index().broken_at(law).map_or(run.len(), |step| step as usize);
     let past = RunToBreach { run, end };
     let lock = past.lock();

@@ -9,6 +9,8 @@
 //!
 //! A `Judge` owns a `SearchPlan`, judges each of its findings, and plans further searches. So the search itself knows
 //! nothing of Python.
+//!
+//! All of this is for a lock's `pay(order)`. A [`transfer`] has its own checks, and a `Judge` only reports its gaps.
 
 mod advice;
 mod answer;
@@ -16,6 +18,7 @@ mod diagnosis;
 mod doubt;
 mod exaggeration;
 mod other_settings;
+pub mod transfer;
 
 use std::ptr;
 
@@ -133,7 +136,7 @@ impl Judge {
 
     /// Judges a search that has ended, and plans those that follow from it.
     fn add(&mut self, mut finding: Finding) {
-        if self.program().is_none() {
+        if self.program().is_none() && !self.survey.from.setup().entry.knobs.run_transfers() {
             return self.survey.add(finding);
         }
         // A run that does not end may well leave its order open.
@@ -146,7 +149,10 @@ impl Judge {
         finding.is_artefact =
             case.as_ref().is_some_and(|case| case.gap.is_some() || case.doubt.is_some());
         let is_first_breach = case.is_some() && !finding.is_artefact && !self.has_breach();
-        let further = if is_first_breach && let Some(found) = finding.found() {
+        let further = if is_first_breach
+            && self.program().is_some()
+            && let Some(found) = finding.found()
+        {
             Some((without_faults(&finding.part, found), each_fault_alone(&finding.part, found)))
         } else {
             None
@@ -179,7 +185,10 @@ impl Judge {
             let is_chosen = |name: &str| self.survey.chosen.has(self.survey.from.setup(), name);
             doubt = exaggeration::doubt(&script, is_chosen);
         }
-        if doubt.is_none() && gap.is_none() && self.program()?.coverage().repeats_draws {
+        if doubt.is_none()
+            && gap.is_none()
+            && self.program().is_some_and(|program| program.coverage().repeats_draws)
+        {
             doubt = exaggeration::doubt_draws(&script, found.laws[0]);
         }
         Some(FailingRun { finding: self.survey.findings.len(), run, gap, doubt })
@@ -224,7 +233,11 @@ impl Judge {
     }
 }
 
+/// Returns the run's Python program, unless it is a transfer.
 fn program_of(run: &Timeline) -> Option<&Program> {
+    if run.setup().entry.knobs.run_transfers() {
+        return None;
+    }
     run.setup().settings.program_in(Language::Python).map(|program| &**program)
 }
 

@@ -14,6 +14,8 @@ pub mod gesture;
 #[doc(hidden)]
 pub mod grid;
 pub mod narrate;
+#[doc(hidden)]
+pub mod repair;
 pub mod report;
 #[doc(hidden)]
 pub mod rush;

@@ -6,6 +6,7 @@ use crate::designs::Designs;
 use crate::filled::Filled;
 use crate::fix::Judge;
 use crate::message::ToWorker;
+use crate::repair::RepairQueue;
 use crate::rivals::RivalQueue;
 use crate::rush::Crowd;
 use crate::table::glyphs::GlyphTable;
@@ -39,6 +40,7 @@ pub(super) fn by_priority(job_for: JobFactory) -> Vec<Box<dyn Task>> {
         Box::new(SpotsTask::default()),
         Box::new(TracksTask::default()),
         Box::new(RushTask::default()),
+        Box::new(RepairQueue::default()),
         Box::new(FixTask::default()),
         Box::new(SheetTask::new(job_for)),
     ]
@@ -58,6 +60,23 @@ impl Task for RivalQueue {
 
     fn run_slice(&mut self, _: &dyn Fn() -> f64) -> Option<String> {
         self.play_next()
+    }
+}
+
+impl Task for RepairQueue {
+    fn receive(&mut self, message: &ToWorker) -> Option<String> {
+        if let ToWorker::Repair(ask) = message {
+            self.ask(ask);
+        }
+        None
+    }
+
+    fn has_work(&self) -> bool {
+        !self.is_empty()
+    }
+
+    fn run_slice(&mut self, clock: &dyn Fn() -> f64) -> Option<String> {
+        self.work(clock, SLICE_MS)
     }
 }
 

@@ -71,7 +71,7 @@ fn reads(run: &Timeline) -> usize {
 }
 
 /// Counts the messages sent in `steps`, except those to or from a gateway.
-fn messages(run: &Timeline, steps: RangeInclusive<usize>) -> usize {
+pub(crate) fn messages(run: &Timeline, steps: RangeInclusive<usize>) -> usize {
     let outside = |node| run.world().role(node) == Some(Role::Gateway);
     let sent = &run.index().messages()[run.index().sent_between(*steps.start(), *steps.end())];
     sent.iter().filter(|it| !outside(it.from) && !outside(it.to)).count()
@@ -99,14 +99,14 @@ fn delays(run: &Timeline, from: usize, verb: &str) -> usize {
     longest
 }
 
-fn forced_writes(run: &Timeline, steps: RangeInclusive<usize>) -> usize {
+pub(crate) fn forced_writes(run: &Timeline, steps: RangeInclusive<usize>) -> usize {
     let protocol = |node| run.world().role(node) != Some(Role::Gateway);
     let records = steps.filter_map(|step| run.record(step));
     records.filter(|record| record.forced && record.node.is_some_and(protocol)).count()
 }
 
 /// Returns the longest time for which any bank keeps its account locked.
-fn locked(run: &Timeline) -> Span {
+pub(crate) fn locked(run: &Timeline) -> Span {
     let changes = run.index().claim_changes();
     let mut since = vec![None; run.world().names().len()];
     let mut longest = Span::ZERO;

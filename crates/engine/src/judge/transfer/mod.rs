@@ -1,0 +1,166 @@
+//! Judges the user's `transfer(id)` with four checks: no faults, a bank that refuses, one fault, and two faults.
+//!
+//! The checks stop at the first failure, so the answer shows the simplest run that goes wrong. The laws alone would pass
+//! a program that declines everything, uses one key for all transfers, or has an error that a retry hides. The checks
+//! also fail those.
+
+mod answer;
+mod cost;
+mod lines;
+mod plan;
+mod words;
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+pub use answer::{Conclusion, TransferAnswer};
+pub use cost::TransferCost;
+pub use lines::LineNote;
+pub use plan::Check;
+pub use words::bounds;
+
+use crate::catalog::Setup;
+use crate::checker::{self, Statistics, Why};
+use crate::engine::explore::{Exploration, Outcome};
+use crate::engine::program::{Raised, cannot_begin_in};
+use crate::ledger::Settlement;
+use crate::protocols::program::Program;
+use crate::protocols::program::transfer::fixed_key;
+use answer::{is_accident, transfer_at};
+use plan::{CheckSearch, without_faults};
+
+/// The checks of one program, which run in short time slices.
+pub struct TransferChecks {
+    setup: Setup,
+    program: Arc<Program>,
+    has_refusals: bool,
+    /// The limits of each search.
+    pub limits: checker::Bounds,
+    /// The searches that have not passed.
+    searches: VecDeque<CheckSearch>,
+    /// The state of the first search in `searches`, once it has begun.
+    exploration: Option<Exploration>,
+    statistics: Statistics,
+    answer: Option<TransferAnswer>,
+}
+
+impl TransferChecks {
+    /// Plans the checks. Without `has_refusals`, no bank ever refuses.
+    pub fn new(setup: &Setup, has_refusals: bool) -> TransferChecks {
+        // A fresh program has no coverage from other runs, and no recorded calls that could replace its source.
+        let program = Program::anew(setup.settings.program().map_or("", |given| given.source()));
+        let mut setup = setup.clone();
+        setup.settings.bring(Arc::clone(&program));
+        TransferChecks {
+            answer: cannot_begin_in(&setup).map(|error| Conclusion::Error(error).into()),
+            setup,
+            program,
+            has_refusals,
+            limits: plan::LIMITS,
+            searches: plan::searches(has_refusals).into(),
+            exploration: None,
+            statistics: Statistics::default(),
+        }
+    }
+
+    /// Lists the checks in their order.
+    pub fn all(&self) -> Vec<Check> {
+        let applies = |check: &Check| self.has_refusals || *check != Check::Refusal;
+        Check::ALL.into_iter().filter(applies).collect()
+    }
+
+    /// Returns the check that is running or has failed, or `None` if all have passed.
+    pub fn current(&self) -> Option<Check> {
+        self.searches.front().map(|search| search.check)
+    }
+
+    /// Counts the checks that have passed.
+    pub fn passed(&self) -> usize {
+        self.all().into_iter().take_while(|check| Some(*check) != self.current()).count()
+    }
+
+    /// Returns the total size of the searches that have ended.
+    pub fn statistics(&self) -> Statistics {
+        self.statistics
+    }
+
+    /// Returns the answer, or `None` while there is more to do.
+    pub fn answer(&self) -> Option<&TransferAnswer> {
+        self.answer.as_ref()
+    }
+
+    /// Ends the checks. The answer is unfinished if there was more to do.
+    pub fn into_answer(self) -> TransferAnswer {
+        self.answer.unwrap_or_else(|| Conclusion::Unfinished(Why::Stopped).into())
+    }
+
+    /// Continues for one time slice. Returns whether there is more to do.
+    pub fn go_on(&mut self) -> bool {
+        if self.answer.is_some() {
+            return false;
+        }
+        let Some(&search) = self.searches.front() else {
+            self.answer = Some(self.pass());
+            return false;
+        };
+        let begun = self.exploration.take();
+        let mut exploration = begun.unwrap_or_else(|| search.begin(&self.setup, self.limits));
+        if exploration.go_on() {
+            self.exploration = Some(exploration);
+            return true;
+        }
+        let Statistics { distinct, generated, depth, .. } = exploration.progress().statistics;
+        self.statistics.distinct += distinct;
+        self.statistics.generated += generated;
+        self.statistics.depth = self.statistics.depth.max(depth);
+        self.answer = self.failure(search, &exploration);
+        if self.answer.is_none() {
+            self.searches.pop_front();
+        }
+        self.answer.is_none()
+    }
+
+    /// Judges a search that has ended. Returns `None` if the program passes it.
+    fn failure(&self, search: CheckSearch, exploration: &Exploration) -> Option<TransferAnswer> {
+        let cut_off = exploration.cut_off().runs();
+        let conclusion = match exploration.answer().outcome {
+            Outcome::Broken(found) => match search.script(&self.setup, &found) {
+                Ok(script) => return Some(TransferAnswer::of_breach(script, found.laws[0])),
+                Err(_) => Conclusion::Unfinished(Why::OutsideBounds),
+            },
+            _ if let Some(error) = self.hidden_error() => Conclusion::Error(error),
+            _ if cut_off > 0 => Conclusion::CutOff(cut_off),
+            Outcome::Unfinished(why) => Conclusion::Unfinished(why),
+            Outcome::Holds if search.check == Check::NoFaults => return self.lawful_failure(),
+            Outcome::Holds => return None,
+        };
+        Some(conclusion.into())
+    }
+
+    /// Finds an error in a run that broke no law, because the gateway asked again.
+    fn hidden_error(&self) -> Option<Raised> {
+        let errors = self.program.coverage().errors.into_iter();
+        errors
+            .map(|(line, error)| Raised { line, error })
+            .find(|raised| is_accident(&self.program, raised))
+    }
+
+    /// Finds what is wrong without faults, although no law is broken.
+    fn lawful_failure(&self) -> Option<TransferAnswer> {
+        let run = without_faults(&self.setup);
+        if transfer_at(&run, run.len()).settlement != Settlement::Acknowledged {
+            return Some(TransferAnswer::with_run(Conclusion::Declines, run));
+        }
+        fixed_key(&self.program).map(|line| Conclusion::FixedKey(line).into())
+    }
+
+    fn pass(&self) -> TransferAnswer {
+        let run = without_faults(&self.setup);
+        let conclusion = Conclusion::Passes {
+            coverage: Box::new(self.program.coverage()),
+            cost: TransferCost::of(&run),
+            has_refusals: self.has_refusals,
+        };
+        TransferAnswer::with_run(conclusion, run)
+    }
+}

@@ -1,0 +1,189 @@
+//! The answer about a transfer, in words.
+
+use super::answer::transfer_at;
+use super::cost::OUTAGE;
+use super::plan::{ONE_FAULT_WINDOW, TWO_FAULTS_WINDOW};
+use super::{Conclusion, TransferAnswer, TransferCost};
+use crate::checker::Why;
+use crate::engine::Timeline;
+use crate::judge::answer::never_ran;
+use crate::judge::cannot_tell;
+use crate::ledger::{Booked, Law, Settlement};
+use crate::words::narrate::{phrase, span};
+use crate::words::{Lang, Text, say};
+
+const ONE_SEQUENCE: Text =
+    Text::new("Only one sequence of random values was tried.", "随机值只试了一种序列。");
+
+impl TransferAnswer {
+    /// Gives the answer in one line.
+    pub fn headline(&self, lang: Lang) -> String {
+        let text = match &self.conclusion {
+            Conclusion::Passes { .. } => Text::new("Every check passes.", "全部检查通过。"),
+            Conclusion::Breaks { law, .. } => {
+                self.run.as_ref().map_or(law.breach, |run| damage(run, *law))
+            }
+            Conclusion::Declines => {
+                Text::new("The transfer is declined for no reason.", "转账被无故拒绝。")
+            }
+            Conclusion::FixedKey(_) => {
+                Text::new("Every transfer gets the same key.", "每笔转账用的都是同一个键。")
+            }
+            Conclusion::Error(error) if error.line == 0 => return error.error.clone(),
+            Conclusion::Error(error) => {
+                return say(
+                    lang,
+                    "Line {}: {}",
+                    "第 {} 行：{}",
+                    &[&error.line.to_string(), &error.error],
+                );
+            }
+            Conclusion::Gap(gap) => return cannot_tell(lang, gap),
+            Conclusion::CutOff(_) => {
+                Text::new("Cannot tell: some runs were cut off.", "无法判断：有些运行被截断了。")
+            }
+            Conclusion::Unfinished(_) => {
+                Text::new("Cannot tell: the search did not finish.", "无法判断：搜索没有完成。")
+            }
+        };
+        text.say(lang).to_owned()
+    }
+
+    /// Says why the program fails, or what it has survived. Returns an empty string if the headline says all.
+    pub fn sentence(&self, lang: Lang) -> String {
+        let text = match &self.conclusion {
+            Conclusion::Passes { .. } => Text::new(
+                "In every run within the bounds, the money moves once or not at all, and Alice is told which.",
+                "在搜索范围内的每次运行中，钱要么只转一次，要么不转，Alice 得到的答复也与事实一致。",
+            ),
+            Conclusion::Breaks { blame: Some(blame), .. } => {
+                return say(lang, "{}.", "{}。", &[&phrase(lang, &blame.cause)]);
+            }
+            Conclusion::Breaks { law, .. } => {
+                return say(
+                    lang,
+                    "The run breaks the law “{}”.",
+                    "这次运行违反了不变量“{}”。",
+                    &[law.title.say(lang)],
+                );
+            }
+            Conclusion::Declines => Text::new(
+                "If nothing fails and no bank refuses, transfer(id) must move the money and return True.",
+                "没有故障、银行也不拒绝时，transfer(id) 必须完成转账并返回 True。",
+            ),
+            Conclusion::FixedKey(line) => {
+                return say(
+                    lang,
+                    "The key in line {} does not depend on id, so the bank would take the next transfer for a retry.",
+                    "第 {} 行的键与 id 无关，银行会把下一笔转账当成重试。",
+                    &[&line.to_string()],
+                );
+            }
+            Conclusion::Error(_)
+            | Conclusion::Gap(_)
+            | Conclusion::Unfinished(Why::Stopped | Why::OutsideBounds) => return String::new(),
+            Conclusion::CutOff(_) => Text::new(
+                "They were too long to follow to their end. Look for a loop that never ends.",
+                "这些运行太长，没能执行到结束。请检查是否有死循环。",
+            ),
+            Conclusion::Unfinished(_) => Text::new(
+                "The program has more states than the limit allows. Use fewer counters, calls and writes.",
+                "程序的状态数超出了上限。请减少计数器、调用和写入。",
+            ),
+        };
+        text.say(lang).to_owned()
+    }
+
+    /// Lists a pass's cost, bounds and assumptions, one paragraph each. Any other answer has none.
+    pub fn notes(&self, lang: Lang) -> Vec<String> {
+        let (Conclusion::Passes { cost, coverage, has_refusals }, Some(run)) =
+            (&self.conclusion, &self.run)
+        else {
+            return Vec::new();
+        };
+        let mut notes = vec![cost.say(lang), bounds(lang, *has_refusals)];
+        notes.extend(run.setup().assumptions().iter().map(|assumed| assumed.say(lang).to_owned()));
+        notes.extend(never_ran(lang, coverage));
+        notes.extend(coverage.uses_random.then(|| ONE_SEQUENCE.say(lang).to_owned()));
+        notes
+    }
+}
+
+/// Describes the bounds of the last two checks.
+pub fn bounds(lang: Lang, has_refusals: bool) -> String {
+    let worlds = if has_refusals {
+        Text::new("Either bank may also refuse.", "此外，任一家银行都可能拒绝。")
+    } else {
+        Text::new("No bank refuses.", "银行不会拒绝。")
+    };
+    say(
+        lang,
+        "Bounds: one fault in the first {}, or two in the first {}. A fault is a crash and restart of your code or a bank, \
+         or a lost, late or doubled message. {}",
+        "搜索范围：前 {}内的一次故障，或前 {}内的两次故障。故障指你的代码或银行崩溃后重启，或消息丢失、迟到、重复。{}",
+        &[&span(lang, ONE_FAULT_WINDOW), &span(lang, TWO_FAULTS_WINDOW), worlds.say(lang)],
+    )
+}
+
+impl TransferCost {
+    fn say(self, lang: Lang) -> String {
+        let locks = if self.locked.is_zero() && self.locked_in_outage.is_zero() {
+            say(lang, "No account is locked.", "不锁定账户。", &[])
+        } else {
+            let [usual, in_outage, outage] =
+                [self.locked, self.locked_in_outage, OUTAGE].map(|time| span(lang, time));
+            say(
+                lang,
+                "An account is locked for {0}, or for {1} if a bank is down for the first {2}.",
+                "账户锁定 {0}；如果一家银行在前 {2}宕机，则锁定 {1}。",
+                &[&usual, &in_outage, &outage],
+            )
+        };
+        let [messages, writes, log_writes] =
+            [self.messages, self.writes, self.log_writes].map(|count| count.to_string());
+        say(
+            lang,
+            "Cost without faults: {} messages and {} disk writes, {} of them to your log. {}",
+            "无故障时的开销：{} 条消息，{} 次写盘（其中 {} 次写日志）。{}",
+            &[&messages, &writes, &log_writes, &locks],
+        )
+    }
+}
+
+/// Describes what a run that breaks `law` does to the two customers.
+fn damage(run: &Timeline, law: Law) -> Text {
+    // The rest of the run may undo a second booking, or add a third.
+    let step = match run.index().broken_at(law) {
+        Some(step) if law == Law::A_TRANSFER_HAPPENS_ONCE => step as usize,
+        _ => run.len(),
+    };
+    let transfer = transfer_at(run, step);
+    let debits = transfer.booked(Booked::Done).filter(|booking| booking.amount.0 < 0).count();
+    let credits = transfer.booked(Booked::Done).count() - debits;
+    match (debits, credits, transfer.settlement) {
+        (2.., ..) => Text::new("Alice pays twice.", "Alice 被重复扣款。"),
+        (_, 2.., _) => Text::new("Bob is paid twice.", "Bob 被重复入账。"),
+        (1, 0, _) => Text::new("Alice pays, and Bob gets nothing.", "Alice 扣了款，Bob 却没收到。"),
+        (0, 1, _) => {
+            Text::new("Bob is paid, and Alice pays nothing.", "Bob 收到了钱，Alice 却没扣款。")
+        }
+        (.., Settlement::NotSubmitted | Settlement::Open | Settlement::GivenUp) => {
+            Text::new("Alice never gets an answer.", "Alice 一直等不到结果。")
+        }
+        (1, 1, Settlement::Declined) => Text::new(
+            "Alice is told “declined”, but she has paid.",
+            "Alice 被告知转账失败，钱却转走了。",
+        ),
+        (0, 0, Settlement::Acknowledged) => Text::new(
+            "Alice is told “done”, but Bob gets nothing.",
+            "Alice 被告知转账成功，Bob 却没收到。",
+        ),
+        _ if law.is_of_the_end => {
+            Text::new("An account stays locked for ever.", "有账户被一直锁住。")
+        }
+        _ => Text::new(
+            "For a while, the accounts contradict Alice’s answer.",
+            "有一段时间，账目与 Alice 得到的答复不符。",
+        ),
+    }
+}
