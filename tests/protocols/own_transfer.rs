@@ -9,6 +9,8 @@ use faultline::protocols::program::transfer::{EXAMPLES, fixed_key, is_transfer};
 use faultline::words::Lang;
 use faultline_pictures::explanation::Explanation;
 
+use crate::common::explored;
+
 const BOOK: &str = "north.debit(id)\nsouth.credit(id)";
 const PREPARE: &str = "north.prepare(id)\nsouth.prepare(id)";
 const NORTH_REPLY_LOST: &str = "when bank-north applies drop bank-north -> transfers";
@@ -294,4 +296,23 @@ fn why_blames_an_exception_but_no_line_for_a_bank_that_stays_down() {
     let run = play("at 0s crash bank-south", EXAMPLES[1].text);
     assert!(!run.broken().is_empty());
     assert_eq!(faultline::engine::blame::of(&run, run.len()), None);
+}
+
+#[test]
+fn why_names_a_retry_that_forgets_the_decision() {
+    let program = trying(PREPARE, "south.rollback(id)\nnorth.rollback(id)\nreturn False")
+        .replace("return True", "north.commit(id); south.commit(id); return True");
+    let rules =
+        format!("{NORTH_REPLY_LOST}\nwhen transfers calls-bank #4 drop transfers -> bank-north");
+    assert_cause(
+        &rules,
+        &program,
+        "bank-north committed in line 9, but on a retry line 6 rolled the other bank back.",
+    );
+}
+
+#[test]
+fn the_search_breaks_the_example() {
+    let case = explored::cases().find(|case| case.protocol == "commit/python").unwrap();
+    assert_eq!(explored::difference(case), None);
 }

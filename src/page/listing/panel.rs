@@ -231,14 +231,17 @@ fn section(
     assumptions: &[Text],
 ) -> Html {
     let title = title(lang, listing, names);
+    // More than two assumptions would push the code out of sight.
+    let (above, below) =
+        assumptions.split_at(if assumptions.len() > 2 { 0 } else { assumptions.len() });
+    let note = |assumption: &Text| html! { <li class="assumption">{ assumption.say(lang) }</li> };
     html! {
         <div class="role">
             <h3 title={title.clone()}>{ &title }</h3>
             <ol class="listing" tabindex="0" aria-label={title}>
-                for assumption in assumptions {
-                    <li class="assumption">{ assumption.say(lang) }</li>
-                }
+                { for above.iter().map(note) }
                 { lines }
+                { for below.iter().map(note) }
                 for omitted in listing.omissions(lang) {
                     <li class="omits">{ omitted }</li>
                 }

@@ -43,6 +43,15 @@ pub const CASES: &[Case] = &[
         counts: (105, 122),
     },
     Case {
+        title: "a program that takes a time-out for a refusal pays bob and declines",
+        protocol: "commit/python",
+        settings: &[],
+        bounds: || so_often(1, Fault::Drop),
+        laws: &[Law::A_DECLINED_PAYMENT_IS_NOT_CHARGED],
+        finds: Finds::ARunWith(1),
+        counts: (28, 31),
+    },
+    Case {
         title: "a yes that binds nobody lets alice pay twice with the same money",
         protocol: "verify-update",
         settings: &[("funds", "100")],

@@ -55,6 +55,9 @@ mistakes! {
     HALF_ROLLED_BACK "undoes half" "只回滚了一半"
         "{1} committed in line {3}, but line {0} rolled the other bank back"
         "{1} 已在第 {3} 行提交，第 {0} 行却回滚了另一家银行";
+    RETRY_ROLLS_BACK "undoes half" "只回滚了一半"
+        "{1} committed in line {3}, but on a retry line {0} rolled the other bank back"
+        "{1} 已在第 {3} 行提交，重试时第 {0} 行却回滚了另一家银行";
     ROLLBACK_TOO_LATE "undoes nothing" "没有撤销"
         "{1} had booked the “{2}” of line {3}, and the rollback in line {0} cannot undo a booking"
         "{1} 已按第 {3} 行的“{2}”记账，第 {0} 行的 rollback 撤销不了已记的账";
@@ -147,7 +150,9 @@ impl Inquiry<'_> {
         let (dropped, rollback) = self.effect(other, &DROPS, self.last)?;
         (commit.operation == Operation::Commit).then(|| {
             let steps = [committed, rollback.step, dropped];
-            self.blame(&HALF_ROLLED_BACK, rollback.line, bank, Some(commit), &steps)
+            let is_retry = self.attempt_at(rollback.step) > Some(commit.step);
+            let words = if is_retry { &RETRY_ROLLS_BACK } else { &HALF_ROLLED_BACK };
+            self.blame(words, rollback.line, bank, Some(commit), &steps)
         })
     }
 
@@ -172,7 +177,9 @@ impl Inquiry<'_> {
             None if call.timed_out.is_some() => (&TIMEOUT_AS_REFUSAL, answer.line, call),
             None => (&NOT_UNDONE, answer.line, call),
         };
-        Some(self.blame(words, line, call.bank, Some(call), &[effect, answer.step]))
+        let mut blame = self.blame(words, line, call.bank, Some(call), &[effect, answer.step]);
+        blame.steps.extend(undo.and_then(|undo| undo.handled.first()));
+        Some(blame)
     }
 
     fn wrongly_confirmed(&self, answer: Returned) -> Option<Blame> {

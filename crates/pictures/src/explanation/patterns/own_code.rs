@@ -2,8 +2,7 @@
 
 use super::{Damage, Outline};
 use crate::engine::{bank_calls, blame};
-use crate::key_moments::KeyKind;
-use crate::protocols::commit::event::TIMES_OUT;
+use crate::key_moments::{KeyKind, KeyMoment};
 use crate::words::narrate;
 
 /// The most calls that are drawn only to show the way to the damage.
@@ -15,12 +14,11 @@ pub(super) fn blamed_line(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Opt
     let blame = blame::of(facts.run, damage.step)?;
     for step in blame.steps.iter().copied() {
         let events = facts.index.events_between(step, step);
-        if facts.index.node(step).is_some_and(|node| facts.is_store(node)) {
+        if events.is_empty() {
             outline.tell(step);
-            continue;
         }
+        let kind = KeyMoment::at(facts.run, step).map_or(KeyKind::Decision, |moment| moment.kind);
         for (_, event) in events {
-            let kind = if *event.verb == TIMES_OUT { KeyKind::Expiry } else { KeyKind::Decision };
             outline.say(step, kind, &narrate::event_sentence(facts.lang, &facts.names, event));
         }
     }

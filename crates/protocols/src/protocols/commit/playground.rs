@@ -1,6 +1,6 @@
 //! The playground of the Commit arena.
 
-use super::{SERVICE, words};
+use super::{GATEWAY, SERVICE, words};
 use crate::ledger::Settlement;
 use crate::protocols::Role;
 use crate::protocols::playground::{
@@ -43,7 +43,9 @@ pub(crate) static PLAYGROUND: Playground = Playground {
                     .payments
                     .into_iter()
                     .filter(|it| it.settlement == Settlement::Open);
-                open.any(|it| !it.bookings.is_empty()).then_some(SERVICE).into_iter().collect()
+                let has_begun = open
+                    .any(|transfer| transfer.bookings.iter().any(|booking| booking.at != GATEWAY));
+                has_begun.then_some(SERVICE).into_iter().collect()
             },
         },
         Try {
@@ -59,7 +61,20 @@ pub(crate) static PLAYGROUND: Playground = Playground {
                 "第一笔转账还没结束，就发起第二笔。",
             ),
             deed: Deed::Ask,
-            targets: waiting_customers,
+            targets: |world| {
+                let has_second = world.world().protocol().settings.offers(words::TRANSFERS.name);
+                if has_second { waiting_customers(world) } else { Vec::new() }
+            },
+        },
+        // Only three are offered, so this one appears where there is no second transfer.
+        Try {
+            id: "pause-bank",
+            text: Text::new(
+                "Pause a bank, so that it answers late.",
+                "暂停一家银行，让它的响应迟到。",
+            ),
+            deed: Deed::Pause,
+            targets: |world| world.nodes_as(Role::Bank),
         },
     ],
 };

@@ -19,8 +19,8 @@ pub const BEGINS: Rule = Rule("transfer");
 
 /// The default program, which has a mistake, and its cure.
 pub static EXAMPLES: &[Recipe] = &[
-    recipe!("undo-after-time-out", "Transfer: undo after a time-out", "转账：超时后撤销"),
-    recipe!("saga", "Cure: undo only after a refusal", "修复：被拒绝后才撤销"),
+    recipe!("undo-after-time-out", "A wrong transfer", "有错的转账"),
+    recipe!("saga", "A right transfer", "正确的转账"),
 ];
 
 const REFUSES_ALL: Text =
