@@ -2,7 +2,7 @@
 //!
 //! A tab replaces only what its own last session had.
 
-use super::format::{Record, Session};
+use super::format::{Record, Session, Workspace};
 use crate::json;
 use crate::lessons::plan::Plan;
 use crate::page::notice::Part;
@@ -77,6 +77,11 @@ pub(crate) fn merge(base: &str, shared: &str, mine: &str) -> String {
                     }
                 }
             }
+            (Record::Workspace(theirs), Some(at)) => {
+                if let Record::Workspace(own) = &mut mine.records[at] {
+                    add_lesson_work(base.workspace().unwrap_or(&Workspace::default()), theirs, own);
+                }
+            }
             (Record::Lesson(_), _) | (Record::Results(_), None) => {
                 mine.records.push(record.clone())
             }
@@ -104,6 +109,21 @@ fn planned_in(base: &Session) -> (String, usize) {
         _ => None,
     });
     saved.unwrap_or((empty.link(), empty.minutes))
+}
+
+/// Adds other tabs' answers, scores and fixes, for the lessons in which this tab never had any.
+fn add_lesson_work(base: &Workspace, theirs: &Workspace, own: &mut Workspace) {
+    for answers in &theirs.lesson_answers {
+        if !own.lesson_answers.iter().chain(&base.lesson_answers).any(|(id, _)| *id == answers.0) {
+            own.lesson_answers.push(answers.clone());
+        }
+    }
+    for score in &theirs.lesson_scores {
+        if !own.lesson_scores.iter().chain(&base.lesson_scores).any(|(id, ..)| *id == score.0) {
+            own.lesson_scores.push(score.clone());
+        }
+    }
+    own.fixes.merge(&base.fixes, &theirs.fixes);
 }
 
 /// Adds the votes that other tabs have counted since `base`.

@@ -333,6 +333,24 @@ fn no_tab_deletes_what_another_has_saved() {
 }
 
 #[test]
+fn answers_scores_and_fixes_outlive_a_tab_that_never_had_their_lesson() {
+    let mut shared = save(&State::new(Lang::En, true));
+    let (mut first, mut second) = (BrowserTab::open(&shared), BrowserTab::open(&shared));
+    let bookmark = first.0.run().lecture().unwrap().bookmark();
+    first.0.learn.answers.push(("the-herd".into(), bookmark));
+    first.0.learn.scores.push(("the-herd".into(), 1, 2));
+    first.does(Act::Follow("learn/double-spend/fix".into()), &mut shared);
+    first.does(Act::Predict(0), &mut shared);
+    second.does(Act::Follow("teach".into()), &mut shared);
+    let kept = BrowserTab::open(&shared).0.learn;
+    assert!(kept.answers == first.0.learn.answers && kept.scores == first.0.learn.scores);
+    assert!(shared.contains(&crate::json::write(&first.0.learn.fixes)) && !kept.fixes.is_empty());
+    first.0.learn.scores.clear();
+    first.does(Act::Step, &mut shared);
+    assert_eq!(BrowserTab::open(&shared).0.learn.scores, []);
+}
+
+#[test]
 fn a_tab_that_has_changed_nothing_leaves_the_shared_session_as_it_is() {
     let mut page = State::new(Lang::En, true);
     let idle = save(&page);

@@ -91,6 +91,15 @@ impl AttemptsByLesson {
         self.0.is_empty()
     }
 
+    /// Adds another tab's attempts in the lessons that this tab has none in, and had none in at `base`.
+    pub(crate) fn merge(&mut self, base: &AttemptsByLesson, theirs: &AttemptsByLesson) {
+        for new in theirs.0.iter().rev() {
+            if !self.0.iter().chain(&base.0).any(|own| own.subject.is_edition_of(&new.subject)) {
+                self.0.insert(0, new.clone());
+            }
+        }
+    }
+
     pub(super) fn get(&self, subject: &Subject) -> Option<&Attempts> {
         self.0.iter().find(|attempts| attempts.subject == *subject)
     }
