@@ -6,6 +6,7 @@ import { lintGutter, setDiagnostics } from "@codemirror/lint";
 import { Compartment, EditorState } from "@codemirror/state";
 import { EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
 import { languages } from "./languages.js";
+import { lineMarks } from "./marks.js";
 import { theme } from "./theme.js";
 
 const plainValue = Object.getOwnPropertyDescriptor(HTMLTextAreaElement.prototype, "value");
@@ -47,6 +48,7 @@ function diagnostics(area, doc) {
 /** Lists the settings that follow the text area's attributes. */
 const settings = (area) => [
   languages[area.dataset.language] ?? [],
+  lineMarks(area),
   EditorView.contentAttributes.of({
     "aria-label": area.getAttribute("aria-label") ?? "",
     "aria-invalid": area.getAttribute("aria-invalid") ?? "false",

@@ -43,6 +43,16 @@ const frame = EditorView.theme({
     textUnderlineOffset: "3px",
   },
   ".cm-lintPoint-error:after": { borderBottomColor: "var(--bad)" },
+  ".cm-ran": { "--mark": "var(--accent)" },
+  ".cm-noted": { "--mark": "var(--warn)", background: "var(--warn-soft)" },
+  ".cm-blamed": { "--mark": "var(--bad)", background: "var(--bad-soft)" },
+  "[data-note]": { boxShadow: "inset 3px 0 var(--mark)" },
+  "[data-note]::after": {
+    content: "attr(data-note)",
+    padding: "0 8px 0 1.5em",
+    color: "var(--mark)",
+    font: "600 0.9em var(--sans)",
+  },
   ".cm-tooltip": { maxWidth: "min(60ch, 90vw)", background: "var(--paper)", border: "1px solid var(--edge)" },
   ".cm-diagnostic-error": { borderLeftColor: "var(--bad)", font: "13.5px/1.5 var(--sans)" },
 });

@@ -6,6 +6,7 @@ use super::comparison::CompareMessage;
 use super::learn::fix::FixMessage;
 use super::state::{DisplayMode, LabAct, State};
 use super::table::TableSubject;
+use crate::lessons::levels::Level;
 
 /// A screen, or a panel that opens and closes. The variants are ordered from top to bottom.
 #[derive(Clone, Copy, PartialEq)]
@@ -13,6 +14,8 @@ pub(crate) enum Layer {
     /// A table of designs or protocols.
     Table(TableSubject),
     Homework,
+    /// A level of Repair the code.
+    Level(&'static Level),
     RushHour,
     /// A place's front page, or its editor.
     Home,
@@ -45,6 +48,7 @@ impl Layer {
             self,
             Layer::Table(_)
                 | Layer::Homework
+                | Layer::Level(_)
                 | Layer::RushHour
                 | Layer::Home
                 | Layer::WeakSpots
@@ -60,6 +64,7 @@ impl State {
         let layers = [
             self.table_shown().map(Layer::Table),
             self.shows_homework().then_some(Layer::Homework),
+            self.level_shown().map(Layer::Level),
             self.rush_shown().is_some().then_some(Layer::RushHour),
             self.screen.is_home.then_some(Layer::Home),
             self.weak_spots.shown.is_some().then_some(Layer::WeakSpots),

@@ -12,6 +12,7 @@ use super::learn::fix::FixMessage;
 use super::learn::review::ReviewMessage;
 use super::playground::choice::Choice;
 use super::playground::length::LengthMessage;
+use super::repair::RepairMessage;
 use super::route::Route;
 use super::rush::RushMessage;
 use super::settings::SliderMove;
@@ -37,6 +38,7 @@ pub(crate) enum Message {
     Fix(FixMessage),
     Review(ReviewMessage),
     Code(CodeMessage),
+    Repair(RepairMessage),
     /// The address bar has changed: by Back, Forward or a pasted link.
     Arrive(DisplayMode, String),
     /// Go to a step, also beyond the last one that was taken.
@@ -118,6 +120,7 @@ impl State {
     fn take(&mut self, message: Message) {
         match message {
             Message::Code(message) => self.in_code(message),
+            Message::Repair(message) => self.in_repair(message),
             Message::Act(act) => self.perform(act),
             Message::Playground(choice) => {
                 self.choose(choice);
@@ -195,6 +198,7 @@ impl State {
         self.renew_length_slider();
         self.judge_next();
         self.ask_for_table();
+        self.ask_for_checks();
         self.ask_for_dots();
         self.ask_for_interpreter();
         // Record progress. `note_review` precedes `note_stop`, so that a solved review is recorded as done.

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::layer::Layer;
 use super::notice::Notice;
+use super::repair;
 use super::route::Route;
 use super::run::Run;
 use super::state::{Dialog, DisplayMode, Lab, State};
@@ -93,6 +94,7 @@ impl State {
         let route = match self.top_screen() {
             Layer::Table(subject) => Some(subject.route()),
             Layer::Homework => self.homework_route(),
+            Layer::Level(level) => Some(Route::level(level)),
             Layer::RushHour => self.rush_route(),
             Layer::Home => None,
             Layer::WeakSpots => self.weak_spots_route(),
@@ -110,6 +112,7 @@ impl State {
                 [subject.title().say(lang), chapter].join(" · ")
             }
             Layer::Homework => homework::TITLE.say(lang).into(),
+            Layer::Level(level) => [level.title.say(lang), repair::TITLE.say(lang)].join(" · "),
             Layer::RushHour => rush::TITLE.say(lang).into(),
             Layer::Home => self.screen.place.title().say(lang).into(),
             Layer::WeakSpots => {
@@ -171,6 +174,12 @@ impl State {
                     self.notice = Some(Notice::Link(NO_HOMEWORK.say(self.lang).into()));
                 }
             }
+            Route::Repair(id) => {
+                if self.open_level(id).is_none() {
+                    self.go_home(Place::Learn);
+                    self.notice = Some(Notice::Link(UNKNOWN.say(self.lang).into()));
+                }
+            }
             Route::WeakSpots(place, entry, fault) => {
                 self.go(&Route::Run(*place, entry));
                 self.follow_to_weak_spots(fault);
@@ -204,6 +213,7 @@ impl State {
         self.dialog = None;
         self.tables.hides_home = false;
         self.learn.shows_homework = false;
+        self.learn.level = None;
         if place == Place::Playground
             && let Some(rush) = &mut self.rush
         {

@@ -8,6 +8,7 @@
 //! | `learn/double-spend/fix` | its Fix it |
 //! | `learn/locks/table` | a chapter's table of designs |
 //! | `learn/homework/locks-break.balance-fix` | exercises as homework |
+//! | `learn/repair/two-phase` | a level of Repair the code; without its id, the first unsolved one |
 //! | `playground/lock/table` | the table of an arena's protocols |
 //! | `playground/agree/raft` | a run; other places have theirs too |
 //! | `playground/lock/redis/rush-hour?loss=2` | its rush hour, with the options of `faultline rush-hour` |
@@ -47,6 +48,8 @@ pub(crate) enum Route {
     Rush(String),
     /// The short names of exercises, not yet validated.
     Homework(String),
+    /// A level's id, not yet validated.
+    Repair(String),
 }
 
 pub(super) const WEAK_SPOTS: &str = "weak-spots";
@@ -108,6 +111,7 @@ impl Route {
                 return Some(Route::Protocols(arena));
             }
             ["learn", "homework", tasks] => return Some(Route::Homework((*tasks).into())),
+            ["learn", "repair", id @ ..] => return Some(Route::Repair(id.concat())),
             ["learn", rest @ ..] => (Place::Learn, rest),
             ["playground", rest @ ..] => (Place::Playground, rest),
             ["code"] => (Place::Code(Editor::Sql), &[][..]),
@@ -163,7 +167,7 @@ impl Route {
             | Route::Lesson { place, .. }
             | Route::Run(place, _)
             | Route::WeakSpots(place, ..) => *place,
-            Route::Table(_) | Route::Homework(_) => Place::Learn,
+            Route::Table(_) | Route::Repair(_) | Route::Homework(_) => Place::Learn,
             Route::Protocols(_) | Route::Rush(_) => Place::Playground,
         }
     }
@@ -178,6 +182,7 @@ impl Route {
             | Route::Run(..)
             | Route::Table(_)
             | Route::Protocols(_)
+            | Route::Repair(_)
             | Route::Homework(_) => {}
         }
         self
@@ -214,6 +219,8 @@ impl fmt::Display for Route {
             Route::Lesson { id, part, .. } => write!(f, "/{id}/{part}"),
             Route::Table(chapter) => write!(f, "/{}/table", chapter.id),
             Route::Protocols(arena) => write!(f, "/{}/table", arena.id),
+            Route::Repair(id) if id.is_empty() => f.write_str("/repair"),
+            Route::Repair(id) => write!(f, "/repair/{id}"),
             Route::Homework(tasks) => write!(f, "/homework/{tasks}"),
             Route::Rush(text) => {
                 let (protocol, options) = split_options(text);

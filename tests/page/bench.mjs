@@ -429,8 +429,32 @@ async function homework(site) {
   await close();
 }
 
+/** Presses the button that checks a level: the time until the pass is shown. */
+const timeToPass = (button) =>
+  new Promise((done) => {
+    const began = performance.now();
+    const frame = () => (document.querySelector(".checks.passed") ? done(performance.now() - began) : requestAnimationFrame(frame));
+    button.click();
+    frame();
+  });
+
+/** The solutions of a saga and of two-phase commit, each as the first check of a new page. */
+async function repair(site) {
+  console.log("All four checks of a right transfer:");
+  for (const level of ["undo", "two-phase"]) {
+    const times = [];
+    for (let round = 0; round < SEARCHES; round++) {
+      const { page, close } = await site.open({ first: true, path: `#learn/repair/${level}` });
+      for (const name of ["Hint", "Next hint", "Solution", "Put it in the editor"]) await page.getByRole("button", { name, exact: true }).click();
+      times.push(await page.locator(".code-buttons .primary").evaluate(timeToPass));
+      await close();
+    }
+    row(`${level} (budget 2,000 ms)`, times);
+  }
+}
+
 const hand = (site) => heldFault(site, { row, at });
-const PARTS = { hand, visits: firstVisits, lighthouse: speedScores, frames: longRun, cluster: liveCluster, searches, fixes, rush: rushHour, spots: weakSpots, class: handIns, homework };
+const PARTS = { hand, visits: firstVisits, lighthouse: speedScores, frames: longRun, cluster: liveCluster, searches, fixes, repair, rush: rushHour, spots: weakSpots, class: handIns, homework };
 const chosen = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(PARTS);
 if (!chosen.every((name) => name in PARTS)) throw new Error(`the parts are: ${Object.keys(PARTS).join(", ")}`);
 

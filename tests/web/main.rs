@@ -14,6 +14,7 @@ mod hand;
 mod lessons;
 mod links;
 mod locks;
+mod repair;
 mod sessions;
 mod stepping;
 mod teaching;

@@ -4,6 +4,7 @@ use super::{Editors, own};
 use crate::engine::script::Unmet;
 use crate::page::notice::Notice;
 use crate::page::place::{Editor, Place};
+use crate::page::repair::Checks;
 use crate::page::run::Run;
 use crate::page::scripts::{self, Trouble};
 use crate::page::state::{Lab, State};
@@ -57,7 +58,7 @@ impl Editors {
     }
 }
 
-fn is_changed_by_hand(run: &Run) -> bool {
+pub(crate) fn is_changed_by_hand(run: &Run) -> bool {
     run.can_undo() || run.look().branches().len() > 1
 }
 
@@ -75,6 +76,24 @@ impl State {
             && !is_changed_by_hand(self.run())
     }
 
+    /// Returns the transfer that the open editor has submitted. Its answer comes from the checks, not from a sheet.
+    pub(crate) fn submitted_transfer(&self) -> Option<&str> {
+        let editor = self.editor_shown().filter(|editor| *editor == Editor::Python)?;
+        self.answer_in(editor).filter(|answer| answer.run.is_transfer()).map(|answer| &*answer.text)
+    }
+
+    /// Goes from a transfer's run to its checks: in its level, or else under Your code.
+    #[inline(never)]
+    pub(crate) fn check_run(&mut self) {
+        if let Some(level) = self.back_to_level() {
+            return self.go(&level);
+        }
+        let (editor, run) = (Editor::Python, self.run().copy_at_last_step());
+        self.edit_run(editor);
+        let text = self.text_in(editor).into();
+        self.answer_beside(Opened { editor, text, run, unmet: Vec::new() });
+    }
+
     pub(super) fn watch(&mut self, opened: &Opened) {
         self.enter_place(Place::Code(opened.editor));
         let exercise =
@@ -89,8 +108,11 @@ impl State {
     /// faults with the program of `run` instead.
     pub(crate) fn bring(&mut self, run: Run, exercise: Option<Run>) {
         let program = |run: &Run| run.look().setup().settings.program_in(Language::Python).cloned();
-        let exercise =
-            exercise.filter(|old| old.script_to_cure().is_some() && program(old).is_some());
+        let exercise = exercise.filter(|old| {
+            old.script_to_cure().is_some()
+                && program(old).is_some()
+                && old.is_transfer() == run.is_transfer()
+        });
         let Some((exercise, cure)) = exercise.zip(program(&run)) else {
             return self.open_anew(run);
         };
@@ -102,6 +124,7 @@ impl State {
 
     pub(super) fn answer_beside(&mut self, opened: Opened) {
         self.watch(&opened);
+        self.checks.forget(Checks::YOUR_CODE);
         self.screen.is_home = true;
         let answer =
             EditorAnswer { text: opened.text, run: self.run().clone(), sheet: Lab::default() };
@@ -124,6 +147,7 @@ impl State {
             // A run that was changed in the player stays, since Forward leads to it.
             None if self.shows_own_run() => {}
             None => self.show_run(at),
+            Some(_) if run.is_transfer() => self.lab.put_away(),
             Some(question) if !sheet.is_open() => {
                 // The current run stays, since Forward leads to it.
                 let shown = std::mem::replace(&mut self.at, at);

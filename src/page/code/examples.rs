@@ -1,7 +1,7 @@
 //! The texts that each editor offers to begin from.
 
 use crate::page::place::Editor;
-use crate::protocols::program::recipes;
+use crate::protocols::program::{recipes, transfer};
 use crate::protocols::wallet::{self, source::FILES};
 use crate::words::{Lang, Text, narrate};
 
@@ -28,15 +28,17 @@ pub(super) fn examples(editor: Editor, lang: Lang) -> Vec<Example> {
             let title = |name| narrate::protocol_title(lang, &wallet::ARENA, name);
             files.map(|file| Example { title: title(file.name), text: file.text }).collect()
         }
-        Editor::Python => {
-            recipes::ALL.iter().map(|recipe| example(recipe.title, recipe.text)).collect()
-        }
+        Editor::Python => recipes::ALL
+            .iter()
+            .chain(transfer::EXAMPLES)
+            .map(|recipe| example(recipe.title, recipe.text))
+            .collect(),
         Editor::Script => SCRIPTS.map(|(title, text)| example(title, text)).into(),
     }
 }
 
 pub(super) fn is_built_in(text: &str) -> bool {
     FILES.iter().any(|file| file.text == text)
-        || recipes::ALL.iter().any(|recipe| recipe.text == text)
+        || recipes::ALL.iter().chain(transfer::EXAMPLES).any(|recipe| recipe.text == text)
         || SCRIPTS.iter().any(|(_, script)| *script == text)
 }

@@ -20,7 +20,7 @@ use crate::lab::Command;
 use crate::protocols::program::Language;
 use crate::protocols::settings::Setting;
 use answer::EditorAnswer;
-pub(crate) use answer::Opened;
+pub(crate) use answer::{Opened, is_changed_by_hand};
 
 /// The state of Your code. The typed script and program and the spare texts are public fields of [`State`].
 #[derive(Clone, Default, PartialEq)]

@@ -10,6 +10,7 @@ use crate::judge::cannot_tell;
 use crate::ledger::Law;
 use crate::page::run::Run;
 use crate::page::scripts::{self, Trouble};
+use crate::protocols::program::transfer::is_transfer;
 use crate::protocols::settings::Setting;
 use crate::protocols::wallet;
 use crate::words::text::fill;
@@ -28,7 +29,13 @@ pub fn open(lang: Lang, program: &str) -> Result<Run, Trouble> {
 
 pub(super) fn open_python(lang: Lang, program: &str, settings: &[Setting]) -> Result<Run, Trouble> {
     let open = |script: &str| scripts::open(lang, script).map_err(|mut all| all.swap_remove(0));
+    // The settings come from the twin of a lock.
+    let settings = if is_transfer(program) { &[] } else { settings };
     let (run, _) = open(&script_with(program, settings))?;
+    if run.is_transfer() {
+        // Its checks report the errors.
+        return Ok(run);
+    }
     let other = script_that_fits(run.look().setup());
     let run = other.map_or(Ok(run), |script| open(&script).map(|it| it.0))?;
     let failure = failure_in(&run.look());

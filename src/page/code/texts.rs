@@ -7,7 +7,7 @@ use crate::lessons;
 use crate::page::place::{Editor, Place};
 use crate::page::scripts;
 use crate::page::state::{Dialog, State};
-use crate::protocols::program::{Language, recipes};
+use crate::protocols::program::{Language, recipes, transfer};
 use crate::protocols::wallet;
 
 /// A spare text as its editor offers it.
@@ -132,11 +132,12 @@ impl State {
             Editor::Sql => (*setup.entry.arena == wallet::ARENA)
                 .then(|| wallet::text_of(setup.entry.id, &setup.settings).into()),
             Editor::Python => (setup.entry.knobs.language() == Some(Language::Python)).then(|| {
-                setup
-                    .settings
-                    .program()
-                    .map_or(recipes::ALL[0].text, |program| program.source())
-                    .into()
+                let default = if self.run().is_transfer() {
+                    &transfer::EXAMPLES[0]
+                } else {
+                    &recipes::ALL[0]
+                };
+                setup.settings.program().map_or(default.text, |program| program.source()).into()
             }),
             Editor::Script if self.shows_answered_script() => {
                 Some(self.answer_in(editor)?.text.clone())

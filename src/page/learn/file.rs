@@ -5,14 +5,15 @@ use serde::{Deserialize, Serialize};
 use super::progress::Stops;
 use crate::encoding::as_utf8;
 use crate::page::place::Place;
+use crate::page::repair::Repairs;
 use crate::page::state::State;
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
 use crate::{json, lessons};
 
 pub(super) const NAME: &str = "faultline-progress.json";
-/// The maximum file size: ten times the size of the progress in all lessons.
-pub(super) const MOST_BYTES: usize = 64 * 1024;
+/// The maximum file size: room for a draft of the largest size in every level.
+pub(super) const MOST_BYTES: usize = 8 * 1024 * 1024;
 const FORMAT: &str = "faultline-progress";
 const VERSION: u32 = 1;
 
@@ -22,6 +23,8 @@ struct ProgressFile {
     version: u32,
     done: Vec<String>,
     stops: Stops,
+    #[serde(default, skip_serializing_if = "Repairs::is_empty")]
+    repairs: Repairs,
 }
 
 /// The one field that is read in a file of any version.
@@ -46,6 +49,8 @@ pub(super) struct Added {
     pub(super) begun: usize,
     /// The number of lessons that this page lacks. Their progress is still kept.
     pub(super) unknown: usize,
+    /// The number of changed levels of Repair the code.
+    pub(super) levels: usize,
 }
 
 /// Tells whether a text is meant as a progress file, even a damaged one.
@@ -67,9 +72,11 @@ fn read(bytes: Vec<u8>) -> Result<ProgressFile, FileError> {
 }
 
 impl State {
-    pub(super) fn progress_file(&self) -> String {
+    pub(in crate::page) fn progress_file(&self) -> String {
         let (done, stops) = (self.done.clone(), self.learn.stops.clone());
-        json::write(&ProgressFile { format: FORMAT.into(), version: VERSION, done, stops }) + "\n"
+        let repairs = self.learn.repairs.to_store();
+        json::write(&ProgressFile { format: FORMAT.into(), version: VERSION, done, stops, repairs })
+            + "\n"
     }
 
     /// Adds a file's progress to this browser's, and shows the result on the map.
@@ -83,7 +90,8 @@ impl State {
     fn add_progress(&mut self, progress: ProgressFile) -> Added {
         let before = self.learn.stops.clone();
         self.learn.stops.add(progress.stops);
-        let mut added = Added::default();
+        let levels = self.learn.repairs.merge(&Repairs::default(), &progress.repairs);
+        let mut added = Added { levels, ..Added::default() };
         let mut count = |id: &str, is_done| match lessons::find(id) {
             None => added.unknown += 1,
             Some(_) if is_done => added.done += 1,
@@ -118,12 +126,16 @@ impl Added {
             " Lessons that this page does not have are kept too ({}).",
             "另有 {} 课本页面没有，进度也已保留。",
         );
+        const LEVELS: Text =
+            Text::new(" Levels of Repair the code: {} updated.", "“修复代码”有 {} 关已更新。");
         if self == Added::default() {
             return NOTHING.say(lang).into();
         }
         let unknown = if self.unknown > 0 { UNKNOWN.say(lang) } else { "" };
         let numbers = [self.done, self.begun, self.unknown].map(|number| number.to_string());
+        let levels = if self.levels > 0 { LEVELS.say(lang) } else { "" };
         fill(&[ADDED.say(lang), unknown].concat(), &numbers)
+            + &fill(levels, &[self.levels.to_string()])
     }
 }
 
@@ -136,8 +148,8 @@ impl FileError {
                 "浏览器无法读取这个文件。请把它复制到本机，再打开一次。",
             ),
             FileError::TooLarge => Text::new(
-                "That file is too large: a progress file has at most {1} KB. Choose the {0} that you saved.",
-                "文件太大：进度文件不超过 {1} KB。请选择之前保存的 {0}。",
+                "That file is too large: a progress file has at most {1} MB. Choose the {0} that you saved.",
+                "文件太大：进度文件不超过 {1} MB。请选择之前保存的 {0}。",
             ),
             FileError::NoProgress => Text::new(
                 "That is not a progress file. Choose the {0} that you saved. Lesson files open under Teach.",
@@ -152,6 +164,7 @@ impl FileError {
                 "这个文件来自更新版本的 Faultline。请升级并刷新页面，再打开一次。",
             ),
         };
-        fill(text.say(lang), &[NAME, &(MOST_BYTES / 1024).to_string()]) + UNCHANGED.say(lang)
+        fill(text.say(lang), &[NAME, &(MOST_BYTES / (1024 * 1024)).to_string()])
+            + UNCHANGED.say(lang)
     }
 }

@@ -21,11 +21,13 @@ pub(crate) mod your_turn;
 
 use serde::{Deserialize, Serialize};
 
+use super::repair::Repairs;
 use super::state::State;
 use super::teach::homework::Homework;
 use crate::engine::weak_spots::Spot;
 use crate::kernel::Span;
 use crate::lessons::Bookmark;
+use crate::lessons::levels::Level;
 
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct Learn {
@@ -38,6 +40,9 @@ pub(crate) struct Learn {
     pub(crate) homework: Homework,
     /// Whether the home shows the homework in place of the map.
     pub(crate) shows_homework: bool,
+    pub(crate) repairs: Repairs,
+    /// The level that the home shows in place of the map.
+    pub(crate) level: Option<&'static Level>,
     /// The result of opening a progress file, until the map is left.
     opened: Option<Result<file::Added, file::FileError>>,
 }

@@ -167,7 +167,7 @@ impl State {
         match challenged.or(self.run().guide.lesson.as_deref()) {
             Some(id) if Some(id) == open_id => Some(Act::LessonHere),
             Some(id) => Some(Act::Follow(self.way_into(lessons::find(id)?.id).to_string())),
-            None if self.table_of_run().is_some() => None,
+            None if self.table_of_run().is_some() || self.back_to_level().is_some() => None,
             // A run found by a lesson's tools belongs to the same place as the lesson.
             None => (open?.place == self.run().place).then_some(Act::LessonHere),
         }

@@ -38,6 +38,9 @@ pub(crate) struct Guide {
     /// The names and values of the switches that the learner has flipped. No task sets them back.
     #[serde(rename = "switches")]
     pub(crate) flipped: Vec<(String, String)>,
+    /// The id of the level, or `Checks::YOUR_CODE`, whose checks have found the run.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) checked: Option<String>,
 }
 
 impl Guide {

@@ -19,6 +19,7 @@ use crate::page::learn::progress::Stops;
 use crate::page::notice::{Part, Unreadable};
 use crate::page::pace::Speed;
 use crate::page::place::Screen;
+use crate::page::repair::Repairs;
 use crate::page::rush::saved::SavedRush;
 use crate::page::state::{State, Tab, Theme};
 use crate::page::teach::class::Stage;
@@ -62,23 +63,29 @@ pub(super) enum Record {
     OtherSide(usize, SavedTimeline),
 }
 
-/// A student's homework, and a trainer's titles and hand-ins.
+/// A student's homework and levels, and a trainer's titles and hand-ins.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub(super) struct Coursework {
     pub homework: Homework,
+    #[serde(skip_serializing_if = "Repairs::is_empty")]
+    pub repairs: Repairs,
     pub titles: Titles,
     pub marking: Marking,
 }
 
 impl Coursework {
     fn is_empty(&self) -> bool {
-        self.homework.is_empty() && self.titles.is_empty() && self.marking.is_empty()
+        self.homework.is_empty()
+            && self.repairs.is_empty()
+            && self.titles.is_empty()
+            && self.marking.is_empty()
     }
 
     /// Adds what another tab has done since `base`.
     pub(super) fn merge(&mut self, base: &Coursework, theirs: &Coursework) {
         self.homework.merge(&base.homework, &theirs.homework);
+        self.repairs.merge(&base.repairs, &theirs.repairs);
         self.marking.merge(&base.marking, &theirs.marking);
         if self.titles == base.titles {
             self.titles.clone_from(&theirs.titles);
@@ -199,7 +206,7 @@ pub(super) struct Workspace {
     pub recent_runs: Vec<usize>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rush_hour: Option<SavedRush>,
-    /// The address of the table or homework that is shown instead of a place's home.
+    /// The address of the table, homework or level that is shown instead of a place's home.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub over_map: Option<String>,
 }

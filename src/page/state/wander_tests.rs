@@ -33,6 +33,7 @@ fn reloaded(page: &State) -> State {
     assert_eq!(again.notice, None, "{}", saved::save(page));
     assert_eq!((runs(&again), again.route()), (runs(page), page.route()));
     assert_eq!((&again.done, &again.draft, &again.code), (&page.done, &page.draft, &page.code));
+    assert_eq!(again.learn.repairs, page.learn.repairs);
     assert_eq!(again.ways(), page.ways());
     assert_eq!(again.attempts(), page.attempts());
     again

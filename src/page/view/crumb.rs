@@ -5,11 +5,11 @@ use yew::prelude::*;
 use super::context::Link;
 use crate::lessons::chapters::{self, Position};
 use crate::page::place::Place;
-use crate::page::playground;
 use crate::page::route::Route;
 use crate::page::rush::view::BACK;
 use crate::page::state::State;
 use crate::page::teach::homework::view::student;
+use crate::page::{playground, repair};
 use crate::words::text::fill;
 use crate::words::{Text, rush};
 
@@ -26,6 +26,9 @@ pub(crate) fn crumb(state: &State) -> Html {
     }
     if let Some(rush) = state.back_to_rush() {
         return way_back(rush, BACK.say(lang));
+    }
+    if let Some(level) = state.back_to_level() {
+        return way_back(level, repair::view::BACK.say(lang));
     }
     if let Some(homework) = state.back_to_homework() {
         return way_back(homework, student::BACK.say(lang));

@@ -9,7 +9,7 @@ use crate::page::place::Place;
 use crate::page::route::Route;
 use crate::page::state::{Act, State};
 use crate::page::teach::homework::view::student;
-use crate::page::{code, learn, playground, rush, table, teach};
+use crate::page::{code, learn, playground, repair, rush, table, teach};
 
 /// Draws the open place's home, unless the place shows the player.
 #[hook]
@@ -64,6 +64,7 @@ pub(crate) fn content(state: &State, act: &Callback<Act>) -> Html {
             table::view::screen(state, shown)
         }
         (Layer::Homework, _) => student::screen(state),
+        (Layer::Level(level), _) => repair::view::screen(state, level),
         (Layer::RushHour, _) if let Some(shown) = &state.rush => rush::view::screen(state, shown),
         (_, Place::Learn) => learn::view::home(state),
         (_, Place::Playground) => playground::view::home(state, act),

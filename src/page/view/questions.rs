@@ -38,7 +38,7 @@ pub(super) fn run_head(state: &State, facts: &BoardProps) -> Html {
         && state.is_free();
     html! {
         <div class={classes!("verdict-row", state.map_behind_undo().map(|_| "from-map"))}>
-            <Link to={Route::Home(state.screen.place)}>{ state.title_of_run() }</Link>
+            <Link to={state.back_to_level().unwrap_or(Route::Home(state.screen.place))}>{ state.title_of_run() }</Link>
             { verdict }
             if state.run().can_undo() {
                 <button type="button" name="undo" onclick={on_click(&facts.act, Act::Play(PlayAct::Undo))}>{ UNDO.say(state.lang) }</button>

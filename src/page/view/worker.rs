@@ -81,11 +81,11 @@ pub fn use_worker(lab: &Lab, act: &Callback<Act>) {
     use_worker_for(lab, Default::default(), act);
 }
 
-/// Sends the new requests of `lab` to the worker, and also the `requests` of Fix it, Rush hour,
+/// Sends the new requests of `lab` to the worker, and also the `requests` of Fix it, Repair the code, Rush hour,
 /// Weak spots, Settings and Compare with….
 #[hook]
-pub(super) fn use_worker_for(lab: &Lab, requests: [Option<Rc<str>>; 5], act: &Callback<Act>) {
-    let [fix, rush, spots, tracks, rivals] = requests;
+pub(super) fn use_worker_for(lab: &Lab, requests: [Option<Rc<str>>; 6], act: &Callback<Act>) {
+    let [fix, rush, spots, tracks, rivals, checks] = requests;
     let (connection, act) = (use_mut_ref(|| None::<WorkerConnection>), act.clone());
     let send = move |text: Rc<str>| {
         if post(&mut connection.borrow_mut(), &text, &act).is_none() {
@@ -99,6 +99,7 @@ pub(super) fn use_worker_for(lab: &Lab, requests: [Option<Rc<str>>; 5], act: &Ca
     use_effect_with(spots, send_request.clone());
     use_effect_with(tracks, send_request.clone());
     use_effect_with(rivals, send_request.clone());
+    use_effect_with(checks, send_request.clone());
     use_effect_with(rush, send_request);
     let last_sent = use_mut_ref(|| 0);
     let outgoing: Vec<_> = lab.outgoing(*last_sent.borrow()).collect();

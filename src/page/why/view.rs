@@ -85,7 +85,10 @@ fn use_advice(why: &Rc<OpenWhy>) -> String {
     let (keep, explanation) = (answer.setter(), Rc::clone(&why.explanation));
     use_effect_with(Rc::clone(&explanation), move |explanation| {
         let (run, explanation) = (why.asked.look(), Rc::clone(explanation));
-        if why.law.is_some() && run.setup().settings.program_in(Language::Python).is_some() {
+        if why.law.is_some()
+            && !why.asked.is_transfer()
+            && run.setup().settings.program_in(Language::Python).is_some()
+        {
             let shown = Shown {
                 title: String::new(),
                 script: scripts::whole(&run),

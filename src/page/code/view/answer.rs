@@ -23,7 +23,7 @@ const TO_GET: Text = Text::new("What you get", "会得到什么");
 const DETAILS: Text = Text::new("Good to know", "补充说明");
 const PRIVATE: Text = Text::new("Nothing leaves your browser.", "所有内容都不会离开你的浏览器。");
 const OUT_OF_DATE: Text = Text::new("Out of date", "结果已过时");
-const OLDER: Text = Text::new(
+pub(crate) const OLDER: Text = Text::new(
     "This answer is about an earlier text. Press “{}” for a new one.",
     "这是修改之前的结果。点“{}”可以更新。",
 );

@@ -54,6 +54,19 @@ pub fn CodeArea(props: &CodeAreaProps) -> Html {
     }
 }
 
+/// Marks lines in the editor. Each line of `marks` has a line number, a kind (`ran`, `noted` or `blamed`) and a note.
+/// This is a hook because [`CodeAreaProps`] is released, and cannot grow.
+#[hook]
+pub(crate) fn use_line_marks(area: &NodeRef, marks: &str) {
+    let area = area.clone();
+    use_effect_with(marks.to_owned(), move |marks| {
+        if let Some(area) = area.cast::<HtmlTextAreaElement>() {
+            // Fails only for an invalid name.
+            let _ = area.set_attribute("data-marks", marks);
+        }
+    });
+}
+
 /// Selects a line, counted from 1, and moves the focus there.
 pub(super) fn select_line(area: &HtmlTextAreaElement, line: usize) {
     let text = area.value();

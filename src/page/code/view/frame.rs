@@ -5,7 +5,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use super::area::{CodeArea, select_line};
+use super::area::{CodeArea, select_line, use_line_marks};
 use super::loading::loading;
 use super::markers::Markers;
 use super::outline::Outline;
@@ -30,7 +30,7 @@ use crate::words::{Lang, Text, Ui, narrate};
 
 const EDITORS: Text = Text::new("Editors", "编辑器");
 const EXAMPLES: Text = Text::new("Examples", "示例");
-const ANSWER: Text = Text::new("Answer", "结果");
+pub(crate) const ANSWER: Text = Text::new("Answer", "结果");
 const SPARE: Text = Text::new("Your earlier text, {} lines:", "你之前写的内容，共 {} 行：");
 const SPARE_LINE: Text = Text::new("Your earlier text:", "你之前写的内容：");
 const RESTORE: Text = Text::new("Bring it back", "恢复");
@@ -51,6 +51,8 @@ const LEAVE: Text = Text::new("Leave the exercise", "退出练习");
 pub(super) struct EditorFrameProps {
     pub(super) editor: Editor,
     pub(super) text: AttrValue,
+    /// The marked lines, for `use_line_marks`.
+    pub(super) marks: String,
     pub(super) spare: Vec<SpareText>,
     pub(super) is_exercise: bool,
     pub(super) settings: Vec<Setting>,
@@ -70,6 +72,7 @@ pub(super) fn EditorFrame(props: &EditorFrameProps) -> Html {
     let (lang, act, send) = (use_lang(), use_act(), use_send().reform(Message::Code));
     let (area, answer, main_button) = (use_node_ref(), use_node_ref(), use_shortcut());
     let loaded = use_loaded(editor.language());
+    use_line_marks(&area, &props.marks);
     let refused = use_state(|| None::<Refusal>);
     let checked = use_memo((text.clone(), lang), |(text, lang)| match editor {
         Editor::Script => match scripts::read(*lang, text) {
@@ -211,7 +214,7 @@ fn select_mistake(area: &HtmlTextAreaElement, troubles: &[Trouble]) {
 
 /// Returns the reference for the button that Ctrl+Enter and Cmd+Enter press.
 #[hook]
-fn use_shortcut() -> NodeRef {
+pub(crate) fn use_shortcut() -> NodeRef {
     let button = use_node_ref();
     use_effect_with(button.clone(), |button| {
         let (button, document) = (button.clone(), gloo::utils::document());

@@ -18,7 +18,7 @@ const NO_SQL: Text = Text::new(
     "SQL 解析器加载失败。请检查网络。",
 );
 
-pub(super) fn loading(
+pub(crate) fn loading(
     lang: Lang,
     language: Language,
     loaded: &UseStateHandle<Option<bool>>,

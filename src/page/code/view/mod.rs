@@ -1,10 +1,10 @@
 //! The components of Your code.
 
-mod answer;
+pub(crate) mod answer;
 pub mod area;
-mod frame;
+pub(crate) mod frame;
 pub mod listing;
-mod loading;
+pub(crate) mod loading;
 mod markers;
 mod outline;
 mod snippets;
@@ -14,15 +14,26 @@ mod words;
 use yew::prelude::*;
 
 use crate::page::place::Editor;
+use crate::page::repair::view::{line_marks, transfer_answer};
 use crate::page::route::Route;
 use crate::page::state::{Act, State};
+use crate::protocols::program::transfer::is_transfer;
 use frame::EditorFrame;
 
 pub(crate) fn home(editor: Editor, state: &State, act: &Callback<Act>) -> Html {
-    let spare = state.offers(editor);
-    let is_exercise = editor == Editor::Python && state.editors.exercise.is_some();
-    let settings = state.editors.settings[editor as usize].clone();
-    let fixed = state.lesson_edited_in(editor).map(|at| &state.runs[at]);
+    let (text, spare) = (state.text_in(editor), state.offers(editor));
+    let is_transfer = editor == Editor::Python && is_transfer(text);
+    let is_exercise = editor == Editor::Python
+        && state.editors.exercise.as_ref().is_some_and(|run| run.is_transfer() == is_transfer);
+    // A lock's settings and lesson do not apply to a transfer.
+    let (settings, fixed) = if is_transfer {
+        (Vec::new(), None)
+    } else {
+        (
+            state.editors.settings[editor as usize].clone(),
+            state.lesson_edited_in(editor).map(|at| &state.runs[at]),
+        )
+    };
     let lesson = fixed.and_then(|run| {
         Some((run.lecture()?.lesson().title(state.lang).to_owned(), Route::of_run(run.place, run)))
     });
@@ -32,8 +43,8 @@ pub(crate) fn home(editor: Editor, state: &State, act: &Callback<Act>) -> Html {
     let shows_script = editor == Editor::Script && state.shows_answered_script() && is_first_run;
     let step = if shows_script { state.run().look().position() } else { 0 };
     html! {
-        <EditorFrame key={editor as usize} {editor} text={state.text_in(editor).to_owned()} {spare} {is_exercise} {settings} {lesson} {way_back} {step}>
-            { answer::answer(editor, state, act) }
+        <EditorFrame key={editor as usize} {editor} text={text.to_owned()} marks={line_marks(state, text)} {spare} {is_exercise} {settings} {lesson} {way_back} {step}>
+            if is_transfer { { transfer_answer(state, text) } } else { { answer::answer(editor, state, act) } }
         </EditorFrame>
     }
 }

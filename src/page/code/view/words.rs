@@ -67,9 +67,10 @@ static PYTHON: EditorTexts = EditorTexts {
     title: Text::new("Test your own Python", "测试你自己的 Python 代码"),
     to_write: Text::new(
         "Paste your code and define `pay(order)`. Each worker calls it with the order’s number. To return means \
-         “paid”; after `return False` or an exception, the gateway asks again.",
+         “paid”; after `return False` or an exception, the gateway asks again. For a commit protocol, define \
+         `transfer(id)` instead.",
         "贴上你的代码，并定义 `pay(order)`。每个 worker 都会用订单号调用它。正常返回表示“已付款”；\
-         返回 `False` 或抛出异常时，网关会再次派单。",
+         返回 `False` 或抛出异常时，网关会再次派单。要写提交协议，请改为定义 `transfer(id)`。",
     ),
     to_get: Text::new(
         "A search puts your code through crashes, pauses and lost messages. You get a run in which the payment goes \

@@ -8,6 +8,7 @@ use crate::lessons::{LessonState, Outcome};
 use crate::page::comparison::CompareMessage;
 use crate::page::learn::LearnMessage;
 use crate::page::message::Message;
+use crate::page::repair::view::link_from_lesson;
 use crate::page::route::Route;
 use crate::page::state::{Act, PlayAct, State};
 use crate::page::view::board::marked_headline;
@@ -112,6 +113,8 @@ pub(super) fn ways_on(
     let (lang, lesson) = (state.lang, lecture.lesson());
     let has_cure = lecture.is_cured_at_end();
     let invites = is_last(state, lecture) && lesson.is_introduction();
+    let is_alone = state.course_overview().is_some();
+    let level = if is_alone { link_from_lesson(lang, lesson.id) } else { None };
     (next.is_some() || has_cure || invites).then(|| html! {
         <div class="story-end">
             if has_cure || invites {
@@ -126,6 +129,7 @@ pub(super) fn ways_on(
                     if let Some(route) = Route::rush_after(lecture) {
                         <button type="button" class="link" name="to-rush" onclick={on_click(act, Act::Follow(route.to_string()))}>{ rush::TITLE.say(lang) }</button>
                     }
+                    { level }
                     if has_cure {
                         <BothTimelines />
                     }

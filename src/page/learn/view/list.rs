@@ -46,17 +46,23 @@ pub(super) fn row(state: &State, lesson: &'static Lesson, more: Html) -> Html {
                     if let Some(label) = label { { " " }<span class="map-tag">{ label.say(lang) }</span> }
                 </small>
                 <span class="map-minutes">{ (ui.minutes)(lesson.minutes()) }</span>
-                if state.has_done(id) {
-                    <span class="map-tick done" role="img" aria-label={ui.done}>{ icon(Icon::Good) }</span>
-                } else if state.learn.stops.within(id).is_some() {
-                    <span class="map-tick begun" role="img" aria-label={BEGUN.say(lang)} />
-                } else {
-                    <span class="map-tick" />
-                }
+                { tick(lang, state.has_done(id), state.learn.stops.within(id).is_some()) }
             </Link>
             if lesson.script.task.challenge.is_some() && !lesson.is_own() { <ChallengeButton {id} title={lesson.title(lang)} /> }
             { more }
         </li>
+    }
+}
+
+pub(crate) fn tick(lang: Lang, is_done: bool, is_begun: bool) -> Html {
+    html! {
+        if is_done {
+            <span class="map-tick done" role="img" aria-label={Ui::of(lang).done}>{ icon(Icon::Good) }</span>
+        } else if is_begun {
+            <span class="map-tick begun" role="img" aria-label={BEGUN.say(lang)} />
+        } else {
+            <span class="map-tick" />
+        }
     }
 }
 

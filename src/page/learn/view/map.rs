@@ -10,6 +10,7 @@ use super::list::{fold, rows};
 use super::{progress, table};
 use crate::lessons;
 use crate::lessons::chapters::{CHAPTERS, Chapter};
+use crate::page::repair;
 use crate::page::state::State;
 use crate::page::view::jump::jump_to;
 use crate::words::text::fill;
@@ -32,6 +33,7 @@ pub(crate) fn map(state: &State) -> Html {
                 { for CHAPTERS.iter().map(|listed| chapter(state, listed)) }
                 { progress::card(state) }
             </div>
+            { repair::view::map_section(state) }
             if !own.is_empty() {
                 <section class="map-wide map-own"><h3>{ OWN.say(lang) }</h3>{ rows(state, own) }</section>
             }

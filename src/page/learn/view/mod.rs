@@ -9,7 +9,7 @@ pub(crate) mod ending;
 pub(crate) mod finder;
 mod goal;
 pub mod lesson;
-mod list;
+pub(crate) mod list;
 pub(crate) mod map;
 pub(crate) mod progress;
 pub(super) mod question;
@@ -21,6 +21,7 @@ pub(crate) mod your_turn;
 
 use yew::prelude::*;
 
+use crate::page::repair;
 use crate::page::state::State;
 use crate::page::teach::homework::view::student;
 use crate::words::Text;
@@ -35,7 +36,11 @@ pub(crate) fn home(state: &State) -> Html {
     html! {
         <div class="map">
             <div class="map-top">
-                <div><h2>{ TITLE.say(state.lang) }</h2><p>{ GLOSS.say(state.lang) }</p>{ student::reminder(state) }</div>
+                <div>
+                    <h2>{ TITLE.say(state.lang) }</h2>
+                    <p>{ GLOSS.say(state.lang) }{ " " }{ repair::view::link(state.lang, "") }</p>
+                    { student::reminder(state) }
+                </div>
                 { progress::onward(state) }
             </div>
             { finder::finder(state, &state.learn.map.query, || map::map(state)) }

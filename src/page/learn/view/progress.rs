@@ -35,8 +35,8 @@ const CHALLENGE: Text = Text::new(
     "挑战：由你扮演网络，让系统出错。",
 );
 const KEPT: Text = Text::new(
-    "A file takes your ticks and where you stopped to another browser. It leaves out your courses, code and runs.",
-    "进度文件记录学完了哪些课、学到了哪里，可以带到别的浏览器。它不包含你编排的课程、代码和运行记录。",
+    "A file takes your ticks, repairs and where you stopped to another browser. It leaves out courses, other code and runs.",
+    "进度文件记录学完了哪些课、学到了哪里和各关的草稿，可以带到别的浏览器。它不包含你编排的课程、其他代码和运行记录。",
 );
 const REMEDY: Text = Text::new("Save your progress as a file.", "请把进度保存为文件。");
 const SAVE: Text = Text::new("Save progress", "保存进度");

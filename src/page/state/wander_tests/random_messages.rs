@@ -13,7 +13,7 @@ use crate::kernel::{Action, Jump, NodeId, Span};
 use crate::lab::{Command, Goal};
 use crate::lessons::LESSONS;
 use crate::lessons::chapters::CHAPTERS;
-use crate::lessons::exercise::{Exercise, ExerciseKind};
+use crate::lessons::exercise::ExerciseKind;
 use crate::lessons::plan::{BUILT_IN, Plan};
 use crate::listings::{LineId, Listings};
 use crate::page::code::{CodeMessage, Opened};
@@ -28,17 +28,18 @@ use crate::page::learn::your_turn::Grip;
 use crate::page::message::Message;
 use crate::page::place::Editor;
 use crate::page::playground::{self, choice::Choice};
+use crate::page::repair::RepairMessage;
 use crate::page::route::Route;
 use crate::page::rush::RushMessage;
 use crate::page::state::{Act, Dialog, DisplayMode, LabAct, PlayAct, State};
 use crate::page::teach::TeachMessage;
-use crate::page::teach::homework::HomeworkMessage;
+use crate::page::teach::homework::{HomeworkMessage, HomeworkTask};
 use crate::page::teach::turning::SlidePosition;
 use crate::page::weak_spots::SpotsMessage;
 use crate::page::why::WhyMessage;
 
 /// The number of [`Message`] variants that the thorough test must send. A new variant needs an arm in [`message`].
-pub(super) const KINDS: usize = 28;
+pub(super) const KINDS: usize = 29;
 
 /// Makes a message, or none if the chosen kind has no control on the screen.
 pub(super) fn message(rng: &mut Pcg32, page: &State) -> Option<Message> {
@@ -49,6 +50,7 @@ pub(super) fn message(rng: &mut Pcg32, page: &State) -> Option<Message> {
         0..=24 if is_player && page.is_at_fix() => Message::Fix(fix(rng)?),
         0..=24 if page.rush_shown().is_some() => Message::Rush(rush(rng)?),
         0..=24 if page.weak_spots.shown.is_some() => Message::WeakSpots(on_map(rng)?),
+        0..=24 if page.level_shown().is_some() => Message::Repair(repair(rng)?),
         0..=39 if page.hand.is_some() => Message::Hand(in_hand(rng)?),
         0..=1 if is_free => Message::Hand(HandMessage::Take(FaultSource::Tray(nth), 0)),
         0..=24 if is_review => Message::Review(review(rng, page)?),
@@ -90,6 +92,11 @@ pub(super) fn message(rng: &mut Pcg32, page: &State) -> Option<Message> {
         }
         _ => return None,
     })
+}
+
+fn repair(rng: &mut Pcg32) -> Option<RepairMessage> {
+    use RepairMessage::{BringBack, Check, Hint, StartOver, StepThrough, UseSolution, Write};
+    one(rng, &[Write("pass".into()), Check, Hint, UseSolution, StartOver, BringBack, StepThrough])
 }
 
 fn on_map(rng: &mut Pcg32) -> Option<SpotsMessage> {
@@ -176,12 +183,13 @@ fn key(rng: &mut Pcg32) -> Option<Act> {
 
 fn address(rng: &mut Pcg32) -> Option<String> {
     let chapter = &CHAPTERS[rng.random_range(0..CHAPTERS.len())];
-    Some(match rng.random_range(0..7) {
+    Some(match rng.random_range(0..8) {
         0 | 1 => format!("learn/{}/{}", chapter.review(), one(rng, &["mark", "break", "fix"])?),
         2 => format!("learn/{}/table", chapter.id),
         3 => "learn/homework/balance-break.locks-break".into(),
         4 => "playground/lock/redis/rush-hour".into(),
         5 => "playground/agree/raft".into(),
+        6 => "learn/repair".into(),
         _ => "code/script".into(),
     })
 }
@@ -250,7 +258,8 @@ fn learn(rng: &mut Pcg32) -> Option<LearnMessage> {
 
 fn homework(rng: &mut Pcg32, page: &State) -> Option<HomeworkMessage> {
     use HomeworkMessage::{Collect, ForgetMarks, Judge, Name, Set};
-    let set = Set(Exercise::with_id("locks-break").into_iter().collect(), page.screen.is_home);
+    let tasks = ["review-locks/break", "repair/undo"].into_iter().filter_map(HomeworkTask::with_id);
+    let set = Set(tasks.collect(), page.screen.is_home);
     let hand_in = include_str!("../../../../tests/data/released/9e5a4c9/hand-in-student-1.txt");
     one(
         rng,

@@ -1,0 +1,135 @@
+//! The answer beside a level or a transfer: the checks, the verdict, and the run that breaks the program.
+
+use std::cmp::Ordering;
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::figure::FoundRun;
+use crate::engine::fix::Grade;
+use crate::lab::repair::RepairReport;
+use crate::lessons::levels;
+use crate::page::code::view::answer::OLDER;
+use crate::page::state::State;
+use crate::page::view::icons::{Icon, icon};
+use crate::page::view::prose::prose;
+use crate::protocols::program::Language;
+use crate::words::repair::CHECKS;
+use crate::words::text::fill;
+use crate::words::{Lang, Text, Ui};
+
+const OWN: Text = Text::new("Test your own transfer", "测试你自己的转账代码");
+const INVITATION: Text = Text::new(
+    "Press “{}”. The checks run in order, and the first that fails shows what goes wrong.",
+    "点“{}”。各项检查依次进行，第一项没通过的会显示哪里出了错。",
+);
+const CHECKING: Text = Text::new("Checking …", "正在检查……");
+const HELP: Text = Text::new("What you can use", "可以用什么");
+
+/// The look of a check or a verdict: its class, its icon, and its word for screen readers.
+type CheckLook = (&'static str, Icon, Text);
+
+fn look(grade: Option<Grade>) -> CheckLook {
+    match grade {
+        None => ("running", Icon::Open, CHECKING),
+        Some(grade) if grade.works() => ("passed", Icon::Good, Text::new("Passed", "通过")),
+        Some(Grade::Undecided) => ("undecided", Icon::Help, Text::new("Undecided", "无法判定")),
+        Some(_) => ("failed", Icon::Close, Text::new("Failed", "未通过")),
+    }
+}
+
+/// The parts of an answer that depend on the editor beside it.
+pub(super) struct AnswerFrame<'a> {
+    /// The editor's current text.
+    pub(super) text: &'a str,
+    pub(super) language: Language,
+    /// The checks' titles, and the headline, until there is a report.
+    pub(super) titles: &'a [Text],
+    pub(super) headline: Text,
+    /// The links that a pass offers.
+    pub(super) onward: Html,
+}
+
+/// Draws the answer to a transfer under Your code, and its help.
+#[inline(never)]
+pub(crate) fn transfer_answer(state: &State, text: &str) -> Html {
+    let (language, onward) = (Language::Python, Html::default());
+    let frame = AnswerFrame { text, language, titles: &CHECKS, headline: OWN, onward };
+    Html::from_iter([answer(state, frame), help(state.lang, &levels::transfer_help(state.lang))])
+}
+
+pub(super) fn help(lang: Lang, lines: &str) -> Html {
+    html! {
+        <div class="repair-help">
+            <h3>{ HELP.say(lang) }</h3>
+            for line in lines.lines() { { paragraph(line) } }
+        </div>
+    }
+}
+
+pub(super) fn paragraph(text: &str) -> Html {
+    html! { <p>{ prose(text) }</p> }
+}
+
+pub(super) fn answer(state: &State, frame: AnswerFrame) -> Html {
+    let (lang, checked) = (state.lang, state.checked_program());
+    let report = checked.map(|program| &program.report);
+    let is_older = checked.is_some_and(|program| program.text != frame.text);
+    let with_button = |text: Text| fill(text.say(lang), &[Ui::of(lang).find_break]);
+    let (headline, sentence) = match report {
+        None => (frame.headline.say(lang), with_button(INVITATION)),
+        Some(report) if report.grade.is_none() => (CHECKING.say(lang), String::new()),
+        Some(report) => (&*report.headline[lang as usize], report.sentence[lang as usize].clone()),
+    };
+    let class = report.map_or("unasked", |report| look(report.grade).0);
+    html! {
+        <div class={classes!("checks", class, is_older.then_some("outdated"))}>
+            { pills(lang, frame.titles, report.map(Rc::as_ref)) }
+            <div class="checks-verdict" role="status">
+                <b>if is_older { { with_button(OLDER) } }</b>
+                <h2>{ prose(headline) }</h2>
+                { paragraph(&sentence) }
+            </div>
+            if let Some(report) = report {
+                if report.grade.is_some_and(|grade| grade.works()) { { frame.onward } }
+                <div class="checks-notes">for note in &report.notes { { paragraph(&note[lang as usize]) } }</div>
+                if report.run.is_some() { <FoundRun report={Rc::clone(report)} language={frame.language} /> }
+            }
+        </div>
+    }
+}
+
+fn pills(lang: Lang, titles: &[Text], report: Option<&RepairReport>) -> Html {
+    let pill = |(nth, title): (u32, &Text)| {
+        let look = report.and_then(|report| match nth.cmp(&report.passed) {
+            Ordering::Less => Some(look(Some(Grade::Holds))),
+            Ordering::Equal => Some(look(report.grade)),
+            Ordering::Greater => None,
+        });
+        html! {
+            <li class={look.map(|(class, ..)| class)}>
+                if let Some((_, sign, word)) = look { <span role="img" aria-label={word.say(lang)}>{ icon(sign) }</span> }
+                { title.say(lang) }
+            </li>
+        }
+    };
+    html! { <ol class="checks-pills">{ for (0..).zip(titles).map(pill) }</ol> }
+}
+
+/// Lists the lines that the answer's run passed through, for `use_line_marks`. An edited text has no marks.
+pub(crate) fn line_marks(state: &State, text: &str) -> String {
+    let mut marks = String::new();
+    let Some(program) = state.checked_program().filter(|program| program.text == text) else {
+        return marks;
+    };
+    for mark in &program.report.lines {
+        let note = &mark.note[state.lang as usize];
+        let kind = match mark.is_blamed {
+            true => "blamed",
+            false if note.is_empty() => "ran",
+            false => "noted",
+        };
+        marks += &format!("{} {kind} {note}\n", mark.line);
+    }
+    marks
+}

@@ -1,0 +1,77 @@
+//! The run that a check has found, drawn as the figure of Why?.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::explanation::Explanation;
+use crate::lab::repair::RepairReport;
+use crate::page::code::view::loading::loading;
+use crate::page::diagram::shapes::px;
+use crate::page::diagram::{tone, under_and_over, use_size};
+use crate::page::message::Message;
+use crate::page::repair::RepairMessage;
+use crate::page::scripts;
+use crate::page::view::context::{use_lang, use_send};
+use crate::page::view::icons::{Icon, icon};
+use crate::page::view::named::coloured;
+use crate::page::view::python::use_loaded;
+use crate::protocols::program::Language;
+use crate::scene::Scene;
+use crate::words::{Lang, Text};
+
+const STEP_THROUGH: Text = Text::new("Step through this run", "单步查看这次运行");
+const STEP_THROUGH_PASS: Text = Text::new("Step through a run", "单步查看一次运行");
+
+#[derive(Properties, PartialEq)]
+pub(super) struct FoundRunProps {
+    pub(super) report: Rc<RepairReport>,
+    pub(super) language: Language,
+}
+
+/// Draws the report's run, once the page has the interpreter or parser to play it.
+#[component]
+pub(super) fn FoundRun(FoundRunProps { report, language }: &FoundRunProps) -> Html {
+    let (lang, send, room) = (use_lang(), use_send(), use_node_ref());
+    let (size, loaded) = (use_size(&room, (0, 0)), use_loaded(Some(*language)));
+    let is_loaded = *loaded == Some(true);
+    let drawn = if is_loaded { explained(report, size, lang) } else { None };
+    let [figure, sentences] = drawn.unwrap_or_default();
+    let has_passed = report.grade.is_some_and(|grade| grade.works());
+    let label = if has_passed { STEP_THROUGH_PASS } else { STEP_THROUGH };
+    html! {
+        <>
+            <div class="checks-figure causes" ref={room} hidden={report.law.is_none()}>{ figure }</div>
+            <ol class="checks-steps">{ sentences }</ol>
+            { loading(lang, *language, &loaded) }
+            <button type="button" disabled={!is_loaded} onclick={send.reform(|_| Message::Repair(RepairMessage::StepThrough))}>
+                { icon(Icon::Play) }{ label.say(lang) }
+            </button>
+        </>
+    }
+}
+
+/// Plays the run, and draws the figure and the numbered sentences that explain its broken law.
+fn explained(report: &RepairReport, (width, height): (i32, i32), lang: Lang) -> Option<[Html; 2]> {
+    let name = report.law.as_ref()?;
+    let (run, _) = scripts::open(lang, report.run.as_ref()?).ok()?;
+    let run = run.look();
+    let (law, _) = run.broken().into_iter().find(|(law, _)| law.name == name)?;
+    let explanation = Rc::new(Explanation::of_law(&run, law, lang)?);
+    let sentences = html! {
+        for (number, sentence) in (1_usize..).zip(&explanation.sentences) {
+            <li><i class={tone(sentence.kind)}>{ number }</i><span>{ coloured(run.world(), &sentence.text) }</span></li>
+        }
+    };
+    if width == 0 {
+        return Some([Html::default(), sentences]);
+    }
+    let (scene, _) = Scene::of_causes(&run, &explanation, (width.into(), height.into()), lang);
+    let view_box = format!("0 0 {} {}", px(scene.frame.width), px(scene.frame.height));
+    let figure = html! {
+        <svg class="diagram-drawing" viewBox={view_box} role="img" aria-label={explanation.headline.clone()}>
+            { Html::from_iter(under_and_over(&Rc::new(scene), lang)) }
+        </svg>
+    };
+    Some([figure, sentences])
+}

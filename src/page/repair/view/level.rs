@@ -1,0 +1,169 @@
+//! A level's screen: the task, the editor with its hints and help, and the answer beside them.
+
+use web_sys::{Element, HtmlTextAreaElement};
+use yew::prelude::*;
+
+use super::answer::{AnswerFrame, answer, help, line_marks, paragraph};
+use crate::lab::repair::check_titles;
+use crate::lessons::levels::{self, Level};
+use crate::page::code::view::area::{CodeArea, use_line_marks};
+use crate::page::code::view::frame::{ANSWER, use_shortcut};
+use crate::page::message::Message;
+use crate::page::place::Place;
+use crate::page::repair::work::{LevelWork, SOLUTION};
+use crate::page::repair::{RepairMessage, TITLE};
+use crate::page::route::Route;
+use crate::page::state::State;
+use crate::page::teach::homework::view::student;
+use crate::page::view::context::{Link, use_lang, use_send};
+use crate::page::view::crumb::way_back;
+use crate::page::view::python::use_loaded;
+use crate::protocols::program::Language;
+use crate::words::text::{fill, labelled};
+use crate::words::{Text, Ui};
+
+const LEVEL: Text = Text::new("Level {}", "第 {} 关");
+const SOLVED_LEVEL: Text = Text::new("Level {}, solved", "第 {} 关，已通过");
+const LESSON: Text = Text::new("Lesson", "相关课程");
+const MISTAKE: Text = Text::new("This code has one mistake.", "这段代码有一处错误。");
+const EDITED: Text = Text::new("Does your repair hold?", "你的修复经得起检查吗？");
+const NEXT: Text = Text::new("Next level", "下一关");
+const ALL_SOLVED: Text = Text::new("All levels solved. Back to the map", "全部通关，回到课程地图");
+const PROGRAM: Text = Text::new("The code to repair", "待修复的代码");
+const HINT_BUTTONS: [Text; SOLUTION as usize] = [
+    Text::new("Hint", "提示"),
+    Text::new("Next hint", "再提示"),
+    Text::new("Solution", "参考答案"),
+];
+const USE_SOLUTION: Text = Text::new("Put it in the editor", "放进编辑器");
+const START_OVER: Text = Text::new("Start over", "重新开始");
+const BRING_BACK: Text = Text::new("Bring back your earlier text", "恢复你之前写的内容");
+
+#[inline(never)]
+pub(crate) fn screen(state: &State, level: &'static Level) -> Html {
+    let work = state.learn.repairs.of(level.id).cloned().unwrap_or_default();
+    let text = work.text(level);
+    let frame = AnswerFrame {
+        text,
+        language: level.language,
+        titles: &check_titles(level),
+        headline: if work.draft.is_none() { MISTAKE } else { EDITED },
+        onward: student::level_receipt(state, level.id).unwrap_or_else(|| onward(state, level)),
+    };
+    let (answer, marks) = (answer(state, frame), line_marks(state, text));
+    html! { <LevelScreen {level} {work} {marks} head={head(state, level)} {answer} /> }
+}
+
+/// Draws the way back, a link to each level, the task, and the link to its lesson.
+fn head(state: &State, level: &Level) -> Html {
+    let lang = state.lang;
+    let back = match state.homework_with_level(level.id) {
+        Some(homework) => way_back(homework, student::BACK.say(lang)),
+        None => way_back(Route::Home(Place::Learn), TITLE.say(lang)),
+    };
+    let link = |(number, other): (usize, &Level)| {
+        let is_solved = state.learn.repairs.has_solved(other);
+        let label =
+            fill(if is_solved { SOLVED_LEVEL } else { LEVEL }.say(lang), &[number.to_string()]);
+        html! {
+            <Link to={Route::level(other)} is_current={other.id == level.id} class={classes!(is_solved.then_some("solved"))}>
+                <span role="img" aria-label={label} title={other.title.say(lang)}>{ number }</span>
+            </Link>
+        }
+    };
+    let lesson = crate::lessons::find(level.lesson).map_or("", |lesson| lesson.title(lang));
+    html! {
+        <div class="repair-head">
+            <nav aria-label={TITLE.say(lang)}>{ back }{ for (1..).zip(levels::all()).map(link) }</nav>
+            <h2>{ level.title.say(lang) }</h2>
+            { paragraph(level.goal.say(lang)) }
+            <Link to={state.way_into(level.lesson)}>{ labelled(lang, LESSON.say(lang), lesson) }</Link>
+        </div>
+    }
+}
+
+/// Draws the link to the next unsolved level.
+fn onward(state: &State, level: &Level) -> Html {
+    let lang = state.lang;
+    let at = levels::all().iter().position(|other| other.id == level.id).unwrap_or(0);
+    let (to, label) = match state.unsolved_level(at) {
+        Some(next) => (Route::level(next), labelled(lang, NEXT.say(lang), next.title.say(lang))),
+        None => (Route::Home(Place::Learn), ALL_SOLVED.say(lang).into()),
+    };
+    html! { <Link {to} class="checks-next">{ label }</Link> }
+}
+
+#[derive(Properties, PartialEq)]
+struct LevelScreenProps {
+    level: &'static Level,
+    work: LevelWork,
+    marks: String,
+    head: Html,
+    answer: Html,
+}
+
+#[component]
+fn LevelScreen(LevelScreenProps { level, work, marks, head, answer }: &LevelScreenProps) -> Html {
+    let (lang, send, main_button) = (use_lang(), use_send(), use_shortcut());
+    let (area, editor, hints, side) =
+        (use_node_ref(), use_node_ref(), use_node_ref(), use_node_ref());
+    // The answer's figure will need the interpreter.
+    let _ = use_loaded(Some(level.language));
+    use_line_marks(&area, marks);
+    let shown = usize::from(work.hints_shown);
+    let shown_before = use_mut_ref(|| shown);
+    use_effect_with((shown, hints.clone()), move |(shown, hints)| {
+        if shown_before.replace(*shown) < *shown
+            && let Some(hints) = hints.cast::<Element>()
+        {
+            hints.scroll_into_view_with_bool(false);
+        }
+    });
+    // On a small screen, the part that a button changes may be out of sight.
+    let sends = |message: RepairMessage, changed: Option<&NodeRef>| {
+        let changed = changed.cloned().unwrap_or_default();
+        send.reform(move |_: MouseEvent| {
+            changed.cast::<Element>().inspect(|part| part.scroll_into_view());
+            Message::Repair(message.clone())
+        })
+    };
+    let button = |label: Text, message, changed, disabled: bool| {
+        html! { <button type="button" {disabled} onclick={sends(message, changed)}>{ label.say(lang) }</button> }
+    };
+    let oninput = send.reform(|event: InputEvent| {
+        let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
+        Message::Repair(RepairMessage::Write(text))
+    });
+    let language = if level.language == Language::Sql { "sql" } else { "python" };
+    let shows_solution = work.hints_shown >= SOLUTION;
+    html! {
+        <div class="own-code repair">
+            <div class="code-side">
+                { head.clone() }
+                <div class="repair-editor" ref={&editor}>
+                    <CodeArea {area} {language} label={PROGRAM.say(lang)} value={work.text(level).to_owned()}
+                        {oninput} troubles={Vec::new()} described_by="repair-hints" />
+                    if !work.spare.is_empty() { { button(BRING_BACK, RepairMessage::BringBack, None, false) } }
+                </div>
+                <div id="repair-hints" ref={hints} aria-live="polite">
+                    <>for hint in level.hints.iter().take(shown) { { paragraph(hint.say(lang)) } }</>
+                    if shows_solution {
+                        <div>
+                            <pre tabindex="0">{ level.solution }</pre>
+                            { paragraph(level.because.say(lang)) }
+                            { button(USE_SOLUTION, RepairMessage::UseSolution, Some(&editor), false) }
+                        </div>
+                    }
+                </div>
+                { help(lang, &level.help(lang)) }
+                <div class="code-buttons">
+                    <button type="button" class="primary" ref={main_button} onclick={sends(RepairMessage::Check, Some(&side))}
+                        aria-keyshortcuts="Control+Enter Meta+Enter">{ Ui::of(lang).find_break }</button>
+                    { button(HINT_BUTTONS[shown.min(level.hints.len())], RepairMessage::Hint, None, shows_solution) }
+                    { button(START_OVER, RepairMessage::StartOver, Some(&editor), false) }
+                </div>
+            </div>
+            <section class="code-answer" ref={&side} aria-label={ANSWER.say(lang)} tabindex="0">{ answer.clone() }</section>
+        </div>
+    }
+}

@@ -1,0 +1,47 @@
+//! The ways into the levels: from the map, and from a lesson's end.
+
+use yew::prelude::*;
+
+use crate::lessons::levels::{self, Level};
+use crate::page::learn::view::list::tick;
+use crate::page::repair::TITLE;
+use crate::page::route::Route;
+use crate::page::state::State;
+use crate::page::view::context::Link;
+use crate::protocols::program::Language;
+use crate::words::{Lang, Text};
+
+pub(crate) const BACK: Text = Text::new("Back to your code", "回到你的代码");
+
+#[inline(never)]
+pub(crate) fn map_section(state: &State) -> Html {
+    let (lang, repairs) = (state.lang, &state.learn.repairs);
+    let row = |level: &Level| {
+        html! {
+            <li>
+                <Link to={Route::level(level)} class="map-row">
+                    <b>{ level.title.say(lang) }</b>
+                    <small>{ if level.language == Language::Sql { "SQL" } else { "Python" } }</small>
+                    { tick(lang, repairs.has_solved(level), repairs.of(level.id).is_some()) }
+                </Link>
+            </li>
+        }
+    };
+    html! {
+        <section class="map-wide map-repair">
+            <h3>{ TITLE.say(lang) }</h3>
+            <ul class="map-list">{ for levels::all().iter().map(row) }</ul>
+        </section>
+    }
+}
+
+#[inline(never)]
+pub(crate) fn link_from_lesson(lang: Lang, lesson: &str) -> Option<Html> {
+    let level = levels::all().iter().find(|level| level.lesson == lesson)?;
+    Some(link(lang, level.id))
+}
+
+/// Draws a link to the level `id`, or to the first unsolved one if `id` is empty.
+pub(crate) fn link(lang: Lang, id: &str) -> Html {
+    html! { <Link to={Route::Repair(id.into())} class="to-level">{ TITLE.say(lang) }</Link> }
+}
