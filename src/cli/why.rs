@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use clap::Args;
 use serde::Serialize;
 
-use super::explore::{cells_until_broken, outcome_of, verdict_of};
+use super::explore::{cells_until_broken, outcome_of, transfer_verdict, verdict_of};
 use super::real_python::PythonOption;
 use super::source::{Changes, Source, is_program, is_sql, names_set, play, protocol_named};
 use super::transcript::TranscriptReport;
@@ -14,6 +14,7 @@ use crate::engine::script::judge;
 use crate::engine::why::{self, Account, Part};
 use crate::engine::{Script, Timeline};
 use crate::explanation::Explanation;
+use crate::judge::transfer::TransferChecks;
 use crate::ledger::{Law, Verdict};
 use crate::page::picture;
 use crate::protocols::wallet;
@@ -42,7 +43,8 @@ const THEN_WHY: Text = Text::new(
 pub(super) struct WhyArgs {
     /// Script file, `-` for standard input, a built-in script, or a protocol
     ///
-    /// For FILE.sql, explains the run that `explore` finds. WORKER.py is played once, without faults.
+    /// For FILE.sql and TRANSFER.py, explains the run that `explore` finds. WORKER.py is played once, without
+    /// faults, and so is a transfer with --set, --seed or --law.
     #[arg(value_name = "SCRIPT|LESSON")]
     script: String,
     /// Explain only this law [default: every broken law]
@@ -78,8 +80,8 @@ pub(super) struct WhyAnswer {
 #[derive(Default)]
 struct AnswerScope {
     notes: Vec<String>,
-    /// Why a search has no verdict, as `explore --json` names it.
-    no_verdict: Option<&'static str>,
+    /// The verdict of a search that has no run to explain, as `explore --json` names it.
+    unexplained: Option<&'static str>,
     /// A run that breaks no law, but ends as no serial order does.
     anomalous: Option<Timeline>,
 }
@@ -89,6 +91,7 @@ struct AnswerScope {
 struct WhyReport {
     title: String,
     /// For a user's SQL: why empty `accounts` do not mean that it is safe. `not_tested`, `refused` or `unfinished`.
+    /// For a transfer without `accounts`: the verdict of its checks.
     #[serde(skip_serializing_if = "Option::is_none")]
     verdict: Option<&'static str>,
     accounts: Vec<AccountReport>,
@@ -139,11 +142,21 @@ impl WhyArgs {
             .with(&self.changes)?;
         let laws = script.setup.open().laws();
         let law = self.law.as_deref().map(|name| law_named(name, laws)).transpose()?;
-        let searches = is_sql(&self.script)
-            && self.changes.seed.is_none()
-            && law.is_none_or(|law| law != Law::EVERY_STATEMENT_IS_SIMULATED);
-        let (timeline, mut tried) =
-            if searches { self.search(&script)? } else { (play(&script)?, AnswerScope::default()) };
+        let checks = is_program(&self.script)
+            && script.setup.entry.knobs.run_transfers()
+            && self.changes.are_none()
+            && law.is_none();
+        let searches = checks
+            || is_sql(&self.script)
+                && self.changes.seed.is_none()
+                && law.is_none_or(|law| law != Law::EVERY_STATEMENT_IS_SIMULATED);
+        let (timeline, mut tried) = if checks {
+            self.check(&script)
+        } else if searches {
+            self.search(&script)?
+        } else {
+            (play(&script)?, AnswerScope::default())
+        };
         let asked = judge(&timeline).into_iter();
         let asked = asked.filter(|report| law.is_none_or(|law| report.law == law));
         let broken = asked.filter(|report| report.verdict == Verdict::Broken);
@@ -172,6 +185,26 @@ impl WhyArgs {
         Ok(picture::of_explanation(run, explanation, self.lang))
     }
 
+    /// Returns the run that breaks a law in a transfer's checks, or else their answer with an empty run.
+    fn check(&self, script: &Script) -> (Timeline, AnswerScope) {
+        let mut checks = TransferChecks::new(&script.setup, true);
+        while checks.go_on() {}
+        let mut answer = checks.into_answer();
+        if answer.law().is_some()
+            && let Some(run) = answer.run.take()
+        {
+            return (run, AnswerScope::default());
+        }
+        let mut notes = vec![answer.headline(self.lang), answer.sentence(self.lang)];
+        notes.retain(|note| !note.is_empty());
+        notes.extend(answer.notes(self.lang));
+        let unexplained = Some(transfer_verdict(&answer));
+        (
+            Timeline::new(script.setup.clone(), Vec::new()),
+            AnswerScope { notes, unexplained, anomalous: None },
+        )
+    }
+
     /// Returns the run that `explore` finds for a file of SQL, or else the file's own run.
     fn search(&self, script: &Script) -> Result<(Timeline, AnswerScope), String> {
         let cells = cells_until_broken(script.setup.clone(), &names_set(&self.changes.set));
@@ -179,13 +212,13 @@ impl WhyArgs {
             let notes = vec![words::grid::run_found(self.lang, cell)];
             return Ok((cell.worst().run(), AnswerScope { notes, ..AnswerScope::default() }));
         }
-        let no_verdict = Some(verdict_of(&cells)).filter(|verdict| *verdict != "holds");
+        let unexplained = Some(verdict_of(&cells)).filter(|verdict| *verdict != "holds");
         let mut notes =
-            Vec::from_iter(no_verdict.map(|_| words::grid::headline(self.lang, &cells)));
+            Vec::from_iter(unexplained.map(|_| words::grid::headline(self.lang, &cells)));
         notes.extend(words::grid::notes(self.lang, &cells).into_iter().map(|note| note.text));
         notes.push(words::grid::scope(self.lang, &cells));
         let anomalous = cells.iter().find_map(|cell| cell.beside()?.anomalous_run());
-        Ok((play(script)?, AnswerScope { notes, no_verdict, anomalous }))
+        Ok((play(script)?, AnswerScope { notes, unexplained, anomalous }))
     }
 }
 
@@ -201,7 +234,7 @@ impl WhyAnswer {
     pub(super) fn outcome(&self) -> Outcome {
         match (self.accounts.is_empty(), self.timeline.undone().is_empty()) {
             (false, _) => Outcome::Bad,
-            (true, true) => self.tried.no_verdict.map_or(Outcome::Good, outcome_of),
+            (true, true) => self.tried.unexplained.map_or(Outcome::Good, outcome_of),
             (true, false) => Outcome::Refused,
         }
     }
@@ -223,7 +256,7 @@ impl WhyAnswer {
         {
             writeln!(out, "{columns}\n\n{}\n", SAME_RUN.say(self.lang))?;
         }
-        if self.accounts.is_empty() && self.tried.no_verdict.is_none() {
+        if self.accounts.is_empty() && self.tried.unexplained.is_none() {
             writeln!(out, "{}", words::why::nothing_to_say(self.lang, self.law))?;
             if let Some(harmless) = Explanation::of_harmless(&self.timeline, self.lang) {
                 writeln!(out)?;
@@ -291,7 +324,7 @@ impl WhyAnswer {
         let accounts = self.accounts.iter().map(|account| self.account(account)).collect();
         WhyReport {
             title: self.title.clone(),
-            verdict: self.tried.no_verdict,
+            verdict: self.tried.unexplained,
             accounts,
             notes: self.tried.notes.clone(),
             transcript: self.transcript(),

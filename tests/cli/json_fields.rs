@@ -11,7 +11,7 @@ use crate::common::command::{json, run, run_with_input};
 const BY_NAME: [&str; 6] = ["settings", "set", "numbers", "trials", "argument", "result"];
 
 /// Runs that together fill every field.
-const RUNS: [(&[&str], &str); 21] = [
+const RUNS: [(&[&str], &str); 23] = [
     (&["list"], ""),
     (&["code", "what-redis-forgot"], ""),
     (&["run", "the-lock-that-expired"], ""),
@@ -25,6 +25,8 @@ const RUNS: [(&[&str], &str); 21] = [
     (&["explore", "commit/xa", "--faults-end", "--max-drops", "1", "--at-once"], ""),
     (&["explore", "lock/redis", "--set", "fencing=off"], ""),
     (&["explore", "lock/redis", "--asynchronous", "--max-states", "9"], ""),
+    (&["explore", "examples/transfer.py"], ""),
+    (&["explore", "tests/data/transfers/saga.py"], ""),
     (&["compare", "slow-work", "--set", "watchdog=on"], ""),
     (&["why", "the-lock-that-expired"], ""),
     (&["sweep", "the-lock-that-expired", "--vary", "pause=20s..40s"], ""),

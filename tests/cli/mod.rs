@@ -32,5 +32,6 @@ mod sql_transcript;
 mod sql_unknown;
 #[cfg(target_os = "linux")]
 mod terminal;
+mod transfer;
 mod weak_spots;
 mod workers;

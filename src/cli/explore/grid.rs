@@ -338,7 +338,7 @@ pub(in crate::cli) fn outcome_of(verdict: &str) -> Outcome {
     match verdict {
         "holds" => Outcome::Good,
         "broken" => Outcome::Bad,
-        "refused" | NOT_TESTED => Outcome::Refused,
+        "refused" | "cannot-tell" | NOT_TESTED => Outcome::Refused,
         _ => Outcome::Unfinished,
     }
 }

@@ -5,6 +5,7 @@ use std::io::{self, Write};
 use serde::Serialize;
 
 use super::grid::NOT_TESTED;
+use super::transfer::TransferReport;
 use crate::checker::Why;
 use crate::cli::real_python::recorded;
 use crate::cli::{Outcome, write_json};
@@ -69,6 +70,8 @@ pub(in crate::cli) struct ExploreReport {
     /// The run in which one crash uses up every retry, so that a customer who has paid gets nothing.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) losing: Option<String>,
+    #[serde(flatten)]
+    pub(super) transfer: Option<TransferReport>,
     /// For a program that passes: the lines that are printed instead of the table, the notes and the run.
     #[serde(skip)]
     pub(super) scope: Vec<String>,
@@ -123,7 +126,7 @@ impl LeftOutReport {
     }
 }
 
-const fn why_in_words(why: Why) -> &'static str {
+pub(super) const fn why_in_words(why: Why) -> &'static str {
     match why {
         Why::Depth => "the depth limit was reached",
         Why::States => "the state limit was reached",
@@ -295,6 +298,7 @@ impl ExploreReport {
             }
         }
         lines.extend(self.laws.first().map(|_| String::new()));
+        lines.extend(self.transfer.iter().flat_map(TransferReport::rows));
         lines.extend(self.notes.iter().cloned());
         if !self.not_judged.is_empty() {
             lines.push(format!("Not judged without clocks: {}.", self.not_judged.join(", ")));

@@ -1,0 +1,116 @@
+//! The answers about somebody's transfer.
+//!
+//! The first line of each program in `tests/data/transfers/` has its right verdict, and the check that gives it.
+
+use std::fs;
+
+use faultline_tiers::is_thorough;
+use serde_json::{Value, json};
+
+use crate::common::command::{json, run, run_script, said, stderr, stdout};
+
+const EXAMPLE: &str = "examples/transfer.py";
+
+fn explore(name: &str, options: &[&str]) -> Value {
+    let file = format!("tests/data/transfers/{name}.py");
+    json(&run(&[&["explore", &file, "--json"], options].concat()))
+}
+
+#[test]
+fn every_program_gets_the_verdict_in_its_first_line() {
+    let quick = ["declines-all", "fixed-key", "no-undo", "undo-swallowed", "thirty-tries"];
+    let mut wrong = Vec::new();
+    for file in fs::read_dir("tests/data/transfers").unwrap().flatten() {
+        let name = file.file_name().display().to_string().replace(".py", "");
+        if !is_thorough() && !quick.contains(&name.as_str()) {
+            continue;
+        }
+        let report = explore(&name, &[]);
+        let mut checks = report["checks"].as_array().unwrap().iter();
+        let failed = checks.find(|check| check["verdict"] != "holds");
+        let check = failed.and_then(|check| check["check"].as_str()).unwrap_or_default();
+        let label = format!("# {} {check}", report["verdict"].as_str().unwrap());
+        if fs::read_to_string(file.path()).unwrap().lines().next() != Some(label.trim_end()) {
+            wrong.push(format!("{name} {label}: {}", report["summary"]));
+        }
+    }
+    assert_eq!(wrong, Vec::<String>::new());
+}
+
+#[test]
+fn a_failure_shows_the_lines_of_a_run_that_can_be_played() {
+    let report = explore("one-try-block", &[]);
+    assert_eq!(report["summary"], "Alice pays, and Bob gets nothing.");
+    let lines = report["lines"].as_array().unwrap();
+    let code_with = |field: &str, value: Value| {
+        lines.iter().find(|line| line[field] == value).and_then(|line| line["code"].as_str())
+    };
+    assert!(code_with("note", json!("times out")).unwrap().ends_with(".commit(id)"));
+    assert_eq!(code_with("blamed", json!(true)), Some("south.rollback(id)"));
+    assert_eq!(code_with("code", json!("return True")), None);
+
+    let found = run(&["explore", EXAMPLE]);
+    assert_eq!(found.status.code(), Some(1));
+    assert_eq!(run_script(&[], &found.stdout).status.code(), Some(1));
+}
+
+#[test]
+#[ignore = "thorough"]
+fn the_cost_shows_that_waiting_keeps_an_account_locked() {
+    let [aborts, waits] =
+        ["two-phase", "two-phase-that-waits"].map(|name| explore(name, &[])["cost"].take());
+    let seconds = |cost: &Value| cost["locked_in_outage_us"].as_u64().unwrap() / 1_000_000;
+    assert_eq!([&aborts["messages"], &aborts["writes"], &aborts["log_writes"]], [8, 5, 1]);
+    assert_eq!([&waits["messages"], &waits["writes"], &waits["log_writes"]], [8, 4, 0]);
+    assert_eq!([seconds(&aborts), seconds(&waits)], [3, 30]);
+}
+
+#[test]
+fn an_error_names_its_line_even_if_a_retry_hides_it() {
+    let summary = explore("hidden-name-error", &[])["summary"].to_string();
+    assert!(summary.contains("Line 10: NameError") && summary.contains("time"), "{summary}");
+}
+
+#[test]
+fn a_limit_or_a_forbidden_call_is_no_pass() {
+    assert_eq!(explore("saga", &["--max-states", "50"])["verdict"], "unfinished");
+    let report = explore("saga", &["--set", "calls=two-phase"]);
+    assert_eq!(report["verdict"], "cannot-tell");
+    assert!(report["summary"].to_string().contains("debit"), "{report}");
+}
+
+#[test]
+fn an_ordinary_search_of_the_protocol_reports_a_forbidden_call() {
+    let output = run(&["explore", "commit/python", "--set", "calls=two-phase"]);
+    assert_eq!(output.status.code(), Some(2));
+    assert!(stdout(&output).contains("Cannot tell: line"), "{}", said(&output));
+}
+
+#[test]
+fn options_that_do_not_apply_are_refused_by_name() {
+    for (command, option, name) in [
+        ("explore", "--python", "--python"),
+        ("run", "--python", "--python"),
+        ("why", "--python", "--python"),
+        ("explore", "--faults=3", "--faults"),
+        ("explore", "--max-cuts=1", "--max-cuts"),
+        ("explore", "--set=refuses=south", "--set refuses"),
+        ("explore", "--set=transfers=2", "--set transfers"),
+    ] {
+        let output = run(&[command, EXAMPLE, option]);
+        assert_eq!(output.status.code(), Some(2), "{option}");
+        assert!(stderr(&output).contains(name), "{}", said(&output));
+    }
+}
+
+#[test]
+fn run_plays_without_faults_and_why_explains_the_failing_check() {
+    assert_eq!(run(&["run", EXAMPLE]).status.code(), Some(0));
+    for (file, words) in
+        [(EXAMPLE, "bank-south"), ("tests/data/transfers/declines-all.py", "for no reason")]
+    {
+        let output = run(&["why", file]);
+        assert_eq!(output.status.code(), Some(1), "{file}");
+        assert!(stdout(&output).contains(words), "{}", said(&output));
+    }
+}

@@ -1,0 +1,3 @@
+# broken no-faults
+def transfer(id):
+    return False

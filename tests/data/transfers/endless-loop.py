@@ -1,0 +1,4 @@
+# cannot-tell no-faults
+def transfer(id):
+    while True:
+        pass

@@ -1,0 +1,8 @@
+# broken no-faults
+def transfer(id):
+    try:
+        north.debit(key=id)
+        south.credit(key=id)
+    except Refused:
+        north.undo(key=id)
+        return False

@@ -1,0 +1,5 @@
+# broken refusal
+def transfer(id):
+    north.debit()
+    south.credit()
+    return True

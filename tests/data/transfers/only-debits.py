@@ -1,0 +1,4 @@
+# broken no-faults
+def transfer(id):
+    north.debit(id)
+    return True
