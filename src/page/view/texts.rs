@@ -1,5 +1,5 @@
 //! Loads what the first screen does not need: the second part of the page's program, and
-//! `lessons.txt` with the lessons' texts, listings and glossary. The program itself has only the
+//! `lessons.txt` with the lessons' texts, listings, levels and glossary. The program itself has only the
 //! first lesson.
 //!
 //! A first visit starts without these files, and queues the messages that need them. A link or a
@@ -11,6 +11,7 @@ use web_sys::Response;
 use yew::prelude::*;
 
 use super::busy;
+use crate::lessons::levels;
 use crate::page::message::Message;
 use crate::page::notice::Notice;
 use crate::page::state::{Act, State};
@@ -48,7 +49,12 @@ pub(crate) fn load(then: Callback<bool>) {
             return then.emit(false);
         }
         let texts = file.ok().map(|file| &*file.leak()).filter(|texts| scripts::load(texts));
-        then.emit(texts.inspect(|texts| terms::load(texts)).map(listings::files::load).is_some());
+        if let Some(texts) = texts {
+            terms::load(texts);
+            levels::load(texts);
+            listings::files::load(texts);
+        }
+        then.emit(texts.is_some());
     });
 }
 

@@ -24,6 +24,8 @@ mod duration;
 pub mod exercise;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod fix_tests;
+#[doc(hidden)]
+pub mod levels;
 mod names;
 #[cfg(test)]
 mod number_tests;
