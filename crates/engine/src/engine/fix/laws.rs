@@ -70,14 +70,14 @@ pub(super) fn is_of_gaps(law: Law) -> bool {
 }
 
 /// Returns, for each payment, whether it was made and not declined.
-pub(super) fn paid(run: &Timeline) -> Vec<bool> {
+pub fn paid(run: &Timeline) -> Vec<bool> {
     let is_paid =
         |payment: &Payment| payment.times() > 0 && payment.settlement != Settlement::Declined;
     run.world().books().payments.iter().map(is_paid).collect()
 }
 
 /// Plays every request of a setup without faults, each when the one before it is done.
-pub(super) fn one_by_one(setup: &Setup) -> Timeline {
+pub fn one_by_one(setup: &Setup) -> Timeline {
     let mut run = Timeline::new(setup.clone(), Vec::new());
     for command in run.world().commands() {
         if run.give(Span::ZERO, &Instruction::Do(Action::Command(command.nth)), None).is_ok() {

@@ -12,6 +12,8 @@ mod trial;
 
 pub(crate) use faults::fault_of;
 pub use free_play::patience;
+#[doc(hidden)]
+pub use laws::{one_by_one, paid};
 pub(crate) use plan::allowed;
 pub(crate) use ruling::{Breach, Conclusion, Doubt};
 pub use ruling::{Grade, Ruling};

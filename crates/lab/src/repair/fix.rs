@@ -1,0 +1,293 @@
+//! Judges a program as the fix of a lesson, for the levels of Repair the code that are not transfers.
+//!
+//! A lesson's trial knows only the lesson's requests. A program could pass it by declining one amount, or by sending
+//! one key for all orders. So other requests are played first, one at a time.
+
+use std::collections::BTreeMap;
+
+use faultline_pictures::explanation::Explanation;
+
+use super::{LineMark, RepairAsk, RepairJob, RepairReport, Translations, both, translations};
+use crate::catalog::{self, Setup};
+use crate::engine::fix::{Grade, Ruling, Trial, one_by_one, paid};
+use crate::engine::program::{Raised, cannot_begin_in, exception, gap, with_clock_for};
+use crate::engine::script::FixableScript;
+use crate::engine::why::why;
+use crate::engine::{Script, Timeline};
+use crate::kernel::{Action, NodeId};
+use crate::ledger::{Law, Settlement};
+use crate::protocols::program::{Language, Program};
+use crate::protocols::wallet;
+use crate::words::text::fill;
+use crate::words::{Lang, Text, fix as words, grid};
+
+pub(super) const CHECKS: [Text; 3] = [
+    Text::new("One at a time", "逐个请求"),
+    Text::new("The lesson’s run", "本课的运行"),
+    Text::new("Up to one fault", "至多一次故障"),
+];
+
+/// The most steps of a run that gets the figure of Why?. Explaining a longer run would freeze the page.
+const LONGEST_EXPLAINED: usize = 100;
+
+const RUN: &str = "-- run:";
+const NEVER: &str = "-- never:";
+/// The calls of the first check in SQL. The last takes exactly what is left.
+const WITHDRAWALS: &str =
+    "-- run: withdraw(2, 70)\n-- run: withdraw(1, 31)\n-- run: withdraw(3, 30)\n";
+
+const PASSES: Text = Text::new("All three checks pass.", "三项检查全部通过。");
+const RESULT: Text = Text::new("The result: {}.", "结果：{}。");
+const OVERDRAWN: Text =
+    Text::new("Alice withdraws more than she has.", "Alice 提走的钱超过了余额。");
+const UNBALANCED: Text =
+    Text::new("The balance and the payouts do not add up to 100.", "余额加上已付金额不等于 100。");
+const PAYS_TWICE: Text = Text::new("Alice pays twice.", "Alice 付了两次钱。");
+const WRONG_ALONE: Text =
+    Text::new("It goes wrong without a race or a fault.", "没有并发，也没有故障，结果就不对。");
+const DUE_WITHDRAWALS: Text = Text::new(
+    "Of withdrawals of 70, 31 and 30 in turn, the first and the last must commit, and the second must roll back.",
+    "依次提现 70、31 和 30 时，第一笔和第三笔必须提交，第二笔必须回滚。",
+);
+const DUE_ORDERS: Text = Text::new(
+    "Of two orders in turn, each must be charged once and reported as paid.",
+    "依次支付两个订单时，每个订单都必须扣款一次，并答复“已支付”。",
+);
+const OWN_TEST: Text = Text::new(
+    "The level adds its own calls and rules. Remove your “run” and “never” sections.",
+    "本关自带调用和规则，请删掉你写的 run 和 never 部分。",
+);
+const KEEP_NAMES: Text = Text::new(
+    "The level’s calls and rules need both tables, a balance of 100, and the line `-- transaction: withdraw(request, amount)`.",
+    "本关的调用和规则需要这两张表、100 的初始余额，以及 `-- transaction: withdraw(request, amount)` 这一行。",
+);
+const ERROR: Text = Text::new("error", "出错");
+const PAUSED: Text = Text::new("pause here", "在此暂停");
+const CRASHED: Text = Text::new("crash here", "在此崩溃");
+const DAMAGE: Text = Text::new("damage here", "在此造成损失");
+
+/// The checks of one program. `trial` is `None` once `report` is final.
+struct FixChecks {
+    trial: Option<Trial>,
+    report: RepairReport,
+}
+
+pub(super) fn begin(ask: &RepairAsk) -> Box<dyn RepairJob> {
+    let report =
+        RepairReport { checks: CHECKS.map(translations).into(), ..RepairReport::default() };
+    let mut checks = FixChecks { trial: None, report };
+    if checks.start(ask).is_none() {
+        checks.end(Grade::Undecided, translations(words::UNREADABLE));
+    }
+    Box::new(checks)
+}
+
+impl RepairJob for FixChecks {
+    fn go_on(&mut self) -> bool {
+        let Some(mut trial) = self.trial.take() else { return false };
+        if trial.go_on() {
+            self.trial = Some(trial);
+        } else {
+            self.conclude(&trial.ruling());
+        }
+        self.trial.is_some()
+    }
+
+    fn report(&self) -> RepairReport {
+        self.report.clone()
+    }
+}
+
+impl FixChecks {
+    /// Runs the checks that need no search, and begins the trial. Returns `None` if the lesson cannot be read.
+    fn start(&mut self, ask: &RepairAsk) -> Option<()> {
+        let FixableScript { script: lesson, fix_it } = FixableScript::parse(&ask.lesson).ok()?;
+        let Setup { entry, settings, .. } = &lesson.setup;
+        let own =
+            catalog::all().find(|own| own.arena == entry.arena && own.knobs.run_programs())?;
+        let with = |program: &str| {
+            let mut setup = lesson.setup.under(own);
+            setup.settings.bring(Program::of(program));
+            setup
+        };
+        let program = ask.program.trim_end();
+        let setup = if own.knobs.language()? == Language::Sql {
+            // The test goes below the program, so that its lines keep their numbers.
+            let sql = wallet::text_of(entry.id, settings);
+            let (test, rules) = (&sql[sql.find(RUN)?..], &sql[sql.find(NEVER)?..]);
+            self.check_withdrawals(program, &with(&format!("{program}\n\n{WITHDRAWALS}\n{rules}")));
+            with(&format!("{program}\n\n{test}"))
+        } else {
+            let setup = with(&format!("{program}\n"));
+            let mut two_orders = setup.clone();
+            two_orders.settings.set("orders", "2").ok()?;
+            self.check_orders(&two_orders);
+            setup
+        };
+        if self.report.grade.is_none() {
+            let trial = Trial::new(&lesson, &fix_it?, &setup, false);
+            self.report.passed = if trial.is_over() { 1 } else { 2 };
+            self.trial = Some(trial);
+        }
+        Some(())
+    }
+
+    fn check_withdrawals(&mut self, program: &str, setup: &Setup) {
+        if let Some((line, _)) = (1..).zip(program.lines()).find(|(_, text)| begins_test(text)) {
+            return self.end_at(line, Grade::Undecided, translations(OWN_TEST));
+        }
+        let run = one_by_one(setup);
+        match wallet::refusal(run.world().world()) {
+            Some(refusal) => {
+                let is_in_test = refusal.line as usize > program.lines().count();
+                let line = if is_in_test { 0 } else { refusal.line };
+                let grade = if line == 0 { Grade::Broken } else { Grade::Undecided };
+                self.end_at(line, grade, both(|lang| refusal.say(lang)));
+                if line == 0 {
+                    self.report.sentence = translations(KEEP_NAMES);
+                }
+            }
+            None => self.expect(&run, &[true, false, true], DUE_WITHDRAWALS),
+        }
+    }
+
+    fn check_orders(&mut self, setup: &Setup) {
+        if let Some(error) = cannot_begin_in(setup) {
+            return self.end_with_error(Grade::Broken, &error);
+        }
+        let run = one_by_one(setup);
+        if let Some(gap) = gap(&run) {
+            return match with_clock_for(&gap, setup) {
+                Some(timed) => self.check_orders(&timed),
+                None => self.end_with_error(Grade::Undecided, &gap),
+            };
+        }
+        self.expect(&run, &[true, true], DUE_ORDERS);
+        // An exception after the damage, or beside a worker that never ends, is only a consequence.
+        if self.report.grade.is_some()
+            && self.report.law.is_none()
+            && run.is_quiet()
+            && let Some(error) = (1..=run.len()).find_map(|step| exception(&run, step))
+        {
+            self.end_with_error(Grade::Broken, &error);
+        }
+    }
+
+    /// Fails the first check unless `run` breaks no law, pays the requests that are `due`, and declines the others.
+    fn expect(&mut self, run: &Timeline, due: &[bool], rule: Text) {
+        let answers = run.world().books().payments.into_iter().map(|payment| payment.settlement);
+        let answer =
+            |is_due: &bool| if *is_due { Settlement::Acknowledged } else { Settlement::Declined };
+        if let Some(&(law, step)) = run.broken().iter().find(|(law, _)| !law.costs_only_time()) {
+            let mut run = run.clone();
+            run.seek(step as usize);
+            self.show_breach(&Script::of(&run, ""), law);
+        } else if paid(run) != due || !answers.eq(due.iter().map(answer)) {
+            self.end(Grade::Broken, translations(WRONG_ALONE));
+            self.report.run = run.is_quiet().then(|| Script::of(run, "").to_string());
+        } else {
+            return;
+        }
+        self.report.sentence = translations(rule);
+    }
+
+    fn conclude(&mut self, ruling: &Ruling) {
+        let say = |words: fn(Lang, &Ruling) -> String| both(|lang| words(lang, ruling));
+        self.report.sentence = say(words::sentence);
+        if ruling.grade().works() {
+            self.end(Grade::Holds, translations(PASSES));
+            self.report.passed = CHECKS.len() as u32;
+            self.report.notes = vec![say(words::bounds)];
+        } else if let Some(breach) = ruling.breach() {
+            self.show_breach(&breach.script, breach.law);
+        } else if ruling.grade() == Grade::Undecided {
+            self.end(Grade::Undecided, say(words::headline));
+        } else {
+            self.end(Grade::Broken, say(words::headline));
+        }
+    }
+
+    /// Reports a run whose last step breaks `law`.
+    fn show_breach(&mut self, script: &Script, law: Law) {
+        let run = script.play().timeline;
+        self.end(Grade::Broken, damage(&run, law));
+        if run.len() <= LONGEST_EXPLAINED {
+            self.report.law = Some(law.name.into());
+            let account = why(&run, law);
+            for lang in Lang::ALL {
+                let told =
+                    account.as_ref().map(|account| Explanation::of_account(&run, account, lang));
+                if let Some(Explanation { has_cause: true, headline, .. }) = told {
+                    self.report.sentence[lang as usize] = headline;
+                }
+            }
+        }
+        self.report.run = Some(script.to_string());
+        self.report.lines = line_marks(run);
+    }
+
+    fn end(&mut self, grade: Grade, headline: Translations) {
+        self.report.grade = Some(grade);
+        self.report.headline = headline;
+    }
+
+    fn end_with_error(&mut self, grade: Grade, raised: &Raised) {
+        self.end_at(raised.line, grade, both(|_| raised.error.clone()));
+    }
+
+    /// Ends with an error in `line`, which is 0 if no line is to blame.
+    fn end_at(&mut self, line: u32, grade: Grade, error: Translations) {
+        self.end(grade, both(|lang| grid::in_line(lang, line, error[lang as usize].clone())));
+        self.report.lines = Vec::from_iter((line > 0).then(|| LineMark {
+            line,
+            is_blamed: true,
+            note: translations(ERROR),
+        }));
+    }
+}
+
+/// Says what a run that breaks `law` has done to Alice's money.
+fn damage(run: &Timeline, law: Law) -> Translations {
+    match wallet::found(run.world().world()).next().map(String::as_str) {
+        Some("overdraft") => translations(OVERDRAWN),
+        Some("lost_update") => translations(UNBALANCED),
+        _ if law == Law::AN_ORDER_IS_CHARGED_ONCE => translations(PAYS_TWICE),
+        _ => both(|lang| fill(RESULT.say(lang), &[law.breach.say(lang)])),
+    }
+}
+
+/// Tells whether a line of SQL begins a call or a `never` query.
+fn begins_test(line: &str) -> bool {
+    let line = line.to_ascii_lowercase().replace([' ', '\t'], "");
+    [RUN, NEVER].iter().any(|marker| line.starts_with(&marker.replace(' ', "")))
+}
+
+/// Marks the lines at which a run's programs waited, with notes on its faults and on the request that did the damage.
+fn line_marks(mut run: Timeline) -> Vec<LineMark> {
+    let line_of = |run: &Timeline, node: NodeId| Some(run.world().cursor(node)?.line);
+    let last_request = run.index().arrival(run.len()).map(|message| message.sent as usize);
+    let mut notes = BTreeMap::new();
+    for step in 1..=run.len() {
+        let Some((Some(node), action)) =
+            run.record(step).map(|record| (record.node, record.step.action))
+        else {
+            continue;
+        };
+        let (moment, note) = match action {
+            Action::Pause(_) => (step - 1, Some(PAUSED)),
+            Action::Crash { .. } | Action::CrashSending { .. } => (step - 1, Some(CRASHED)),
+            _ => (step, (last_request == Some(step)).then_some(DAMAGE)),
+        };
+        run.seek(moment);
+        if let Some(line @ 1..) = line_of(&run, node) {
+            let known: &mut Option<Text> = notes.entry(line).or_default();
+            *known = note.or(*known);
+        }
+    }
+    let mark = |(line, note): (u32, Option<Text>)| LineMark {
+        line,
+        is_blamed: note == Some(DAMAGE),
+        note: note.map(translations).unwrap_or_default(),
+    };
+    notes.into_iter().map(mark).collect()
+}

@@ -1,0 +1,187 @@
+//! Each level fails as it starts, passes with any right program, and cannot be passed by a trick.
+
+use faultline_lessons::lessons::levels;
+
+use super::{RepairAsk, RepairReport, check_titles, judge};
+use crate::engine::fix::Grade;
+use crate::runner::replay;
+
+/// Replacements in a level's start, each of the first occurrence.
+type Edits<'a> = &'a [(&'a str, &'a str)];
+
+const CHECK: &str = "IF :balance < :amount THEN ROLLBACK; RETURN; END IF;";
+const LOCKED: (&str, &str) = ("id = 1;", "id = 1 FOR UPDATE;");
+const GUARDED: (&str, &str) = ("1;\nINSERT", "1 AND balance >= :amount;\nINSERT");
+const CHARGE: &str = "bank.charge(order, key=uuid4())";
+
+fn judged(id: &str, program: &str) -> RepairReport {
+    let report = judge(&RepairAsk::for_level(1, levels::find(id).unwrap(), program));
+    if let Some(script) = &report.run {
+        assert!(replay(script).is_some(), "{script}");
+    }
+    report
+}
+
+fn edited(id: &str, edits: Edits) -> RepairReport {
+    let mut program = levels::find(id).unwrap().start.to_owned();
+    for (old, new) in edits {
+        assert!(program.contains(old), "{old}");
+        program = program.replacen(old, new, 1);
+    }
+    judged(id, &program)
+}
+
+#[track_caller]
+fn assert_passes(report: &RepairReport) {
+    assert_eq!(report.grade, Some(Grade::Holds), "{report:?}");
+    assert_eq!(report.passed as usize, report.checks.len());
+}
+
+/// Asserts that the checks stop at the one with the title `check`, and that the answer has `words`.
+#[track_caller]
+fn assert_stops(report: &RepairReport, check: &str, words: &str) {
+    assert!(!report.grade.unwrap().works(), "{report:?}");
+    assert_eq!(report.checks[report.passed as usize][0], check, "{report:?}");
+    assert!(format!("{} {}", report.headline[0], report.sentence[0]).contains(words), "{report:?}");
+}
+
+#[test]
+#[ignore = "thorough"]
+fn each_start_works_until_a_race_or_a_fault_shows_its_mistake() {
+    for (id, check, words, line) in [
+        ("double-spend", "The lesson’s run", "more than she has", 13),
+        ("expired-lock", "Up to one fault", "pays twice", 11),
+        ("retry", "One fault", "twice", 9),
+        ("time-out", "One fault", "Bob", 7),
+        ("undo", "One fault", "Alice", 7),
+        ("two-phase", "One fault", "Alice", 9),
+    ] {
+        let report = edited(id, &[]);
+        assert_stops(&report, check, words);
+        assert!(report.law.is_some() && report.run.is_some(), "{id}");
+        assert!(
+            report.lines.iter().any(|mark| mark.line == line && !mark.note[0].is_empty()),
+            "{report:?}"
+        );
+        let titles = check_titles(levels::find(id).unwrap());
+        assert!(
+            titles.iter().map(|title| title.en).eq(report.checks.iter().map(|title| &title[0]))
+        );
+    }
+}
+
+#[test]
+#[ignore = "thorough"]
+fn each_solution_passes_also_as_windows_saves_it() {
+    for level in levels::all() {
+        assert_passes(&judged(level.id, level.solution));
+        let saved = level.solution.replace('\n', "\r\n").replace("    ", "\t");
+        assert_passes(&judged(level.id, &format!("\u{feff}{saved}")));
+    }
+}
+
+#[test]
+#[ignore = "thorough"]
+fn other_right_programs_pass() {
+    let counted = (
+        "INSERT INTO payouts",
+        "IF ROW_COUNT() = 0 THEN ROLLBACK; RETURN; END IF;\nINSERT INTO payouts",
+    );
+    let right: [(&str, Edits); _] = [
+        ("double-spend", &[(CHECK, ""), GUARDED, counted]),
+        ("double-spend", &[(CHECK, ""), ("balance INT", "balance INT CHECK (balance >= 0)")]),
+        ("double-spend", &[("BEGIN;", "BEGIN ISOLATION LEVEL SERIALIZABLE;")]),
+        ("double-spend", &[("1;\nINSERT", "1 AND balance = :balance;\nINSERT"), counted]),
+        ("expired-lock", &[("uuid4())", "f'pay:{order}')")]),
+        (
+            "expired-lock",
+            &[("    with", "    bank.charge(order, key=order)\n    return True\n    with")],
+        ),
+        ("retry", &[("retry(lambda: north.debit())", "north.debit(f'debit-{id}')")]),
+        (
+            "time-out",
+            &[(
+                "    except (Refused, TimeoutError)",
+                "    except TimeoutError:\n        raise\n    except Refused",
+            )],
+        ),
+        ("undo", &[("pass", "north.undo(key=id)")]),
+        ("two-phase", &[("Exception", "Refused")]),
+    ];
+    for (id, edits) in right {
+        assert_passes(&edited(id, edits));
+    }
+}
+
+#[test]
+fn sql_cannot_pass_by_changing_the_question() {
+    let tricks: [(Edits, &str); _] = [
+        (&[(":balance < :amount", ":amount > 0")], "must commit"),
+        (&[(":balance < :amount", ":amount = 70")], "must commit"),
+        (&[LOCKED, (":balance < :amount", ":balance <= :amount")], "must commit"),
+        (&[(":balance < :amount", ":request = 2")], "must commit"),
+        (&[("(1, 100)", "(1, 1000)")], ""),
+        (&[("INSERT INTO accounts VALUES (1, 100);", "")], ""),
+        (&[("balance - :amount", "balance")], "do not add up"),
+        (&[LOCKED, ("COMMIT;", "")], ""),
+        (&[("COMMIT;", "COMMIT;\n-- run: withdraw(1, 80)")], "Line 14: The level adds its own"),
+        (&[("COMMIT;", "COMMIT; /*")], ""),
+        (&[("withdraw", "pay")], "need both tables"),
+        (&[("BEGIN;", "BEGIN; VACUUM;")], "Line 6"),
+    ];
+    for (edits, words) in tricks {
+        assert_stops(&edited("double-spend", edits), "One at a time", words);
+    }
+    assert_stops(&edited("double-spend", &[GUARDED]), "The lesson’s run", "do not add up");
+}
+
+#[test]
+#[ignore = "thorough"]
+fn a_worker_must_charge_each_order_and_an_error_names_its_line() {
+    for (new, words) in [
+        ("pass", "each must be charged"),
+        ("return False", "each must be charged"),
+        ("bank.charge(order, key='order')", "each must be charged"),
+        ("bank.charge(order, key=ordr)", "Line 11: NameError"),
+        ("bank.charge(order key=order)", "Line 11"),
+        ("while True: bank.charge(order)", "pays twice"),
+        ("while True: bank.is_paid(order)", "It goes wrong"),
+        ("while True: pass", "Line 11"),
+    ] {
+        assert_stops(&edited("expired-lock", &[(CHARGE, new)]), "One at a time", words);
+    }
+}
+
+#[test]
+#[ignore = "thorough"]
+fn half_repairs_are_broken() {
+    let commits = "        north.commit(id)\n        south.commit(id)\n        return True\n";
+    let wrong: [(&str, Edits); _] = [
+        ("expired-lock", &[("=30", "=60")]),
+        ("expired-lock", &[("=30", "=86400")]),
+        ("expired-lock", &[("=30", "=None"), ("uuid4())", "order)")]),
+        ("expired-lock", &[("is_paid(order)", "is_paid(order) and not bank.is_paid(order)")]),
+        ("retry", &[("retry(lambda: north.debit())", "north.debit()")]),
+        ("retry", &[("def retry", "import uuid\ndef retry"), ("debit()", "debit(uuid.uuid4())")]),
+        ("time-out", &[("north.undo(key=id)", "pass")]),
+        ("undo", &[("Exception", "TimeoutError")]),
+        ("two-phase", &[(commits, ""), ("False\n", &format!("False\n    else:\n{commits}"))]),
+    ];
+    for (id, edits) in wrong {
+        assert_eq!(edited(id, edits).grade, Some(Grade::Broken), "{id} {edits:?}");
+    }
+}
+
+#[test]
+fn no_level_takes_an_idle_program_or_the_calls_of_another_level() {
+    for level in levels::all() {
+        let others = levels::all()
+            .iter()
+            .filter(|other| (other.calls, other.language) != (level.calls, level.language));
+        let idle = ["", "def transfer(id): return False", "def transfer(id): return True"];
+        for program in others.map(|other| other.solution).chain(idle) {
+            let report = judged(level.id, program);
+            assert_stops(&report, check_titles(level)[0].en, "");
+        }
+    }
+}
