@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { breakTheLock, codeOf, doHomework } from "./classroom.mjs";
-import { assertAccessible, expect, start } from "./harness.mjs";
+import { assertAccessible, editorIn, expect, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -66,5 +66,40 @@ test("three students hand in by mail, by file and by chat, and a code that was c
 
   await page.getByRole("button", { name: "✓ lose “charge #1” worker-a → bank" }).first().click();
   await page.locator(".headline", { hasText: "charged twice" }).waitFor();
+  await trainer.close();
+});
+
+test("programs are judged again, and an endless loop or a failed worker costs only its own row", async () => {
+  const trainer = await device("#teach");
+  const { page } = trainer;
+  await page.getByLabel("Repair the code: Try until it works").check();
+  const student = await device(new URL(await page.getByLabel("Link to the homework", { exact: true }).inputValue()).hash);
+  const codes = [];
+  for (const [name, body] of [["A", "return False"], ["B", "while True: pass"], ["C", "north.debit(id); south.credit(id); return True"]]) {
+    await student.page.getByRole("link", { name: /Try until it works/ }).click();
+    await editorIn(student.page).fill(`def transfer(id):\n    ${body}\n`);
+    if (name === "C") await student.page.getByRole("button", { name: "Find a way to break it" }).click();
+    await student.page.getByRole("link", { name: name === "C" ? "That counts" : "Back to the homework" }).click();
+    codes.push(await codeOf(student.page, name));
+  }
+  await student.page.getByRole("heading", { name: "1 of 1 solved" }).waitFor();
+  await student.close();
+
+  await page.evaluate(() => {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (request) {
+      if (request.includes("return False")) setTimeout(() => this.dispatchEvent(new Event("error")));
+      else postMessage.call(this, request);
+    };
+  });
+  await page.getByPlaceholder("Paste codes here").fill(codes.join(""));
+  const verdicts = page.locator(".marks summary");
+  await expect(verdicts).toHaveText([/^not judged/, /^✕.*line 2/i, /^✓/]);
+  await page.reload();
+  await expect(verdicts).toHaveText([/^✕/, /^✕/, /^✓/]);
+  await verdicts.last().click();
+  await expect(page.getByText("north.debit(id)")).toBeVisible();
+  await assertAccessible(page, "the programs");
+  assert.match(String(await saved(page, "Save as CSV")), /"C","1","1",.*"def transfer/);
   await trainer.close();
 });

@@ -20,8 +20,8 @@ const BEGIN: &str = "FAULTLINE1(";
 const END: char = ')';
 /// The line length of a code: short enough that mail programs do not wrap it, even after repeated quoting.
 const LINE: usize = 48;
-/// The maximum length of a code, which fits the largest accepted run for every exercise with room to spare.
-const LONGEST: usize = 128 << 10;
+/// The maximum length of a code, which fits the largest accepted solution for every task with room to spare.
+const LONGEST: usize = 256 << 10;
 
 /// A code that was cut off or changed, with as much of its name as can be read.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,11 +1,13 @@
-//! The trainer's side of homework: the exercises that are set, and a row for each hand-in.
+//! The trainer's side of homework: the tasks that are set, and a row for each hand-in.
 
 use serde::{Deserialize, Serialize};
 
-use super::Homework;
 use super::code::{Damaged, read_all};
+use super::programs::{ProgramVerdict, Submission};
+use super::{Homework, HomeworkTask};
 use crate::lessons::exercise::{Exercise, ExerciseKind};
 use crate::lessons::find;
+use crate::lessons::levels::{self, Level};
 use crate::page::scripts;
 use crate::page::state::State;
 use crate::page::teach::exercise::Work;
@@ -38,19 +40,24 @@ const FULL: Text = Text::new(
 const NOT_SOLVED: Text = Text::new("not solved", "未完成");
 const REFUSED: Text =
     Text::new("claimed, but its run does not count", "自称完成，但运行结果不算数");
+const JUDGING: Text = Text::new("being judged…", "正在判定……");
+const SAW_SOLUTION: Text = Text::new("saw the solution", "看过答案");
 const HINTS: Text = Text::new("hints", "提示次数");
 const FIRST_PICK: Text = Text::new("first pick", "最先选的");
 
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct Marking {
-    /// The ids of the exercises that are set.
+    /// The ids of the tasks that are set.
     pub(super) tasks: Vec<String>,
     /// The hand-ins. Those from index `marks.len()` on are not judged yet.
     hand_ins: Vec<Homework>,
     /// For each judged hand-in, the solutions that count, by the ids of their exercises.
     #[serde(skip)]
     marks: Vec<Vec<(String, Solution)>>,
+    /// The verdicts on the hand-ins' programs so far.
+    #[serde(skip)]
+    pub(super) verdicts: Vec<ProgramVerdict>,
     pub(super) troubles: Vec<HandInError>,
 }
 
@@ -63,11 +70,14 @@ pub(super) enum HandInError {
     Full,
 }
 
-/// A student's result in one exercise.
-pub(super) struct ExerciseResult<'a> {
-    pub(super) exercise: Exercise,
+/// A student's result in one task.
+pub(super) struct TaskResult<'a> {
+    pub(super) task: HomeworkTask,
     work: Option<&'a Work>,
     pub(super) solution: Option<&'a Solution>,
+    /// The program that was handed in for a level.
+    pub(super) program: Option<&'a str>,
+    verdict: Option<&'a ProgramVerdict>,
 }
 
 impl Marking {
@@ -75,11 +85,11 @@ impl Marking {
         *self == Marking::default()
     }
 
-    pub(super) fn set(&mut self, exercises: &[Exercise], is_set: bool) {
-        let stays = |exercise: &Exercise| {
-            if exercises.contains(exercise) { is_set } else { self.tasks.contains(&exercise.id()) }
+    pub(super) fn set(&mut self, tasks: &[HomeworkTask], is_set: bool) {
+        let stays = |task: &HomeworkTask| {
+            if tasks.contains(task) { is_set } else { self.tasks.contains(&task.id()) }
         };
-        self.tasks = Exercise::all().filter(stays).map(Exercise::id).collect();
+        self.tasks = HomeworkTask::matching(&stays).into_iter().map(HomeworkTask::id).collect();
     }
 
     pub(super) fn forget(&mut self) {
@@ -127,7 +137,7 @@ impl Marking {
         new.cloned().for_each(|hand_in| self.add(hand_in));
     }
 
-    /// Counts the hand-ins that wait for the judge.
+    /// Counts the hand-ins whose exercises are not replayed yet.
     pub(super) fn waiting(&self) -> usize {
         self.hand_ins.len() - self.marks.len()
     }
@@ -142,27 +152,54 @@ impl Marking {
         }
     }
 
-    /// Lists the exercises that the trainer has set or that any hand-in lists.
-    pub(super) fn columns(&self) -> Vec<Exercise> {
-        let all = self.hand_ins.iter().flat_map(|hand_in| &hand_in.tasks).chain(&self.tasks);
-        Exercise::all()
-            .filter(|exercise| {
-                let id = exercise.id();
-                all.clone().any(|task| *task == id)
-            })
-            .collect()
+    fn verdict_on(&self, level: &Level, program: &str) -> Option<&ProgramVerdict> {
+        self.verdicts.iter().find(|verdict| verdict.is_about(level, program))
+    }
+
+    /// Returns the first program without a verdict, and the number of such programs.
+    pub(super) fn waiting_programs(&self) -> (Option<Submission>, usize) {
+        let (mut first, mut count) = (None, 0);
+        for hand_in in &self.hand_ins {
+            for level in levels::all() {
+                if let Some(program) = hand_in.program_for(level)
+                    && self.verdict_on(level, program).is_none()
+                {
+                    first.get_or_insert_with(|| Submission::new(level, program));
+                    count += 1;
+                }
+            }
+        }
+        (first, count)
+    }
+
+    /// Lists the tasks that the trainer has set or that any hand-in lists.
+    pub(super) fn columns(&self) -> Vec<HomeworkTask> {
+        HomeworkTask::matching(&|task| {
+            let id = task.id();
+            self.tasks.contains(&id)
+                || self.hand_ins.iter().any(|hand_in| hand_in.tasks.contains(&id))
+        })
     }
 
     /// Lists the judged hand-ins: the name, and a mark for each column.
-    pub(super) fn rows(&self, lang: Lang) -> Vec<(&str, Vec<ExerciseResult<'_>>)> {
+    pub(super) fn rows(&self, lang: Lang) -> Vec<(&str, Vec<TaskResult<'_>>)> {
         let columns = self.columns();
         let mut rows = Vec::new();
         for (hand_in, solutions) in self.hand_ins.iter().zip(&self.marks) {
-            let marks = columns.iter().map(|&exercise| {
-                let id = exercise.id();
+            let marks = columns.iter().map(|&task| {
+                let id = task.id();
+                let (program, verdict) = match task {
+                    HomeworkTask::Exercise(_) => (None, None),
+                    HomeworkTask::Level(level) => {
+                        let program = hand_in.program_for(level);
+                        (program, program.and_then(|program| self.verdict_on(level, program)))
+                    }
+                };
                 let solution = solutions.iter().find(|(solved, _)| *solved == id);
-                ExerciseResult {
-                    exercise,
+                TaskResult {
+                    task,
+                    program,
+                    verdict,
                     work: hand_in.work_on(&id),
                     solution: solution.map(|(_, one)| one),
                 }
@@ -173,21 +210,33 @@ impl Marking {
         rows
     }
 
-    /// Writes the name and the number solved, and for each exercise 1 or 0, the solution, and the hints or the first pick.
+    /// Writes the name and the number solved, and for each task 1 or 0, the solution, and the hints or the first pick.
+    /// A level has its verdict in place of the solution, and then its program.
     pub(super) fn csv(&self, lang: Lang) -> String {
         let mut head = vec![NAME.say(lang).to_owned(), SOLVED.say(lang).to_owned()];
-        for exercise in self.columns() {
-            let title = exercise.title(lang);
-            let details = [Text::new("solution", "解法"), hints_or_first_pick(exercise)];
+        for task in self.columns() {
+            let title = task.title(lang);
+            let details: &[Text] = match task {
+                HomeworkTask::Exercise(_) => {
+                    &[Text::new("solution", "解法"), hints_or_first_pick(task)]
+                }
+                HomeworkTask::Level(_) => {
+                    &[Text::new("verdict", "结论"), HINTS, Text::new("program", "程序")]
+                }
+            };
             head.push(title.clone());
-            head.extend(details.map(|detail| format!("{title} ({})", detail.say(lang))));
+            head.extend(details.iter().map(|detail| format!("{title} ({})", detail.say(lang))));
         }
         let mut text = String::from('\u{feff}') + &line(&head);
         for (name, marks) in self.rows(lang) {
             let mut row = vec![name.to_owned(), solved(&marks).to_string()];
             for mark in &marks {
-                let counts = u8::from(mark.solution.is_some()).to_string();
+                let counts =
+                    mark.counts().map_or("", |counts| if counts { "1" } else { "0" }).into();
                 row.extend([counts, mark.outcome(lang).to_owned(), mark.hints_or_first_pick(lang)]);
+                if let HomeworkTask::Level(_) = mark.task {
+                    row.push(mark.program.unwrap_or_default().into());
+                }
             }
             text += &line(&row);
         }
@@ -195,17 +244,30 @@ impl Marking {
     }
 }
 
-pub(super) fn solved(marks: &[ExerciseResult<'_>]) -> usize {
-    marks.iter().filter(|mark| mark.solution.is_some()).count()
+pub(super) fn solved(marks: &[TaskResult<'_>]) -> usize {
+    marks.iter().filter(|mark| mark.counts() == Some(true)).count()
 }
 
-fn hints_or_first_pick(exercise: Exercise) -> Text {
-    if exercise.kind == ExerciseKind::Break { HINTS } else { FIRST_PICK }
+fn hints_or_first_pick(task: HomeworkTask) -> Text {
+    match task {
+        HomeworkTask::Exercise(Exercise { kind: ExerciseKind::Fix, .. }) => FIRST_PICK,
+        _ => HINTS,
+    }
 }
 
-impl ExerciseResult<'_> {
-    /// Names the solution's faults or fix, or says why there is none.
+impl TaskResult<'_> {
+    /// Tells whether the task is solved. Returns `None` if its program has not been judged.
+    pub(super) fn counts(&self) -> Option<bool> {
+        if self.program.is_some() { self.verdict?.passes } else { Some(self.solution.is_some()) }
+    }
+
+    /// Gives a program's verdict, names the solution's faults or fix, or says why there is none.
     pub(super) fn outcome(&self, lang: Lang) -> &str {
+        if self.program.is_some() {
+            return self
+                .verdict
+                .map_or(JUDGING.say(lang), |verdict| &verdict.headline[lang as usize]);
+        }
         match self.solution {
             Some(solution) => solution.name.say(lang),
             None if self.work.is_some_and(|work| !work.solution.is_empty()) => REFUSED.say(lang),
@@ -213,23 +275,29 @@ impl ExerciseResult<'_> {
         }
     }
 
-    /// Returns the number of hints, or the title of the first pick. It is empty if the exercise was not begun.
+    /// Returns the number of hints, or the title of the first pick. It is empty if the task was not begun.
     fn hints_or_first_pick(&self, lang: Lang) -> String {
         let Some(work) = self.work else { return String::new() };
-        match self.exercise.kind {
-            ExerciseKind::Break => work.hints.to_string(),
-            ExerciseKind::Fix => {
-                let fix = self.exercise.fixes().iter().find(|fix| fix.name == work.first_pick);
+        match self.task {
+            HomeworkTask::Level(level) if work.hints > level.hints.len() => {
+                SAW_SOLUTION.say(lang).into()
+            }
+            HomeworkTask::Exercise(exercise) if exercise.kind == ExerciseKind::Fix => {
+                let fix = exercise.fixes().iter().find(|fix| fix.name == work.first_pick);
                 fix.map(|fix| fix.title.say(lang).to_owned()).unwrap_or_default()
             }
+            _ => work.hints.to_string(),
         }
     }
 
     /// Returns a note on the hints used, or on a first pick that differs from the solution.
     pub(super) fn remark(&self, lang: Lang) -> Option<String> {
         let detail = self.hints_or_first_pick(lang);
+        if detail == SAW_SOLUTION.say(lang) {
+            return Some(detail);
+        }
         let is_news = !["", "0", self.outcome(lang)].contains(&detail.as_str());
-        is_news.then(|| labelled(lang, hints_or_first_pick(self.exercise).say(lang), &detail))
+        is_news.then(|| labelled(lang, hints_or_first_pick(self.task).say(lang), &detail))
     }
 }
 

@@ -1,8 +1,10 @@
-//! Homework without a server: a link sets exercises, a student's page notes solutions and writes them as a code, and
-//! the trainer's page replays the codes.
+//! Homework without a server: a link sets tasks, a student's page notes solutions and writes them as a code, and
+//! the trainer's page judges the codes again.
 
 mod code;
 pub(crate) mod marking;
+mod programs;
+mod task;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 pub(crate) mod view;
@@ -16,6 +18,8 @@ use crate::page::place::{Place, Screen};
 use crate::page::route::Route;
 use crate::page::state::State;
 pub(crate) use code::has_code;
+use programs::{LONGEST_PROGRAM, ProgramVerdict};
+pub(crate) use task::HomeworkTask;
 
 /// The maximum length of a student's name, in characters.
 const LONGEST_NAME: usize = 80;
@@ -24,21 +28,33 @@ const LONGEST_NAME: usize = 80;
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Homework {
     name: String,
-    /// The ids of the exercises of the link that was opened last.
+    /// The ids of the tasks of the link that was opened last.
     tasks: Vec<String>,
     /// The work on all exercises, including those of earlier links, so that new homework loses nothing.
+    /// A hand-in also has the work on levels, with a program as its `solution`.
     work: Vec<Work>,
+}
+
+/// How far a student is with a task.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum TaskStatus {
+    Open,
+    Solved,
+    /// The level is solved, but its program does not fit into a hand-in.
+    TooLong,
 }
 
 #[derive(Clone, PartialEq)]
 pub(crate) enum HomeworkMessage {
     Name(String),
-    /// Add these exercises to the trainer's homework, or take them out.
-    Set(Vec<Exercise>, bool),
+    /// Add these tasks to the trainer's homework, or take them out.
+    Set(Vec<HomeworkTask>, bool),
     /// Add the codes in a text. The fields are the file's name, which may be empty, and the text.
     Collect(String, String),
     /// Judge the next batch of hand-ins.
     Judge,
+    /// The worker has finished with a program.
+    Judged(ProgramVerdict),
     /// Play the solution in a row of the table, to the exercise with this id.
     Watch(usize, String),
     ForgetMarks,
@@ -88,14 +104,11 @@ impl Homework {
 }
 
 impl Route {
-    /// Returns the route to exercises as homework: `learn/homework/locks-break.balance-fix`.
-    pub(crate) fn homework(exercises: impl Iterator<Item = Exercise>) -> Route {
-        Route::Homework(exercises.map(short_name).collect::<Vec<_>>().join("."))
+    /// Returns the route to the tasks with these ids: `learn/homework/locks-break.repair-undo`.
+    fn homework(ids: &[String]) -> Route {
+        let tasks = ids.iter().filter_map(|id| HomeworkTask::with_id(id));
+        Route::Homework(tasks.map(HomeworkTask::short_name).collect::<Vec<_>>().join("."))
     }
-}
-
-fn short_name(exercise: Exercise) -> String {
-    exercise.id().trim_start_matches("review-").replace('/', "-")
 }
 
 impl State {
@@ -106,7 +119,7 @@ impl State {
     /// Returns the route to the student's homework, if there is one.
     pub(crate) fn homework_route(&self) -> Option<Route> {
         let homework = &self.learn.homework;
-        (!homework.tasks.is_empty()).then(|| Route::homework(homework.exercises()))
+        (!homework.tasks.is_empty()).then(|| Route::homework(&homework.tasks))
     }
 
     /// Returns the route to the homework, if the open review is part of it.
@@ -116,20 +129,31 @@ impl State {
         if is_set && self.screen.place == Place::Learn { self.homework_route() } else { None }
     }
 
-    /// Opens the homework of a link. Returns `None` if `names` is empty or has an unknown exercise.
+    /// Opens the homework of a link. Returns `None` if `names` is empty or has an unknown task.
     pub(crate) fn open_homework(&mut self, names: &str) -> Option<()> {
         let names: Vec<&str> = names.split('.').filter(|name| !name.is_empty()).collect();
-        let tasks = Exercise::all().filter(|exercise| names.contains(&&*short_name(*exercise)));
-        let tasks: Vec<Exercise> = tasks.collect();
-        let is_known = |name: &&str| tasks.iter().any(|task| short_name(*task) == *name);
+        let tasks = HomeworkTask::matching(&|task| names.contains(&&*task.short_name()));
+        let is_known = |name: &&str| tasks.iter().any(|task| task.short_name() == *name);
         if tasks.is_empty() || !names.iter().all(is_known) {
             return None;
         }
         self.make_way();
         self.go_home(Place::Learn);
-        self.learn.homework.tasks = tasks.into_iter().map(Exercise::id).collect();
+        self.learn.homework.tasks = tasks.into_iter().map(HomeworkTask::id).collect();
         self.learn.shows_homework = true;
         Some(())
+    }
+
+    fn task_status(&self, task: HomeworkTask) -> TaskStatus {
+        let HomeworkTask::Level(level) = task else {
+            let is_solved = self.learn.homework.has_solved(&task.id());
+            return if is_solved { TaskStatus::Solved } else { TaskStatus::Open };
+        };
+        match self.learn.repairs.of(level.id).map_or(0, |work| work.solved.len()) {
+            0 => TaskStatus::Open,
+            1..=LONGEST_PROGRAM => TaskStatus::Solved,
+            _ => TaskStatus::TooLong,
+        }
     }
 
     /// Tells whether the exercise on the screen is homework that is solved.
@@ -158,9 +182,10 @@ impl State {
         let marking = &mut self.teach.marking;
         match message {
             HomeworkMessage::Name(name) => self.learn.homework.name = name,
-            HomeworkMessage::Set(exercises, is_set) => marking.set(&exercises, is_set),
+            HomeworkMessage::Set(tasks, is_set) => marking.set(&tasks, is_set),
             HomeworkMessage::Collect(file, text) => marking.collect(&file, &text),
             HomeworkMessage::Judge => marking.judge_some(),
+            HomeworkMessage::Judged(verdict) => marking.verdicts.push(verdict),
             HomeworkMessage::Watch(row, exercise) => self.watch_hand_in(row, &exercise),
             HomeworkMessage::ForgetMarks => marking.forget(),
         }

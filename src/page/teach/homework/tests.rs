@@ -5,18 +5,21 @@ use super::marking::{MOST_HAND_INS, Marking};
 use super::*;
 use crate::kernel::Span;
 use crate::lab::Runner;
-use crate::lessons::{self, LessonState};
+use crate::lab::message::FromWorker;
+use crate::lessons::{self, LessonState, levels};
 use crate::mutated::mutated;
 use crate::page::learn::fix::FixMessage;
 use crate::page::learn::review::ReviewMessage;
 use crate::page::message::Message;
 use crate::page::notice::Notice;
+use crate::page::repair::RepairMessage;
 use crate::page::saved;
 use crate::page::state::{Act, LabAct};
 use crate::words::Lang;
 
 const LINK: &str = "learn/homework/balance-fix.locks-break";
 const BREAK: &str = "review-locks/break";
+const LEVEL: &str = "repair/retry";
 const FIX: &str = "review-balance/fix";
 
 fn follow(page: &mut State, address: &str) {
@@ -45,12 +48,35 @@ fn break_it(page: &mut State) {
 fn pick(page: &mut State, nth: usize) {
     follow(page, &format!("learn/{FIX}"));
     page.update(Message::Fix(FixMessage::Choose(nth)));
+    let report = last_report(page.fix_request().unwrap());
+    page.update(Message::Act(Act::Lab(LabAct::Answered(report))));
+}
+
+fn last_report(request: &str) -> String {
     let mut worker = Runner::default();
-    let mut report = worker.ask(page.fix_request().unwrap());
+    let mut report = worker.ask(request);
     while worker.is_busy() {
         report = worker.work(|| 0.0);
     }
-    page.update(Message::Act(Act::Lab(LabAct::Answered(report.unwrap()))));
+    report.unwrap()
+}
+
+fn judge_programs(marking: &mut Marking) {
+    while let (Some(submission), _) = marking.waiting_programs() {
+        let text = last_report(&submission.request().unwrap());
+        let Some(FromWorker::Repair(report)) = FromWorker::read(&text) else { panic!("{text}") };
+        marking.verdicts.push(submission.verdict(report).unwrap());
+    }
+}
+
+/// Writes the code of a hand-in with a program for the level `retry`.
+fn code_with(name: &str, program: &str) -> String {
+    let work = Work { exercise: LEVEL.into(), solution: program.into(), ..Work::default() };
+    Homework { name: name.into(), tasks: vec![LEVEL.into()], work: vec![work] }.code()
+}
+
+fn counts(marking: &Marking) -> Vec<Option<bool>> {
+    marking.rows(Lang::En).iter().map(|(_, marks)| marks[0].counts()).collect()
 }
 
 fn collected(texts: &[(&str, &str)]) -> Marking {
@@ -97,6 +123,69 @@ fn a_students_runs_hints_and_first_pick_survive_a_reload_and_reach_the_table() {
         collected(&[("", &page.learn.homework.code()), ("", &student("B").learn.homework.code())]);
     let solved = "'=王 <b>,2,1,Run it at serializable,Move to MySQL, at read committed,1,lose “charge #1” worker-a → bank,2";
     assert_eq!(rows(&marking), [solved, "B,0,0,not solved,,0,not solved,"]);
+}
+
+#[test]
+fn a_hand_in_has_the_program_that_passed_or_else_the_draft() {
+    let [retry, undo] = ["retry", "undo"].map(|id| levels::find(id).unwrap());
+    let write = |text: &str| Message::Repair(RepairMessage::Write(text.into()));
+    let mut page = student("A");
+    follow(&mut page, "learn/homework/repair-retry.repair-undo");
+    follow(&mut page, "learn/repair/retry");
+    page.update(Message::Repair(RepairMessage::Hint));
+    page.update(write(retry.solution));
+    page.update(Message::Repair(RepairMessage::Check));
+    page.answer_checks();
+    page.update(Message::Repair(RepairMessage::Hint));
+    page.update(write("a later experiment"));
+    follow(&mut page, "learn/repair/undo");
+    page.update(write("=oops("));
+    (0..3).for_each(|_| page.update(Message::Repair(RepairMessage::Hint)));
+    follow(&mut page, "learn/repair/two-phase");
+    page.update(write("not homework"));
+
+    let page = saved::restore(&saved::save(&page), State::new(Lang::En, true)).unwrap();
+    let statuses = [retry, undo].map(|level| page.task_status(HomeworkTask::Level(level)));
+    assert_eq!(statuses, [TaskStatus::Solved, TaskStatus::Open]);
+    let mut marking = collected(&[("", &page.hand_in().code())]);
+    assert_eq!(marking.waiting_programs().1, 2);
+    judge_programs(&mut marking);
+    let row = rows(&marking).join("\n");
+    assert!(
+        row.starts_with("A,1,1,") && row.contains(&format!(",1,{},0,", retry.solution)),
+        "{row}"
+    );
+    assert!(row.ends_with(",saw the solution,'=oops("), "{row}");
+}
+
+#[test]
+#[ignore = "thorough"]
+fn an_endless_loop_among_thirty_hand_ins_costs_only_its_row() {
+    let level = levels::find("retry").unwrap();
+    let code = |nth: usize| {
+        let program = match nth {
+            3 => "def transfer(id):\n    while True: pass\n",
+            7 => level.start,
+            _ => level.solution,
+        };
+        code_with(&nth.to_string(), &format!("{program}# {nth}"))
+    };
+    let mut marking = collected(&[("", &(0..30).map(code).collect::<String>())]);
+    judge_programs(&mut marking);
+    assert_eq!(counts(&marking), Vec::from_iter((0..30).map(|nth| Some(nth != 3 && nth != 7))));
+}
+
+#[test]
+fn a_program_without_an_answer_gets_no_mark_and_one_that_is_too_long_is_not_run() {
+    let long = "#".repeat(LONGEST_PROGRAM + 1);
+    let codes = [("A", "x"), ("B", &long), ("C", "x"), ("D", "y")]
+        .map(|(name, text)| code_with(name, text));
+    let mut marking = collected(&[("", &codes.concat())]);
+    marking.verdicts.push(marking.waiting_programs().0.unwrap().unanswered());
+    assert_eq!(marking.waiting_programs().1, 1);
+    judge_programs(&mut marking);
+    assert_eq!(counts(&marking), [None, Some(false), None, Some(false)]);
+    assert!(rows(&marking)[0].starts_with("A,0,,not judged"));
 }
 
 #[test]

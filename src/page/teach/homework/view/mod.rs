@@ -1,5 +1,6 @@
 //! The two screens of homework.
 
+mod judging;
 pub(crate) mod student;
 pub(crate) mod trainer;
 

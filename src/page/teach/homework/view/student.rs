@@ -1,22 +1,25 @@
-//! A student's homework: its exercises, and the code to hand in.
+//! A student's homework: its tasks, and the code to hand in.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::TITLE;
 use crate::lessons::exercise::Exercise;
+use crate::lessons::levels;
 use crate::page::message::Message;
 use crate::page::place::Place;
 use crate::page::route::Route;
 use crate::page::state::State;
-use crate::page::teach::homework::{Homework, HomeworkMessage, LONGEST_NAME};
+use crate::page::teach::homework::{
+    Homework, HomeworkMessage, HomeworkTask, LONGEST_NAME, TaskStatus,
+};
 use crate::page::view::context::{Link, use_lang, use_send};
 use crate::page::view::crumb::{ALL_LESSONS, way_back};
 use crate::page::view::download::download;
 use crate::page::view::prose::prose;
 use crate::page::view::share::Copied;
-use crate::words::Text;
 use crate::words::text::{fill, labelled};
+use crate::words::{Lang, Text};
 
 pub(crate) const BACK: Text = Text::new("Back to the homework", "回到作业");
 const COUNTS: Text = Text::new("That counts. Back to the homework", "已计入。回到作业");
@@ -26,11 +29,12 @@ const LEAD: Text = Text::new(
 );
 const SOLVED: Text = Text::new("solved", "已完成");
 const OPEN: Text = Text::new("not solved yet", "还没完成");
+const TOO_LONG: Text = Text::new("over 8 KiB: shorten it", "超过 8 KiB，请精简");
 const SO_FAR: Text = Text::new("{} of {} solved", "已完成 {}/{}");
 const HAND_IN: Text = Text::new("Hand it in", "交作业");
 const HOW: Text = Text::new(
-    "Enter your name, and send the code or the file to your trainer. It has your runs, hints and first picks.",
-    "填上姓名，再把作业码或文件发给讲师。里面有你的运行、用过的提示和最先选的方案。",
+    "Enter your name, and send the code or the file to your trainer. It has your runs, programs, hints and first picks.",
+    "填上姓名，再把作业码或文件发给讲师。里面有你的运行、程序、用过的提示和最先选的方案。",
 );
 const YOUR_NAME: Text = Text::new("Your name", "你的姓名");
 const CODE: Text = Text::new("Your code", "作业码");
@@ -38,18 +42,23 @@ const COPY: Text = Text::new("Copy the code", "复制作业码");
 const SAVE: Text = Text::new("Save as a file", "保存为文件");
 
 pub(crate) fn screen(state: &State) -> Html {
-    html! { <Student homework={state.learn.homework.clone()} /> }
+    html! { <Student homework={state.hand_in()} tasks={tasks(state)} /> }
 }
 
-fn progress(homework: &Homework, lang: crate::words::Lang) -> String {
-    let solved = homework.tasks.iter().filter(|id| homework.has_solved(id)).count();
-    fill(SO_FAR.say(lang), &[solved.to_string(), homework.tasks.len().to_string()])
+fn tasks(state: &State) -> Vec<(HomeworkTask, TaskStatus)> {
+    let tasks = state.learn.homework.tasks.iter().filter_map(|id| HomeworkTask::with_id(id));
+    tasks.map(|task| (task, state.task_status(task))).collect()
+}
+
+fn progress(tasks: &[(HomeworkTask, TaskStatus)], lang: Lang) -> String {
+    let solved = tasks.iter().filter(|(_, status)| *status == TaskStatus::Solved).count();
+    fill(SO_FAR.say(lang), &[solved.to_string(), tasks.len().to_string()])
 }
 
 /// Draws the map's link to the homework, if there is one.
 pub(crate) fn reminder(state: &State) -> Option<Html> {
     let (to, lang) = (state.homework_route()?, state.lang);
-    let text = labelled(lang, TITLE.say(lang), &progress(&state.learn.homework, lang));
+    let text = labelled(lang, TITLE.say(lang), &progress(&tasks(state), lang));
     Some(html! { <p class="homework-link"><Link {to}>{ text }</Link></p> })
 }
 
@@ -63,25 +72,39 @@ pub(crate) fn receipt(state: &State) -> Option<Html> {
             html! { <p class="homework-premise">{ prose(&exercise.premise(state.lang)) }</p> }
         });
     }
-    Some(
-        html! { <p class="homework-link"><Link {to}>{ "✓ " }{ COUNTS.say(state.lang) }</Link></p> },
-    )
+    Some(counts(to, state.lang))
+}
+
+/// Draws a link back to the homework, if the level with this id is part of it and is solved.
+pub(crate) fn level_receipt(state: &State, id: &str) -> Option<Html> {
+    let to = state.homework_with_level(id)?;
+    let status = state.task_status(HomeworkTask::Level(levels::find(id)?));
+    (status == TaskStatus::Solved).then(|| counts(to, state.lang))
+}
+
+fn counts(to: Route, lang: Lang) -> Html {
+    html! { <p class="homework-link"><Link {to}>{ "✓ " }{ COUNTS.say(lang) }</Link></p> }
 }
 
 #[derive(Properties, PartialEq)]
 struct StudentProps {
     homework: Homework,
+    tasks: Vec<(HomeworkTask, TaskStatus)>,
 }
 
 #[component]
-fn Student(StudentProps { homework }: &StudentProps) -> Html {
+fn Student(StudentProps { homework, tasks }: &StudentProps) -> Html {
     let (lang, send) = (use_lang(), use_send());
-    let task = |exercise: Exercise| {
-        let is_solved = homework.has_solved(&exercise.id());
+    let task = |&(task, status): &(HomeworkTask, TaskStatus)| {
+        let (class, words) = match status {
+            TaskStatus::Open => (None, OPEN),
+            TaskStatus::Solved => (Some("solved"), SOLVED),
+            TaskStatus::TooLong => (None, TOO_LONG),
+        };
         Some(html! {
-            <li class={is_solved.then_some("solved")}>
-                <Link to={Route::parse(&exercise.link())?} class="hub-card">
-                    <b>{ exercise.title(lang) }</b><span>{ if is_solved { SOLVED } else { OPEN }.say(lang) }</span>
+            <li {class}>
+                <Link to={Route::parse(&["learn/", &task.id()].concat())?} class="hub-card">
+                    <b>{ task.title(lang) }</b><span>{ words.say(lang) }</span>
                 </Link>
             </li>
         })
@@ -94,9 +117,9 @@ fn Student(StudentProps { homework }: &StudentProps) -> Html {
     html! {
         <div class="hub homework">
             { way_back(Route::Home(Place::Learn), ALL_LESSONS.say(lang)) }
-            <h2>{ labelled(lang, TITLE.say(lang), &progress(homework, lang)) }</h2>
+            <h2>{ labelled(lang, TITLE.say(lang), &progress(tasks, lang)) }</h2>
             <p>{ LEAD.say(lang) }</p>
-            <ul>{ for homework.exercises().filter_map(task) }</ul>
+            <ul>{ for tasks.iter().filter_map(task) }</ul>
             <section class="hub-card">
                 <h3>{ HAND_IN.say(lang) }</h3>
                 <p>{ HOW.say(lang) }</p>

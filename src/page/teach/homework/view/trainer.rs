@@ -1,4 +1,4 @@
-//! The trainer's homework: the choice of exercises, their link, the place for hand-ins, and the table.
+//! The trainer's homework: the choice of tasks, their link, the place for hand-ins, and the table.
 
 use gloo::events::EventListener;
 use js_sys::Array;
@@ -6,12 +6,15 @@ use wasm_bindgen::JsCast;
 use web_sys::{CustomEvent, HtmlTextAreaElement};
 use yew::prelude::*;
 
+use super::judging::use_program_judge;
 use crate::lessons::chapters::{CHAPTERS, Chapter};
 use crate::lessons::exercise::{Exercise, ExerciseKind};
+use crate::lessons::levels::{self, Level};
 use crate::page::message::Message;
+use crate::page::repair;
 use crate::page::route::Route;
-use crate::page::teach::homework::HomeworkMessage;
-use crate::page::teach::homework::marking::{ExerciseResult, Marking, NAME, SOLVED, solved};
+use crate::page::teach::homework::marking::{Marking, NAME, SOLVED, TaskResult, solved};
+use crate::page::teach::homework::{HomeworkMessage, HomeworkTask};
 use crate::page::teach::view::class::{link_for_others, links_are_local};
 use crate::page::teach::view::own_lessons::read_files;
 use crate::page::view::busy;
@@ -24,21 +27,21 @@ use crate::words::{Lang, Text};
 
 const SET: Text = Text::new("Set it", "布置");
 const PICK: Text = Text::new(
-    "Tick a chapter’s review, or one of its two exercises. Students work alone, and need no server.",
-    "勾选某一章的复习，或其中一道练习。学员各自完成，不需要服务器。",
+    "Tick a chapter’s review, one of its two exercises, or code to repair. Students work alone, and need no server.",
+    "勾选某一章的复习、其中一道练习，或要修复的代码。学员各自完成，不需要服务器。",
 );
 const LINK: Text = Text::new("Link to the homework", "作业链接");
 const COLLECT: Text = Text::new("Collect it", "收作业");
 const NO_EXAM: Text = Text::new(
-    "Each run is replayed, and counts only if it meets the goal. But runs can be copied, so this is no exam.",
-    "每次运行都会重放，达到目标才算数。但运行可以互相抄，所以它不能当考试用。",
+    "Each run and program is judged again, and counts only if it meets the goal. But both can be copied, so this is no exam.",
+    "每次运行、每个程序都会重新判定，达到目标才算数。但答案可以互相抄，所以它不能当考试用。",
 );
 const PASTE: Text = Text::new(
     "Paste codes here, with any text around them",
     "把作业码粘贴到这里，夹杂其他文字也没关系",
 );
 const DROP: Text = Text::new("Drop files here, or choose them", "把文件拖到这里，或点击选择");
-const JUDGING: Text = Text::new("Replaying: {} to go…", "正在重放，还剩 {} 份……");
+const JUDGING: Text = Text::new("Judging: {} to go…", "正在判定，还剩 {} 份……");
 const HAND_INS: Text = Text::new("Hand-ins", "已交的作业");
 const SAVE: Text = Text::new("Save as CSV", "保存为 CSV");
 const REMEDY: Text = Text::new("Save the table as CSV.", "请把表格保存为 CSV。");
@@ -72,6 +75,9 @@ pub(crate) fn Trainer(TrainerProps { marking }: &TrainerProps) -> Html {
         move || drop(files)
     });
     let send = send.reform(Message::Homework);
+    let (next_program, programs) = marking.waiting_programs();
+    use_program_judge(next_program, &send);
+    let waiting = marking.waiting().max(programs);
     let collect = send.clone();
     let paste = Callback::from(move |event: InputEvent| {
         // Ignore typing and deleting: only pasted text can be a whole code.
@@ -88,14 +94,16 @@ pub(crate) fn Trainer(TrainerProps { marking }: &TrainerProps) -> Html {
             collect.emit(HomeworkMessage::Collect(String::new(), text));
         }
     });
-    let exercises = marking.tasks.iter().filter_map(|id| Exercise::with_id(id));
-    let link = link_for_others(&Route::homework(exercises).to_string());
+    let link = link_for_others(&Route::homework(&marking.tasks).to_string());
     html! {
         <div class="marking">
             <div class="hub-card">
                 <h3>{ SET.say(lang) }</h3>
                 <p>{ PICK.say(lang) }</p>
-                <ul>{ for CHAPTERS.iter().map(|chapter| choices(lang, marking, chapter, &send)) }</ul>
+                <ul>
+                    { for CHAPTERS.iter().map(|chapter| choices(lang, marking, chapter, &send)) }
+                    { level_choices(lang, marking, &send) }
+                </ul>
                 if !marking.tasks.is_empty() {
                     <div class="share">
                         <Copied id="homework-link" title={LINK.say(lang)} button={fill(COPY_OF.say(lang), &[LINK.say(lang)])} text={link} />
@@ -109,11 +117,11 @@ pub(crate) fn Trainer(TrainerProps { marking }: &TrainerProps) -> Html {
                 <textarea aria-label={PASTE.say(lang)} placeholder={PASTE.say(lang)} oninput={paste} />
                 <label class="drop">{ DROP.say(lang) }<input id={FILES} type="file" multiple=true onchange={read_files(FILES)} /></label>
                 <div role="status">
-                    if marking.waiting() > 0 { <p>{ fill(JUDGING.say(lang), &[marking.waiting().to_string()]) }</p> }
+                    if waiting > 0 { <p>{ fill(JUDGING.say(lang), &[waiting.to_string()]) }</p> }
                     for trouble in &marking.troubles { <p class="wrong">{ trouble.say(lang) }</p> }
                 </div>
             </div>
-            { table(lang, marking, &send) }
+            { table(lang, marking, waiting == 0, &send) }
         </div>
     }
 }
@@ -126,30 +134,60 @@ fn choices(
     send: &Callback<HomeworkMessage>,
 ) -> Html {
     let title = chapter.title.say(lang);
-    let tick = |text: &'static str, label: String, exercises: &[Exercise]| {
-        let checked = exercises.iter().all(|exercise| marking.tasks.contains(&exercise.id()));
-        let message = HomeworkMessage::Set(exercises.to_vec(), !checked);
-        html! {
-            <label><input type="checkbox" aria-label={label} {checked} onclick={send.reform(move |_| message.clone())} />{ text }</label>
-        }
+    let task = |kind| HomeworkTask::Exercise(Exercise { kind, review: chapter.review() });
+    let one = |kind: ExerciseKind| {
+        let verb = kind.verb().say(lang);
+        tick(verb, labelled(lang, title, verb), vec![task(kind)], marking, send)
     };
-    let both = ExerciseKind::ALL.map(|kind| Exercise { kind, review: chapter.review() });
-    let one = |exercise: Exercise| {
-        let verb = exercise.kind.verb().say(lang);
-        tick(verb, labelled(lang, title, verb), &[exercise])
-    };
-    html! { <li>{ tick(title, title.into(), &both) }{ for both.map(one) }</li> }
+    let both = tick(title, title.into(), ExerciseKind::ALL.map(task).into(), marking, send);
+    html! { <li>{ both }{ for ExerciseKind::ALL.map(one) }</li> }
 }
 
-fn table(lang: Lang, marking: &Marking, send: &Callback<HomeworkMessage>) -> Option<Html> {
+/// Draws the boxes of Repair the code: all levels, and each one.
+fn level_choices(lang: Lang, marking: &Marking, send: &Callback<HomeworkMessage>) -> Html {
+    let (title, all) =
+        (repair::TITLE.say(lang), levels::all().iter().map(HomeworkTask::Level).collect());
+    let one = |level: &'static Level| {
+        let task = HomeworkTask::Level(level);
+        tick(level.title.say(lang), task.title(lang), vec![task], marking, send)
+    };
+    html! {
+        <li class="level-choices">{ tick(title, title.into(), all, marking, send) }{ for levels::all().iter().map(one) }</li>
+    }
+}
+
+/// Draws a box that adds `tasks` to the homework, or takes them out.
+fn tick(
+    text: &'static str,
+    label: String,
+    tasks: Vec<HomeworkTask>,
+    marking: &Marking,
+    send: &Callback<HomeworkMessage>,
+) -> Html {
+    let checked = tasks.iter().all(|task| marking.tasks.contains(&task.id()));
+    let onclick = send.reform(move |_| HomeworkMessage::Set(tasks.clone(), !checked));
+    html! { <label><input type="checkbox" aria-label={label} {checked} {onclick} />{ text }</label> }
+}
+
+fn table(
+    lang: Lang,
+    marking: &Marking,
+    is_complete: bool,
+    send: &Callback<HomeworkMessage>,
+) -> Option<Html> {
     let rows = marking.rows(lang);
-    let cell = |row: usize, mark: &ExerciseResult<'_>| {
-        let watch = HomeworkMessage::Watch(row, mark.exercise.id());
+    let cell = |row: usize, mark: &TaskResult<'_>| {
+        let watch = HomeworkMessage::Watch(row, mark.task.id());
         let outcome = mark.outcome(lang).to_owned();
         html! {
             <td>
                 if mark.solution.is_some() {
                     <button type="button" class="link" onclick={send.reform(move |_| watch.clone())}>{ "✓ " }{ outcome }</button>
+                } else if let Some(program) = mark.program {
+                    <details>
+                        <summary>{ mark.counts().map_or("", |counts| if counts { "✓ " } else { "✕ " }) }{ outcome }</summary>
+                        <pre>{ program.to_owned() }</pre>
+                    </details>
                 } else {
                     { outcome }
                 }
@@ -157,7 +195,7 @@ fn table(lang: Lang, marking: &Marking, send: &Callback<HomeworkMessage>) -> Opt
             </td>
         }
     };
-    let row = |(nth, (name, marks)): (usize, &(&str, Vec<ExerciseResult<'_>>))| {
+    let row = |(nth, (name, marks)): (usize, &(&str, Vec<TaskResult<'_>>))| {
         html! {
             <tr>
                 <th scope="row"><bdi>{ name.to_string() }</bdi></th>
@@ -167,8 +205,7 @@ fn table(lang: Lang, marking: &Marking, send: &Callback<HomeworkMessage>) -> Opt
         }
     };
     let heads = [NAME, SOLVED].map(|head| head.say(lang).to_owned());
-    let heads =
-        heads.into_iter().chain(marking.columns().into_iter().map(|exercise| exercise.title(lang)));
+    let heads = heads.into_iter().chain(marking.columns().into_iter().map(|task| task.title(lang)));
     (!rows.is_empty() || !marking.troubles.is_empty()).then(|| html! {
         <div class="hub-card results marks">
             <StorageWarning remedy={REMEDY} />
@@ -180,7 +217,7 @@ fn table(lang: Lang, marking: &Marking, send: &Callback<HomeworkMessage>) -> Opt
                 </table>
             </div>
             <p class="buttons-row">
-                if marking.waiting() == 0 { { download(SAVE.say(lang), "faultline-homework.csv".into(), &marking.csv(lang)) } }
+                if is_complete { { download(SAVE.say(lang), "faultline-homework.csv".into(), &marking.csv(lang)) } }
                 <button type="button" class="link" onclick={send.reform(|_| HomeworkMessage::ForgetMarks)}>{ FORGET.say(lang) }</button>
             </p>
         </div>

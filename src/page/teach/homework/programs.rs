@@ -1,0 +1,97 @@
+//! Levels as homework: the programs that a student hands in, and the verdicts that the trainer's worker gives them.
+
+use super::{Homework, HomeworkTask};
+use crate::engine::fix::Grade;
+use crate::lab::repair::{RepairAsk, RepairReport};
+use crate::lessons::levels::{self, Level};
+use crate::page::route::Route;
+use crate::page::state::State;
+use crate::page::teach::exercise::Work;
+use crate::words::{Lang, Text};
+
+/// The maximum size of a program in a hand-in, in bytes.
+pub(super) const LONGEST_PROGRAM: usize = 8 << 10;
+
+const NOT_JUDGED: Text = Text::new(
+    "not judged: the search took too long, or could not run. Reload to try again",
+    "未能判定：搜索超时或无法运行。重新加载页面可再试一次",
+);
+
+/// A program that was handed in for a level. Equal ones are judged only once.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Submission {
+    level: &'static str,
+    program: String,
+}
+
+/// The result of judging a [`Submission`].
+#[derive(Clone, PartialEq)]
+pub(crate) struct ProgramVerdict {
+    submission: Submission,
+    /// Whether the program passes, or `None` if that was not decided.
+    pub(super) passes: Option<bool>,
+    pub(super) headline: [String; Lang::ALL.len()],
+}
+
+impl Submission {
+    pub(super) fn new(level: &Level, program: &str) -> Submission {
+        Submission { level: level.id, program: program.into() }
+    }
+
+    pub(super) fn request(&self) -> Option<String> {
+        Some(RepairAsk::for_level(0, levels::find(self.level)?, &self.program).write())
+    }
+
+    /// Returns the verdict in a report, or `None` if the checks are still running.
+    pub(super) fn verdict(&self, report: RepairReport) -> Option<ProgramVerdict> {
+        let grade = report.grade?;
+        // A search that was stopped blames no line, and might pass on a faster machine.
+        let is_decided = grade != Grade::Undecided || !report.lines.is_empty();
+        let passes = is_decided.then_some(grade.works());
+        Some(ProgramVerdict { submission: self.clone(), passes, headline: report.headline })
+    }
+
+    pub(super) fn unanswered(&self) -> ProgramVerdict {
+        let headline = Lang::ALL.map(|lang| NOT_JUDGED.say(lang).into());
+        ProgramVerdict { submission: self.clone(), passes: None, headline }
+    }
+}
+
+impl ProgramVerdict {
+    pub(super) fn is_about(&self, level: &Level, program: &str) -> bool {
+        self.submission.program == program && self.submission.level == level.id
+    }
+}
+
+impl Homework {
+    /// Returns the hand-in's program for a level, unless it is empty or too long.
+    pub(super) fn program_for(&self, level: &'static Level) -> Option<&str> {
+        let program = &self.work_on(&HomeworkTask::Level(level).id())?.solution;
+        (1..=LONGEST_PROGRAM).contains(&program.len()).then_some(program)
+    }
+}
+
+impl State {
+    /// Returns the route to the homework, if the level with this id is part of it.
+    pub(crate) fn homework_with_level(&self, id: &str) -> Option<Route> {
+        let task = HomeworkTask::Level(levels::find(id)?);
+        if self.learn.homework.tasks.contains(&task.id()) { self.homework_route() } else { None }
+    }
+
+    /// Returns the student's homework with a program for each level: the last that passed, or else the draft.
+    pub(super) fn hand_in(&self) -> Homework {
+        let mut homework = self.learn.homework.clone();
+        for level in levels::all() {
+            let Some(work) = self.learn.repairs.of(level.id) else { continue };
+            let draft = work.draft.as_deref().unwrap_or_default();
+            let program = if work.solved.is_empty() { draft } else { &work.solved };
+            homework.work.push(Work {
+                exercise: HomeworkTask::Level(level).id(),
+                hints: work.hints.into(),
+                solution: if program.len() <= LONGEST_PROGRAM { program } else { "" }.into(),
+                ..Work::default()
+            });
+        }
+        homework
+    }
+}
