@@ -29,8 +29,8 @@ pub struct Measuring {
     measured: Measured,
     /// The seed and the curve that come next.
     next: (u64, usize),
-    /// The point and seed of each curve's example run: the lowest point with a hit, or else the last point.
-    examples: Vec<(u64, u64)>,
+    /// The point and seed of each curve's example run: the lowest point with a hit.
+    examples: Vec<Option<(u64, u64)>>,
 }
 
 /// The job that shows what a payment costs under each protocol of an arena.
@@ -93,8 +93,7 @@ impl Job for Menu {
 
 impl Measuring {
     fn of(experiment: &'static Experiment) -> Measuring {
-        let last = experiment.points.last().copied().unwrap_or(0);
-        let examples = vec![(last, 1); experiment.curves.len()];
+        let examples = vec![None; experiment.curves.len()];
         Measuring { measured: Measured::nothing(experiment), next: (1, 0), examples }
     }
 
@@ -117,7 +116,7 @@ impl Measuring {
     fn curves(&self, lang: Lang, runs: &mut Vec<String>) -> Block {
         let experiment = self.measured.experiment;
         let mut place = |nth: usize| {
-            let (x, seed) = self.examples[nth];
+            let (x, seed) = self.examples[nth].unwrap_or((*experiment.points.last()?, 1));
             let run = experiment.run(&experiment.curves[nth], x, seed)?.timeline;
             runs.push(Script::of(&run, "").to_string());
             let breaks = run.index().breaks().iter().map(|(_, step)| *step).min();
@@ -141,8 +140,10 @@ impl Job for Measuring {
         let experiment = self.measured.experiment;
         let tallies = experiment.measure(&experiment.curves[nth], seed);
         let mut hits = experiment.points.iter().zip(&tallies).filter(|(_, tally)| tally.hits > 0);
-        if let Some((x, _)) = hits.next().filter(|(x, _)| **x < self.examples[nth].0) {
-            self.examples[nth] = (*x, seed);
+        if let Some((x, _)) = hits.next()
+            && self.examples[nth].is_none_or(|(lowest, _)| *x < lowest)
+        {
+            self.examples[nth] = Some((*x, seed));
         }
         self.measured.add(nth, &tallies);
         self.next = if nth + 1 < experiment.curves.len() { (seed, nth + 1) } else { (seed + 1, 0) };

@@ -3,7 +3,6 @@
 use super::super::filled::Filled;
 use super::super::runner::{Job, Working};
 use super::super::sheet::{Block, Button, Field, Kind, Sheet, Tone};
-use crate::catalog;
 use crate::engine::Timeline;
 use crate::engine::explore::{
     Bounds, Fault, Team, can_click_twice, leaves_others, with_second_click,
@@ -143,7 +142,8 @@ impl Job for Form {
             "The search checks every state within these bounds. You get the shortest run that breaks the law, or a proof that none does.",
             "搜索会检查以下范围内的每一个状态：要么找到违反不变量的最短运行，要么证明不存在这样的运行。",
         );
-        let law = state.filled.value("law").and_then(catalog::law).or(self.first);
+        let chosen = self.laws.iter().find(|law| state.filled.value("law") == Some(law.name));
+        let law = chosen.copied().or(self.first);
         let start = Button {
             label: Text::new("Start the search", "开始搜索").say(lang).to_owned(),
             command: Command::Search(Goal::Prove),

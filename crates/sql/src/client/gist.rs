@@ -33,8 +33,10 @@ impl Recipe {
             Action::Change(change) => {
                 let terms = on(change.table);
                 let set = change.set.iter().find_map(|(column, to)| terms.assignment(*column, to));
-                // The first condition only selects the row, so it is not a guard.
-                (terms.guard(change.filter.conjuncts().get(1..)?), set)
+                let conditions = change.filter.conjuncts();
+                // A leading equality only finds the row.
+                let finds_row = matches!(conditions.first()?, Expr::Apply(Op::Eq, _));
+                (terms.guard(&conditions[usize::from(finds_row)..]), set)
             }
             Action::Insert(insert) => {
                 let guard = match (&insert.source, &insert.conflict) {
