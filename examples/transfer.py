@@ -1,5 +1,8 @@
+from banks import Refused, north, south
+
+
 # The mistake: a time-out is taken for a refusal.
-def transfer(id):
+def transfer(id: int) -> bool:
     try:
         north.debit(key=id)
         south.credit(key=id)

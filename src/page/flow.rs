@@ -23,7 +23,8 @@ const LEASE_MS: f64 = 4_400.0;
 /// The factor by which a cluster's waits are slowed. It is constant so that timers count down evenly.
 const CLUSTER_SLOWER: f64 = 9.0;
 const LONGEST_WAIT_MS: f64 = 5_000.0;
-/// The number of legs without a wait after which a cluster's messages speed up, as during log repair.
+/// A cluster's messages are animated faster after this many consecutive [`Leg`]s with no noticeable wait.
+/// This happens during log repair, for example.
 const CALM_LEGS: u32 = 8;
 
 /// The duration of the leg after a key moment, whose sentence stays until the next key moment.
@@ -38,7 +39,7 @@ pub(crate) struct Leg {
     /// The simulated time until the leg's first step. `wait` is the time until its last step.
     first_wait: Span,
     pub(super) wait: Span,
-    /// The message that the leg's first step delivers, which a script may deliver early.
+    /// The message that the leg's first step delivers, if any. A script may deliver it before it is due.
     pub(super) first: Option<InFlight>,
     /// Whether the leg skips over repeated steps, and so ends at the first step that is not a repeat.
     pub(super) is_hurried: bool,

@@ -21,11 +21,12 @@ fn every_program_gets_the_verdict_in_its_first_line() {
     let quick = ["declines-all", "fixed-key", "no-undo", "undo-swallowed", "thirty-tries"];
     let mut wrong = Vec::new();
     for file in fs::read_dir("tests/data/transfers").unwrap().flatten() {
-        let name = file.file_name().display().to_string().replace(".py", "");
-        if !is_thorough() && !quick.contains(&name.as_str()) {
+        let file_name = file.file_name().display().to_string();
+        let Some(name) = file_name.strip_suffix(".py") else { continue };
+        if !is_thorough() && !quick.contains(&name) {
             continue;
         }
-        let report = explore(&name, &[]);
+        let report = explore(name, &[]);
         let mut checks = report["checks"].as_array().unwrap().iter();
         let failed = checks.find(|check| check["verdict"] != "holds");
         let check = failed.and_then(|check| check["check"].as_str()).unwrap_or_default();

@@ -158,6 +158,8 @@ fn a_transfer_is_told_from_a_worker() {
         "def transfers(id):",
         "def transfer(o): pass\ndef pay(o):",
         "def transfer(o): pass\npay = transfer",
+        "def transfer(o): pass\npay=transfer",
+        "from shop import refund, pay\ndef transfer(o): pass",
     ] {
         assert!(!is_transfer(text), "{text}");
     }
@@ -215,7 +217,7 @@ fn why_names_the_line_that_declines_too_soon() {
     assert_cause(
         SOUTH_REPLY_LOST,
         EXAMPLES[0].text,
-        "Line 4 timed out, but bank-south did carry out the “credit”. Line 7 returned False without undoing it.",
+        "Line 7 timed out, but bank-south did carry out the “credit”. Line 10 returned False without undoing it.",
     );
     assert_cause(
         "set refuses south\nwhen transfers is-refused drop transfers -> bank-north",

@@ -140,8 +140,8 @@ impl Answer {
     }
 }
 
-/// An [`Answer`] as the laboratory sends it, with a field that cannot be added to the public type.
-/// Each of the two types can be read from the other's JSON.
+/// An [`Answer`] plus `is_done`, as the laboratory sends it. Adding that field to `Answer` would break its
+/// public API. Each of the two types can be read from the other's JSON.
 #[derive(Serialize, Deserialize)]
 #[doc(hidden)]
 pub struct Report {

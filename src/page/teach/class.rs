@@ -133,7 +133,7 @@ pub(crate) struct ClassReport {
 pub(crate) struct VoteCounts {
     pub(crate) phones: u32,
     pub(crate) question: String,
-    /// Votes for each choice, without the hands.
+    /// The phones' votes for each choice. Raised hands are counted separately.
     pub(crate) counts: Vec<u32>,
     /// The trainer's last [`Shown::closed`], for a page that was reloaded.
     pub(crate) closed: bool,

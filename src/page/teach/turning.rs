@@ -63,7 +63,8 @@ impl State {
         Some((self.course().number(self.run().lecture()?.lesson())? - 1, slide))
     }
 
-    /// Closes any dialog, or else returns the run to the slide's step. Returns whether this consumes the press.
+    /// Closes any dialog, or else returns the run to the slide's step. Returns `true` if the slide must not turn,
+    /// because this closed a dialog or, with `onward`, skipped to the end of the playback.
     pub(crate) fn return_to_slide(&mut self, onward: bool) -> bool {
         if self.dialog.take().is_some() {
             return true;

@@ -19,8 +19,7 @@ pub enum Reading {
     /// Not requested yet. The sources are not part of the initial download.
     Unasked,
     Awaited,
-    /// The sources and the id of their arena, as a protocol's id is unique only there.
-    Done(Rc<Sources>, &'static str),
+    Done(Rc<Sources>),
     Failed,
 }
 
@@ -37,18 +36,20 @@ pub struct Shelf {
 pub fn use_sources(entry: &'static Entry) -> Shelf {
     let reading = use_state(|| Reading::Unasked);
     let set = reading.clone();
+    // A protocol's id is unique only in its arena.
+    let protocol = (entry.arena.id, entry.id);
+    let requested = use_mut_ref(|| protocol);
+    let is_outdated = *requested.borrow() != protocol;
     let read = move || {
+        requested.replace(protocol);
         let set = set.clone();
         set.set(Reading::Awaited);
         busy::spawn(async move {
-            let read = read_all(entry)
-                .await
-                .map(|sources| Reading::Done(Rc::new(sources), entry.arena.id));
+            let read = read_all(entry).await.map(|sources| Reading::Done(Rc::new(sources)));
             set.set(read.unwrap_or(Reading::Failed));
         });
     };
-    let protocol = (entry.arena.id, entry.id);
-    if matches!(&*reading, Reading::Done(sources, arena) if (*arena, sources.of) != protocol) {
+    if matches!(&*reading, Reading::Done(sources) if is_outdated || sources.of != entry.id) {
         read();
     }
     let ask = use_callback(protocol, move |_, _| read());
@@ -65,7 +66,7 @@ pub fn rule_that_ran(run: &Timeline, lang: Lang, shelf: &Shelf) -> Html {
     let ui = Ui::of(lang);
     let rule = run.record(run.position()).and_then(|record| record.rule);
     let found = match &shelf.reading {
-        Reading::Done(sources, _) => rule.and_then(|rule| sources.find(run.setup().entry, rule)),
+        Reading::Done(sources) => rule.and_then(|rule| sources.find(run.setup().entry, rule)),
         _ => None,
     };
     let names = run.world().names();

@@ -7,6 +7,6 @@ def transfer(id):
         north.undo(key=id)
         return False
     except TimeoutError:
-        time.sleep(1)
+        time.sleep(1)  # noqa: F821 (the mistake)
         raise
     return True

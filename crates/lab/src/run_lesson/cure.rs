@@ -1,4 +1,5 @@
-//! Finds a cure for the lesson of a run. Each candidate is played exactly as the lesson would play it.
+//! Finds a setup that prevents the damage in a lesson generated from a run. Each candidate is checked by
+//! replaying it exactly as the lesson would.
 
 use faultline_kernel::text::fill;
 

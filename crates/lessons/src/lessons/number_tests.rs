@@ -47,7 +47,7 @@ impl RunNumbers {
         shown
     }
 
-    /// Tells whether some time equals `number` when rounded to the same number of decimals.
+    /// Tells whether one of `spans`, in units of `unit` microseconds, rounds to `number` at that number's precision.
     fn has_span(&self, number: &str, unit: u64) -> bool {
         let decimals = number.split_once('.').map_or(0, |(_, decimals)| decimals.len());
         let written = |us: &u64| format!("{:.decimals$}", *us as f64 / unit as f64);

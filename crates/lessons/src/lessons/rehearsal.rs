@@ -32,7 +32,7 @@ impl Rehearsal {
         Rehearsal { timeline, stops: Vec::new() }
     }
 
-    /// Tells whether a branch of the learner's copy takes a step that this run does not.
+    /// Tells whether the learner's `copy` has diverged: one of its branches takes a step that this run does not.
     pub(super) fn is_left_by(&self, copy: &Timeline) -> bool {
         let leaves = |log: &[_]| self.in_common(log, log.len()) < log.len();
         copy.branches().iter().any(|branch| leaves(branch.log()))

@@ -87,7 +87,7 @@ pub struct Line {
     stands_for: Vec<u32>,
     cues: Vec<(Mark, Cue)>,
     variables: Vec<Variable>,
-    /// The state of a machine whose badge is here. Only tests read it.
+    /// A condition that holds while a running machine is at this line. Only tests read it.
     invariant: Option<Cue>,
 }
 

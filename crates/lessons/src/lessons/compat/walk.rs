@@ -29,7 +29,7 @@ pub struct Stop {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum What {
     Start,
-    /// A range of the account's links that happen at the same moment.
+    /// The entries `first..=last` of `Account::links`, which are consecutive steps at the same simulated time.
     Links {
         first: usize,
         last: usize,

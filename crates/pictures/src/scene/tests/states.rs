@@ -44,6 +44,14 @@ fn a_statement_and_its_answer_carry_the_deciding_value() {
 }
 
 #[test]
+fn a_guard_is_drawn_also_if_it_comes_before_the_key() {
+    let sql = "CREATE TABLE accounts (id INT PRIMARY KEY, balance INT);\nINSERT INTO accounts VALUES (1, 100);\n\
+        -- transaction: withdraw(amount)\nUPDATE accounts SET balance = balance - :amount WHERE balance >= :amount AND id = 1;\n\
+        -- run: withdraw(80)\n-- run: withdraw(70)\n";
+    draws(&crate::engine::program::script_of_sql(sql).to_string(), &["UPDATE if balance >= 80"]);
+}
+
+#[test]
 fn a_version_a_snapshot_and_a_lock_in_redis_have_bars() {
     draws(&race("version-column"), &["version 2", "UPDATE if version = 1"]);
     draws(&race("lock-then-sum\nset isolation repeatable-read"), &["snapshot: alice 100.00"]);

@@ -67,14 +67,20 @@ pub const CALLS: Switch = Switch {
 /// Tells whether a text defines `transfer` and no `pay`. It needs no interpreter, and tolerates syntax errors.
 #[inline(never)]
 pub fn is_transfer(text: &str) -> bool {
+    let ends_name = |sign: char| !sign.is_alphanumeric() && sign != '_';
     let mut has_transfer = false;
     for line in text.split(['\n', '\r']) {
         // A pasted line may begin with its number or a prompt.
         let code = line.trim_start_matches(|sign: char| !sign.is_alphabetic() && sign != '#');
         let code = code.strip_prefix("async ").unwrap_or(code);
         let defined = code.strip_prefix("def").unwrap_or_default().trim_start();
-        let name = defined.split(|sign: char| !sign.is_alphanumeric() && sign != '_').next();
-        if name == Some("pay") || line.starts_with("pay =") {
+        let name = defined.split(ends_name).next();
+        let mut words = line.split(ends_name);
+        let binds_pay = match words.next() {
+            Some("from") => words.any(|word| word == "pay"),
+            first => first == Some("pay"),
+        };
+        if name == Some("pay") || binds_pay {
             return false;
         }
         has_transfer |= name == Some("transfer");

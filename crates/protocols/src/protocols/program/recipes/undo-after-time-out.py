@@ -1,4 +1,7 @@
-def transfer(id):
+from banks import Refused, north, south
+
+
+def transfer(id: int) -> bool:
     try:
         north.debit(key=id)
         south.credit(key=id)
