@@ -28,7 +28,7 @@ test("journey: a level breaks, its run is stepped through, and the repair earns 
   await page.keyboard.press("Control+Enter");
   await page.locator(".checks.passed").waitFor();
   await page.getByRole("link", { name: "Repair the code" }).click();
-  await expect(page.locator(".map-repair .done")).toHaveCount(1);
+  await expect(page.locator(".map-repair .done")).toBeInViewport();
   await close();
 });
 

@@ -187,6 +187,16 @@ fn assert_cause(rules: &str, program: &str, headline: &str) {
 }
 
 #[test]
+fn why_names_a_retry_and_the_return_inside_a_helper() {
+    let body = format!("if log.get(id): return False\n{BOOK}\nlog.put(id, 1)\nreturn True");
+    assert_cause(
+        "when transfers logs crash transfers 1s",
+        &format!("def run(id):\n{}{}", indented(&body), transfer("return run(id)")),
+        "On a retry, line 2 returned False, although bank-north had already carried out the “debit” of line 3.",
+    );
+}
+
+#[test]
 fn why_names_the_line_that_books_twice() {
     for rules in [NORTH_REPLY_LOST, &FIRST_CALL_LOST.replace("drop", "duplicate")] {
         assert_cause(

@@ -5,7 +5,9 @@ use crate::gaps::REMEDY;
 /// For `import …`.
 pub(super) fn instead_of_module(name: &str, is_transfer: bool) -> &'static str {
     match name {
-        _ if is_transfer => "a transfer talks only to north, south and log",
+        _ if is_transfer => {
+            "a transfer has north, south, log and a few modules, such as json and uuid"
+        }
         "banks" => "it is for a program that defines transfer(id) and no pay(order)",
         "psycopg" | "psycopg2" | "pymysql" | "sqlite3" | "pymongo" | "sqlalchemy" | "django" => {
             "there is no database here: keep what workers share in `redis`"

@@ -157,8 +157,8 @@ struct Interpreter<'p> {
     is_transfer: bool,
     /// The offset of the program's statement that began or returned last.
     last_statement: u32,
-    /// The offset of its last `return`, after which a `finally` may have run.
-    last_return: u32,
+    /// The offset of its last `return`, after which a `finally` may have run, and the value if it is a Boolean.
+    last_return: (u32, Option<bool>),
 }
 
 /// How far the stacks of an [`Interpreter`] reach.
@@ -194,7 +194,7 @@ impl<'p> Interpreter<'p> {
             coverage: coverage::Coverage::default(),
             is_transfer: false,
             last_statement: 0,
-            last_return: 0,
+            last_return: (0, None),
         }
     }
 

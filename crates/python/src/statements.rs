@@ -31,9 +31,16 @@ impl<'p> Interpreter<'p> {
     fn note_statement(&mut self, statement: &Stmt, env: &Env<'p>) {
         if env.file == PROGRAM {
             self.last_statement = statement.start().into();
-            if statement.is_return_stmt() {
-                self.last_return = self.last_statement;
-            }
+        }
+    }
+
+    /// Notes a `return` of the program, unless it only passes on the answer of a function that it has called.
+    fn note_return(&mut self, statement: &Stmt, value: &Value<'p>, env: &Env<'p>) {
+        let answer = if let Value::Bool(answer) = value { Some(*answer) } else { None };
+        let is_passed_on = answer.is_some() && self.last_return == (self.last_statement, answer);
+        if env.file == PROGRAM && !is_passed_on {
+            self.note_statement(statement, env);
+            self.last_return = (self.last_statement, answer);
         }
     }
 
@@ -50,7 +57,7 @@ impl<'p> Interpreter<'p> {
             Stmt::Continue(_) => Err(Stop::Continue),
             Stmt::Return(it) => {
                 let value = self.eval_or_none(it.value.as_deref(), env)?;
-                self.note_statement(statement, env);
+                self.note_return(statement, &value, env);
                 Err(Stop::Return(value))
             }
             Stmt::Assign(it) => {

@@ -59,7 +59,7 @@ impl<'p> Interpreter<'p> {
         };
         match &result {
             Ok(answer @ Value::Bool(_)) => {
-                let line = self.program.line_at(self.last_return);
+                let line = self.program.line_at(self.last_return.0);
                 self.host(BANKS, &[Value::str("return"), answer.clone(), Value::Int(line.into())])?;
             }
             Ok(other) => {

@@ -145,3 +145,12 @@ fn the_python_editor_checks_a_transfer_and_searches_a_lock() {
     page.update(Message::Code(CodeMessage::Ask(lock)));
     assert_eq!((grade(&page), page.lab.is_open()), (None, true));
 }
+
+#[test]
+fn a_program_that_has_passed_can_be_brought_back() {
+    let mut page = at("learn/repair/retry");
+    send(&mut page, &[Write("mine".into())]);
+    page.learn.repairs.entry("retry").solved = "mine".into();
+    send(&mut page, &[Write("min".into()), Write("mi".into()), BringBack]);
+    assert_eq!(text(&page), "mine");
+}

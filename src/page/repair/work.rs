@@ -32,7 +32,11 @@ impl LevelWork {
     }
 
     pub(super) fn write(&mut self, level: &Level, text: String) {
-        self.draft = (text != level.start).then_some(text);
+        let old = std::mem::replace(&mut self.draft, (text != level.start).then_some(text));
+        // A program that has passed stays within reach while the learner experiments.
+        if let Some(old) = old.filter(|old| *old == self.solved) {
+            self.keep(&old);
+        }
         self.is_checked = false;
     }
 

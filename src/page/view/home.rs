@@ -4,6 +4,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::browser;
+use super::jump::jump_to;
 use crate::page::layer::Layer;
 use crate::page::place::Place;
 use crate::page::route::Route;
@@ -22,6 +23,8 @@ pub(super) fn use_home(state: &State, act: &Callback<Act>) -> Html {
         // Use a new key for each lesson, so that the map opens at the top, where the course's card is.
         key += state.run().lecture().map_or("", |lecture| lecture.lesson().id);
     }
+    let was_at_level = use_mut_ref(|| false);
+    let is_at_level = matches!(home, Route::Repair(_));
     use_effect_with((screen, key.clone()), {
         let (main, key) = (main.clone(), key.clone());
         move |_| {
@@ -31,6 +34,10 @@ pub(super) fn use_home(state: &State, act: &Callback<Act>) -> Html {
                 // Focus the home, so that keys scroll it. This fails only if the element has been removed.
                 let _ = main.focus();
                 main.set_scroll_top(top.unwrap_or(0));
+            }
+            // Only the map has this section.
+            if was_at_level.replace(is_at_level) {
+                jump_to(repair::view::SECTION);
             }
         }
     });

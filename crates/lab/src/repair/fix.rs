@@ -9,7 +9,7 @@ use faultline_pictures::explanation::Explanation;
 
 use super::{LineMark, RepairAsk, RepairJob, RepairReport, Translations, both, translations};
 use crate::catalog::{self, Setup};
-use crate::engine::fix::{Grade, Ruling, Trial, one_by_one, paid};
+use crate::engine::fix::{Grade, Ruling, Trial, one_by_one, paid, same_run};
 use crate::engine::program::{Raised, cannot_begin_in, exception, gap, with_clock_for};
 use crate::engine::script::FixableScript;
 use crate::engine::why::why;
@@ -21,11 +21,8 @@ use crate::protocols::wallet;
 use crate::words::text::fill;
 use crate::words::{Lang, Text, fix as words, grid};
 
-pub(super) const CHECKS: [Text; 3] = [
-    Text::new("One at a time", "逐个请求"),
-    Text::new("The lesson’s run", "本课的运行"),
-    Text::new("Up to one fault", "至多一次故障"),
-];
+pub(super) const CHECKS: [Text; 2] =
+    [Text::new("One at a time", "逐个请求"), Text::new("Races and one fault", "并发与一次故障")];
 
 /// The most steps of a run that gets the figure of Why?. Explaining a longer run would freeze the page.
 const LONGEST_EXPLAINED: usize = 100;
@@ -36,7 +33,12 @@ const NEVER: &str = "-- never:";
 const WITHDRAWALS: &str =
     "-- run: withdraw(2, 70)\n-- run: withdraw(1, 31)\n-- run: withdraw(3, 30)\n";
 
-const PASSES: Text = Text::new("All three checks pass.", "三项检查全部通过。");
+const PASSES: Text = Text::new("Every check passes.", "全部检查通过。");
+const DEADLOCK: Text = Text::new(
+    "The money is safe, but the two calls deadlock, and the database has to abort one.",
+    "钱是安全的，但两次调用会死锁，数据库只能中止其中一个。",
+);
+const ACTUAL: Text = Text::new("{} With your code: {}.", "{}你的代码的结果：{}。");
 const RESULT: Text = Text::new("The result: {}.", "结果：{}。");
 const OVERDRAWN: Text =
     Text::new("Alice withdraws more than she has.", "Alice 提走的钱超过了余额。");
@@ -50,8 +52,8 @@ const DUE_WITHDRAWALS: Text = Text::new(
     "依次提现 70、31 和 30 时，第一笔和第三笔必须提交，第二笔必须回滚。",
 );
 const DUE_ORDERS: Text = Text::new(
-    "Of two orders in turn, each must be charged once and reported as paid.",
-    "依次支付两个订单时，每个订单都必须扣款一次，并答复“已支付”。",
+    "Of two orders in turn, each must be charged once and reported as paid, so they cannot share a key.",
+    "依次支付两个订单时，每个订单都必须扣款一次，并答复“已支付”，所以不能共用一个键。",
 );
 const OWN_TEST: Text = Text::new(
     "The level adds its own calls and rules. Remove your “run” and “never” sections.",
@@ -68,7 +70,8 @@ const DAMAGE: Text = Text::new("damage here", "在此造成损失");
 
 /// The checks of one program. `trial` is `None` once `report` is final.
 struct FixChecks {
-    trial: Option<Trial>,
+    /// The trial, and the lesson's run with the program.
+    trial: Option<(Trial, Timeline)>,
     report: RepairReport,
 }
 
@@ -84,11 +87,11 @@ pub(super) fn begin(ask: &RepairAsk) -> Box<dyn RepairJob> {
 
 impl RepairJob for FixChecks {
     fn go_on(&mut self) -> bool {
-        let Some(mut trial) = self.trial.take() else { return false };
+        let Some((mut trial, run)) = self.trial.take() else { return false };
         if trial.go_on() {
-            self.trial = Some(trial);
+            self.trial = Some((trial, run));
         } else {
-            self.conclude(&trial.ruling());
+            self.conclude(&trial.ruling(), &run);
         }
         self.trial.is_some()
     }
@@ -126,8 +129,8 @@ impl FixChecks {
         };
         if self.report.grade.is_none() {
             let trial = Trial::new(&lesson, &fix_it?, &setup, false);
-            self.report.passed = if trial.is_over() { 1 } else { 2 };
-            self.trial = Some(trial);
+            self.report.passed = 1;
+            self.trial = Some((trial, same_run(&lesson, &setup)));
         }
         Some(())
     }
@@ -188,16 +191,34 @@ impl FixChecks {
         } else {
             return;
         }
-        self.report.sentence = translations(rule);
+        let outcomes = [Text::new("not paid", "未付款"), Text::new("paid", "已付款")];
+        let is_paid = paid(run);
+        self.report.sentence = both(|lang| {
+            let told: Vec<_> =
+                is_paid.iter().map(|is_paid| outcomes[usize::from(*is_paid)].say(lang)).collect();
+            if is_paid == due || told.is_empty() {
+                rule.say(lang).to_owned()
+            } else {
+                fill(
+                    ACTUAL.say(lang),
+                    &[rule.say(lang), &told.join(Text::new(", ", "、").say(lang))],
+                )
+            }
+        });
     }
 
-    fn conclude(&mut self, ruling: &Ruling) {
+    fn conclude(&mut self, ruling: &Ruling, run: &Timeline) {
         let say = |words: fn(Lang, &Ruling) -> String| both(|lang| words(lang, ruling));
         self.report.sentence = say(words::sentence);
         if ruling.grade().works() {
             self.end(Grade::Holds, translations(PASSES));
             self.report.passed = CHECKS.len() as u32;
             self.report.notes = vec![say(words::bounds)];
+            if run.index().events().iter().any(|(_, event)| *event.verb == wallet::event::DEADLOCKS)
+            {
+                self.report.notes.insert(0, translations(DEADLOCK));
+            }
+            self.report.run = Some(Script::of(run, "").to_string());
         } else if let Some(breach) = ruling.breach() {
             self.show_breach(&breach.script, breach.law);
         } else if ruling.grade() == Grade::Undecided {

@@ -49,8 +49,8 @@ fn assert_stops(report: &RepairReport, check: &str, words: &str) {
 #[ignore = "thorough"]
 fn each_start_works_until_a_race_or_a_fault_shows_its_mistake() {
     for (id, check, words, line) in [
-        ("double-spend", "The lesson’s run", "more than she has", 13),
-        ("expired-lock", "Up to one fault", "pays twice", 11),
+        ("double-spend", "Races and one fault", "more than she has", 13),
+        ("expired-lock", "Races and one fault", "pays twice", 11),
         ("retry", "One fault", "twice", 9),
         ("time-out", "One fault", "Bob", 7),
         ("undo", "One fault", "Alice", 7),
@@ -116,7 +116,7 @@ fn other_right_programs_pass() {
 #[test]
 fn sql_cannot_pass_by_changing_the_question() {
     let tricks: [(Edits, &str); _] = [
-        (&[(":balance < :amount", ":amount > 0")], "must commit"),
+        (&[(":balance < :amount", ":amount > 0")], "With your code: not paid, not paid, not paid."),
         (&[(":balance < :amount", ":amount = 70")], "must commit"),
         (&[LOCKED, (":balance < :amount", ":balance <= :amount")], "must commit"),
         (&[(":balance < :amount", ":request = 2")], "must commit"),
@@ -132,7 +132,7 @@ fn sql_cannot_pass_by_changing_the_question() {
     for (edits, words) in tricks {
         assert_stops(&edited("double-spend", edits), "One at a time", words);
     }
-    assert_stops(&edited("double-spend", &[GUARDED]), "The lesson’s run", "do not add up");
+    assert_stops(&edited("double-spend", &[GUARDED]), "Races and one fault", "do not add up");
 }
 
 #[test]
@@ -183,5 +183,15 @@ fn no_level_takes_an_idle_program_or_the_calls_of_another_level() {
             let report = judged(level.id, program);
             assert_stops(&report, check_titles(level)[0].en, "");
         }
+    }
+}
+
+#[test]
+#[ignore = "thorough"]
+fn a_pass_names_the_deadlock_of_shared_locks() {
+    for (lock, deadlocks) in [("id = 1 FOR SHARE;", true), (LOCKED.1, false)] {
+        let report = edited("double-spend", &[(LOCKED.0, lock)]);
+        assert_passes(&report);
+        assert_eq!(report.notes[0][0].contains("deadlock"), deadlocks);
     }
 }

@@ -68,9 +68,9 @@ static PYTHON: EditorTexts = EditorTexts {
     to_write: Text::new(
         "Paste your code and define `pay(order)`. Each worker calls it with the order’s number. To return means \
          “paid”; after `return False` or an exception, the gateway asks again. For a commit protocol, define \
-         `transfer(id)` instead.",
+         `transfer(id)` instead, and its help appears.",
         "贴上你的代码，并定义 `pay(order)`。每个 worker 都会用订单号调用它。正常返回表示“已付款”；\
-         返回 `False` 或抛出异常时，网关会再次派单。要写提交协议，请改为定义 `transfer(id)`。",
+         返回 `False` 或抛出异常时，网关会再次派单。要写提交协议，请改为定义 `transfer(id)`，这里会显示它的说明。",
     ),
     to_get: Text::new(
         "A search puts your code through crashes, pauses and lost messages. You get a run in which the payment goes \
@@ -78,10 +78,10 @@ static PYTHON: EditorTexts = EditorTexts {
         "搜索会让你的代码经历崩溃、暂停和丢消息。结果要么是一次付款出错的运行，要么是一份清单：试过什么，没试过什么。",
     ),
     details: Text::new(
-        "You can import redis (with Lock, pipeline and eval), requests, time, datetime, uuid, random, hashlib, json, \
+        "For `pay`, you can import redis (with Lock, pipeline and eval), requests, time, datetime, uuid, random, hashlib, json, \
          logging and a few more, and bank: `bank.is_paid(order)` and `bank.charge(order, key=None, token=None)`. For \
          threads, asyncio or other libraries, use `faultline explore lock.py --python`.",
-        "可以导入 redis（含 Lock、pipeline 和 eval）、requests、time、datetime、uuid、random、hashlib、json、logging \
+        "`pay` 可以导入 redis（含 Lock、pipeline 和 eval）、requests、time、datetime、uuid、random、hashlib、json、logging \
          等模块，以及 bank：`bank.is_paid(order)` 和 `bank.charge(order, key=None, token=None)`。需要线程、asyncio \
          或其他库时，请用 `faultline explore lock.py --python`。",
     ),

@@ -11,6 +11,8 @@ use crate::page::view::context::Link;
 use crate::protocols::program::Language;
 use crate::words::{Lang, Text};
 
+/// The id of the levels' section on the map.
+pub(crate) const SECTION: &str = "levels";
 pub(crate) const BACK: Text = Text::new("Back to your code", "回到你的代码");
 
 #[inline(never)]
@@ -28,7 +30,7 @@ pub(crate) fn map_section(state: &State) -> Html {
         }
     };
     html! {
-        <section class="map-wide map-repair">
+        <section class="map-wide map-repair" id={SECTION} tabindex="-1">
             <h3>{ TITLE.say(lang) }</h3>
             <ul class="map-list">{ for levels::all().iter().map(row) }</ul>
         </section>

@@ -195,12 +195,6 @@ impl Trial {
         }
     }
 
-    /// Tells whether the trial has its answer.
-    #[doc(hidden)]
-    pub fn is_over(&self) -> bool {
-        self.searches.is_empty()
-    }
-
     /// Counts the states searched so far.
     pub fn states(&self) -> u64 {
         let running = self.exploration.as_ref().map(|search| search.progress().statistics.distinct);

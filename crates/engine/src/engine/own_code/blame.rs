@@ -67,10 +67,16 @@ mistakes! {
     UNDO_GIVEN_UP "declines too soon" "过早返回失败"
         "The “{2}” in line {3} did not reach {1} in time, and line {0} returned False anyway"
         "第 {3} 行的“{2}”没能及时送达 {1}，第 {0} 行却照样返回了 False";
+    UNDO_NOT_REPEATED "skips the undo" "漏掉了撤销"
+        "The “{2}” in line {3} did not reach {1} in time. On a retry, line {0} returned False without repeating it"
+        "第 {3} 行的“{2}”没能及时送达 {1}。重试时，第 {0} 行没有重发就返回了 False";
+    RETRY_DECLINES "declines a retry" "重试时返回失败"
+        "On a retry, line {0} returned False, although {1} had already carried out the “{2}” of line {3}"
+        "{1} 已经执行了第 {3} 行的“{2}”，重试时第 {0} 行却返回了 False";
     TIMEOUT_AS_REFUSAL "declines too soon" "过早返回失败"
         "Line {3} timed out, but {1} did carry out the “{2}”. Line {0} returned False without undoing it"
         "第 {3} 行超时了，但 {1} 其实执行了“{2}”。第 {0} 行没有撤销就返回了 False";
-    NOT_UNDONE "declines too soon" "过早返回失败"
+    NOT_UNDONE "not undone" "尚未撤销"
         "Line {0} returned False, but nothing had undone the “{2}” of line {3} at {1}"
         "第 {0} 行返回了 False，但第 {3} 行在 {1} 的“{2}”还没有撤销";
     DECLINE_NOT_FINAL "is not final" "结果被推翻"
@@ -167,13 +173,18 @@ impl Inquiry<'_> {
                 && undo.bank == call.bank
                 && (call.step..answer.step).contains(&undo.step)
         });
+        let began = self.attempt_at(answer.step)?;
         let (words, line, call) = match undo {
             _ if call.step > answer.step => (&DECLINE_NOT_FINAL, answer.line, call),
+            Some(undo) if undo.handled.is_empty() && undo.step < began => {
+                (&UNDO_NOT_REPEATED, answer.line, undo)
+            }
             Some(undo) if undo.handled.is_empty() => (&UNDO_GIVEN_UP, answer.line, undo),
             Some(undo) if undo.operation == Operation::Rollback && booked.is_some() => {
                 (&ROLLBACK_TOO_LATE, undo.line, call)
             }
             Some(undo) => (&OTHER_KEY, undo.line, call),
+            None if effect < began => (&RETRY_DECLINES, answer.line, call),
             None if call.timed_out.is_some() => (&TIMEOUT_AS_REFUSAL, answer.line, call),
             None => (&NOT_UNDONE, answer.line, call),
         };

@@ -20,6 +20,7 @@ use crate::page::teach::view::own_lessons::read_files;
 use crate::page::view::busy;
 use crate::page::view::context::{use_lang, use_send};
 use crate::page::view::download::download;
+use crate::page::view::prose::prose;
 use crate::page::view::share::{COPY_OF, Copied, LOCAL};
 use crate::page::view::storage_warning::StorageWarning;
 use crate::words::text::{fill, labelled};
@@ -185,7 +186,9 @@ fn table(
                     <button type="button" class="link" onclick={send.reform(move |_| watch.clone())}>{ "✓ " }{ outcome }</button>
                 } else if let Some(program) = mark.program {
                     <details>
-                        <summary>{ mark.counts().map_or("", |counts| if counts { "✓ " } else { "✕ " }) }{ outcome }</summary>
+                        <summary class={(mark.counts() == Some(false)).then_some("failed")}>
+                            { mark.counts().map_or("", |counts| if counts { "✓ " } else { "✕ " }) }{ prose(&outcome) }
+                        </summary>
                         <pre>{ program.to_owned() }</pre>
                     </details>
                 } else {
