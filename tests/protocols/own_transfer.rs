@@ -168,6 +168,13 @@ fn a_transfer_is_told_from_a_worker() {
 }
 
 #[test]
+fn a_helper_named_pay_is_told_why_it_has_no_banks() {
+    let program = format!("def pay(key): south.credit(key)\n{}", transfer("pay(id)"));
+    let script = Script::parse(&faultline::engine::program::script_of(&program)).unwrap();
+    assert!(last_exception(&script.play().timeline).unwrap().error.contains("no pay()"));
+}
+
+#[test]
 fn a_key_must_differ_from_transfer_to_transfer() {
     let line = |body: &str| fixed_key(&Program::anew(&transfer(&format!("{body}\nreturn True"))));
     assert_eq!(line("north.debit(id)\nsouth.credit('id')"), Some(3));

@@ -225,6 +225,10 @@ impl<'p> Interpreter<'p> {
             Some(name) => Ok(Value::Native(name)),
             None if name == "NotImplemented" => Ok(Value::Marker(Marker::NotImplemented)),
             None if builtins::is_lacking(name) => self.unsupported(name),
+            None if !self.is_transfer && matches!(name, "north" | "south") => self.fail(
+                "NameError",
+                format!("name '{name}' is not defined; only a program with transfer(id) and no pay() is given it"),
+            ),
             None => self.fail("NameError", format!("name '{name}' is not defined")),
         }
     }
