@@ -158,11 +158,20 @@ fn a_transfer_is_told_from_a_worker() {
         "def transfers(id):",
         "def transfer(o): pass\ndef pay(o):",
         "def transfer(o): pass\npay = transfer",
+        "def transfer(o): pass\npay=transfer",
+        "from shop import refund, pay\ndef transfer(o): pass",
     ] {
         assert!(!is_transfer(text), "{text}");
     }
     let worker = play("", EXAMPLES[1].text).setup().under(catalog::find("lock", "python").unwrap());
     assert_eq!(worker.settings.program(), None);
+}
+
+#[test]
+fn a_helper_named_pay_is_told_why_it_has_no_banks() {
+    let program = format!("def pay(key): south.credit(key)\n{}", transfer("pay(id)"));
+    let script = Script::parse(&faultline::engine::program::script_of(&program)).unwrap();
+    assert!(last_exception(&script.play().timeline).unwrap().error.contains("no pay()"));
 }
 
 #[test]
@@ -182,6 +191,16 @@ fn assert_cause(rules: &str, program: &str, headline: &str) {
         Lang::ALL.map(|lang| Explanation::of_law(&run, run.broken()[0].0, lang).unwrap());
     assert_eq!(english.headline, headline);
     assert!(chinese.has_cause && !chinese.headline.contains('{'), "{}", chinese.headline);
+}
+
+#[test]
+fn why_names_a_retry_and_the_return_inside_a_helper() {
+    let body = format!("if log.get(id): return False\n{BOOK}\nlog.put(id, 1)\nreturn True");
+    assert_cause(
+        "when transfers logs crash transfers 1s",
+        &format!("def run(id):\n{}{}", indented(&body), transfer("return run(id)")),
+        "On a retry, line 2 returned False, although bank-north had already carried out the “debit” of line 3.",
+    );
 }
 
 #[test]
@@ -215,7 +234,7 @@ fn why_names_the_line_that_declines_too_soon() {
     assert_cause(
         SOUTH_REPLY_LOST,
         EXAMPLES[0].text,
-        "Line 4 timed out, but bank-south did carry out the “credit”. Line 7 returned False without undoing it.",
+        "Line 7 timed out, but bank-south did carry out the “credit”. Line 10 returned False without undoing it.",
     );
     assert_cause(
         "set refuses south\nwhen transfers is-refused drop transfers -> bank-north",
