@@ -74,7 +74,7 @@ test("a file takes the progress from a desk to a phone, which continues at the s
 
   const { page, close } = await site.open({ ...MAP, ...PHONE });
   for (const [buffer, answer] of [
-    [Buffer.alloc(200_000), "too large"],
+    [Buffer.alloc(9_000_000), "too large"],
     [Buffer.from("run lock/redis"), "not a progress file"],
     [saved, "Added to your progress: 1 done, 1 begun."],
   ]) {

@@ -44,6 +44,11 @@ async function exploreWallet(page) {
   await page.locator(".lab table button").nth(5).waitFor();
 }
 
+async function breakLevel(page) {
+  await page.getByRole("button", { name: "Find a way to break it" }).click();
+  await page.locator(".checks-figure svg").waitFor();
+}
+
 /** Lets five phones vote on the first question of lock expiry. */
 async function takeClass() {
   const served = await begin();
@@ -67,6 +72,7 @@ const pictures = [
   { name: "wide-dark-zh", width: 1440, height: 900, theme: "dark", language: "zh-CN" },
   { name: "phone-light-en", width: 390, height: 844, touch: true },
   { name: "stage", path: "#playground/lock/redis", act: labelStage },
+  { name: "repair", path: "#learn/repair/two-phase", act: breakLevel },
   { name: "sql", path: "#code/sql", act: exploreWallet },
   {
     name: "rush-hour",
