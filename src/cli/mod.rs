@@ -56,8 +56,7 @@ const EXAMPLES: &str = "\
 Examples:
   faultline why the-lock-that-expired   explain how a built-in story ends in a double charge
   faultline explore wallet.sql          find the races in your own SQL, in PostgreSQL and MySQL
-  faultline explore worker.py           find the faults that break your own worker in Python
-  faultline explore transfer.py         check your own saga or two-phase commit in Python";
+  faultline explore worker.py           find the faults that break your own worker or transfer in Python";
 
 /// Real payment protocols, and your own SQL or Python, over a simulated network.
 #[derive(Parser)]

@@ -8,6 +8,7 @@ use crate::page::run::Run;
 use crate::page::scripts;
 use crate::page::state::State;
 use crate::protocols::program::Language;
+use crate::protocols::program::transfer::{CALLS, REFUSES};
 
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct Checks {
@@ -54,6 +55,15 @@ impl Checks {
 }
 
 impl State {
+    /// Tells whether a transfer's checks cover the shown run's settings. Any other run needs the ordinary search.
+    pub(crate) fn is_covered_by_checks(&self) -> bool {
+        let changed = self.run().look().setup().settings.changed();
+        let is_covered = |name: &str| {
+            name == REFUSES.name || name == CALLS.name && self.back_to_level().is_some()
+        };
+        self.run().is_transfer() && changed.iter().all(|setting| is_covered(setting.name))
+    }
+
     /// Returns the checked program whose answer belongs on the screen.
     pub(super) fn checked_program(&self) -> Option<&CheckedProgram> {
         let owner = match self.level_shown() {

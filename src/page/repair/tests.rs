@@ -154,3 +154,13 @@ fn a_program_that_has_passed_can_be_brought_back() {
     send(&mut page, &[Write("min".into()), Write("mi".into()), BringBack]);
     assert_eq!(text(&page), "mine");
 }
+
+#[test]
+fn a_run_with_other_retries_is_searched_with_them() {
+    let mut page = at("playground");
+    let script =
+        "run commit/python\nset ask-again 700ms\nat 0s submit transfer 7\nplay until quiet";
+    page.open(crate::page::scripts::open(Lang::En, script).unwrap().0);
+    page.act(Act::Lab(LabAct::Ask(Command::BreakAny, None)));
+    assert!(page.lab.is_open() && page.checked_program().is_none());
+}

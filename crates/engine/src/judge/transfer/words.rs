@@ -118,9 +118,9 @@ pub fn bounds(lang: Lang, has_refusals: bool) -> String {
     };
     say(
         lang,
-        "Bounds: one fault in the first {}, or two in the first {}. A fault is a crash and restart of your code or a bank, \
-         or a lost, late or doubled message. {}",
-        "搜索范围：前 {}内的一次故障，或前 {}内的两次故障。故障指你的代码或银行崩溃后重启，或消息丢失、迟到、重复。{}",
+        "Bounds: one fault that ends within the first {}, or two within the first {}. A fault is a crash and restart of your code or a bank, \
+         or a lost, late or doubled message. The gateway asks every 10 s. {}",
+        "搜索范围：在前 {}内结束的一次故障，或在前 {}内结束的两次故障。故障指你的代码或银行崩溃后重启，或消息丢失、迟到、重复。网关每 10 秒重试一次。{}",
         &[&span(lang, ONE_FAULT_WINDOW), &span(lang, TWO_FAULTS_WINDOW), worlds.say(lang)],
     )
 }
