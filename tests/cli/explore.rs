@@ -387,3 +387,14 @@ fn random_runs_find_a_script_or_nothing_but_never_a_proof() {
     assert!(code == Some(1) && text.starts_with("# Not safe: random run "), "{text}");
     assert_eq!(json(&run_script(&["--json"], text.as_bytes()))["expectations"][0]["met"], true);
 }
+
+#[test]
+#[ignore = "thorough"]
+fn a_loss_leads_the_answer_also_beside_a_known_mistake() {
+    let line = "explore checkout/ask-and-reconcile --set expiry=3s --set answer=first --set customer=closes-tab";
+    let text = stdout(&run(&Vec::from_iter(line.split(' '))));
+    assert!(
+        text.lines().next().unwrap().contains("database") && text.contains("known mistake"),
+        "{text}"
+    );
+}

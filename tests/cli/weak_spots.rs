@@ -253,3 +253,20 @@ fn an_isolation_level_is_offered_for_a_named_database() {
             .contains("|Database: PostgreSQL|")
     );
 }
+
+#[test]
+fn the_map_agrees_with_the_runs_that_it_marks() {
+    let wallet = "wallet/guarded-update\nset reply-timeout 2s\nat 0s submit payment 1\nat 0s submit payment 2\nat 600ms pause app-a 5s";
+    let harmless = "lock/redis\nset fencing off\nat 0s submit order 42\nat 1ms pause worker-a 40s";
+    let queue = "queue/bullmq\nset max-stalled 0\nset top-ups 1\nat 0s submit top-ups";
+    for (script, fault, words) in [
+        (wallet, "pause-5s", "stuck, and the customer gets no answer"),
+        (harmless, "mine", "charged twice"),
+        (queue, "lost-message", "stuck, and top-up"),
+    ] {
+        let script = format!("run {script}\nplay until quiet");
+        let output =
+            run_with_input(&["weak-spots", "-", "--no-fixes", "--fault", fault], script.as_bytes());
+        assert!(stdout(&output).contains(words), "{}", stdout(&output));
+    }
+}

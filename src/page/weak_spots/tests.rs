@@ -224,13 +224,18 @@ fn an_opened_run_has_the_outcome_that_was_painted() {
                     .any(|law| Some(law.name) == mark.law.as_deref() && !law.costs_only_time()),
                 SpotOutcome::Stuck => {
                     broken.iter().all(|law| law.costs_only_time())
-                        && (run.is_unsettled() || !broken.is_empty())
+                        && (run.is_unsettled()
+                            || run.has_unanswered_customer()
+                            || !broken.is_empty())
                 }
                 SpotOutcome::NotJudged => {
                     !watcher.0.run().look().branch().world(usize::MAX).world().is_quiet()
                 }
                 SpotOutcome::Late | SpotOutcome::NoHarm => {
-                    broken.is_empty() && run.is_quiet() && !run.is_unsettled()
+                    broken.is_empty()
+                        && run.is_quiet()
+                        && !run.is_unsettled()
+                        && !run.has_unanswered_customer()
                 }
             };
             assert!(is_as_painted, "{} under {}: {mark:?} broke {broken:?}", entry.id, plan.fault);

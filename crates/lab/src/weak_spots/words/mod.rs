@@ -140,12 +140,10 @@ pub(super) fn ending(
     let breach = law.map(|law| struck.as_it_stands(law).breach.say(lang).to_owned());
     let harm = match outcome {
         SpotOutcome::Stuck => {
-            narrate::blockers(lang, struck.world()).into_iter().next().unwrap_or_else(|| {
-                match struck.has_unanswered_customer() {
-                    true => say(lang, "the customer gets no answer", "用户得不到答复", &[]),
-                    false => breach
-                        .unwrap_or_else(|| say(lang, "work is left undone", "还有事没做完", &[])),
-                }
+            let blocker = narrate::blockers(lang, struck.world()).into_iter().next();
+            blocker.or(breach).unwrap_or_else(|| match struck.has_unanswered_customer() {
+                true => say(lang, "the customer gets no answer", "用户得不到答复", &[]),
+                false => say(lang, "work is left undone", "还有事没做完", &[]),
             })
         }
         _ => breach.unwrap_or_default(),

@@ -115,10 +115,10 @@ impl HarmlessInquiry {
                 replay.first_damage(replay.len())?;
                 replay.as_it_stands(law).breach
             }
-            Some((_, None)) => Text::new("work is left undone", "还有事没做完"),
-            None if replay.has_unanswered_customer() && !replay.is_unsettled() => {
-                Text::new("a request is given up", "有请求被放弃")
+            Some((_, None)) if replay.is_unsettled() => {
+                Text::new("work is left undone", "还有事没做完")
             }
+            Some((_, None)) => Text::new("a request is given up", "有请求被放弃"),
             None => return None,
         };
         Some(harm.say(self.lang).into())

@@ -81,8 +81,13 @@ pub(super) fn message_that_never_came(
     }
     let is_late =
         |message: &usize| whole.line(*message).ended.is_none() || whole.handled(*message).is_some();
+    let is_sent_elsewhere = (lost + 1..whole.index.messages().len()).any(|later| {
+        whole.line(later).from == whole.line(lost).from && whole.label(later) == whole.label(lost)
+    });
     let (en, zh) = if attempts.iter().any(is_late) {
         ("{2} did not get {0} from {1} in time", "{2} 没能及时收到 {1} 的{0}")
+    } else if attempts.len() == 1 && is_sent_elsewhere {
+        ("{0} from {1} never reached {2}", "{1} 的{0}没有送达 {2}")
     } else if attempts.len() == 1 {
         (
             "{0} from {1} never reached {2}, and nobody sent it again",

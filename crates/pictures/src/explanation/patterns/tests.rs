@@ -162,3 +162,14 @@ fn a_lease_that_expires_around_a_transaction_is_told() {
         "redis deletes the expired lock of app-a."
     );
 }
+
+#[test]
+fn a_message_that_is_repeated_to_another_server_was_sent_again() {
+    let run = played(
+        "run checkout/webhooks\nset cancel shop-only\nset expiry 4s\nat 0s submit order 42\nplay 11 steps\ndrop provider -> shop-b\nplay 28 steps",
+    );
+    assert_eq!(
+        explained(&run, Lang::En).headline,
+        "“processing” from provider never reached shop-b."
+    );
+}

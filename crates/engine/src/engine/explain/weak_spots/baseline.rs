@@ -59,7 +59,8 @@ impl Baseline {
         // A harmless fault of another kind stays, so that the map shows the effect of an additional fault.
         let is_replaced = |baseline: &Baseline| {
             let own = baseline.mine.as_ref().map(|mine| mine.fault.kind());
-            is_harmed(whole) || fault.is_none_or(|fault| Some(fault.kind()) == own)
+            is_harmed(whole)
+                || fault.is_none_or(|fault| fault == SpotFault::Mine || Some(fault.kind()) == own)
         };
         let baseline = Baseline::without_my_fault(whole)
             .filter(is_replaced)

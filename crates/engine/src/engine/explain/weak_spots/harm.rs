@@ -37,7 +37,8 @@ impl SpotOutcome {
     pub fn harm_of(run: &Timeline) -> Option<(SpotOutcome, Option<Law>)> {
         let law =
             run.broken().into_iter().map(|(law, _)| law).min_by_key(|law| law.costs_only_time());
-        let is_harmed = (law.is_some() || run.is_stuck()) && !is_beyond_the_model(run);
+        let is_stuck = run.is_stuck() || run.has_unanswered_customer() && run.is_quiet();
+        let is_harmed = (law.is_some() || is_stuck) && !is_beyond_the_model(run);
         is_harmed.then(|| (law.map_or(SpotOutcome::Stuck, SpotOutcome::of_breach), law))
     }
 
@@ -59,6 +60,9 @@ impl Baseline {
             Some(law) => SpotOutcome::of_breach(law),
             None if !struck.is_quiet() => SpotOutcome::NotJudged,
             None if struck.is_unsettled() && !self.run.is_unsettled() => SpotOutcome::Stuck,
+            None if struck.has_unanswered_customer() && !self.run.has_unanswered_customer() => {
+                SpotOutcome::Stuck
+            }
             None if fault != SpotFault::SecondRequest && self.lateness(struck).is_some() => {
                 SpotOutcome::Late
             }
