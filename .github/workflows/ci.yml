@@ -24,6 +24,8 @@ jobs:
     permissions:
       contents: read
       pages: read
+    outputs:
+      site: ${{ steps.site.outputs.base_url }} # only the part `page` sets it, and only if the repository has Pages
     env:
       HOME: /root # Firefox refuses a home folder of another user
     steps:
@@ -38,7 +40,7 @@ jobs:
           init-shell: none
       - if: matrix.part == 'page' && github.ref == 'refs/heads/main' && github.event_name == 'push'
         id: site
-        uses: actions/configure-pages@v5 # tells the address at which the site is published
+        uses: actions/configure-pages@v6 # tells the address at which the site is published
         continue-on-error: true # without GitHub Pages, the tests still run
       - run: .ci/run ${{ matrix.part }}
         env:
@@ -80,8 +82,9 @@ jobs:
       - run: make fidelity
 
   publish:
-    if: github.ref == 'refs/heads/main' && github.event_name == 'push'
+    if: needs.debian.outputs.site != ''
     needs: debian
+    concurrency: pages
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:

@@ -9,7 +9,7 @@ runs:
   steps:
     - uses: actions/setup-node@v7
       with:
-        node-version: 20
+        node-version: 24
     - uses: actions/cache@v6
       with:
         path: ~/.cache/faultline
