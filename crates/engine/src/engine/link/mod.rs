@@ -40,6 +40,9 @@ const FORMAT: u8 = 1;
 /// The version of Faultline.
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
+/// The versions whose links open without a warning. Add a release's number here when the next one begins.
+const KNOWN_VERSIONS: [&str; 2] = ["0.1.0", VERSION];
+
 /// The maximum length of a link's Base64 text. It fits the largest script, even without compression.
 const MOST_CHARACTERS: usize = MOST_BYTES / 2 * 3;
 
@@ -137,7 +140,11 @@ pub fn unpack(link: &str) -> Result<Shared, LinkError> {
         return Err(LinkError::OtherFormat(format));
     }
     let shared = read(content)?;
-    if shared.made_by == VERSION { Ok(shared) } else { Err(LinkError::OtherVersion(shared)) }
+    if KNOWN_VERSIONS.contains(&shared.made_by.as_str()) {
+        Ok(shared)
+    } else {
+        Err(LinkError::OtherVersion(shared))
+    }
 }
 
 /// Checks that a link is complete; returns the version of its format, and its content.
