@@ -199,7 +199,7 @@ fn own_python_is_kept_and_answered_again() {
 #[test]
 fn an_own_lesson_keeps_its_fixes_and_its_place_in_a_course() {
     let page = judged(opened("own-lesson-with-fix-it"));
-    assert_shows(&page, &["It holds.", "Change nothing", "first pick", "Fails on the same run"]);
+    assert_shows(&page, &["Goal met.", "Change nothing", "first pick", "Fails on the same run"]);
     let teach = followed(page, "teach");
     assert_shows(&teach, &["Your course", "2 lessons", "0:00", "Our parcel, sent twice"]);
     assert_shows(&teach, &["Our parcel, sent twice", "One lost 200, and two parcels leave."]);
