@@ -22,6 +22,9 @@ fn the_checker_counts_the_same_states_as_natively() {
 fn searches_find_the_same_runs_as_natively() {
     let all = [common::explored::redis::CASES, common::explored::commit::CASES];
     for case in all.into_iter().flatten().filter(|case| case.counts.0 < 12_000) {
-        assert_eq!(common::explored::difference(case), None);
+        // These tests do not load the interpreter.
+        if !case.protocol.contains("python") {
+            assert_eq!(common::explored::difference(case), None);
+        }
     }
 }
