@@ -37,7 +37,7 @@ struct CheckReport {
 struct LineReport {
     line: u32,
     code: String,
-    /// What happened at the line; may be empty.
+    /// A note on what happened at the line; may be empty.
     note: String,
     blamed: bool,
 }

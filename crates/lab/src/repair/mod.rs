@@ -107,7 +107,7 @@ pub struct RepairReport {
 pub struct LineMark {
     pub line: u32,
     pub is_blamed: bool,
-    /// What happened at the line, such as `times out`; may be empty.
+    /// A note on what happened at the line, such as `times out`; may be empty.
     pub note: Translations,
 }
 

@@ -90,14 +90,10 @@ pub(crate) fn unbroken(
             say(words, &[&stopped, &holds(lang, survey, &certain)])
         }
         _ => match (unshown_mistake(survey), survey.blocking()) {
-            (Some(mistake), blocking) => {
+            (Some(mistake), _) => {
                 let under = under(lang, survey, &first.part.question.bounds);
                 let none = say(Text::new("No law breaks {}", "{}没有不变量被违反"), &[&under]);
-                let held = if survey.question.laws.len() > 1 && blocking.is_none() {
-                    &none
-                } else {
-                    &safe
-                };
+                let held = if survey.question.laws.len() > 1 { &none } else { &safe };
                 let words =
                     Text::new("{}, which this search does not show", "{}，只是这次搜索没有暴露它");
                 say(BUT, &[held, &say(words, &[&is_known(lang, mistake)])])

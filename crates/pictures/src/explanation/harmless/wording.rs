@@ -118,8 +118,10 @@ impl HarmlessInquiry {
             Some((_, None)) if replay.is_unsettled() => {
                 Text::new("work is left undone", "还有事没做完")
             }
-            Some((_, None)) => Text::new("a request is given up", "有请求被放弃"),
-            None => return None,
+            _ if replay.has_unanswered_customer() && !replay.is_unsettled() => {
+                Text::new("a request is given up", "有请求被放弃")
+            }
+            _ => return None,
         };
         Some(harm.say(self.lang).into())
     }

@@ -37,7 +37,7 @@ impl SpotOutcome {
     pub fn harm_of(run: &Timeline) -> Option<(SpotOutcome, Option<Law>)> {
         let law =
             run.broken().into_iter().map(|(law, _)| law).min_by_key(|law| law.costs_only_time());
-        let is_stuck = run.is_stuck() || run.has_unanswered_customer() && run.is_quiet();
+        let is_stuck = run.is_stuck() || is_given_up(run);
         let is_harmed = (law.is_some() || is_stuck) && !is_beyond_the_model(run);
         is_harmed.then(|| (law.map_or(SpotOutcome::Stuck, SpotOutcome::of_breach), law))
     }
@@ -60,9 +60,7 @@ impl Baseline {
             Some(law) => SpotOutcome::of_breach(law),
             None if !struck.is_quiet() => SpotOutcome::NotJudged,
             None if struck.is_unsettled() && !self.run.is_unsettled() => SpotOutcome::Stuck,
-            None if struck.has_unanswered_customer() && !self.run.has_unanswered_customer() => {
-                SpotOutcome::Stuck
-            }
+            None if is_given_up(struck) && !is_given_up(&self.run) => SpotOutcome::Stuck,
             None if fault != SpotFault::SecondRequest && self.lateness(struck).is_some() => {
                 SpotOutcome::Late
             }
@@ -85,6 +83,13 @@ impl Baseline {
 /// Returns whether a finished run has broken a law, or has left a customer waiting for ever.
 pub(super) fn is_harmed(run: &Timeline) -> bool {
     SpotOutcome::harm_of(run).is_some()
+}
+
+/// Returns whether a run ends with an unanswered customer, and has no law about its end that would judge this.
+fn is_given_up(run: &Timeline) -> bool {
+    run.world().laws().iter().all(|law| !law.is_of_the_end)
+        && run.has_unanswered_customer()
+        && run.is_quiet()
 }
 
 fn is_beyond_the_model(run: &Timeline) -> bool {
