@@ -73,3 +73,14 @@ test("a transfer under Your code gets the four checks", async () => {
   await expect(page.locator(".checks-pills .passed").first()).toHaveText("No faults");
   await close();
 });
+
+test("journey: a transfer that is pasted under SQL finds its way to Python", async () => {
+  const { page, close } = await site.open({ first: true, path: "#code/sql" });
+  await editorIn(page).fill("def transfer(id):\n    return False\n");
+  await page.locator(".code-buttons .primary").click();
+  await press(page, "Open it there");
+  await expect(page).toHaveURL(/#code\/python$/);
+  await press(page, CHECK);
+  await expect(page.locator(".checks-pills .failed")).toHaveText("No faults");
+  await close();
+});

@@ -44,6 +44,11 @@ pub(crate) enum CodeMessage {
     Example(Editor, &'static str),
     /// Put SQL with added markers into the editor, and keep the original as a spare text.
     Mark(String),
+    /// Open one editor's text in another, and keep what was typed there.
+    CopyText {
+        from: Editor,
+        to: Editor,
+    },
     /// Show the answer beside the editor.
     Ask(Opened),
     /// Show the run in the player.
@@ -107,6 +112,11 @@ impl State {
                 self.run_with(editor, Vec::new());
             }
             CodeMessage::Mark(text) => self.swap_text(Dialog::Sql, text),
+            CodeMessage::CopyText { from, to } => {
+                self.go_home(Place::Code(to));
+                self.swap_text(to.dialog(), self.text_in(from).into());
+                self.run_with(to, Vec::new());
+            }
             CodeMessage::EditTwin => self.edit_twin(),
             CodeMessage::DefaultSettings(editor) => self.run_with(editor, Vec::new()),
             CodeMessage::Ask(opened) => self.answer_beside(opened),

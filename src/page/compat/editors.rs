@@ -84,6 +84,7 @@ impl CodeMessage {
             | CodeMessage::OpenLesson(_)
             | CodeMessage::Present
             | CodeMessage::EditTwin
+            | CodeMessage::CopyText { .. }
             | CodeMessage::DefaultSettings(_) => return Vec::new(),
         };
         let open = if editor == place::Editor::Python { Act::Bring } else { Act::Open };

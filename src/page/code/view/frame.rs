@@ -8,6 +8,7 @@ use yew::prelude::*;
 use super::area::{CodeArea, select_line, use_line_marks};
 use super::loading::loading;
 use super::markers::Markers;
+use super::misplaced;
 use super::outline::Outline;
 use super::snippets::Snippets;
 use crate::page::code::examples::examples;
@@ -151,6 +152,7 @@ pub(super) fn EditorFrame(props: &EditorFrameProps) -> Html {
             </div>
             <section class="code-answer" ref={answer} aria-label={ANSWER.say(lang)} tabindex="0">
                 <div id="code-troubles" aria-live="polite">
+                    if !troubles.is_empty() { { misplaced::offer(editor, text, lang, &send) } }
                     <ul class="troubles">{ for troubles.iter().map(|trouble| mistake(editor, lang, trouble, &area)) }</ul>
                     <ul class="code-warnings">{ for untested.iter().map(|fault| warning(lang, fault, &area)) }</ul>
                     { markers.notes().unwrap_or_default() }

@@ -6,6 +6,7 @@ pub(crate) mod frame;
 pub mod listing;
 pub(crate) mod loading;
 mod markers;
+mod misplaced;
 mod outline;
 mod snippets;
 pub(crate) mod sql;
