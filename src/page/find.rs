@@ -1,6 +1,7 @@
-//! Finds lessons, recipes, protocols, terms and tables that match the user's query.
+//! Finds lessons, levels, recipes, protocols, terms and tables that match the user's query.
 
 mod known;
+mod levels;
 mod query;
 mod ranking;
 mod synonyms;
@@ -17,6 +18,7 @@ use crate::sorted;
 use crate::words::{Lang, terms};
 
 pub use known::Known;
+pub(crate) use levels::find_levels;
 use query::Query;
 pub(crate) use topics::SYMPTOMS;
 

@@ -76,3 +76,10 @@ async fn the_playground_offers_to_go_on_with_a_run() {
     page.back().await;
     assert_eq!(page.step(), 1);
 }
+
+#[wasm_bindgen_test]
+async fn the_finder_offers_the_level_of_its_best_lesson() {
+    let page = Page::open("#learn").await;
+    page.fill(part("[type=search]"), "2PC").await;
+    page.has(link("*Rolled back after a commit*").inside(part(".map-found")));
+}

@@ -10,11 +10,13 @@ use super::table::found_row;
 use crate::catalog::{self, Entry, Name};
 use crate::lessons::Lesson;
 use crate::lessons::chapters::{self, Chapter};
-use crate::page::find::{Found, Known, SYMPTOMS, find, find_tables};
+use crate::lessons::levels::Level;
+use crate::page::find::{Found, Known, SYMPTOMS, find, find_levels, find_tables};
 use crate::page::learn::LearnMessage;
 use crate::page::message::Message;
 use crate::page::place::Place;
 use crate::page::playground::choice::Choice;
+use crate::page::repair::{self, view::level_row};
 use crate::page::route::Route;
 use crate::page::state::State;
 use crate::page::view::context::{Link, use_lang, use_send};
@@ -40,6 +42,7 @@ const PROTOCOLS: Text = Text::new("In the Playground", "演练场里的协议");
 pub(crate) fn finder(state: &State, query: &str, otherwise: impl FnOnce() -> Html) -> Html {
     let found = (!query.trim().is_empty()).then(|| find(query, state.lang));
     let tables = find_tables(query);
+    let levels = found.as_ref().map(|found| find_levels(query, found)).unwrap_or_default();
     let count =
         found.as_ref().map(|Found { known, lessons, recipes, protocols, terms, .. }| {
             known.len()
@@ -48,11 +51,12 @@ pub(crate) fn finder(state: &State, query: &str, otherwise: impl FnOnce() -> Htm
                 + protocols.len()
                 + terms.len()
                 + tables.len()
+                + levels.len()
         });
     html! {
         <>
             <SearchField place={Place::Learn} query={query.to_owned()} {count} meant={found.as_ref().and_then(|found| found.meant)} />
-            <div class="map-body">{ found.map_or_else(otherwise, |found| results(state, &tables, &found)) }</div>
+            <div class="map-body">{ found.map_or_else(otherwise, |found| results(state, &tables, &levels, &found)) }</div>
         </>
     }
 }
@@ -112,7 +116,7 @@ pub(crate) fn SearchField(
     }
 }
 
-fn results(state: &State, tables: &[&'static Chapter], found: &Found) -> Html {
+fn results(state: &State, tables: &[&'static Chapter], levels: &[&Level], found: &Found) -> Html {
     let (lang, ui) = (state.lang, Ui::of(state.lang));
     let lesson = |lesson: &&'static Arc<Lesson>| {
         let more = chapters::position(lesson.id).map(|chapters::Position { chapter, .. }| {
@@ -147,6 +151,7 @@ fn results(state: &State, tables: &[&'static Chapter], found: &Found) -> Html {
             { group(ui.lessons, tables.chain(lessons).collect()) }
             <div>
                 { group(PROTOCOLS.say(lang), found.known.iter().filter_map(nearest).chain(protocols).collect()) }
+                { group(repair::TITLE.say(lang), levels.iter().map(|level| level_row(state, level)).collect()) }
                 { group(ui.glossary, found.terms.iter().map(term).collect()) }
             </div>
         </div>

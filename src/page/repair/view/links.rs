@@ -1,4 +1,4 @@
-//! The ways into the levels: from the map, and from a lesson's end.
+//! The ways into the levels: from the map, the finder, and a lesson's end.
 
 use yew::prelude::*;
 
@@ -17,23 +17,24 @@ pub(crate) const BACK: Text = Text::new("Back to your code", "回到你的代码
 
 #[inline(never)]
 pub(crate) fn map_section(state: &State) -> Html {
-    let (lang, repairs) = (state.lang, &state.learn.repairs);
-    let row = |level: &Level| {
-        html! {
-            <li>
-                <Link to={Route::level(level)} class="map-row">
-                    <b>{ level.title.say(lang) }</b>
-                    <small>{ if level.language == Language::Sql { "SQL" } else { "Python" } }</small>
-                    { tick(lang, repairs.has_solved(level), repairs.of(level.id).is_some()) }
-                </Link>
-            </li>
-        }
-    };
     html! {
         <section class="map-wide map-repair" id={SECTION} tabindex="-1">
-            <h3>{ TITLE.say(lang) }</h3>
-            <ul class="map-list">{ for levels::all().iter().map(row) }</ul>
+            <h3>{ TITLE.say(state.lang) }</h3>
+            <ul class="map-list">{ for levels::all().iter().map(|level| level_row(state, level)) }</ul>
         </section>
+    }
+}
+
+pub(crate) fn level_row(state: &State, level: &Level) -> Html {
+    let (lang, repairs) = (state.lang, &state.learn.repairs);
+    html! {
+        <li>
+            <Link to={Route::level(level)} class="map-row">
+                <b>{ level.title.say(lang) }</b>
+                <small>{ if level.language == Language::Sql { "SQL" } else { "Python" } }</small>
+                { tick(lang, repairs.has_solved(level), repairs.of(level.id).is_some()) }
+            </Link>
+        </li>
     }
 }
 

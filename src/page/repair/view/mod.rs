@@ -7,4 +7,4 @@ mod links;
 
 pub(crate) use answer::{line_marks, transfer_answer};
 pub(crate) use level::screen;
-pub(crate) use links::{BACK, SECTION, link, link_from_lesson, map_section};
+pub(crate) use links::{BACK, SECTION, level_row, link, link_from_lesson, map_section};
