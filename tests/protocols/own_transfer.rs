@@ -181,6 +181,15 @@ fn a_key_must_differ_from_transfer_to_transfer() {
     assert_eq!(line(BOOK), None);
     assert_eq!(line("north.debit()"), None);
     assert_eq!(line("import uuid\nlog.put(id, uuid.uuid4().hex)\nnorth.debit(log.get(id))"), None);
+
+    let once = |key: &str| {
+        format!(
+            "if not log.get({key}):\n    north.prepare(id)\n    log.put({key}, True)\nnorth.commit(id)"
+        )
+    };
+    assert_eq!(line(&once("'decision'")), Some(2));
+    assert_eq!(line(&once("id")), None);
+    assert_eq!(line(&format!("log.put('count', (log.get('count') or 0) + 1)\n{BOOK}")), None);
 }
 
 /// Checks the headline of Why? for the first law that the run breaks.

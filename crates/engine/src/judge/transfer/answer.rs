@@ -32,7 +32,7 @@ pub enum Conclusion {
     },
     /// The program declines a transfer that meets no fault and no refusal.
     Declines,
-    /// This line sends the same key for every transfer.
+    /// This line uses the same key for every transfer.
     FixedKey(u32),
     /// The program cannot be loaded, or raises an exception by accident.
     Error(Raised),

@@ -74,8 +74,8 @@ impl TransferAnswer {
             Conclusion::FixedKey(line) => {
                 return say(
                     lang,
-                    "The key in line {} does not depend on id, so the bank would take the next transfer for a retry.",
-                    "第 {} 行的键与 id 无关，银行会把下一笔转账当成重试。",
+                    "The key in line {} does not depend on id, so the next transfer would be taken for a retry.",
+                    "第 {} 行的键与 id 无关，下一笔转账会被当成重试。",
                     &[&line.to_string()],
                 );
             }

@@ -194,14 +194,16 @@ pub(crate) fn draw(need: &Need, seed: [u8; 2]) -> Data {
     }
 }
 
-/// Finds a line that sends a bank the same key for two different transfers, so that the second would never be booked.
+/// Finds a line that uses the same key for two different transfers, so that the second would never be booked.
 ///
+/// The line sends that key to a bank, or reads the first transfer's record from the log, after which a booking is left out.
 /// A run has only one transfer, so no search sees this mistake.
 pub fn fixed_key(program: &Program) -> Option<u32> {
     let program = Program::anew(program.text());
     let (mut place, mut log, mut sent) = (program.start(), DurableLog::default(), Vec::new());
     for id in [7, 8] {
         let (earlier, mut reply) = (std::mem::take(&mut sent), request(id.into()));
+        let (mut earlier_records, mut stale_read) = (log.0.clone(), None);
         for calls in 0..=MOST_CALLS {
             place = program.step(&place, Reply::Value(reply)).place;
             reply = match &place.need {
@@ -214,8 +216,14 @@ pub fn fixed_key(program: &Program) -> Option<u32> {
                     sent.push(call.clone());
                     Data::Bool(true)
                 }
-                Need::Transfer(TransferCall::Get(key)) => log.get(key),
+                Need::Transfer(TransferCall::Get(key)) => {
+                    if earlier_records.iter().any(|record| record.key == *key) {
+                        stale_read.get_or_insert(place.line);
+                    }
+                    log.get(key)
+                }
                 Need::Transfer(TransferCall::Put(record)) => {
+                    earlier_records.retain(|earlier| earlier.key != record.key);
                     log.put(record);
                     Data::None
                 }
@@ -224,6 +232,25 @@ pub fn fixed_key(program: &Program) -> Option<u32> {
                 _ => return None,
             };
         }
+        if banks_booked(&sent) < banks_booked(&earlier) {
+            return stale_read;
+        }
     }
     None
+}
+
+/// Counts the banks at which `calls` make or prepare a booking.
+fn banks_booked(calls: &[TransferCall]) -> usize {
+    let bank = |call: &TransferCall| match call {
+        TransferCall::Bank {
+            operation: Operation::Debit | Operation::Credit | Operation::Prepare,
+            is_south,
+            ..
+        } => Some(*is_south),
+        _ => None,
+    };
+    [false, true]
+        .into_iter()
+        .filter(|is_south| calls.iter().any(|call| bank(call) == Some(*is_south)))
+        .count()
 }
