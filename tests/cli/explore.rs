@@ -374,6 +374,7 @@ fn a_mistake_brings_its_workload_unless_the_user_has_set_another() {
     let (code, text) = said("commit/saga --set order=credit-first --set bob=saves");
     let headline = "No law breaks under 1 fault, but “order credit-first” is a known mistake";
     assert!(code == Some(0) && text.lines().next().unwrap().contains(headline), "{text}");
+    assert!(text.contains("does not show. Also, 1 crash of transfers blocks"), "{text}");
 }
 
 #[test]

@@ -87,7 +87,7 @@ impl Judge {
         let mut notes = advice(lang, &case.run, law);
         if !enough.is_empty() {
             let words =
-                Text::new("Each of these is enough, too: {}.", "以下任一故障也足以触发：{}。");
+                Text::new("Other faults that break it alone: {}.", "以下任一故障也足以触发：{}。");
             notes.push(fill(words.say(lang), &[enough.join(SEMICOLON.say(lang))]));
         }
         let words = Text::new(

@@ -90,13 +90,16 @@ pub(crate) fn unbroken(
             say(words, &[&stopped, &holds(lang, survey, &certain)])
         }
         _ => match (unshown_mistake(survey), survey.blocking()) {
-            (Some(mistake), _) => {
+            (Some(mistake), blocking) => {
                 let under = under(lang, survey, &first.part.question.bounds);
                 let none = say(Text::new("No law breaks {}", "{}没有不变量被违反"), &[&under]);
                 let held = if survey.question.laws.len() > 1 { &none } else { &safe };
                 let words =
                     Text::new("{}, which this search does not show", "{}，只是这次搜索没有暴露它");
-                say(BUT, &[held, &say(words, &[&is_known(lang, mistake)])])
+                let known = say(BUT, &[held, &say(words, &[&is_known(lang, mistake)])]);
+                let Some((node, finding)) = blocking else { return known };
+                let blocks = blocks(lang, survey, node, finding);
+                say(Text::new("{} Also, {}.", "{}另外，{}。"), &[&known, blocks.trim_start()])
             }
             (None, Some((node, finding))) => {
                 say(BUT, &[&safe, &blocks(lang, survey, node, finding)])
