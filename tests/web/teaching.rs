@@ -36,7 +36,8 @@ async fn a_variation_plays_on_the_projector_and_the_clicker_returns_to_the_cours
     page.press(button("Variation 1*")).await;
     page.says("PostgreSQL fails app-b with error 40001");
     page.keys(&["x"]).await;
-    page.says("MySQL overdraws the wallet");
+    // This key reaches the app through a `BroadcastChannel`, which may take longer than a frame.
+    page.watch_until(part(".lesson-key").named("*MySQL overdraws the wallet.")).await;
     page.keys(&["ArrowRight"]).await;
     page.has(button("Variation 1*"));
     page.is_at("teach/double-spend/damage");
