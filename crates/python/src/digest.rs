@@ -193,6 +193,7 @@ impl<'p> Digest<'p> {
             Value::None => {}
             Value::Bool(yes) => self.bytes.push((*yes).into()),
             Value::Int(number) => self.bytes.extend(number.to_le_bytes()),
+            Value::Long(number) => self.bytes.extend(number.to_string().bytes().chain([0])),
             Value::Float(number) => self.number(number.to_bits()),
             Value::Str(text) => self.shared_text(text.as_bytes()),
             Value::Bytes(bytes) => self.shared_text(bytes),

@@ -51,6 +51,6 @@ impl<'p> Interpreter<'p> {
     }
 
     pub(super) fn too_large<T>(&self) -> Run<'p, T> {
-        self.unsupported("a whole number beyond 127 bits")
+        self.unsupported("this use of a whole number beyond 127 bits")
     }
 }

@@ -206,6 +206,7 @@ impl<'p> Interpreter<'p> {
                 Ok(number) => Data::Int(number),
                 Err(_) => return self.unsupported("sending a whole number beyond 63 bits"),
             },
+            Value::Long(_) => return self.too_large(),
             Value::Float(number) => Data::float(*number),
             Value::Str(text) => Data::Str(text.to_string()),
             Value::Bytes(bytes) => Data::Bytes(bytes.to_vec()),

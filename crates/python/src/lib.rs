@@ -35,6 +35,7 @@ mod hints;
 mod host;
 mod iteration;
 mod limits;
+mod long;
 mod methods;
 mod modules;
 mod names;

@@ -5,9 +5,9 @@ use std::cmp::Ordering;
 use ruff_python_ast::Operator;
 
 use crate::value::Value;
-use crate::{Interpreter, Run};
+use crate::{Interpreter, Run, long};
 
-/// No whole number here is as large as this.
+/// No `Int` is as large as this.
 const BEYOND_INTS: f64 = i128::MAX as f64;
 
 /// Compares two numbers exactly. None if one is no number; `Some(None)` if one is NaN.
@@ -21,6 +21,8 @@ pub(super) fn order(left: &Value, right: &Value) -> Option<Option<Ordering>> {
         }))
     };
     Some(match (left, right) {
+        (Value::Long(a), b) => long::order(a, b)?,
+        (a, Value::Long(b)) => long::order(b, a)?.map(Ordering::reverse),
         (Value::Float(a), Value::Float(b)) => a.partial_cmp(b),
         (Value::Float(a), b) => mixed(b.as_int()?, *a).map(Ordering::reverse),
         (a, Value::Float(b)) => mixed(a.as_int()?, *b),
@@ -88,6 +90,7 @@ impl<'p> Interpreter<'p> {
             ) => Ok(Value::Bool(whole(op, (*a).into(), (*b).into()) == Some(1))),
             _ => match left.as_int().zip(right.as_int()) {
                 Some((a, b)) if op != Operator::Pow || b >= 0 => self.calculate_whole(op, a, b),
+                None if let Some(result) = self.calculate_long(op, left, right) => result,
                 _ => return self.calculate_floats(op, left.as_float()?, right.as_float()?),
             },
         })
@@ -104,7 +107,8 @@ impl<'p> Interpreter<'p> {
             (Operator::Div, _) => quotient(a, b).map(Value::Float),
             _ => whole(op, a, b).map(Value::Int),
         };
-        result.map_or_else(|| self.too_large(), Ok)
+        let long = || self.calculate_long(op, &Value::Int(a), &Value::Int(b));
+        result.map(Ok).or_else(long).unwrap_or_else(|| self.too_large())
     }
 
     fn calculate_floats(&mut self, op: Operator, a: f64, b: f64) -> Option<Run<'p>> {

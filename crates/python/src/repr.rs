@@ -81,6 +81,7 @@ impl<'p> Interpreter<'p> {
             Value::None => Some("None".into()),
             Value::Bool(yes) => Some(if *yes { "True" } else { "False" }.into()),
             Value::Int(number) => Some(number.to_string()),
+            Value::Long(number) => Some(number.to_string()),
             Value::Float(number) => Some(float(*number)),
             Value::Str(text) => quoted(text.chars(), false),
             Value::Bytes(bytes) => {

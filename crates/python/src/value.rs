@@ -3,6 +3,8 @@
 use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::Rc;
 
+use num_bigint::BigInt;
+use num_traits::ToPrimitive;
 use ruff_python_ast::{Expr, Parameters, Stmt};
 
 use crate::builtins;
@@ -22,6 +24,8 @@ pub(super) enum Value<'p> {
     None,
     Bool(bool),
     Int(i128),
+    /// A whole number that does not fit an `Int`.
+    Long(Rc<BigInt>),
     Float(f64),
     Str(Rc<str>),
     Bytes(Rc<[u8]>),
@@ -125,6 +129,7 @@ impl<'p> Value<'p> {
     pub(super) fn as_float(&self) -> Option<f64> {
         match self {
             Value::Float(number) => Some(*number),
+            Value::Long(number) => number.to_f64(),
             _ => self.as_int().map(|number| number as f64),
         }
     }
@@ -154,7 +159,7 @@ impl<'p> Value<'p> {
         match self {
             Value::None => "NoneType",
             Value::Bool(_) => "bool",
-            Value::Int(_) => "int",
+            Value::Int(_) | Value::Long(_) => "int",
             Value::Float(_) => "float",
             Value::Str(_) => "str",
             Value::Bytes(_) => "bytes",
