@@ -1,6 +1,8 @@
 //! Links and saved sessions of released versions open whole, and nothing untrue is said of them.
 
+mod files;
 mod of_10e07bc;
+mod of_114ea0e;
 mod of_2819c9a;
 mod of_9e5a4c9;
 mod runs;

@@ -13,6 +13,7 @@ use crate::common::command::faultline;
 const CLASS_OF_10E07BC: &str = include_str!("../data/released/10e07bc/class.json");
 const CLASS_OF_9E5A4C9: &str = include_str!("../data/released/9e5a4c9/class.json");
 const CLASS_OF_2819C9A: &str = include_str!("../data/released/2819c9a/class.json");
+const CLASS_OF_114EA0E: &str = include_str!("../data/released/114ea0e/class.json");
 const SECRET: &str = "0123456789abcdef";
 
 /// A server that was started where the class's file was left.
@@ -127,4 +128,17 @@ fn a_released_class_goes_on_with_each_phones_vote_and_score() {
     assert_eq!(report["counted"]["counts"], json!([0, 1]), "{report}");
 
     server.assert_keeps_exercises(CLASS_OF_2819C9A);
+}
+
+#[test]
+fn a_released_class_goes_on_with_its_open_goal_and_its_wins() {
+    let mut server = Server::start(CLASS_OF_114EA0E);
+    assert!(server.last_line().starts_with("The last class goes on"));
+
+    for (phone, right) in [("452ae43c54d9962a0ae2cb43", 0), ("20826c18ae360e7e37283baa", 2)] {
+        let seen = &server.get(&format!("/class/now?device={phone}"), "")["seen"];
+        assert_eq!(seen["score"], json!([right, 3]), "{seen}");
+        assert_eq!(seen["link"], "learn/the-lock-that-expired/damage/goal");
+    }
+    server.assert_keeps_exercises(CLASS_OF_114EA0E);
 }

@@ -100,7 +100,7 @@ test("on a phone, a cover leads to the map, and Teach stays scrolled through a r
 });
 
 test("every released link gives the same screen by a load and by a paste, before any interpreter is there", async () => {
-  const lines = ["10e07bc", "9e5a4c9", "2819c9a"].flatMap((release) => readFileSync(`${root}/tests/data/released/${release}/links.tsv`, "utf8").trim().split("\n"));
+  const lines = ["10e07bc", "9e5a4c9", "2819c9a", "114ea0e"].flatMap((release) => readFileSync(`${root}/tests/data/released/${release}/links.tsv`, "utf8").trim().split("\n"));
   const open = (path) => site.open({ path, first: true, reducedMotion: "reduce" });
   const screen = async (page) => {
     await page.evaluate(() => document.activeElement.blur()); // a load takes no focus, and a focused playhead names its keys

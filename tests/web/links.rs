@@ -4,10 +4,11 @@ use faultline::page::view::browser;
 
 use crate::driver::*;
 
-const RELEASED: [&str; 3] = [
+const RELEASED: [&str; 4] = [
     include_str!("../data/released/10e07bc/links.tsv"),
     include_str!("../data/released/9e5a4c9/links.tsv"),
     include_str!("../data/released/2819c9a/links.tsv"),
+    include_str!("../data/released/114ea0e/links.tsv"),
 ];
 const OF_FORMAT_99: &str = "run-ZAAAABlrYwUwLjEuMBsmgYTvm-bBsGP8vOVnhJMFQMENgCAM_HeK20BjjPsgFEPElrTl4fbEpqBrfjfj0pycA5UlN3mgtRKlwO7weX8toFbYcB5Eo6cfFzx4OC2tLjwRFk07ow";
 const OF_VERSION_0_0_1: &str = "run-ZAAAABlrAQUwLjAuMRsmgYTvm-bBsGP8vOVnhJMFQMENgCAM_HeK20BjjPsgFEPElrTl4fbEpqBrfjfj0pycA5UlN3mgtRKlwO7weX8toFbYcB5Eo6cfFzx4OC272SJFphvUbg";

@@ -2,40 +2,18 @@
 //!
 //! The tests of `page::teach::homework`, `page::weak_spots` and `page::comparison` open its hand-in, maps and comparison.
 
-use std::fs;
-
-use faultline::page::saved::restore;
-use faultline::page::state::{Act, CourseAct, State};
+use faultline::page::state::{Act, CourseAct};
 use serde_json::Value;
 
+use super::files::Release;
 use super::visit::{address, assert_shows, followed, results, saved};
 use super::{assert_keeps_session, fresh, records};
 
-fn read(file: &str) -> String {
-    fs::read_to_string(format!("tests/data/released/2819c9a/{file}")).expect(file)
-}
-
-fn table<const COLUMNS: usize>(file: &str) -> Vec<[String; COLUMNS]> {
-    let cells = |line: &str| line.split('\t').map(str::to_owned).collect::<Vec<_>>();
-    read(file).lines().map(|line| cells(line).try_into().expect(line)).collect()
-}
-
-fn opened(name: &str) -> State {
-    restore(&read(&format!("{name}.session")), fresh()).expect("a session")
-}
-
-/// Checks the step at which the release showed a link or a session, if it showed a run.
-fn assert_step_as_then(page: &State, name: &str, kind: &str) {
-    let row = table("shown.tsv").into_iter().find(|row| row[0] == name && row[1] == kind);
-    let [_, _, _, step, _] = row.expect(name);
-    if let Some(step) = step.split(' ').nth(1) {
-        assert_eq!(page.run().look().position().to_string(), step, "{name}");
-    }
-}
+const RELEASE: Release = Release("2819c9a");
 
 #[test]
 fn every_link_opens_its_run_or_its_place() {
-    for [name, kind, link, fingerprint] in table("links.tsv") {
+    for [name, kind, link, fingerprint] in RELEASE.table("links.tsv") {
         let page = followed(fresh(), &link);
         match kind.as_str() {
             "half" => {
@@ -46,23 +24,23 @@ fn every_link_opens_its_run_or_its_place() {
             "map" => assert_eq!(address(&page), "playground/lock/redis"),
             _ => assert_shows(&page, &["Homework"]),
         }
-        assert_step_as_then(&page, &name, &kind);
+        RELEASE.assert_step_as_then(&page, &name, &kind);
     }
 }
 
 #[test]
 fn every_session_keeps_all_that_it_had() {
-    let mut sessions = table::<5>("shown.tsv");
-    sessions.retain(|[_, kind, ..]| kind == "session");
+    let sessions = RELEASE.sessions();
     assert_eq!(sessions.len(), 9);
-    for [name, kind, ..] in sessions {
-        let page = opened(&name);
+    for name in sessions {
+        let page = RELEASE.opened(&name);
         assert_eq!(page.notice, None, "{name}");
         // A draft that was presented, but is not among the own lessons, is restored from its text and has no id.
-        let then =
-            read(&format!("{name}.session")).replace(r#""id":"own-36aefce49ab6""#, r#""id":"""#);
+        let then = RELEASE
+            .read(&format!("{name}.session"))
+            .replace(r#""id":"own-36aefce49ab6""#, r#""id":"""#);
         assert_keeps_session(&page, records(&then).into(), &name);
-        assert_step_as_then(&page, &name, &kind);
+        RELEASE.assert_step_as_then(&page, &name, "session");
     }
 }
 
@@ -73,7 +51,7 @@ fn a_goal_stays_won_or_missed() {
         ("goal-won", "learn/in-doubt-for-ever/votes/goal", true),
         ("sql-goal-won-zh", "learn/double-spend/first-read/goal", true),
     ] {
-        let page = opened(name);
+        let page = RELEASE.opened(name);
         assert_eq!(address(&page), goal);
         assert_eq!(page.run().lecture().expect(name).has_won(), is_won, "{name}");
     }
@@ -81,20 +59,20 @@ fn a_goal_stays_won_or_missed() {
 
 #[test]
 fn the_playground_keeps_the_run_of_another_protocol() {
-    let page = followed(opened("xa-and-kafka"), "playground/commit/xa");
-    assert_step_as_then(&page, "xa", "half");
+    let page = followed(RELEASE.opened("xa-and-kafka"), "playground/commit/xa");
+    RELEASE.assert_step_as_then(&page, "xa", "half");
 }
 
 #[test]
 fn homework_an_own_lesson_and_the_results_of_a_class_stay() {
-    assert_shows(&opened("homework-two-of-three-zh"), &["2/3"]);
-    assert_shows(&opened("own-lesson-and-homework"), &["Our double charge"]);
-    assert_eq!(results(&opened("class-results")).len(), 11);
+    assert_shows(&RELEASE.opened("homework-two-of-three-zh"), &["2/3"]);
+    assert_shows(&RELEASE.opened("own-lesson-and-homework"), &["Our double charge"]);
+    assert_eq!(results(&RELEASE.opened("class-results")).len(), 11);
 }
 
 #[test]
 fn a_progress_file_adds_three_finished_lessons_and_a_stop_at_a_goal() {
-    let (mut page, file) = (fresh(), read("faultline-progress.json"));
+    let (mut page, file) = (fresh(), RELEASE.read("faultline-progress.json"));
     let then: Value = file.parse().expect("JSON");
     page.act(Act::Course(CourseAct::Keep(file)));
     let now = saved(&page, "progress");

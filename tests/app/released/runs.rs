@@ -6,10 +6,11 @@ use faultline::words::{Lang, narrate};
 /// A script for each run of 10e07bce's built-in scripts: the first, the cured ones, and each `then run`. Its title is
 /// its name, and it expects the fingerprint of its end. Empty lines stand between the scripts.
 /// A later release adds the runs that are new in it.
-const RUNS: [&str; 3] = [
+const RUNS: [&str; 4] = [
     include_str!("../../data/released/10e07bc/runs.txt"),
     include_str!("../../data/released/9e5a4c9/runs.txt"),
     include_str!("../../data/released/2819c9a/runs.txt"),
+    include_str!("../../data/released/114ea0e/runs.txt"),
 ];
 
 /// Runs that end differently since their model was corrected.
@@ -34,13 +35,14 @@ fn every_released_run_ends_as_it_did() {
 const PLAIN_RUNS: &str = concat!(
     include_str!("../../data/released/10e07bc/plain-runs.tsv"),
     include_str!("../../data/released/9e5a4c9/plain-runs.tsv"),
-    include_str!("../../data/released/2819c9a/plain-runs.tsv")
+    include_str!("../../data/released/2819c9a/plain-runs.tsv"),
+    include_str!("../../data/released/114ea0e/plain-runs.tsv")
 );
 
 /// State that a run does not use must not enter its hash; see docs/writing-a-protocol.md.
 #[test]
 fn every_released_protocol_passes_through_the_fingerprints_that_it_had() {
-    assert_eq!(PLAIN_RUNS.lines().count(), 72);
+    assert_eq!(PLAIN_RUNS.lines().count(), 73);
     for line in PLAIN_RUNS.lines() {
         let [protocol, requests, moments @ ..] = &line.split('\t').collect::<Vec<_>>()[..] else {
             panic!("{line} has too few columns");
