@@ -18,7 +18,7 @@ fn explore(name: &str, options: &[&str]) -> Value {
 
 #[test]
 fn every_program_gets_the_verdict_in_its_first_line() {
-    let quick = ["declines-all", "fixed-key", "no-undo", "undo-swallowed", "thirty-tries"];
+    let quick = ["declines-all", "fixed-key", "no-undo", "undo-swallowed", "bad-default-argument"];
     let mut wrong = Vec::new();
     for file in fs::read_dir("tests/data/transfers").unwrap().flatten() {
         let file_name = file.file_name().display().to_string();
@@ -36,6 +36,73 @@ fn every_program_gets_the_verdict_in_its_first_line() {
         }
     }
     assert_eq!(wrong, Vec::<String>::new());
+}
+
+/// Checks the exit codes in a folder's `expected.tsv`: of `explore` for a program, and of `command` for other files.
+fn assert_exit_codes(folder: &str, command: &str) {
+    let table = fs::read_to_string(format!("tests/data/faults/{folder}/expected.tsv")).unwrap();
+    for (file, codes) in table.lines().map(|line| line.split_once('\t').unwrap()) {
+        let command = if file.ends_with(".py") { "explore" } else { command };
+        let output = run(&[command, &format!("tests/data/faults/{folder}/{file}")]);
+        let code = output.status.code().unwrap().to_string();
+        assert!(codes.split(',').any(|allowed| allowed == code), "{file}: {}", said(&output));
+    }
+}
+
+#[test]
+#[ignore = "thorough"]
+fn inputs_that_were_misjudged_get_their_exit_codes() {
+    assert_exit_codes("verdicts", "run");
+    assert_exit_codes("reports", "why");
+}
+
+/// Explores a program that fails. Returns what it says, after checking that the run which it prints fails too.
+fn failure_of(file: &str) -> String {
+    let found = run(&["explore", &format!("tests/data/faults/{file}.py")]);
+    assert_eq!(found.status.code(), Some(1), "{}", said(&found));
+    assert_eq!(run_script(&[], &found.stdout).status.code(), Some(1), "{}", said(&found));
+    stdout(&found)
+}
+
+#[test]
+fn a_second_transfer_meets_what_the_first_has_left() {
+    assert!(
+        failure_of("verdicts/flag-in-memory")
+            .contains("Transfer 8: Bob is paid, and Alice pays nothing.")
+    );
+    assert!(
+        failure_of("reports/undo-list-never-emptied")
+            .contains("Transfer 7: Bob is paid, and Alice pays nothing.")
+    );
+}
+
+#[test]
+#[ignore = "thorough"]
+fn an_outage_ends_just_when_the_program_gives_up() {
+    assert!(
+        failure_of("verdicts/backs-off-then-rolls-back").contains("line 20  south.rollback(id)")
+    );
+    assert!(failure_of("reports/refunds-after-eight-tries").contains("bank-south is down for "));
+}
+
+#[test]
+fn a_shared_key_names_both_ids() {
+    let report = json(&run(&["explore", "tests/data/faults/reports/key-cut-short.py", "--json"]));
+    assert_eq!(report["summary"], "Transfers 1 and 10 share a key.");
+}
+
+#[test]
+fn lines_that_end_in_cr_keep_their_code() {
+    assert!(failure_of("reports/lines-end-in-cr").contains("book(key=id)  times out"));
+}
+
+#[test]
+#[ignore = "thorough"]
+fn a_pass_states_its_bounds_and_that_a_refusal_is_final() {
+    let notes = explore("saga", &[])["notes"].to_string();
+    for words in ["200 time-outs", "a second transfer", "48 ids", "a refusal is final"] {
+        assert!(notes.contains(words), "{notes}");
+    }
 }
 
 #[test]

@@ -4,8 +4,9 @@ use faultline::catalog;
 use faultline::engine::program::{gap, last_exception};
 use faultline::engine::{Script, Timeline};
 use faultline::ledger::{Cents, Settlement};
+use faultline::protocols::commit::python::ids::{self, IdCause};
 use faultline::protocols::program::Program;
-use faultline::protocols::program::transfer::{EXAMPLES, fixed_key, is_transfer};
+use faultline::protocols::program::transfer::{EXAMPLES, is_transfer};
 use faultline::words::Lang;
 use faultline_pictures::explanation::Explanation;
 
@@ -175,21 +176,100 @@ fn a_helper_named_pay_is_told_why_it_has_no_banks() {
 }
 
 #[test]
-fn a_key_must_differ_from_transfer_to_transfer() {
-    let line = |body: &str| fixed_key(&Program::anew(&transfer(&format!("{body}\nreturn True"))));
-    assert_eq!(line("north.debit(id)\nsouth.credit('id')"), Some(3));
-    assert_eq!(line(BOOK), None);
-    assert_eq!(line("north.debit()"), None);
-    assert_eq!(line("import uuid\nlog.put(id, uuid.uuid4().hex)\nnorth.debit(log.get(id))"), None);
+fn the_next_transfer_begins_with_the_answer_to_the_first() {
+    let rules = format!("{SOUTH_REFUSES}\nset next-transfer accepted\n{NORTH_REPLY_LOST}");
+    let run = play(&rules, EXAMPLES[1].text);
+    assert_ends(&run, Settlement::Declined, [900, 100]);
+    assert_eq!(run.world().books().payments[1].settlement, Settlement::Acknowledged);
+    let events = run.index().events().iter();
+    let turns = events.filter(|(_, event)| ["submits", "acknowledges"].contains(&event.verb.name));
+    assert!(turns.map(|(_, event)| event.number("transfer").unwrap()).eq([7, 7, 8, 8]));
+}
 
-    let once = |key: &str| {
-        format!(
-            "if not log.get({key}):\n    north.prepare(id)\n    log.put({key}, True)\nnorth.commit(id)"
-        )
+#[test]
+fn a_refusal_stays_final_when_the_next_transfer_is_accepted() {
+    let program = trying("north.debit(7)", "return False");
+    let run = play("set refuses north\nset next-transfer accepted", &program);
+    assert_ends(&run, Settlement::Declined, [1000, 0]);
+}
+
+#[test]
+fn a_gateway_that_keeps_asking_outlasts_a_month() {
+    let run = play("set most-asks 255\nat 0s crash bank-north 720h", EXAMPLES[1].text);
+    assert_ends(&run, Settlement::Acknowledged, [900, 100]);
+}
+
+#[test]
+fn a_call_succeeds_at_once_after_many_time_outs() {
+    let body = "while True:\n  try: north.debit(id); break\n  except TimeoutError: pass\nsouth.credit(id)\nreturn True";
+    let run = play("set most-asks 30\nat 0s crash bank-north 149s", &transfer(body));
+    let time_outs = run.index().events().iter().filter(|(_, event)| event.verb.name == "times-out");
+    assert_eq!(time_outs.count(), 50);
+}
+
+#[test]
+fn different_ids_must_not_share_a_key() {
+    let failure =
+        |body: &str| ids::first_failure(&Program::anew(&transfer(&format!("{body}\nreturn True"))));
+    let shared = |key: &str| match failure(&format!("north.debit(id)\nsouth.credit({key})")) {
+        Some(ids::IdFailure {
+            id, cause: Some(IdCause::SharedKey { line: 3, owner, .. }), ..
+        }) => [owner, id],
+        other => panic!("{key}: {other:?}"),
     };
-    assert_eq!(line(&once("'decision'")), Some(2));
-    assert_eq!(line(&once("id")), None);
-    assert_eq!(line(&format!("log.put('count', (log.get('count') or 0) + 1)\n{BOOK}")), None);
+    assert_eq!(shared("'id'"), [1, 2]);
+    assert_eq!(shared("str(id)[:5]"), [12_345, 123_456]);
+    for key in [
+        "str(id)[:18]",
+        "str(id)[-18:]",
+        "id % 997",
+        "id % 37",
+        "id & 0xffffffff",
+        "float(id)",
+        "sorted(str(id))",
+    ] {
+        shared(key);
+    }
+    for right in [
+        BOOK,
+        "north.debit()\nsouth.credit()",
+        "import uuid\nlog.put(id, uuid.uuid4().hex)\nnorth.debit(log.get(id))\nsouth.credit(log.get(id))",
+        &format!("log.put('count', (log.get('count') or 0) + 1)\n{BOOK}"),
+    ] {
+        assert_eq!(failure(right), None, "{right}");
+    }
+}
+
+#[test]
+fn a_short_hash_or_random_key_is_no_pass() {
+    let cause = |key: &str| {
+        let body = format!(
+            "import hashlib, uuid\nkey = {key}\nnorth.debit(key)\nsouth.credit(key)\nreturn True"
+        );
+        ids::first_failure(&Program::anew(&transfer(&body))).and_then(|failure| failure.cause)
+    };
+    for source in ["hashlib.sha256(str(id).encode()).hexdigest()", "uuid.uuid4().hex"] {
+        let short = cause(&format!("'transfer-' + {source}[:8]"));
+        assert!(
+            matches!(&short, Some(IdCause::Gap { line: 4, what }) if what.contains("only 8 characters")),
+            "{short:?}"
+        );
+        assert_eq!(cause(&format!("{source}[:16]")), None);
+    }
+}
+
+#[test]
+fn a_failure_with_many_ids_names_as_few_as_it_takes() {
+    let failure = |skips: &str| {
+        let body = format!(
+            "log.put('n', log.get('n', 0) + 1)\nif {skips}: return True\nlog.put(str(id)[:2], 1)\n{BOOK}\nreturn True"
+        );
+        let failure = ids::first_failure(&Program::anew(&transfer(&body))).expect(skips);
+        (failure.after, failure.id)
+    };
+    assert_eq!(failure("id > 500"), (vec![], 700));
+    assert_eq!(failure("log.get(str(id)[:2])"), (vec![10], 107));
+    assert_eq!(failure("log.get('n') > 3"), (vec![1, 2, 3], 4));
 }
 
 /// Checks the headline of Why? for the first law that the run breaks.
@@ -311,6 +391,20 @@ fn why_names_the_line_that_confirms_too_soon() {
         "",
         &transfer("north.debit(id)\nreturn True"),
         "Line 3 returned True, but bank-south had booked nothing.",
+    );
+}
+
+#[test]
+fn why_names_the_line_that_confuses_two_transfers() {
+    assert_cause(
+        "set next-transfer accepted",
+        &transfer("north.debit(id)\nsouth.credit('id')\nreturn True"),
+        "Line 3 sent “credit” with the key of the other transfer, so bank-south took it for a repeat.",
+    );
+    assert_cause(
+        "set next-transfer south-refuses",
+        &trying(BOOK, "north.undo(7)\nnorth.undo(id)\nreturn False"),
+        "In the other transfer, line 6 sent “undo” with this one’s key, so bank-north undid its booking.",
     );
 }
 

@@ -149,6 +149,12 @@ pub fn labelled(lang: Lang, label: &str, value: &str) -> String {
     fill(Text::new("{}: {}", "{}：{}").say(lang), &[label, value])
 }
 
+/// Removes a byte order mark and ends every line with LF, so that it does not matter how a file was saved.
+#[doc(hidden)]
+pub fn with_plain_line_ends(text: &str) -> String {
+    text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n")
+}
+
 /// Escapes text for HTML and SVG, also within attributes.
 pub fn escaped(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());

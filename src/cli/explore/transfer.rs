@@ -100,8 +100,8 @@ pub(in crate::cli) fn transfer_verdict(answer: &TransferAnswer) -> &'static str 
     match answer.conclusion {
         Conclusion::Passes { .. } => "holds",
         Conclusion::Breaks { .. }
-        | Conclusion::Declines
-        | Conclusion::FixedKey(_)
+        | Conclusion::Declines(_)
+        | Conclusion::Ids(_)
         | Conclusion::Error(_) => "broken",
         Conclusion::Gap(_) => "cannot-tell",
         Conclusion::CutOff(_) | Conclusion::Unfinished(_) => "unfinished",

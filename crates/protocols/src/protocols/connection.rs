@@ -163,6 +163,11 @@ impl Connection {
         self.latest = Latest::Abandoned;
     }
 
+    /// Lets further requests get new tickets, however many went unanswered. A loop then never repeats a state.
+    pub(crate) fn forget_unanswered(&mut self) {
+        self.unanswered = 0;
+    }
+
     /// Opens a new request in place of any other. The caller must handle the time-out.
     pub(crate) fn open(&mut self) -> Ticket {
         if self.unanswered == MOST_UNANSWERED {

@@ -2,8 +2,11 @@
 
 use crate::engine::timeline::Timeline;
 use crate::kernel::{Fate, NodeId};
+use crate::ledger::PaymentId;
+use crate::protocols::Role;
 use crate::protocols::commit::event::{CALLS, GETS_REFUSAL, TIMES_OUT};
-use crate::protocols::program::transfer::Operation;
+use crate::protocols::commit::{SECOND, TRANSFER, Workload};
+use crate::protocols::program::transfer::{BEGINS, Operation};
 use crate::protocols::simulation::Event;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -11,6 +14,8 @@ use crate::protocols::simulation::Event;
 pub struct BankCall {
     /// The step that sent the request.
     pub step: usize,
+    /// The transfer whose attempt made the call.
+    pub transfer: PaymentId,
     pub line: u32,
     pub bank: NodeId,
     pub operation: Operation,
@@ -25,13 +30,16 @@ pub struct BankCall {
 
 /// Lists the calls as they stand after the step `last`, in order.
 pub fn of(run: &Timeline, last: usize) -> Vec<BankCall> {
-    let mut calls: Vec<BankCall> = Vec::new();
+    let (mut calls, attempts) = (Vec::<BankCall>::new(), attempts(run, last));
     for (step, event) in run.index().events_between(1, last) {
         let step = *step as usize;
         match calls.last_mut() {
             Some(call) if *event.verb == TIMES_OUT => call.timed_out = Some(step),
             Some(call) if *event.verb == GETS_REFUSAL => call.refused = Some(step),
-            _ if *event.verb == CALLS => calls.extend(begun(step, event)),
+            _ if *event.verb == CALLS => {
+                let attempt = attempts.iter().rfind(|(began, _)| *began <= step);
+                calls.extend(attempt.and_then(|(_, transfer)| begun(step, *transfer, event)));
+            }
             _ => {}
         }
     }
@@ -45,9 +53,24 @@ pub fn of(run: &Timeline, last: usize) -> Vec<BankCall> {
     calls
 }
 
-fn begun(step: usize, event: &Event) -> Option<BankCall> {
+/// Lists the steps up to `last` that call `transfer(id)`, each with its id.
+pub(super) fn attempts(run: &Timeline, last: usize) -> Vec<(usize, PaymentId)> {
+    let next_gateway = Workload::of(&run.setup().settings).gateway_of(SECOND);
+    let begins =
+        |step: &usize| run.record(*step).is_some_and(|record| record.rule == Some(BEGINS.0));
+    let attempt = |(step, _): &(u32, u32)| {
+        let step = *step as usize;
+        let sender = run.index().arrival(step)?.from;
+        (run.world().role(sender)? == Role::Gateway && begins(&step))
+            .then_some((step, if sender == next_gateway { SECOND } else { TRANSFER }))
+    };
+    run.index().arrivals_between(1, last).iter().filter_map(attempt).collect()
+}
+
+fn begun(step: usize, transfer: PaymentId, event: &Event) -> Option<BankCall> {
     Some(BankCall {
         step,
+        transfer,
         line: event.number("line")? as u32,
         bank: NodeId(event.number("node")? as u8),
         operation: *Operation::ALL.get(event.number("operation")? as usize)?,

@@ -7,14 +7,14 @@ use super::bank_calls::{self, BankCall, origin};
 use super::program::exception;
 use crate::engine::timeline::Timeline;
 use crate::kernel::NodeId;
-use crate::ledger::{Booked, Law, Payment};
+use crate::ledger::{Booked, Books, Law, Payment, PaymentId, Settlement};
 use crate::protocols::Role;
 use crate::protocols::commit::event::{
-    ACKNOWLEDGES, APPLIES, DROPS, LOGS, PROMISES, RETURNS, UNDOES,
+    ACKNOWLEDGES, APPLIES, DROPS, KNOWS_KEY, LOGS, PROMISES, RETURNS, UNDOES,
 };
 use crate::protocols::event::Verb;
 use crate::protocols::lock::event::RAISES;
-use crate::protocols::program::transfer::{BEGINS, Operation};
+use crate::protocols::program::transfer::Operation;
 use crate::protocols::simulation::Event;
 use crate::protocols::wording::Phrase;
 use crate::text::Text;
@@ -52,6 +52,12 @@ mistakes! {
     NEW_KEY "another key" "换了键"
         "Line {0} sent “{2}” with another key than before, so {1} booked again"
         "第 {0} 行的“{2}”换了一个键，{1} 于是又记了一次账";
+    OLD_KEY "used key" "键已用过"
+        "Line {0} sent “{2}” with the key of the other transfer, so {1} took it for a repeat"
+        "第 {0} 行的“{2}”用了另一笔转账的键，{1} 把它当成了重试";
+    UNDOES_OTHER "wrong transfer" "撤销错了转账"
+        "In the other transfer, line {0} sent “{2}” with this one’s key, so {1} undid its booking"
+        "处理另一笔转账时，第 {0} 行的“{2}”用了这笔转账的键，{1} 于是撤销了它的记账";
     HALF_ROLLED_BACK "undoes half" "只回滚了一半"
         "{1} committed in line {3}, but line {0} rolled the other bank back"
         "{1} 已在第 {3} 行提交，第 {0} 行却回滚了另一家银行";
@@ -110,10 +116,16 @@ pub fn of(run: &Timeline, last: usize) -> Option<Blame> {
     if !run.setup().entry.knobs.run_transfers() || gap.is_some_and(|step| step as usize <= last) {
         return None;
     }
-    let transfer = run.branch().world(last).books().payments.pop()?;
+    let transfer = damaged(run.branch().world(last).books())?;
     let banks = run.world().nodes_as(Role::Bank);
-    let inquiry = Inquiry { run, last, transfer, banks, calls: bank_calls::of(run, last) };
-    let at_the_banks = inquiry.booked_twice().or_else(|| inquiry.half_rolled_back());
+    let mut attempts = bank_calls::attempts(run, last);
+    attempts.retain(|(_, id)| *id == transfer.id);
+    let (calls, other_calls) =
+        bank_calls::of(run, last).into_iter().partition(|call| call.transfer == transfer.id);
+    let inquiry = Inquiry { run, last, transfer, banks, attempts, calls, other_calls };
+    let mixed_up = inquiry.undone_by_other().or_else(|| inquiry.old_key());
+    let at_the_banks =
+        mixed_up.or_else(|| inquiry.booked_twice()).or_else(|| inquiry.half_rolled_back());
     at_the_banks.or_else(|| match inquiry.answer() {
         Some(answer) if answer.is_done => inquiry.wrongly_confirmed(answer),
         Some(answer) => inquiry.wrongly_declined(answer),
@@ -121,13 +133,32 @@ pub fn of(run: &Timeline, last: usize) -> Option<Blame> {
     })
 }
 
-/// A run up to its damage.
+/// Finds the first transfer whose bookings do not match its answer, or else the last that was submitted.
+pub fn damaged(Books { mut payments, .. }: Books) -> Option<Payment> {
+    let is_right = |transfer: &Payment| match transfer.settlement {
+        Settlement::Acknowledged => {
+            transfer.bookings.len() == 2
+                && transfer.booked(Booked::Done).count() == 2
+                && transfer.times() == 1
+        }
+        Settlement::Declined => transfer.bookings.is_empty(),
+        _ => false,
+    };
+    payments.retain(|transfer| transfer.settlement != Settlement::NotSubmitted);
+    payments.iter().find(|transfer| !is_right(transfer)).or(payments.last()).cloned()
+}
+
+/// A run up to the damage of one transfer.
 struct Inquiry<'r> {
     run: &'r Timeline,
     last: usize,
     transfer: Payment,
     banks: Vec<NodeId>,
+    /// The steps that began the transfer's attempts.
+    attempts: Vec<(usize, PaymentId)>,
     calls: Vec<BankCall>,
+    /// The calls of the run's other transfer.
+    other_calls: Vec<BankCall>,
 }
 
 /// The `return` whose value the customer was told.
@@ -139,6 +170,32 @@ struct Returned {
 }
 
 impl Inquiry<'_> {
+    fn undone_by_other(&self) -> Option<Blame> {
+        self.other_calls.iter().find_map(|call| {
+            let (step, _) = self.event_of(call, &UNDOES).filter(|(_, event)| self.is_own(event))?;
+            let (booked, _) = self.effect(call.bank, &APPLIES, step)?;
+            Some(self.blame(
+                &UNDOES_OTHER,
+                call.line,
+                call.bank,
+                Some(call),
+                &[booked, call.step, step],
+            ))
+        })
+    }
+
+    /// Blames the last call that should have booked at a bank, if it had the other transfer's key.
+    fn old_key(&self) -> Option<Blame> {
+        let mut unbooked = self.banks.iter().filter(|bank| self.count(**bank, Booked::Done) == 0);
+        unbooked.find_map(|bank| {
+            let books = |call: &&BankCall| call.bank == *bank && call.operation.is_first_step();
+            let call = self.calls.iter().rfind(books)?;
+            let (step, _) = self.event_of(call, &KNOWS_KEY)?;
+            let answer = self.answer()?;
+            Some(self.blame(&OLD_KEY, call.line, *bank, Some(call), &[step, answer.step]))
+        })
+    }
+
     fn booked_twice(&self) -> Option<Blame> {
         let bank = self.bank_where(&|bank| self.count(bank, Booked::Done) > 1)?;
         let (again, second) = self.effect(bank, &APPLIES, self.last)?;
@@ -268,8 +325,10 @@ impl Inquiry<'_> {
     }
 
     fn answer(&self) -> Option<Returned> {
-        let (told, _) = self.latest(&ACKNOWLEDGES, self.last)?;
-        let (step, event) = self.latest(&RETURNS, origin(self.run, told)?)?;
+        let mut events = self.run.index().events_between(1, self.last).iter();
+        let (told, _) =
+            events.rfind(|(_, event)| *event.verb == ACKNOWLEDGES && self.is_own(event))?;
+        let (step, event) = self.latest(&RETURNS, origin(self.run, *told as usize)?)?;
         Some(Returned {
             step,
             line: event.number("line")? as u32,
@@ -279,9 +338,16 @@ impl Inquiry<'_> {
 
     /// Finds the step that began the latest attempt up to the step `last`.
     fn attempt_at(&self, last: usize) -> Option<usize> {
-        (1..=last).rfind(|step| {
-            self.run.record(*step).is_some_and(|record| record.rule == Some(BEGINS.0))
-        })
+        self.attempts.iter().map(|(step, _)| *step).rfind(|step| *step <= last)
+    }
+
+    fn is_own(&self, event: &Event) -> bool {
+        event.number("transfer") == Some(self.transfer.id.into())
+    }
+
+    /// Finds an event of one kind that `call` caused at its bank.
+    fn event_of(&self, call: &BankCall, verb: &Verb) -> Option<(usize, &Event)> {
+        call.handled.iter().find_map(|step| self.latest(verb, *step).filter(|(at, _)| at == step))
     }
 
     fn latest(&self, verb: &Verb, last: usize) -> Option<(usize, &Event)> {
@@ -292,7 +358,8 @@ impl Inquiry<'_> {
     /// Finds a bank's latest event of one kind up to the step `last`, and the call that caused it.
     fn effect(&self, bank: NodeId, verb: &Verb, last: usize) -> Option<(usize, &BankCall)> {
         let mut events = self.run.index().events_between(1, last).iter();
-        let step = events.rfind(|(_, event)| event.verb == verb && event.node == bank)?.0 as usize;
+        let is_it = |event: &Event| event.verb == verb && event.node == bank && self.is_own(event);
+        let step = events.rfind(|(_, event)| is_it(event))?.0 as usize;
         Some((step, self.calls.iter().find(|call| call.handled.contains(&step))?))
     }
 

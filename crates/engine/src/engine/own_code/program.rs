@@ -17,6 +17,7 @@ use crate::protocols::program::transfer::is_transfer;
 use crate::protocols::program::{Language, NOT_PAID, Program};
 use crate::protocols::settings::Setting;
 use crate::protocols::wallet::{self, ENGINE};
+use crate::text::with_plain_line_ends;
 
 const ONE_TRANSFER: &str = "run commit/python\n\nat 0s submit transfer 7\n\nplay until quiet\n";
 const ONE_ORDER: &str = "run lock/python\n\nat 0s submit order 42\n\nplay until quiet\n";
@@ -78,9 +79,7 @@ pub fn script_of_sql(sql: &str) -> Script {
     let own = catalog::find(wallet::ARENA.id, wallet::OWN).expect("it is in the catalog");
     let with = |engine: &str| {
         let mut setup = Setup::of(own);
-        setup
-            .settings
-            .bring(Program::of(&sql.trim_start_matches('\u{feff}').replace("\r\n", "\n")));
+        setup.settings.bring(Program::of(&with_plain_line_ends(sql)));
         setup.settings.set(ENGINE.name, engine).expect("it has this switch");
         setup
     };

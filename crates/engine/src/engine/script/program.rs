@@ -5,6 +5,7 @@ use super::spelling::words;
 use super::words::is_fence;
 use crate::catalog::Setup;
 use crate::protocols::program::Program;
+use crate::text::with_plain_line_ends;
 
 pub(super) struct EmbeddedProgram<'t> {
     /// The number of the line that says `program`.
@@ -38,8 +39,7 @@ impl EmbeddedProgram<'_> {
             let kind = ErrorKind::NoProgram;
             return Err(ScriptError { line: self.line, columns: 1..8, kind });
         }
-        // Remove a byte order mark and CRLF line endings, so that it does not matter how the file was saved.
-        let text = self.text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
+        let text = with_plain_line_ends(self.text);
         // A closing Markdown fence that the program did not open belongs to the pasted script. Remove it.
         let unfenced = text
             .trim_end()

@@ -1,13 +1,17 @@
 //! The result of a transfer's checks.
 
 use super::TransferCost;
+use crate::catalog::Setup;
 use crate::checker::Why;
 use crate::engine::blame::{self, Blame};
 use crate::engine::fix::Grade;
 use crate::engine::program::{Raised, exception, gap};
+use crate::engine::script::{Expectation, Lined};
 use crate::engine::{Script, Timeline};
-use crate::ledger::{Law, Payment};
-use crate::protocols::commit::{AMOUNT, TRANSFER};
+use crate::ledger::{Books, Law, PaymentId, Settlement, Verdict};
+use crate::protocols::commit::python::ids::{IdCause, IdFailure};
+use crate::protocols::commit::{SECOND, TRANSFER};
+use crate::protocols::program::transfer::{MOST_ASKS, NEXT, REFUSES};
 use crate::protocols::program::{Coverage, Program};
 
 /// A conclusion about a program, with the run that shows it.
@@ -30,10 +34,10 @@ pub enum Conclusion {
         law: Law,
         blame: Option<Blame>,
     },
-    /// The program declines a transfer that meets no fault and no refusal.
-    Declines,
-    /// This line uses the same key for every transfer.
-    FixedKey(u32),
+    /// The program declines this transfer, which meets no fault and no refusal.
+    Declines(PaymentId),
+    /// A transfer goes wrong with other ids than those of a run.
+    Ids(IdFailure),
     /// The program cannot be loaded, or raises an exception by accident.
     Error(Raised),
     /// The program needs something that is not simulated.
@@ -70,12 +74,45 @@ impl TransferAnswer {
         TransferAnswer { conclusion, script: Some(script), run: Some(run) }
     }
 
+    /// Judges a finished run that breaks no law. Returns `None` unless it declines a transfer for no reason.
+    pub(super) fn of_decline(run: Timeline, has_fault: bool) -> Option<TransferAnswer> {
+        let transfer = declined_for_no_reason(run.setup(), &run.world().books(), has_fault)?;
+        Some(TransferAnswer::with_run(Conclusion::Declines(transfer), run))
+    }
+
+    /// Judges a script with an outage in the first transfer. Returns `None` if nothing goes wrong.
+    pub(super) fn of_outage(mut script: Script) -> Option<TransferAnswer> {
+        let run = script.play().timeline;
+        let Some(&(law, _)) = run.broken().first() else {
+            return TransferAnswer::of_decline(run, true);
+        };
+        let law = gap(&run).map_or(law, |_| Law::EVERY_LINE_IS_SIMULATED);
+        script.title = format!("Found by a long outage: {} broken", law.name).as_str().into();
+        script.expectations = vec![Lined { line: 0, what: Expectation::Law(law, Verdict::Broken) }];
+        Some(TransferAnswer::of_breach(script.with_line_numbers(), law))
+    }
+
+    pub(super) fn of_ids(failure: IdFailure) -> TransferAnswer {
+        match failure.cause {
+            Some(IdCause::Gap { line, what }) => Conclusion::Gap(Raised { line, error: what }),
+            _ => Conclusion::Ids(failure),
+        }
+        .into()
+    }
+
+    /// Tells whether the failure needs a second transfer, another id or a long outage, which 0.2.0 did not try.
+    pub fn needs_corrected_check(&self) -> bool {
+        let changed = self.run.iter().flat_map(|run| run.setup().settings.changed());
+        changed.into_iter().any(|setting| [NEXT.name, MOST_ASKS.name].contains(&setting.name))
+            || matches!(self.conclusion, Conclusion::Ids(_))
+    }
+
     pub fn grade(&self) -> Grade {
         match self.conclusion {
             Conclusion::Passes { .. } => Grade::Holds,
             Conclusion::Breaks { .. }
-            | Conclusion::Declines
-            | Conclusion::FixedKey(_)
+            | Conclusion::Declines(_)
+            | Conclusion::Ids(_)
             | Conclusion::Error(_) => Grade::Broken,
             Conclusion::Gap(_) | Conclusion::CutOff(_) | Conclusion::Unfinished(_) => {
                 Grade::Undecided
@@ -101,7 +138,18 @@ pub(super) fn is_accident(program: &Program, raised: &Raised) -> bool {
     }
 }
 
-/// Returns the transfer's bookings and the customer's answer after `step`.
-pub(super) fn transfer_at(run: &Timeline, step: usize) -> Payment {
-    run.branch().world(step).score().books.payment(TRANSFER, AMOUNT).clone()
+/// Finds a transfer that was declined, although it met no refusal and no fault. A fault strikes only the first transfer.
+pub(super) fn declined_for_no_reason(
+    setup: &Setup,
+    books: &Books,
+    has_fault: bool,
+) -> Option<PaymentId> {
+    let must_succeed = |transfer| match transfer {
+        TRANSFER => !has_fault && setup.settings.is_at(&REFUSES, "nobody"),
+        SECOND => setup.settings.is_at(&NEXT, "accepted"),
+        _ => false,
+    };
+    let declined =
+        books.payments.iter().filter(|transfer| transfer.settlement == Settlement::Declined);
+    declined.map(|transfer| transfer.id).find(|transfer| must_succeed(*transfer))
 }

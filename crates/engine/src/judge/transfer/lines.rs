@@ -7,6 +7,7 @@ use super::{Conclusion, TransferAnswer};
 use crate::engine::{Script, Timeline};
 use crate::protocols::commit::SERVICE;
 use crate::protocols::commit::event::{GETS_REFUSAL, RETURNS, TIMES_OUT};
+use crate::protocols::commit::python::ids::IdCause;
 use crate::protocols::lock::event::RAISES;
 use crate::protocols::program::Program;
 use crate::protocols::simulation::Health;
@@ -55,12 +56,19 @@ impl TransferAnswer {
             Conclusion::Breaks { blame, .. } => {
                 blame.as_ref().map(|blame| (blame.line, blame.note))
             }
-            Conclusion::Declines => {
+            Conclusion::Declines(_) => {
                 let mut events = self.run.as_ref()?.index().events().iter();
-                let (_, returns) = events.find(|(_, event)| *event.verb == RETURNS)?;
+                let (_, returns) = events.rfind(|(_, event)| *event.verb == RETURNS)?;
                 Some((returns.number("line")? as u32, Text::new("declines", "拒绝转账")))
             }
-            Conclusion::FixedKey(line) => Some((*line, Text::new("fixed key", "键写死了"))),
+            Conclusion::Ids(failure) => match failure.cause.as_ref()? {
+                IdCause::SharedKey { line, .. } => {
+                    Some((*line, Text::new("shared key", "键重复了")))
+                }
+                IdCause::Raised { line, .. } | IdCause::Gap { line, .. } => {
+                    Some((*line, Text::new("error", "出错")))
+                }
+            },
             Conclusion::Error(error) => Some((error.line, Text::new("error", "出错"))),
             Conclusion::Gap(gap) => Some((gap.line, Text::new("stops here", "停在这里"))),
             Conclusion::Passes { .. } | Conclusion::CutOff(_) | Conclusion::Unfinished(_) => None,

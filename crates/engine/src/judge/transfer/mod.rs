@@ -1,12 +1,14 @@
 //! Judges the user's `transfer(id)` with four checks: no faults, a bank that refuses, one fault, and two faults.
 //!
 //! The checks stop at the first failure, so the answer shows the simplest run that goes wrong. The laws alone would pass
-//! a program that declines everything, uses one key for all transfers, or has an error that a retry hides. The checks
-//! also fail those.
+//! a program that declines everything, confuses two long ids, or has an error that a retry hides. The checks also fail those.
+//!
+//! The first three checks also let a second transfer follow, which meets what the first has left in memory, log and banks.
 
 mod answer;
 mod cost;
 mod lines;
+mod outage;
 mod plan;
 mod words;
 
@@ -23,11 +25,11 @@ use crate::catalog::Setup;
 use crate::checker::{self, Statistics, Why};
 use crate::engine::explore::{Exploration, Outcome};
 use crate::engine::program::{Raised, cannot_begin_in};
-use crate::ledger::Settlement;
+use crate::protocols::commit::python::ids;
 use crate::protocols::program::Program;
-use crate::protocols::program::transfer::fixed_key;
-use answer::{is_accident, transfer_at};
-use plan::{CheckSearch, without_faults};
+use answer::is_accident;
+use outage::Outage;
+use plan::{CheckPart, CheckSearch, without_faults};
 
 /// The checks of one program, which run in short time slices.
 pub struct TransferChecks {
@@ -36,9 +38,9 @@ pub struct TransferChecks {
     has_refusals: bool,
     /// The limits of each search.
     pub limits: checker::Bounds,
-    /// The searches that have not passed.
-    searches: VecDeque<CheckSearch>,
-    /// The state of the first search in `searches`, once it has begun.
+    /// The parts that have not passed.
+    parts: VecDeque<CheckPart>,
+    /// The state of the first part, if that is a search and has begun.
     exploration: Option<Exploration>,
     statistics: Statistics,
     answer: Option<TransferAnswer>,
@@ -57,7 +59,7 @@ impl TransferChecks {
             program,
             has_refusals,
             limits: plan::LIMITS,
-            searches: plan::searches(has_refusals).into(),
+            parts: plan::parts(has_refusals).into(),
             exploration: None,
             statistics: Statistics::default(),
         }
@@ -71,7 +73,7 @@ impl TransferChecks {
 
     /// Returns the check that is running or has failed, or `None` if all have passed.
     pub fn current(&self) -> Option<Check> {
-        self.searches.front().map(|search| search.check)
+        self.parts.front().map(|part| part.check())
     }
 
     /// Counts the checks that have passed.
@@ -99,25 +101,49 @@ impl TransferChecks {
         if self.answer.is_some() {
             return false;
         }
-        let Some(&search) = self.searches.front() else {
+        let Some(part) = self.parts.pop_front() else {
             self.answer = Some(self.pass());
             return false;
         };
+        self.answer = match part {
+            CheckPart::Search(search) => self.search(search),
+            CheckPart::Ids => ids::first_failure(&self.program).map(TransferAnswer::of_ids),
+            CheckPart::Outages(refuses) => {
+                let outages = Outage::all(&self.setup, refuses).into_iter().rev();
+                outages.for_each(|outage| self.parts.push_front(CheckPart::Outage(outage)));
+                None
+            }
+            CheckPart::Outage(outage) => self.outlast(outage),
+        };
+        if self.answer.is_some() || self.exploration.is_some() {
+            self.parts.push_front(part);
+        }
+        self.answer.is_none()
+    }
+
+    /// Continues a search, and leaves it in `exploration` if there is more to do.
+    fn search(&mut self, search: CheckSearch) -> Option<TransferAnswer> {
         let begun = self.exploration.take();
         let mut exploration = begun.unwrap_or_else(|| search.begin(&self.setup, self.limits));
         if exploration.go_on() {
             self.exploration = Some(exploration);
-            return true;
+            return None;
         }
         let Statistics { distinct, generated, depth, .. } = exploration.progress().statistics;
         self.statistics.distinct += distinct;
         self.statistics.generated += generated;
         self.statistics.depth = self.statistics.depth.max(depth);
-        self.answer = self.failure(search, &exploration);
-        if self.answer.is_none() {
-            self.searches.pop_front();
-        }
-        self.answer.is_none()
+        self.failure(search, &exploration)
+    }
+
+    /// Tries every end of an outage. Returns `None` if the program survives them.
+    fn outlast(&self, outage: Outage) -> Option<TransferAnswer> {
+        let Some(restart) = outage.harmful_restart(&self.setup) else {
+            return self.hidden_error().map(|error| Conclusion::Error(error).into());
+        };
+        let mut scripts = outage.scripts(&self.setup, &restart).into_iter();
+        // A run that is too long for a script shows nothing.
+        Some(scripts.find_map(TransferAnswer::of_outage).unwrap_or(Conclusion::CutOff(1).into()))
     }
 
     /// Judges a search that has ended. Returns `None` if the program passes it.
@@ -131,7 +157,10 @@ impl TransferChecks {
             _ if let Some(error) = self.hidden_error() => Conclusion::Error(error),
             _ if cut_off > 0 => Conclusion::CutOff(cut_off),
             Outcome::Unfinished(why) => Conclusion::Unfinished(why),
-            Outcome::Holds if search.check == Check::NoFaults => return self.lawful_failure(),
+            Outcome::Holds if search.check.faults() == 0 => {
+                let run = without_faults(&search.world.of(&self.setup));
+                return TransferAnswer::of_decline(run, false);
+            }
             Outcome::Holds => return None,
         };
         Some(conclusion.into())
@@ -143,15 +172,6 @@ impl TransferChecks {
         errors
             .map(|(line, error)| Raised { line, error })
             .find(|raised| is_accident(&self.program, raised))
-    }
-
-    /// Finds what is wrong without faults, although no law is broken.
-    fn lawful_failure(&self) -> Option<TransferAnswer> {
-        let run = without_faults(&self.setup);
-        if transfer_at(&run, run.len()).settlement != Settlement::Acknowledged {
-            return Some(TransferAnswer::with_run(Conclusion::Declines, run));
-        }
-        fixed_key(&self.program).map(|line| Conclusion::FixedKey(line).into())
     }
 
     fn pass(&self) -> TransferAnswer {

@@ -1,9 +1,9 @@
-//! The searches of each check, and their bounds.
+//! The parts of each check, and the bounds of its searches.
 //!
-//! No program answers while a bank stays down, so every fault ends within a window that leaves the gateway time to ask
-//! again. A program that tries twenty times and then lies would outlast that window. So one crash may also last until the
-//! gateway's last retry. The program then need not answer, but an answer must be true.
+//! No program answers while a bank stays down, so every fault of a search ends within a window that leaves the gateway time
+//! to ask again. `outage` covers what happens later.
 
+use super::outage::Outage;
 use crate::catalog::Setup;
 use crate::checker;
 use crate::engine::explore::{
@@ -11,10 +11,9 @@ use crate::engine::explore::{
     explore_with,
 };
 use crate::engine::{MoveError, Script, Timeline};
-use crate::kernel::Span;
-use crate::ledger::{Fact, Law, Score, Settlement};
-use crate::protocols::Role;
-use crate::protocols::program::transfer::REFUSES;
+use crate::kernel::{Seed, Span};
+use crate::protocols::program::transfer::{MOST_ASKS, NEXT, REFUSES};
+use crate::protocols::{Role, gateway};
 use crate::words::Text;
 use crate::words::repair::CHECKS;
 
@@ -26,31 +25,8 @@ pub(super) const LIMITS: checker::Bounds =
 pub(super) const ONE_FAULT_WINDOW: Span = Span::s(60);
 /// The time in which two faults begin and end. It covers one retry of the gateway, and then ten time-outs.
 pub(super) const TWO_FAULTS_WINDOW: Span = Span::s(45);
-/// A time beyond the gateway's last retry, to which the search shortens it.
-const LONG_OUTAGE_WINDOW: Span = Span::s(3_600);
 
 const FAULTS: [Fault; 4] = [Fault::Crash, Fault::Drop, Fault::Delay, Fault::Duplicate];
-
-/// The laws for a long outage, in which the gateway may give up.
-const TRUE_ANSWERS: [Law; 4] = [
-    Law::A_TRANSFER_HAPPENS_ONCE,
-    Law::A_DECLINED_PAYMENT_IS_NOT_CHARGED,
-    Law {
-        facts: |score, over| once_answered(Law::A_TRANSFER_IS_ATOMIC, score, over),
-        ..Law::A_TRANSFER_IS_ATOMIC
-    },
-    Law {
-        facts: |score, over| once_answered(Law::EVERY_TRANSFER_IS_SETTLED, score, over),
-        ..Law::EVERY_TRANSFER_IS_SETTLED
-    },
-];
-
-/// Judges `law` only at the end of a run in which the customer has an answer.
-fn once_answered(law: Law, score: &Score, over: bool) -> Vec<Fact> {
-    let answers = [Settlement::Acknowledged, Settlement::Declined];
-    let is_answered = score.books.payments.iter().all(|paid| answers.contains(&paid.settlement));
-    if over && is_answered { (law.facts)(score, over) } else { Vec::new() }
-}
 
 /// One of the four checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -83,31 +59,86 @@ impl Check {
     }
 }
 
+/// The values of the settings that the checks vary.
+#[derive(Clone, Copy)]
+pub(super) struct TransferWorld {
+    pub refuses: &'static str,
+    pub next: &'static str,
+    pub most_asks: u8,
+}
+
+impl TransferWorld {
+    pub(super) fn single(refuses: &'static str) -> TransferWorld {
+        TransferWorld { refuses, next: NEXT.values[0].name, most_asks: gateway::MOST_ASKS }
+    }
+
+    pub(super) fn of(self, setup: &Setup) -> Setup {
+        let (mut setup, most_asks) = (setup.clone(), self.most_asks.to_string());
+        setup.seed = Seed::Least;
+        for (name, value) in
+            [(REFUSES.name, self.refuses), (NEXT.name, self.next), (MOST_ASKS.name, &most_asks)]
+        {
+            let is_set = setup.settings.set(name, value).is_ok();
+            debug_assert!(is_set, "the setup is not that of a transfer");
+        }
+        setup
+    }
+}
+
+/// A piece of work that a check needs.
+#[derive(Clone, Copy)]
+pub(super) enum CheckPart {
+    Search(CheckSearch),
+    /// Many ids in turn, without faults.
+    Ids,
+    /// All outages while this bank refuses. They are listed when their turn comes.
+    Outages(&'static str),
+    Outage(Outage),
+}
+
+impl CheckPart {
+    pub(super) fn check(self) -> Check {
+        match self {
+            CheckPart::Search(search) => search.check,
+            CheckPart::Ids => Check::NoFaults,
+            CheckPart::Outages(_) | CheckPart::Outage(_) => Check::OneFault,
+        }
+    }
+}
+
 /// One search of a check.
 #[derive(Clone, Copy)]
 pub(super) struct CheckSearch {
     pub check: Check,
-    /// The value of the setting [`REFUSES`].
-    refuses: &'static str,
-    is_long_outage: bool,
+    pub world: TransferWorld,
 }
 
-/// Lists the searches of all checks, in order.
-pub(super) fn searches(has_refusals: bool) -> Vec<CheckSearch> {
-    let worlds = if has_refusals { REFUSES.values } else { &REFUSES.values[..1] };
-    let (nobody, banks) = worlds.split_at(1);
-    let mut searches = Vec::new();
-    for (check, worlds, is_long_outage) in [
-        (Check::NoFaults, nobody, false),
-        (Check::Refusal, banks, false),
-        (Check::OneFault, worlds, false),
-        (Check::OneFault, worlds, true),
-        (Check::TwoFaults, worlds, false),
-    ] {
-        let refusers = worlds.iter().map(|world| world.name);
-        searches.extend(refusers.map(|refuses| CheckSearch { check, refuses, is_long_outage }));
+/// Lists the parts of all checks, in order. Within a check, a single transfer comes before two.
+pub(super) fn parts(has_refusals: bool) -> Vec<CheckPart> {
+    // In both lists, the world without a refusal comes first.
+    let count = if has_refusals { REFUSES.values.len() } else { 1 };
+    let singles: Vec<_> =
+        REFUSES.values[..count].iter().map(|first| TransferWorld::single(first.name)).collect();
+    let mut pairs = Vec::new();
+    for first in &singles {
+        pairs.extend(
+            NEXT.values[1..=count].iter().map(|next| TransferWorld { next: next.name, ..*first }),
+        );
     }
-    searches
+    let searches = |check, worlds: &[TransferWorld]| {
+        worlds.iter().map(|&world| CheckPart::Search(CheckSearch { check, world })).collect()
+    };
+    [
+        searches(Check::NoFaults, &[singles[0], pairs[0]]),
+        vec![CheckPart::Ids],
+        searches(Check::Refusal, &singles[1..]),
+        searches(Check::Refusal, &pairs[1..]),
+        searches(Check::OneFault, &singles),
+        singles.iter().map(|world| CheckPart::Outages(world.refuses)).collect(),
+        searches(Check::OneFault, &pairs),
+        searches(Check::TwoFaults, &singles),
+    ]
+    .concat()
 }
 
 /// Starts a run in which the transfer has just been submitted.
@@ -125,7 +156,7 @@ pub(super) fn without_faults(setup: &Setup) -> Timeline {
 impl CheckSearch {
     pub(super) fn begin(self, setup: &Setup, limits: checker::Bounds) -> Exploration {
         let from = self.start(setup);
-        let laws = if self.is_long_outage { &TRUE_ANSWERS } else { from.world().laws() };
+        let laws = from.world().laws();
         let question = Question { limits, ..Question::new(self.bounds(&from), laws) };
         explore_with(&from, &question, SearchOptions::FAULTS_END).raising_limits()
     }
@@ -139,24 +170,20 @@ impl CheckSearch {
     }
 
     fn start(self, setup: &Setup) -> Timeline {
-        let mut setup = setup.clone();
-        let is_set = setup.settings.set(REFUSES.name, self.refuses).is_ok();
-        debug_assert!(is_set, "the setup is not that of a transfer");
-        submitted(&setup)
+        submitted(&self.world.of(setup))
     }
 
     fn bounds(self, from: &Timeline) -> Bounds {
         let most = self.check.faults();
-        let (kinds, window): (&[Fault], _) = match self.check {
+        let window = match self.check {
             Check::NoFaults | Check::Refusal => return Bounds::timed(0),
-            Check::OneFault if self.is_long_outage => (&[Fault::Crash], LONG_OUTAGE_WINDOW),
-            Check::OneFault => (&FAULTS, ONE_FAULT_WINDOW),
-            Check::TwoFaults => (&FAULTS, TWO_FAULTS_WINDOW),
+            Check::OneFault => ONE_FAULT_WINDOW,
+            Check::TwoFaults => TWO_FAULTS_WINDOW,
         };
         // A program must not escape the faults by sleeping through their window.
         let outlasting = without_faults(from.setup()).now() + Span::s(15);
         Bounds {
-            faults: kinds.iter().fold(Faults::NONE, |faults, kind| faults.with(*kind, most)),
+            faults: FAULTS.iter().fold(Faults::NONE, |faults, kind| faults.with(*kind, most)),
             victims: Some(
                 [Role::Server, Role::Bank].map(|role| from.world().nodes_as(role)).concat(),
             ),

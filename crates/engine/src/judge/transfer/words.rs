@@ -1,14 +1,21 @@
 //! The answer about a transfer, in words.
 
-use super::answer::transfer_at;
 use super::cost::OUTAGE;
+use super::outage::{LONGEST_DAYS, MOST_TIME_OUTS};
 use super::plan::{ONE_FAULT_WINDOW, TWO_FAULTS_WINDOW};
 use super::{Conclusion, TransferAnswer, TransferCost};
 use crate::checker::Why;
-use crate::engine::Timeline;
+use crate::engine::blame::damaged;
+use crate::engine::instruction::Rule;
+use crate::engine::{Instruction, Timeline};
 use crate::judge::answer::never_ran;
 use crate::judge::cannot_tell;
-use crate::ledger::{Booked, Law, Settlement};
+use crate::kernel::Action;
+use crate::ledger::{Booked, Law, Payment, Settlement};
+use crate::protocols::commit::python::ids::{self, IdCause, IdFailure};
+use crate::protocols::commit::{SECOND, SERVICE, TRANSFER};
+use crate::protocols::program::transfer::{MOST_ASKS, NEXT};
+use crate::text::Short;
 use crate::words::narrate::{phrase, span};
 use crate::words::{Lang, Text, say};
 
@@ -21,14 +28,16 @@ impl TransferAnswer {
         let text = match &self.conclusion {
             Conclusion::Passes { .. } => Text::new("Every check passes.", "全部检查通过。"),
             Conclusion::Breaks { law, .. } => {
-                self.run.as_ref().map_or(law.breach, |run| damage(run, *law))
+                let damage = self.run.as_ref().and_then(|run| damage_in(lang, run, *law));
+                return damage.unwrap_or_else(|| law.breach.say(lang).to_owned());
             }
-            Conclusion::Declines => {
+            Conclusion::Declines(TRANSFER) => {
                 Text::new("The transfer is declined for no reason.", "转账被无故拒绝。")
             }
-            Conclusion::FixedKey(_) => {
-                Text::new("Every transfer gets the same key.", "每笔转账用的都是同一个键。")
+            Conclusion::Declines(_) => {
+                Text::new("The next transfer is declined for no reason.", "下一笔转账被无故拒绝。")
             }
+            Conclusion::Ids(failure) => return ids_headline(lang, failure),
             Conclusion::Error(error) if error.line == 0 => return error.error.clone(),
             Conclusion::Error(error) => {
                 return say(
@@ -51,6 +60,15 @@ impl TransferAnswer {
 
     /// Says why the program fails, or what it has survived. Returns an empty string if the headline says all.
     pub fn sentence(&self, lang: Lang) -> String {
+        let is_failure =
+            matches!(self.conclusion, Conclusion::Breaks { .. } | Conclusion::Declines(_));
+        let setting =
+            self.run.iter().filter(|_| is_failure).flat_map(|run| circumstances(lang, run));
+        let sentences: Vec<String> = setting.chain([self.cause(lang)]).collect();
+        sentences.join(Text::new(" ", "").say(lang))
+    }
+
+    fn cause(&self, lang: Lang) -> String {
         let text = match &self.conclusion {
             Conclusion::Passes { .. } => Text::new(
                 "In every run within the bounds, the money moves once or not at all, and Alice is told which.",
@@ -67,18 +85,15 @@ impl TransferAnswer {
                     &[law.title.say(lang)],
                 );
             }
-            Conclusion::Declines => Text::new(
+            Conclusion::Declines(SECOND) => Text::new(
+                "It meets no fault and no refusal itself, so it must move the money and return True.",
+                "它自己没有遇到故障，也没有被拒绝，所以必须完成转账并返回 True。",
+            ),
+            Conclusion::Declines(_) => Text::new(
                 "If nothing fails and no bank refuses, transfer(id) must move the money and return True.",
                 "没有故障、银行也不拒绝时，transfer(id) 必须完成转账并返回 True。",
             ),
-            Conclusion::FixedKey(line) => {
-                return say(
-                    lang,
-                    "The key in line {} does not depend on id, so the next transfer would be taken for a retry.",
-                    "第 {} 行的键与 id 无关，下一笔转账会被当成重试。",
-                    &[&line.to_string()],
-                );
-            }
+            Conclusion::Ids(failure) => return ids_cause(lang, failure),
             Conclusion::Error(_)
             | Conclusion::Gap(_)
             | Conclusion::Unfinished(Why::Stopped | Why::OutsideBounds) => return String::new(),
@@ -101,7 +116,8 @@ impl TransferAnswer {
         else {
             return Vec::new();
         };
-        let mut notes = vec![cost.say(lang), bounds(lang, *has_refusals)];
+        let mut notes = vec![cost.say(lang), search_bounds(lang, *has_refusals)];
+        notes.extend(further_bounds(lang));
         notes.extend(run.setup().assumptions().iter().map(|assumed| assumed.say(lang).to_owned()));
         notes.extend(never_ran(lang, coverage));
         notes.extend(coverage.uses_random.then(|| ONE_SEQUENCE.say(lang).to_owned()));
@@ -109,8 +125,31 @@ impl TransferAnswer {
     }
 }
 
-/// Describes the bounds of the last two checks.
+/// Describes the bounds of all checks.
 pub fn bounds(lang: Lang, has_refusals: bool) -> String {
+    let [outages, transfers] = further_bounds(lang);
+    say(lang, "{} {} {}", "{}{}{}", &[&search_bounds(lang, has_refusals), &outages, &transfers])
+}
+
+/// Describes the bounds of the outages, and of the transfers that follow one another.
+fn further_bounds(lang: Lang) -> [String; 2] {
+    let outages = say(
+        lang,
+        "One bank may also stay down from any call on: until your code gives up, but at most for {} time-outs or {} days. \
+         The gateway then keeps asking.",
+        "一家银行也可能从任意一次调用起持续宕机，直到你的代码放弃，最多 {} 次超时或 {} 天。期间网关会一直重试。",
+        &[&MOST_TIME_OUTS.to_string(), &LONGEST_DAYS.to_string()],
+    );
+    let transfers = say(
+        lang,
+        "With at most one fault, a second transfer follows the first. Without faults, {} ids of 1 to 19 digits run in turn.",
+        "至多一次故障时，第一笔转账之后还会有第二笔。无故障时，还会依次尝试 {} 个 1 到 19 位的 id。",
+        &[&ids::COUNT.to_string()],
+    );
+    [outages, transfers]
+}
+
+fn search_bounds(lang: Lang, has_refusals: bool) -> String {
     let worlds = if has_refusals {
         Text::new("Either bank may also refuse.", "此外，任一家银行都可能拒绝。")
     } else {
@@ -150,14 +189,96 @@ impl TransferCost {
     }
 }
 
-/// Describes what a run that breaks `law` does to the two customers.
-fn damage(run: &Timeline, law: Law) -> Text {
-    // The rest of the run may undo a second booking, or add a third.
-    let step = match run.index().broken_at(law) {
-        Some(step) if law == Law::A_TRANSFER_HAPPENS_ONCE => step as usize,
-        _ => run.len(),
+fn ids_headline(lang: Lang, IdFailure { id, after, cause }: &IdFailure) -> String {
+    let (text, other) = match (cause, &after[..]) {
+        (Some(IdCause::SharedKey { owner, .. }), _) => (
+            Text::new("Transfers {1} and {0} share a key.", "转账 #{1} 和 #{0} 用了同一个键。"),
+            *owner,
+        ),
+        (_, []) => (Text::new("Transfer {0} goes wrong.", "转账 #{0} 出错了。"), 0),
+        (_, [earlier]) => (
+            Text::new(
+                "Transfer {0} goes wrong after transfer {1}.",
+                "转账 #{1} 之后，转账 #{0} 出错了。",
+            ),
+            *earlier,
+        ),
+        (_, all) => (
+            Text::new(
+                "Transfer {0} goes wrong after {1} others.",
+                "前 {1} 笔转账之后，转账 #{0} 出错了。",
+            ),
+            all.len() as i64,
+        ),
     };
-    let transfer = transfer_at(run, step);
+    say(lang, text.en, text.zh, &[&id.to_string(), &other.to_string()])
+}
+
+fn ids_cause(lang: Lang, failure: &IdFailure) -> String {
+    match &failure.cause {
+        Some(IdCause::SharedKey { line, key, .. }) => say(
+            lang,
+            "Line {} sends the key “{}” for both, so the bank takes the second for a repeat, and books nothing.",
+            "第 {} 行给两笔转账发的键都是“{}”，银行把第二笔当成重试，不再记账。",
+            &[&line.to_string(), &Short(key).to_string()],
+        ),
+        Some(IdCause::Raised { line, error: what } | IdCause::Gap { line, what }) => {
+            say(lang, "Line {}: {}", "第 {} 行：{}", &[&line.to_string(), what])
+        }
+        None => say(
+            lang,
+            "It meets no fault and no refusal, so each bank must book it once, and it must return True. \
+             Check what your variables and log keys keep of an id.",
+            "它没有遇到故障，也没有被拒绝，所以两家银行必须各记一次账，并返回 True。请检查变量和日志的键是否保留了完整的 id。",
+            &[],
+        ),
+    }
+}
+
+/// Names what a failing run needs that its lines do not show: a long outage, or a second transfer.
+fn circumstances(lang: Lang, run: &Timeline) -> Vec<String> {
+    let (changed, mut sentences) = (run.setup().settings.changed(), Vec::new());
+    let has = |name| changed.iter().any(|setting| setting.name == name);
+    if has(MOST_ASKS.name)
+        && let Some(Rule { instruction: Instruction::Do(crash), lasts: Some(lasts), .. }) =
+            run.rules().last()
+        && let Action::Crash { node, .. } | Action::CrashSending { node, .. } = crash
+        && *node != SERVICE
+    {
+        let bank = &run.world().names()[node.index()];
+        sentences.push(say(
+            lang,
+            "{} is down for {}.",
+            "{} 宕机了 {}。",
+            &[bank, &span(lang, *lasts)],
+        ));
+    }
+    if has(NEXT.name) {
+        sentences.push(say(
+            lang,
+            "Transfer 8 follows transfer 7, and meets its variables, log and keys.",
+            "转账 #8 紧随转账 #7，会遇到它留下的变量、日志和键。",
+            &[],
+        ));
+    }
+    sentences
+}
+
+/// Describes what a run that breaks `law` does to the two customers. Names the transfer if there are two.
+fn damage_in(lang: Lang, run: &Timeline, law: Law) -> Option<String> {
+    // The rest of the run may undo a second booking, or add a third.
+    let breach = run.index().broken_at(law).map_or(run.len(), |step| step as usize);
+    let step = if law == Law::A_TRANSFER_HAPPENS_ONCE { breach } else { run.len() };
+    let (id, books) =
+        (damaged(run.branch().world(breach).books())?.id, run.branch().world(step).books());
+    let text = damage(books.payments.iter().find(|transfer| transfer.id == id)?, law).say(lang);
+    Some(match books.payments.len() {
+        1 => text.to_owned(),
+        _ => say(lang, "Transfer {}: {}", "转账 #{}：{}", &[&id.to_string(), text]),
+    })
+}
+
+fn damage(transfer: &Payment, law: Law) -> Text {
     let debits = transfer.booked(Booked::Done).filter(|booking| booking.amount.0 < 0).count();
     let credits = transfer.booked(Booked::Done).count() - debits;
     match (debits, credits, transfer.settlement) {

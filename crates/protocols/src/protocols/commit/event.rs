@@ -29,8 +29,8 @@ pub static VERBS: [&Verb; 21] = [
 ];
 
 /// All of the arena's verbs. [`VERBS`] cannot grow, because its length is part of its released type.
-pub(super) static ALL: [&Verb; 31] = {
-    let mut all = [&BARS; 31];
+pub(super) static ALL: [&Verb; 32] = {
+    let mut all = [&BARS; 32];
     let (released, later) = all.split_at_mut(VERBS.len());
     released.copy_from_slice(&VERBS);
     later.copy_from_slice(&[
@@ -44,8 +44,23 @@ pub(super) static ALL: [&Verb; 31] = {
         &RAISES,
         &SLEEPS,
         &MEETS_GAP,
+        &KNOWS_KEY,
     ]);
     all
+};
+
+/// A bank is asked to book or prepare under a key that another transfer has used.
+#[doc(hidden)]
+pub static KNOWS_KEY: Verb = Verb {
+    name: "knows-key",
+    label: Text::new("known key", "键已用过"),
+    numbers: &["transfer"],
+    says: |_| {
+        Text::new(
+            "{who} knows the key, and takes the call for a repeat of transfer {transfer}",
+            "{who}见过这个键，把请求当成了转账 #{transfer} 的重试",
+        )
+    },
 };
 
 pub(super) static FINDS_NOTHING: Verb = Verb {

@@ -28,7 +28,8 @@ pub mod outbox;
 pub mod paxos_commit;
 pub mod percolator;
 pub(super) mod playground;
-mod python;
+#[doc(hidden)]
+pub mod python;
 mod remedies;
 pub mod saga;
 pub mod seata_at;
@@ -121,8 +122,9 @@ fn outcome(transfer: &Payment) -> Outcome {
 }
 
 pub const TRANSFER: PaymentId = PaymentId(7);
-/// The id of the second transfer, which runs concurrently with the first.
-const SECOND: PaymentId = PaymentId(8);
+/// The id of the second transfer.
+#[doc(hidden)]
+pub const SECOND: PaymentId = PaymentId(8);
 pub const AMOUNT: Cents = Cents::whole(100);
 
 /// The customers of the banks. Alice pays, the others are paid.

@@ -263,7 +263,8 @@ pub static RAISES: Verb = Verb {
     says: |_| Text::new("{who} raises an exception in line {line}", "{who}在第 {line} 行抛出异常"),
 };
 
-pub(crate) static MEETS_GAP: Verb = Verb {
+#[doc(hidden)]
+pub static MEETS_GAP: Verb = Verb {
     name: "cannot-tell",
     label: Text::new("not simulated", "无法模拟"),
     numbers: &["line"],

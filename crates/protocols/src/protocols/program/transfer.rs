@@ -1,11 +1,11 @@
 //! A program that defines `transfer(id)`: how to recognise it, its settings, and the calls of its module `banks`.
 
-use super::Program;
 use super::call::Need;
 use super::recipes::{Recipe, recipe};
 use crate::kernel::{Rule, Span};
-use crate::protocols::settings::{Switch, choice};
-use crate::python::{Data, Reply};
+use crate::protocols::gateway;
+use crate::protocols::settings::{Quantity, Range, Switch, choice};
+use crate::python::Data;
 use crate::text::Text;
 
 /// The time after which a call to a bank raises `TimeoutError`.
@@ -39,6 +39,43 @@ pub const REFUSES: Switch = Switch {
         choice("north", Text::new("Alice’s bank", "Alice 的银行"), REFUSES_ALL),
         choice("south", Text::new("Bob’s bank", "Bob 的银行"), REFUSES_ALL),
     ],
+};
+
+pub const NEXT: Switch = Switch {
+    name: "next-transfer",
+    title: Text::new("Next transfer", "下一笔转账"),
+    gloss: Text::new(
+        "Transfer 8 begins when transfer 7 has its answer. It uses the same process, log and banks.",
+        "转账 #7 有了结果，转账 #8 才开始。两笔转账共用进程、日志和银行。",
+    ),
+    values: &[
+        choice(
+            "none",
+            Text::new("none", "没有"),
+            Text::new("There is only transfer 7.", "只有转账 #7。"),
+        ),
+        choice(
+            "accepted",
+            Text::new("accepted", "都不拒绝"),
+            Text::new("Both banks accept transfer 8.", "两家银行都接受转账 #8。"),
+        ),
+        choice("north-refuses", Text::new("Alice’s bank refuses", "Alice 的银行拒绝"), REFUSES_ALL),
+        choice("south-refuses", Text::new("Bob’s bank refuses", "Bob 的银行拒绝"), REFUSES_ALL),
+    ],
+};
+
+pub const MOST_ASKS: Quantity = Quantity {
+    name: "most-asks",
+    title: Text::new("Most requests", "最多请求次数"),
+    gloss: Text::new(
+        "How often the gateway asks before it gives up. After the twelfth request, each wait is about 4 % longer than the last.",
+        "网关最多请求多少次才放弃。第 12 次之后，每次的间隔比上一次长约 4%。",
+    ),
+    range: Range::Count {
+        default: gateway::MOST_ASKS as u64,
+        least: gateway::MOST_ASKS as u64,
+        most: u8::MAX as u64,
+    },
 };
 
 pub const CALLS: Switch = Switch {
@@ -107,6 +144,11 @@ impl Operation {
 
     pub fn name(self) -> &'static str {
         ["debit", "credit", "undo", "prepare", "commit", "rollback"][self as usize]
+    }
+
+    /// Tells whether the call asks a bank to take on a transfer, which it may refuse.
+    pub fn is_first_step(self) -> bool {
+        matches!(self, Self::Debit | Self::Credit | Self::Prepare)
     }
 
     pub(crate) fn is_two_phase(self) -> bool {
@@ -181,7 +223,7 @@ impl DurableLog {
 }
 
 /// Returns the reply that makes an idle program call `transfer(id)`.
-pub(crate) fn request(id: u32) -> Data {
+pub(crate) fn request(id: impl Into<i64>) -> Data {
     Data::List(vec![Data::Int(id.into())])
 }
 
@@ -194,63 +236,17 @@ pub(crate) fn draw(need: &Need, seed: [u8; 2]) -> Data {
     }
 }
 
-/// Finds a line that uses the same key for two different transfers, so that the second would never be booked.
-///
-/// The line sends that key to a bank, or reads the first transfer's record from the log, after which a booking is left out.
-/// A run has only one transfer, so no search sees this mistake.
-pub fn fixed_key(program: &Program) -> Option<u32> {
-    let program = Program::anew(program.text());
-    let (mut place, mut log, mut sent) = (program.start(), DurableLog::default(), Vec::new());
-    for id in [7, 8] {
-        let (earlier, mut reply) = (std::mem::take(&mut sent), request(id.into()));
-        let (mut earlier_records, mut stale_read) = (log.0.clone(), None);
-        for calls in 0..=MOST_CALLS {
-            place = program.step(&place, Reply::Value(reply)).place;
-            reply = match &place.need {
-                Need::Order => break,
-                _ if calls == MOST_CALLS => return None,
-                Need::Transfer(call @ TransferCall::Bank { key, .. }) => {
-                    if key.is_some() && earlier.contains(call) {
-                        return Some(place.line);
-                    }
-                    sent.push(call.clone());
-                    Data::Bool(true)
-                }
-                Need::Transfer(TransferCall::Get(key)) => {
-                    if earlier_records.iter().any(|record| record.key == *key) {
-                        stale_read.get_or_insert(place.line);
-                    }
-                    log.get(key)
-                }
-                Need::Transfer(TransferCall::Put(record)) => {
-                    earlier_records.retain(|earlier| earlier.key != record.key);
-                    log.put(record);
-                    Data::None
-                }
-                Need::Transfer(TransferCall::Return { .. }) | Need::Wait => Data::None,
-                need @ (Need::Unique | Need::Random) => draw(need, [id, calls]),
-                _ => return None,
-            };
-        }
-        if banks_booked(&sent) < banks_booked(&earlier) {
-            return stale_read;
-        }
+/// Says why a transfer cannot have what it needs.
+pub(crate) fn gap_of(need: &Need) -> String {
+    match need {
+        Need::Gap(what) => what.clone(),
+        Need::Now | Need::Monotonic => "the clock is not simulated in a transfer".into(),
+        _ => "the host and its process are not simulated in a transfer".into(),
     }
-    None
 }
 
-/// Counts the banks at which `calls` make or prepare a booking.
-fn banks_booked(calls: &[TransferCall]) -> usize {
-    let bank = |call: &TransferCall| match call {
-        TransferCall::Bank {
-            operation: Operation::Debit | Operation::Credit | Operation::Prepare,
-            is_south,
-            ..
-        } => Some(*is_south),
-        _ => None,
-    };
-    [false, true]
-        .into_iter()
-        .filter(|is_south| calls.iter().any(|call| bank(call) == Some(*is_south)))
-        .count()
+pub(crate) fn too_many_calls() -> String {
+    format!(
+        "transfer(id) has made {MOST_CALLS} calls without returning; look for a loop that never ends"
+    )
 }

@@ -1,8 +1,9 @@
 //! A bank with the calls of both a saga and two-phase commit. It remembers what became of every key.
 
-use super::wire::{KeyState, TransferMessage};
-use crate::kernel::{Dated, NodeId, Rule};
-use crate::ledger::{Account, Booked, Booking, Cents, Claim, Claimed, Score};
+use super::keys::{KeyRecord, KeyState, Keys};
+use super::wire::{ServedTransfer, TransferMessage};
+use crate::kernel::{NodeId, Rule};
+use crate::ledger::{Account, Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::card::{Card, Item, Slip, Stamp};
 use crate::protocols::commit::local::BOOKING;
@@ -20,15 +21,10 @@ const MOST_SHOWN: usize = 3;
 pub(super) struct KeyedBank {
     pub workload: Workload,
     pub customer: Account,
-    /// Whether the bank refuses to book and to prepare.
-    pub refuses: bool,
+    /// The transfers that the bank refuses to book and to prepare.
+    pub refuses: Vec<PaymentId>,
+    pub has_next_transfer: bool,
 }
-
-/// Each key with its state, oldest first. A booking without a key has an entry of its own.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Keys(Vec<(Option<String>, KeyState)>);
-
-impl Dated for Keys {}
 
 impl Actor for KeyedBank {
     type Memory = ();
@@ -42,15 +38,15 @@ impl Actor for KeyedBank {
     fn boot(&self, _: &mut Cx<Self>) {}
 
     fn on_message(&self, (): &mut (), _: NodeId, message: &Message, cx: &mut Cx<Self>) -> Rule {
-        if let Some(TransferMessage::Call { ticket, operation, key }) = message.get() {
-            return rule!(self.on_call(*ticket, *operation, key.as_ref(), cx));
+        if let Some(TransferMessage::Call { ticket, operation, key, transfer }) = message.get() {
+            return rule!(self.on_call(*ticket, *operation, key.as_ref(), *transfer, cx));
         }
         Rule("ignore")
     }
 
     fn glance(&self, node: &Seen<'_, Self>) -> Glance {
         let mut disk = vec![Row::account(self.customer.owner, self.balance(node.id, node.disk))];
-        for (nth, (key, state)) in (1usize..).zip(&node.disk.0) {
+        for (nth, KeyRecord { key, state, .. }) in (1usize..).zip(&node.disk.0) {
             let value = phrase!("{}: {}", "{}：{}", label(key.as_ref()), state.word());
             disk.push(Row::nth(BOOKING, nth, value));
         }
@@ -60,22 +56,22 @@ impl Actor for KeyedBank {
     fn card(&self, node: &Seen<'_, Self>) -> Card {
         let Keys(keys) = node.disk;
         let mut disk = vec![Item::amount(self.customer.owner, self.balance(node.id, node.disk))];
-        for (nth, (key, state)) in
+        for (nth, KeyRecord { key, state, owner }) in
             keys.iter().enumerate().skip(keys.len().saturating_sub(MOST_SHOWN))
         {
+            let repeats =
+                |earlier: &KeyRecord| earlier.owner == *owner && earlier.state.has_moved_money();
             let stamp = match state {
                 KeyState::Prepared => Stamp::Tentative,
-                KeyState::Undone | KeyState::RolledBack => Stamp::Refused,
-                _ if keys[..nth].iter().any(|(_, earlier)| earlier.has_moved_money()) => {
-                    Stamp::Wrong
-                }
+                KeyState::Undone | KeyState::RolledBack | KeyState::Refused => Stamp::Refused,
+                _ if keys[..nth].iter().any(repeats) => Stamp::Wrong,
                 _ => Stamp::Done,
             };
-            disk.push(Slip::new(label(key.as_ref()), state.word(), stamp).about(TRANSFER).into());
+            disk.push(Slip::new(label(key.as_ref()), state.word(), stamp).about(owner.0).into());
         }
         let card = Card { disk, ..Card::default() };
         match keys[..] {
-            [(_, state @ (KeyState::Undone | KeyState::RolledBack))] => {
+            [KeyRecord { state: state @ (KeyState::Undone | KeyState::RolledBack), .. }] => {
                 card.bar(Stamp::Refused, state.word().into(), state.word().into())
             }
             _ => card,
@@ -89,71 +85,63 @@ impl Actor for KeyedBank {
             .books
             .accounts
             .push(Account { balance: self.balance(at, node.disk), ..self.customer });
-        for (_, state) in &node.disk.0 {
+        for KeyRecord { state, owner, .. } in &node.disk.0 {
             let state = match state {
                 KeyState::Booked | KeyState::Committed => Booked::Done,
                 KeyState::Prepared => Booked::Pending,
-                KeyState::Undone | KeyState::RolledBack => continue,
+                KeyState::Undone | KeyState::RolledBack | KeyState::Refused => continue,
             };
-            score.books.payment(TRANSFER, AMOUNT).bookings.push(Booking { at, amount, state });
+            score.books.payment(owner.0, AMOUNT).bookings.push(Booking { at, amount, state });
         }
-        if node.disk.0.iter().any(|(_, state)| *state == KeyState::Prepared) {
+        if node.disk.count(|state| state == KeyState::Prepared) > 0 {
             score.claims.push(Claim { lane: at, kind: Claimed::InDoubt, whose: SERVICE });
         }
     }
 }
 
 impl KeyedBank {
-    /// Moves the key to its next state, or refuses. A repeated call changes nothing, and a rollback leaves a commit.
+    /// Moves the key to its next state, or refuses.
     fn on_call(
         &self,
         ticket: Ticket,
         operation: Operation,
         key: Option<&String>,
+        transfer: ServedTransfer,
         cx: &mut Cx<Self>,
     ) {
-        use KeyState::{Booked, Committed, Prepared, RolledBack, Undone};
-        use Operation::{Commit, Credit, Debit, Prepare, Rollback, Undo};
-        let Keys(mut keys) = cx.disk().clone();
-        let known = keys.iter().position(|(known, _)| key.is_some() && known.as_ref() == key);
-        let old = known.map(|nth| keys[nth].1);
-        let accepts = !self.refuses && self.covers_one_more(cx.me(), cx.disk());
-        let (new, verb) = match (operation, old) {
-            (Debit | Credit, None) if accepts => (Some(Booked), Some(&event::APPLIES)),
-            (Prepare, None) if accepts => (Some(Prepared), Some(&event::PROMISES)),
-            (Commit, Some(Prepared)) => (Some(Committed), Some(&event::APPLIES)),
-            (Undo, Some(Booked | Committed)) => (Some(Undone), Some(&event::UNDOES)),
-            (Undo | Rollback, Some(Prepared)) => (Some(RolledBack), Some(&event::DROPS)),
-            (Undo, None) => (Some(Undone), Some(&event::FINDS_NOTHING)),
-            (Rollback, None) => (Some(RolledBack), Some(&event::FINDS_NOTHING)),
-            (Undo | Rollback, _) | (_, Some(Booked | Committed)) | (Prepare, Some(Prepared)) => {
-                (old, None)
-            }
-            _ => (None, Some(&event::REFUSES)),
-        };
-        if let Some(state) = new
-            && new != old
+        let mut keys = cx.disk().clone();
+        let known = keys.find(key);
+        let (old, owner) =
+            (known.map(|record| record.state), known.map_or(transfer, |record| record.owner));
+        let accepts = !self.refuses.contains(&transfer.0) && self.covers_one_more(cx.me(), &keys);
+        let (new, verb) = KeyState::after(old, operation, accepts);
+        // A refusal is final, also if the next transfer sends that key again.
+        let keeps_refusal =
+            self.has_next_transfer && operation.is_first_step() && key.is_some() && old.is_none();
+        let stored = new.or(keeps_refusal.then_some(KeyState::Refused));
+        if let Some(state) = stored
+            && stored != old
         {
-            match known {
-                Some(nth) => keys[nth].1 = state,
-                None => keys.push((key.cloned(), state)),
-            }
-            cx.save(Keys(keys));
+            keys.set(key, state, owner);
+            cx.save(keys);
+        }
+        if owner != transfer && operation.is_first_step() {
+            cx.happens(event::KNOWS_KEY.of([owner.0.into()]));
         }
         if let Some(verb) = verb {
-            cx.happens(verb.of([TRANSFER.into()]));
+            cx.happens(verb.of([owner.0.into()]));
         }
         cx.send(SERVICE, TransferMessage::Reply(ticket, new));
     }
 
-    fn balance(&self, bank: NodeId, Keys(keys): &Keys) -> Cents {
-        let bookings = keys.iter().filter(|(_, state)| state.has_moved_money()).count();
+    fn balance(&self, bank: NodeId, keys: &Keys) -> Cents {
+        let bookings = keys.count(KeyState::has_moved_money);
         Cents(self.customer.balance.0 + self.workload.part(TRANSFER, bank).0 * bookings as i64)
     }
 
     /// Tells whether the balance covers all that is prepared, and one more booking.
     fn covers_one_more(&self, bank: NodeId, keys: &Keys) -> bool {
-        let prepared = keys.0.iter().filter(|(_, state)| *state == KeyState::Prepared).count();
+        let prepared = keys.count(|state| state == KeyState::Prepared);
         self.balance(bank, keys).0 + self.workload.part(TRANSFER, bank).0 * (prepared as i64 + 1)
             >= 0
     }

@@ -7,27 +7,31 @@
 //! half a transfer breaks a law only once it is declined, or the run is over.
 //!
 //! # What is not modelled
-//! A second transfer, two attempts at once, an auditor, clocks, and a Bob who spends the money before it is taken back.
+//! Two transfers or attempts at once, an auditor, clocks, and a Bob who spends the money before it is taken back.
 
 mod bank;
 mod gateway;
+pub mod ids;
+mod keys;
 mod service;
 mod wire;
 
 use std::sync::{Arc, LazyLock};
 
 use super::wire::ERRAND;
-use super::{ARENA, CUSTOMERS, GATEWAY, Nodes, SERVICE, TRANSFER, Workload, dialect, words};
-use crate::kernel::Delivery;
-use crate::ledger::{Account, Booked, Law};
+use super::{
+    ARENA, CUSTOMERS, GATEWAY, Nodes, SECOND, SERVICE, TRANSFER, Workload, dialect, named, words,
+};
+use crate::kernel::{Delivery, Fingerprint};
+use crate::ledger::{Account, Booked, Law, Payment, Settlement};
 use crate::protocols::actor::{Member, Message, System, World, score};
 use crate::protocols::assumption::Assumption;
 use crate::protocols::card::Machine;
 use crate::protocols::descriptor::{Descriptor, Guarantee};
 use crate::protocols::dialect::Dialect;
 use crate::protocols::entry::notes;
-use crate::protocols::gateway::Submit;
-use crate::protocols::program::transfer::{CALLS, EXAMPLES, REFUSES};
+use crate::protocols::gateway::{self as usual, Gateway, Submit};
+use crate::protocols::program::transfer::{CALLS, EXAMPLES, MOST_ASKS, NEXT, REFUSES};
 use crate::protocols::program::{Language, Program};
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::simulation::Simulation;
@@ -36,7 +40,8 @@ use crate::protocols::{Entry, Notes, Role};
 use crate::text::Text;
 use bank::KeyedBank;
 use gateway::DrivingGateway;
-use service::TransferService;
+use keys::Keys;
+use service::{ServiceDisk, ServiceMemory, TransferService};
 
 pub(super) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
@@ -45,8 +50,8 @@ pub(super) static ENTRIES: &[Entry] = &[Entry {
         "Your own Python: write transfer(id) against two banks and a durable log, as a saga or as two-phase commit.",
         "你自己的 Python：用两家银行的接口和一份持久化日志实现 transfer(id)，Saga 或两阶段提交都可以。",
     ),
-    knobs: Knobs { switches: &[REFUSES, CALLS], quantities: &[words::ASK_AGAIN] },
-    sources: &["python/bank.rs"],
+    knobs: Knobs { switches: &[REFUSES, CALLS, NEXT], quantities: &[words::ASK_AGAIN, MOST_ASKS] },
+    sources: &["python/bank.rs", "python/gateway.rs"],
     open,
 }];
 
@@ -60,7 +65,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 .weaknesses(&[weakness(SpotFault::LostMessage, Machine::Bank, &[])])
 .running(Language::Python)
 .dialect(&DIALECT)
-.assuming(&[BANKS_REMEMBER, CUSTOMER_ASKS_AGAIN, ONE_AT_A_TIME])];
+.assuming(&[BANKS_REMEMBER, REFUSAL_IS_FINAL, CUSTOMER_ASKS_AGAIN, ONE_AT_A_TIME])];
 
 pub(super) const STORIES: &[&str] = &[include_str!("python.story")];
 
@@ -71,6 +76,14 @@ const BANKS_REMEMBER: Assumption = Assumption {
     text: Text::new(
         "Assumes that a bank remembers an undo or a rollback, and refuses that key later. A bare database forgets it.",
         "前提：银行会记住 undo 和 rollback，并拒绝同一个键迟到的请求。单纯的数据库不会记。",
+    ),
+};
+
+const REFUSAL_IS_FINAL: Assumption = Assumption {
+    with: &[],
+    text: Text::new(
+        "Assumes that a refusal is final. If your bank could still book a late copy of a refused call, undo that step too.",
+        "前提：拒绝是最终结果。如果银行拒绝之后，仍可能执行迟到的同一个请求，就要把被拒绝的那一步也撤销。",
     ),
 };
 
@@ -85,8 +98,8 @@ const CUSTOMER_ASKS_AGAIN: Assumption = Assumption {
 const ONE_AT_A_TIME: Assumption = Assumption {
     with: &[],
     text: Text::new(
-        "Assumes that one call of transfer runs at a time, and that Bob spends nothing meanwhile. In a real service, calls overlap.",
-        "前提：同一时间只有一个 transfer 调用，期间 Bob 不会花钱。真实的服务里，调用会并发。",
+        "Assumes that one transfer runs at a time, up to its answer, and that Bob spends nothing meanwhile. In a real service, calls overlap.",
+        "前提：同一时间只处理一笔转账，直到它有结果，期间 Bob 不会花钱。真实的服务里，调用会并发。",
     ),
 };
 
@@ -108,9 +121,10 @@ static DIALECT: Dialect = Dialect {
 
 /// Rewords "declined, but charged" if only the credit stands.
 fn as_broken(law: Law, world: &World) -> Law {
+    let is_charged_though_declined =
+        |transfer: &&Payment| transfer.settlement == Settlement::Declined && transfer.times() > 0;
     if law == Law::A_DECLINED_PAYMENT_IS_NOT_CHARGED
-        && let [transfer] = &score(world).books.payments[..]
-        && transfer.times() > 0
+        && let Some(transfer) = score(world).books.payments.iter().find(is_charged_though_declined)
         && transfer.booked(Booked::Done).all(|booking| booking.amount.0 > 0)
     {
         return Law {
@@ -124,19 +138,44 @@ static EXAMPLE: LazyLock<Arc<Program>> = LazyLock::new(|| Program::of(EXAMPLES[0
 
 fn open(settings: &Settings) -> Simulation {
     let workload = Workload::of(settings);
+    let most_asks = settings.count_of(&MOST_ASKS) as u8;
+    let has_next_transfer = !settings.is_at(&NEXT, "none");
     let service = |_| TransferService {
         program: Arc::clone(settings.program().unwrap_or_else(|| &EXAMPLE)),
+        workload,
+        meets_long_outages: most_asks > usual::MOST_ASKS,
         offers_saga: !settings.is_at(&CALLS, "two-phase"),
         offers_two_phase: !settings.is_at(&CALLS, "saga"),
     };
     let bank = |customer: Account| {
-        let name = if customer.owner == CUSTOMERS[0] { "north" } else { "south" };
-        KeyedBank { workload, customer, refuses: settings.is_at(&REFUSES, name) }
+        let [first, next] = match customer.owner == CUSTOMERS[0] {
+            true => ["north", "north-refuses"],
+            false => ["south", "south-refuses"],
+        };
+        let mut refuses = Vec::from_iter(settings.is_at(&REFUSES, first).then_some(TRANSFER));
+        refuses.extend(settings.is_at(&NEXT, next).then_some(SECOND));
+        KeyedBank { workload, customer, refuses, has_next_transfer }
+    };
+    let gateway = |transfer, tells| {
+        let usual = Gateway { tells, ..workload.gateway(transfer, vec![SERVICE]) };
+        Member::new(named("gateway", transfer), Role::Gateway, DrivingGateway { usual, most_asks })
     };
     let Nodes { services, banks, .. } = Nodes::new(workload, service, bank);
-    let gateway = DrivingGateway(workload.gateway(TRANSFER, vec![SERVICE]));
-    let members = [vec![Member::new("gateway", Role::Gateway, gateway)], services, banks].concat();
+    let next_gateway = has_next_transfer.then(|| workload.gateway_of(SECOND));
+    let mut members = [vec![gateway(TRANSFER, next_gateway)], services, banks].concat();
+    members.extend(next_gateway.map(|_| gateway(SECOND, None)));
     let commands = vec![(GATEWAY, Message::new(Submit(ERRAND.noun, TRANSFER)))];
     let link = |from: &Member, to: &Member| super::link(from, to, Delivery::Unordered);
     Simulation::new(System::new(settings, &LAWS, members, commands, link).repeating())
+}
+
+/// Hashes the program's place and variables, its log, and the banks' keys.
+///
+/// If this repeats during an outage, the program goes round in circles, and will never give up.
+pub fn program_situation(world: &World) -> Fingerprint {
+    let memory = world.memory(SERVICE).and_then(|memory| memory.get::<ServiceMemory>());
+    let disks = || world.nodes().map(|(_, node)| node.disk.read());
+    let log = disks().find_map(|disk| disk.get::<ServiceDisk>()).map(|disk| &disk.log);
+    let keys: Vec<&Keys> = disks().filter_map(|disk| disk.get()).collect();
+    Fingerprint::of(&(memory.map(|memory| &memory.place), log, keys))
 }

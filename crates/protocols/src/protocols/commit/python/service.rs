@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
-use super::wire::{CallTimer, TransferMessage};
+use super::wire::{CallTimer, ServedTransfer, TransferMessage};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::Score;
 use crate::protocols::actor::{Actor, Cursor, Cx, Message, Seen, Source};
 use crate::protocols::card::{Card, Machine, Slip, Stamp};
 use crate::protocols::commit::wire::Request;
-use crate::protocols::commit::{FIRST_BANK, GATEWAY, TRANSFER, event};
+use crate::protocols::commit::{FIRST_BANK, TRANSFER, Workload, event};
 use crate::protocols::connection::{Connection, Numbering};
 use crate::protocols::lock::event::{MEETS_GAP, RAISES, SLEEPS};
 use crate::protocols::program::call::{Need, Start};
@@ -31,25 +31,30 @@ const MOST_SHOWN: usize = 4;
 
 pub(super) struct TransferService {
     pub program: Arc<Program>,
+    pub workload: Workload,
+    /// Whether the gateway asks for longer than usual, so that very many calls in a row may time out.
+    pub meets_long_outages: bool,
     pub offers_saga: bool,
     pub offers_two_phase: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct ServiceMemory {
-    place: Arc<Place>,
+    pub place: Arc<Place>,
     banks: Connection,
     /// The program's calls since the attempt began, or since its last time-out.
     calls: u8,
     /// The number of random values drawn. It wraps, so that an endless loop returns to an earlier state.
     drawn: u8,
     has_gap: bool,
+    /// The transfer of the latest attempt.
+    transfer: ServedTransfer,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct ServiceDisk {
     starts: u32,
-    log: DurableLog,
+    pub log: DurableLog,
 }
 
 impl Dated for ServiceDisk {}
@@ -67,7 +72,14 @@ impl Actor for TransferService {
         cx.write(|disk| disk.starts += 1);
         cx.sync();
         let banks = Connection::new(Numbering::Unordered, cx.disk().starts);
-        ServiceMemory { place: self.program.start(), banks, calls: 0, drawn: 0, has_gap: false }
+        ServiceMemory {
+            place: self.program.start(),
+            banks,
+            calls: 0,
+            drawn: 0,
+            has_gap: false,
+            transfer: ServedTransfer(TRANSFER),
+        }
     }
 
     fn on_message(
@@ -78,6 +90,7 @@ impl Actor for TransferService {
         cx: &mut Cx<Self>,
     ) -> Rule {
         if let (Some(Request::Transfer(id)), Need::Order) = (message.get(), &memory.place.need) {
+            memory.transfer = ServedTransfer(*id);
             return self.resume(memory, transfer::request(id.0), cx);
         }
         if let Some(TransferMessage::Reply(ticket, state)) = message.get()
@@ -95,6 +108,9 @@ impl Actor for TransferService {
     fn on_timer(&self, memory: &mut ServiceMemory, timer: CallTimer, cx: &mut Cx<Self>) -> Rule {
         if timer == CallTimer::BankTimeout {
             memory.banks.abandon();
+            if self.meets_long_outages {
+                memory.banks.forget_unanswered();
+            }
             memory.calls = 0;
             cx.happens(event::TIMES_OUT.of([memory.place.line.into()]));
         }
@@ -138,13 +154,17 @@ impl Actor for TransferService {
 }
 
 impl TransferService {
+    fn gateway(&self, memory: &ServiceMemory) -> NodeId {
+        self.workload.gateway_of(memory.transfer.0)
+    }
+
     fn resume(&self, memory: &mut ServiceMemory, reply: Data, cx: &mut Cx<Self>) -> Rule {
         let rule = memory.place.rule().unwrap_or(transfer::BEGINS);
         if let Err(what) = self.run(memory, reply, cx) {
             let line = memory.place.line;
             memory.has_gap = true;
             cx.happens(MEETS_GAP.of([line.into()]));
-            cx.send(GATEWAY, TransferMessage::NotSimulated { line, what });
+            cx.send(self.gateway(memory), TransferMessage::NotSimulated { line, what });
         }
         rule
     }
@@ -163,7 +183,7 @@ impl TransferService {
             memory.calls += 1;
             if let Some(Ending::Raised { error, line }) = next.ended {
                 cx.happens(RAISES.of([line.into()]));
-                cx.send(GATEWAY, TransferMessage::Raised { line, error });
+                cx.send(self.gateway(memory), TransferMessage::Raised { line, error });
             }
             reply = match (&next.place.need, &next.place.starts[..]) {
                 (Need::Order, _) => {
@@ -174,14 +194,10 @@ impl TransferService {
                 (&Need::Transfer(TransferCall::Return { is_done, line }), _) => {
                     cx.happens(event::RETURNS.of([line.into(), is_done.into()]));
                     let answer = if is_done { Request::Done } else { Request::Declined };
-                    cx.send(GATEWAY, answer(TRANSFER));
+                    cx.send(self.gateway(memory), answer(memory.transfer.0));
                     Data::None
                 }
-                _ if memory.calls > MOST_CALLS => {
-                    return Err(format!(
-                        "transfer(id) has made {MOST_CALLS} calls without returning; look for a loop that never ends"
-                    ));
-                }
+                _ if memory.calls > MOST_CALLS => return Err(transfer::too_many_calls()),
                 (Need::Transfer(TransferCall::Bank { operation, is_south, key }), _) => {
                     let bank = NodeId(FIRST_BANK + u8::from(*is_south));
                     return self.call_bank(memory, bank, *operation, key.clone(), cx);
@@ -201,12 +217,11 @@ impl TransferService {
                 }
                 (need @ (Need::Unique | Need::Random), _) => {
                     memory.drawn = memory.drawn.wrapping_add(1);
-                    transfer::draw(need, [cx.disk().starts as u8, memory.drawn])
+                    // The count wraps, so the second transfer needs values of its own.
+                    let series = if memory.transfer.0 == TRANSFER { 0 } else { 0x80 };
+                    transfer::draw(need, [cx.disk().starts as u8 ^ series, memory.drawn])
                 }
-                (Need::Now | Need::Monotonic, _) => {
-                    return Err("the clock is not simulated in a transfer".into());
-                }
-                _ => return Err("the host and its process are not simulated in a transfer".into()),
+                (need, _) => return Err(transfer::gap_of(need)),
             };
         }
     }
@@ -229,7 +244,7 @@ impl TransferService {
         let line = memory.place.line.into();
         cx.happens(event::CALLS.of([line, bank.into(), operation as u64, key.is_some().into()]));
         let ticket = memory.banks.ask(CallTimer::BankTimeout, TIMEOUT, cx);
-        cx.send(bank, TransferMessage::Call { ticket, operation, key });
+        cx.send(bank, TransferMessage::Call { ticket, operation, key, transfer: memory.transfer });
         Ok(())
     }
 }

@@ -1,6 +1,11 @@
 //! The messages and timers of a program's transfer.
 
+use std::hash::{Hash, Hasher};
+
+use super::keys::KeyState;
 use crate::kernel::Dated;
+use crate::ledger::PaymentId;
+use crate::protocols::commit::TRANSFER;
 use crate::protocols::connection::Ticket;
 use crate::protocols::program::transfer::Operation;
 use crate::protocols::wording::{
@@ -8,28 +13,15 @@ use crate::protocols::wording::{
 };
 use crate::text::{Short, Text};
 
-/// The state of a key at a bank.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) enum KeyState {
-    Booked,
-    Undone,
-    Prepared,
-    Committed,
-    RolledBack,
-}
+/// The transfer that a call serves. The laws need it to tell whose booking a key holds; the program's calls do not name it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct ServedTransfer(pub PaymentId);
 
-impl KeyState {
-    pub(super) fn has_moved_money(self) -> bool {
-        matches!(self, KeyState::Booked | KeyState::Committed)
-    }
-
-    pub(super) fn word(self) -> Text {
-        match self {
-            KeyState::Booked => Text::new("booked", "已记账"),
-            KeyState::Undone => Text::new("undone", "已撤销"),
-            KeyState::Prepared => Text::new("prepared", "已准备"),
-            KeyState::Committed => Text::new("committed", "已提交"),
-            KeyState::RolledBack => Text::new("rolled back", "已回滚"),
+/// Hashes only the second transfer, so that released fingerprints stay valid.
+impl Hash for ServedTransfer {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        if self.0 != TRANSFER {
+            self.0.hash(hasher);
         }
     }
 }
@@ -40,6 +32,7 @@ pub(super) enum TransferMessage {
         ticket: Ticket,
         operation: Operation,
         key: Option<String>,
+        transfer: ServedTransfer,
     },
     /// A bank's reply: the state that the key now has, or `None` for a refusal.
     Reply(Ticket, Option<KeyState>),
