@@ -42,10 +42,33 @@ test("each level's start fails with a figure, and its solution leads to the next
     await press(page, "Put it in the editor", CHECK);
     await page.locator(".checks.passed").waitFor();
     await expect(page.locator(".checks-pills li:not(.passed)")).toHaveCount(0);
+    await expect(page.locator(".checks-works p").first()).toBeVisible();
+    await expect(page.locator(".checks-notes p").first()).toBeHidden();
+    await page.getByText("Our solution").click();
+    await expect(page.locator(".checks-notes pre")).toBeVisible();
     if (level === 6) await assertAccessible(page, "a pass");
     await page.locator(".checks-next").click();
   }
   await expect(page.locator(".map-repair .done")).toHaveCount(6);
+  await close();
+});
+
+test("a repair that deadlocks is amber", async () => {
+  const { page, close } = await site.open({ first: true, path: "#learn/repair/double-spend" });
+  const editor = editorIn(page);
+  await editor.fill((await editor.text()).replace("id = 1;", "id = 1 FOR SHARE;"));
+  await press(page, CHECK);
+  await expect(page.locator(".checks.warned h2")).toContainText("deadlock");
+  await close();
+});
+
+test("a program that passed older checks keeps its tick, and is told why it fails now", async () => {
+  const session = readFileSync(`${root}/tests/data/released/114ea0e/repair-drafts-zh.session`, "utf8").replaceAll("key=id", "key=id % 100");
+  const prepare = (context) => context.addInitScript((text) => localStorage.faultline ??= text, session);
+  const { page, close } = await site.open({ first: true, path: "#learn/repair/retry", prepare });
+  await page.locator(".code-buttons .primary").click();
+  await expect(page.locator(".checks.failed .checks-corrected")).toBeVisible();
+  await expect(page.locator(".repair-head .solved")).toHaveCount(1);
   await close();
 });
 

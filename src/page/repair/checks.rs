@@ -8,7 +8,7 @@ use crate::page::run::Run;
 use crate::page::scripts;
 use crate::page::state::State;
 use crate::protocols::program::Language;
-use crate::protocols::program::transfer::{CALLS, REFUSES};
+use crate::protocols::program::transfer::{CALLS, MOST_ASKS, NEXT, REFUSES};
 
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct Checks {
@@ -59,7 +59,8 @@ impl State {
     pub(crate) fn is_covered_by_checks(&self) -> bool {
         let changed = self.run().look().setup().settings.changed();
         let is_covered = |name: &str| {
-            name == REFUSES.name || name == CALLS.name && self.back_to_level().is_some()
+            [REFUSES.name, NEXT.name, MOST_ASKS.name].contains(&name)
+                || name == CALLS.name && self.back_to_level().is_some()
         };
         self.run().is_transfer() && changed.iter().all(|setting| is_covered(setting.name))
     }

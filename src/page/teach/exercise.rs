@@ -64,6 +64,9 @@ pub(crate) struct Work {
     pub(crate) hints: usize,
     /// A script or the name of a fix; empty until the exercise is solved.
     pub(crate) solution: String,
+    /// Whether `solution` is a level's program that has never passed. Hand-ins of 0.2.0 do not say.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_draft: bool,
 }
 
 #[derive(Clone, Default, PartialEq)]
@@ -291,6 +294,6 @@ impl State {
         let [first_pick, solution] =
             [attempts.tried.first(), attempts.on_stage().filter(|fix| fix.works())]
                 .map(|fix| fix.map(|fix| fix.name.clone()).unwrap_or_default());
-        Some(Work { exercise, first_pick, hints: 0, solution })
+        Some(Work { exercise, first_pick, solution, ..Work::default() })
     }
 }

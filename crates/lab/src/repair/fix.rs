@@ -34,9 +34,11 @@ const WITHDRAWALS: &str =
     "-- run: withdraw(2, 70)\n-- run: withdraw(1, 31)\n-- run: withdraw(3, 30)\n";
 
 const PASSES: Text = Text::new("Every check passes.", "全部检查通过。");
-const DEADLOCK: Text = Text::new(
-    "The money is safe, but the two calls deadlock, and the database has to abort one.",
-    "钱是安全的，但两次调用会死锁，数据库只能中止其中一个。",
+const DEADLOCK: Text =
+    Text::new("The money is safe, but the calls deadlock.", "钱是安全的，但两次调用会死锁。");
+const ABORTS_ONE: Text = Text::new(
+    "Each waits for the other’s lock, so the database has to abort one. That call fails, even if the balance covers both.",
+    "两次调用互相等待对方的锁，数据库只能中止其中一个。即使余额够付两笔，它也会失败。",
 );
 const ACTUAL: Text = Text::new("{} With your code: {}.", "{}你的代码的结果：{}。");
 const RESULT: Text = Text::new("The result: {}.", "结果：{}。");
@@ -216,7 +218,9 @@ impl FixChecks {
             self.report.notes = vec![say(words::bounds)];
             if run.index().events().iter().any(|(_, event)| *event.verb == wallet::event::DEADLOCKS)
             {
-                self.report.notes.insert(0, translations(DEADLOCK));
+                self.end(Grade::Holds, translations(DEADLOCK));
+                self.report.sentence = translations(ABORTS_ONE);
+                self.report.has_warning = true;
             }
             self.report.run = Some(Script::of(run, "").to_string());
         } else if let Some(breach) = ruling.breach() {

@@ -3,7 +3,9 @@
 use faultline_lessons::lessons::levels;
 
 use super::{RepairAsk, RepairReport, check_titles, judge};
+use crate::engine::Script;
 use crate::engine::fix::Grade;
+use crate::protocols::program::transfer::EXAMPLES;
 use crate::runner::replay;
 
 /// Replacements in a level's start, each of the first occurrence.
@@ -77,6 +79,24 @@ fn each_solution_passes_also_as_windows_saves_it() {
         assert_passes(&judged(level.id, level.solution));
         let saved = level.solution.replace('\n', "\r\n").replace("    ", "\t");
         assert_passes(&judged(level.id, &format!("\u{feff}{saved}")));
+    }
+}
+
+#[test]
+fn our_sagas_also_undo_the_step_that_was_refused() {
+    let sagas = ["time-out", "undo"].map(|id| levels::find(id).unwrap().solution);
+    for saga in sagas.into_iter().chain([EXAMPLES[1].text]) {
+        for (bank, node) in [("north", 2), ("south", 3)] {
+            let text = format!(
+                "run commit/python\nset refuses {bank}\nat 0s submit transfer 7\nplay until quiet\nprogram\n{saga}"
+            );
+            let run = Script::parse(&text).unwrap().play().timeline;
+            let mut events = run.index().events().iter();
+            assert!(
+                events.any(|(_, event)| event.verb.name == "finds-nothing" && event.node.0 == node),
+                "{text}"
+            );
+        }
     }
 }
 
@@ -188,10 +208,10 @@ fn no_level_takes_an_idle_program_or_the_calls_of_another_level() {
 
 #[test]
 #[ignore = "thorough"]
-fn a_pass_names_the_deadlock_of_shared_locks() {
+fn a_pass_warns_of_the_deadlock_of_shared_locks() {
     for (lock, deadlocks) in [("id = 1 FOR SHARE;", true), (LOCKED.1, false)] {
         let report = edited("double-spend", &[(LOCKED.0, lock)]);
         assert_passes(&report);
-        assert_eq!(report.notes[0][0].contains("deadlock"), deadlocks);
+        assert_eq!([report.has_warning, report.headline[0].contains("deadlock")], [deadlocks; 2]);
     }
 }

@@ -18,6 +18,7 @@ use crate::engine::fix::Grade;
 use crate::json;
 use crate::message::Topic;
 use crate::protocols::program::{Language, Program};
+use crate::words::text::with_plain_line_ends;
 use crate::words::{Lang, Text};
 
 /// A request to judge a program. It replaces only a pending request with the same number.
@@ -61,7 +62,7 @@ impl RepairAsk {
     }
 
     fn begin(&self) -> Box<dyn RepairJob> {
-        let text = self.program.trim_start_matches('\u{feff}').replace("\r\n", "\n");
+        let text = with_plain_line_ends(&self.program);
         // Calls that are recorded below a program would be judged in place of its source.
         let ask = RepairAsk { program: Program::anew(&text).source().to_owned(), ..self.clone() };
         if ask.lesson.is_empty() { transfer::begin(&ask) } else { fix::begin(&ask) }
@@ -90,6 +91,10 @@ pub struct RepairReport {
     pub passed: u32,
     /// The verdict, or `None` while a check is running.
     pub grade: Option<Grade>,
+    /// Whether a pass comes with a flaw that costs no money, such as a deadlock.
+    pub has_warning: bool,
+    /// Whether a failure was found by a check that 0.2.0 lacked, so that a stored program may have passed then.
+    pub needs_corrected_check: bool,
     pub headline: Translations,
     /// The cause of a failure, or the meaning of a pass; may be empty.
     pub sentence: Translations,

@@ -24,6 +24,7 @@ const INVITATION: Text = Text::new(
     "点“{}”。各项检查依次进行，第一项没通过的会显示哪里出了错。",
 );
 const CHECKING: Text = Text::new("Checking …", "正在检查……");
+const NOTES: Text = Text::new("What was tried, and what is assumed", "检查范围与前提");
 const HELP: Text = Text::new("What you can use", "可以用什么");
 
 /// The look of a check or a verdict: its class, its icon, and its word for screen readers.
@@ -46,15 +47,16 @@ pub(super) struct AnswerFrame<'a> {
     /// The checks' titles, and the headline, until there is a report.
     pub(super) titles: &'a [Text],
     pub(super) headline: Text,
-    /// The links that a pass offers.
-    pub(super) onward: Html,
+    /// The explanation and the links that a pass offers, or a note beside a failure.
+    pub(super) on_pass: Html,
+    pub(super) on_failure: Html,
 }
 
 /// Draws the answer to a transfer under Your code, and its help.
 #[inline(never)]
 pub(crate) fn transfer_answer(state: &State, text: &str) -> Html {
-    let (language, onward) = (Language::Python, Html::default());
-    let frame = AnswerFrame { text, language, titles: &CHECKS, headline: OWN, onward };
+    let (language, (on_pass, on_failure)) = (Language::Python, Default::default());
+    let frame = AnswerFrame { text, language, titles: &CHECKS, headline: OWN, on_pass, on_failure };
     Html::from_iter([answer(state, frame), help(state.lang, &levels::transfer_help(state.lang))])
 }
 
@@ -82,8 +84,9 @@ pub(super) fn answer(state: &State, frame: AnswerFrame) -> Html {
         Some(report) => (&*report.headline[lang as usize], report.sentence[lang as usize].clone()),
     };
     let class = report.map_or("unasked", |report| look(report.grade).0);
+    let warned = report.is_some_and(|report| report.has_warning).then_some("warned");
     html! {
-        <div class={classes!("checks", class, is_older.then_some("outdated"))}>
+        <div class={classes!("checks", class, warned, is_older.then_some("outdated"))}>
             { pills(lang, frame.titles, report.map(Rc::as_ref)) }
             <div class="checks-verdict" role="status">
                 <b>if is_older { { with_button(OLDER) } }</b>
@@ -91,8 +94,13 @@ pub(super) fn answer(state: &State, frame: AnswerFrame) -> Html {
                 { paragraph(&sentence) }
             </div>
             if let Some(report) = report {
-                if report.grade.is_some_and(|grade| grade.works()) { { frame.onward } }
-                <div class="checks-notes">for note in &report.notes { { paragraph(&note[lang as usize]) } }</div>
+                if let Some(grade) = report.grade { { if grade.works() { frame.on_pass } else { frame.on_failure } } }
+                if !report.notes.is_empty() {
+                    <details class="checks-notes">
+                        <summary>{ NOTES.say(lang) }</summary>
+                        for note in &report.notes { { paragraph(&note[lang as usize]) } }
+                    </details>
+                }
                 if report.run.is_some() { <FoundRun report={Rc::clone(report)} language={frame.language} /> }
             }
         </div>

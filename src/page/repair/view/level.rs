@@ -20,7 +20,7 @@ use crate::page::view::crumb::way_back;
 use crate::page::view::python::use_loaded;
 use crate::protocols::program::Language;
 use crate::words::text::{fill, labelled};
-use crate::words::{Text, Ui};
+use crate::words::{Lang, Text, Ui};
 
 const LEVEL: Text = Text::new("Level {}", "第 {} 关");
 const SOLVED_LEVEL: Text = Text::new("Level {}, solved", "第 {} 关，已通过");
@@ -35,6 +35,12 @@ const HINT_BUTTONS: [Text; SOLUTION as usize] = [
     Text::new("Next hint", "再提示"),
     Text::new("Solution", "参考答案"),
 ];
+const WORKS: Text = Text::new("Why it works", "为什么这样就对了");
+const OURS: Text = Text::new("Our solution", "参考答案");
+const CORRECTED: Text = Text::new(
+    "This program passed before the checks were corrected. Your tick stays.",
+    "这段程序在检查规则修正之前是通过的。你的通关记录仍然保留。",
+);
 const USE_SOLUTION: Text = Text::new("Put it in the editor", "放进编辑器");
 const START_OVER: Text = Text::new("Start over", "重新开始");
 const BRING_BACK: Text = Text::new("Bring back your earlier text", "恢复你之前写的内容");
@@ -43,12 +49,17 @@ const BRING_BACK: Text = Text::new("Bring back your earlier text", "恢复你之
 pub(crate) fn screen(state: &State, level: &'static Level) -> Html {
     let work = state.learn.repairs.of(level.id).cloned().unwrap_or_default();
     let text = work.text(level);
+    let has_passed_before = state
+        .checked_program()
+        .is_some_and(|program| program.text == work.solved && program.report.needs_corrected_check);
+    let onward = student::level_receipt(state, level.id).unwrap_or_else(|| onward(state, level));
     let frame = AnswerFrame {
         text,
         language: level.language,
         titles: &check_titles(level),
         headline: if work.draft.is_none() { MISTAKE } else { EDITED },
-        onward: student::level_receipt(state, level.id).unwrap_or_else(|| onward(state, level)),
+        on_pass: html! { <>{ why_it_works(state.lang, level) }{ onward }{ our_solution(state.lang, level) }</> },
+        on_failure: html! { if has_passed_before { <p class="checks-corrected">{ CORRECTED.say(state.lang) }</p> } },
     };
     let (answer, marks) = (answer(state, frame), line_marks(state, text));
     html! { <LevelScreen {level} {work} {marks} head={head(state, level)} {answer} /> }
@@ -80,6 +91,23 @@ fn head(state: &State, level: &Level) -> Html {
             <Link to={state.way_into(level.lesson)}>{ labelled(lang, LESSON.say(lang), lesson) }</Link>
         </div>
     }
+}
+
+fn why_it_works(lang: Lang, level: &Level) -> Html {
+    html! {
+        <div class="checks-works">
+            <h3>{ WORKS.say(lang) }</h3>
+            for text in &level.works { { paragraph(text.say(lang)) } }
+        </div>
+    }
+}
+
+fn our_solution(lang: Lang, level: &Level) -> Html {
+    html! { <details class="checks-notes"><summary>{ OURS.say(lang) }</summary>{ solution(lang, level) }</details> }
+}
+
+fn solution(lang: Lang, level: &Level) -> Html {
+    html! { <><pre class="solution" tabindex="0">{ level.solution }</pre>{ paragraph(level.because.say(lang)) }</> }
 }
 
 /// Draws the link to the next unsolved level.
@@ -149,8 +177,7 @@ fn LevelScreen(LevelScreenProps { level, work, marks, head, answer }: &LevelScre
                     <>for hint in level.hints.iter().take(shown) { { paragraph(hint.say(lang)) } }</>
                     if shows_solution {
                         <div>
-                            <pre tabindex="0">{ level.solution }</pre>
-                            { paragraph(level.because.say(lang)) }
+                            { solution(lang, level) }
                             { button(USE_SOLUTION, RepairMessage::UseSolution, Some(&editor), false) }
                         </div>
                     }

@@ -264,9 +264,8 @@ impl TaskResult<'_> {
     /// Gives a program's verdict, names the solution's faults or fix, or says why there is none.
     pub(super) fn outcome(&self, lang: Lang) -> &str {
         if self.program.is_some() {
-            return self
-                .verdict
-                .map_or(JUDGING.say(lang), |verdict| &verdict.headline[lang as usize]);
+            let is_draft = self.work.is_some_and(|work| work.is_draft);
+            return self.verdict.map_or(JUDGING.say(lang), |verdict| verdict.say(lang, is_draft));
         }
         match self.solution {
             Some(solution) => solution.name.say(lang),

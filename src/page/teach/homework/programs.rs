@@ -2,11 +2,12 @@
 
 use super::{Homework, HomeworkTask};
 use crate::engine::fix::Grade;
-use crate::lab::repair::{RepairAsk, RepairReport};
+use crate::lab::repair::{RepairAsk, RepairReport, Translations};
 use crate::lessons::levels::{self, Level};
 use crate::page::route::Route;
 use crate::page::state::State;
 use crate::page::teach::exercise::Work;
+use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
 /// The maximum size of a program in a hand-in, in bytes.
@@ -15,6 +16,11 @@ pub(super) const LONGEST_PROGRAM: usize = 8 << 10;
 const NOT_JUDGED: Text = Text::new(
     "not judged: the search took too long, or could not run. Reload to try again",
     "未能判定：搜索超时或无法运行。重新加载页面可再试一次",
+);
+
+const CORRECTED: Text = Text::new(
+    "{} The checks were corrected, so this program may have passed before.",
+    "{}检查规则已修正，这段程序以前可能是通过的。",
 );
 
 /// A program that was handed in for a level. Equal ones are judged only once.
@@ -30,7 +36,9 @@ pub(crate) struct ProgramVerdict {
     submission: Submission,
     /// Whether the program passes, or `None` if that was not decided.
     pub(super) passes: Option<bool>,
-    pub(super) headline: [String; Lang::ALL.len()],
+    headline: Translations,
+    /// The headline with a note on the correction, if only a corrected check fails the program.
+    corrected: Option<Translations>,
 }
 
 impl Submission {
@@ -48,16 +56,31 @@ impl Submission {
         // A search that was stopped blames no line, and might pass on a faster machine.
         let is_decided = grade != Grade::Undecided || !report.lines.is_empty();
         let passes = is_decided.then_some(grade.works());
-        Some(ProgramVerdict { submission: self.clone(), passes, headline: report.headline })
+        let with_note = |lang: Lang| fill(CORRECTED.say(lang), &[&report.headline[lang as usize]]);
+        let corrected = report.needs_corrected_check.then(|| Lang::ALL.map(with_note));
+        Some(ProgramVerdict {
+            submission: self.clone(),
+            passes,
+            headline: report.headline,
+            corrected,
+        })
     }
 
     pub(super) fn unanswered(&self) -> ProgramVerdict {
         let headline = Lang::ALL.map(|lang| NOT_JUDGED.say(lang).into());
-        ProgramVerdict { submission: self.clone(), passes: None, headline }
+        ProgramVerdict { submission: self.clone(), passes: None, headline, corrected: None }
     }
 }
 
 impl ProgramVerdict {
+    /// Gives the verdict in a line. A draft has never passed, so no correction concerns it.
+    pub(super) fn say(&self, lang: Lang, is_draft: bool) -> &str {
+        match &self.corrected {
+            Some(corrected) if !is_draft => &corrected[lang as usize],
+            _ => &self.headline[lang as usize],
+        }
+    }
+
     pub(super) fn is_about(&self, level: &Level, program: &str) -> bool {
         self.submission.program == program && self.submission.level == level.id
     }
@@ -89,6 +112,7 @@ impl State {
                 exercise: HomeworkTask::Level(level).id(),
                 hints: work.hints.into(),
                 solution: if program.len() <= LONGEST_PROGRAM { program } else { "" }.into(),
+                is_draft: work.solved.is_empty(),
                 ..Work::default()
             });
         }

@@ -221,6 +221,45 @@ fn a_released_hand_in_keeps_its_first_pick_and_its_hint() {
 }
 
 #[test]
+fn a_released_hand_in_of_programs_gives_the_table_that_it_gave() {
+    let read =
+        |name| std::fs::read_to_string(format!("tests/data/released/114ea0e/{name}")).unwrap();
+    let mut marking = collected(&[("", &read("hand-in-student-1.txt"))]);
+    judge_programs(&mut marking);
+    assert_eq!(marking.csv(Lang::En), read("homework.csv"));
+
+    let session = read("homework-collected.session");
+    let mut kept = saved::restore(&session, State::new(Lang::En, true)).unwrap().teach.marking;
+    kept.judge_some();
+    kept.verdicts.clone_from(&marking.verdicts);
+    assert_eq!(rows(&kept), rows(&marking));
+}
+
+#[test]
+fn a_program_that_passed_older_checks_says_that_they_were_corrected() {
+    let short_key = levels::find("retry").unwrap().solution.replace("key=id", "key=id % 100");
+    let hand_in = |name: &str, is_draft| {
+        let work = Work {
+            exercise: LEVEL.into(),
+            solution: short_key.clone(),
+            is_draft,
+            ..Work::default()
+        };
+        Homework { name: name.into(), tasks: vec![LEVEL.into()], work: vec![work] }.code()
+    };
+    let mut marking = collected(&[("", &(hand_in("A", false) + &hand_in("B", true)))]);
+    judge_programs(&mut marking);
+    let rows = marking.rows(Lang::En);
+    assert_eq!(
+        [0, 1].map(|row| rows[row].1[0].outcome(Lang::En)),
+        [
+            "Transfers 7 and 107 share a key. The checks were corrected, so this program may have passed before.",
+            "Transfers 7 and 107 share a key.",
+        ]
+    );
+}
+
+#[test]
 fn a_claim_without_a_run_that_meets_the_goal_does_not_count() {
     let honest = hinted("A");
     let (healthy, _) = honest.work[0].solution.split_once("drop").unwrap();

@@ -33,7 +33,9 @@ pub struct Level {
     pub title: Text,
     pub goal: Text,
     pub hints: [Text; 2],
-    /// The reason why the solution works.
+    /// The reason why any repair that passes works, a paragraph each.
+    pub works: Vec<Text>,
+    /// The reason why our solution works.
     pub because: Text,
     /// The program with the mistake.
     pub start: &'static str,
@@ -113,6 +115,7 @@ impl Level {
             title: text("\ntitle ")?,
             goal: text("\ngoal ")?,
             hints: [hints.next()?, hints.next()?],
+            works: texts(head, "\nworks ").collect(),
             because: text("\nbecause ")?,
             start,
             solution,
@@ -146,7 +149,8 @@ mod tests {
         for level in all() {
             assert!(crate::lessons::find(level.lesson).is_some(), "{}", level.id);
             assert!((8..=13).contains(&level.start.lines().count()), "{}", level.id);
-            for text in [level.title, level.goal, level.because].iter().chain(&level.hints) {
+            let head = [level.title, level.goal, level.because, level.works[0]];
+            for text in head.iter().chain(&level.hints).chain(&level.works) {
                 assert!(!text.zh.is_ascii(), "{}", text.en);
             }
             assert!(level.help(Lang::Zh).split('\n').all(|line| !line.is_ascii()), "{}", level.id);
