@@ -14,6 +14,11 @@ use crate::{Interpreter, Run, Stop, hints, methods};
 const DESCRIPTIVE: &[&str] =
     words! { __name__ __qualname__ __module__ __doc__ __wrapped__ __cause__ };
 
+/// The special names that mean something else here than in CPython.
+const HIDDEN: &[&str] = words! {
+    __annotations__ __dataclass_fields__ __frozen__ __metaclass__ __native__ __unique__ __abstract__ __generic__
+};
+
 /// Attributes that some of CPython's exceptions have, and ours lack.
 const OF_EXCEPTIONS: &[&str] = words! {
     add_note args characters_written code encoding end end_lineno end_offset filename filename2 lineno msg name obj object
@@ -66,7 +71,12 @@ impl<'p> Interpreter<'p> {
             (Value::Class(class), "__dict__") if self.file() != PROGRAM => {
                 Some(self.copy_of(&class.attributes)?)
             }
-            (Value::Class(class), _) => return self.bind_to(of, class.find(name)),
+            (Value::Class(class), _) => match class.find(name) {
+                None if !is_special(name) => {
+                    return self.call_special(of, "__getattr__", &[Value::str(name)]);
+                }
+                found => return self.bind_to(of, found),
+            },
             (Value::Super(it), _) => {
                 let lineage = class_behind(&it.1).into_iter().flat_map(|class| class.lineage());
                 let mut later = lineage.skip_while(|class| !std::ptr::eq(*class, &*it.0)).skip(1);
@@ -75,9 +85,13 @@ impl<'p> Interpreter<'p> {
             (Value::Function(function), _) => return self.attribute_of_function(function, name),
             (Value::Method(method), "__self__") => Some(method.0.clone()),
             (Value::Method(method), _) => return self.attribute_of_function(&method.1, name),
+            (Value::Property(getter, setter), "__isabstractmethod__") => {
+                let mut both = setter.iter().chain([getter]);
+                Some(Value::Bool(both.any(|function| function.attributes.has(name))))
+            }
             (Value::Native(function), "__name__") => Some(Value::str(function)),
             (Value::Module(module), _) => match module.variables.get(name) {
-                None => return self.module(&format!("{}.{name}", modules::name_of(module.file))),
+                None => return self.part_of_module(module.file, name),
                 found => found,
             },
             (Value::Marker(Marker::Typing), _) => self.name_of_typing(name),
@@ -214,7 +228,7 @@ impl<'p> Interpreter<'p> {
         }
     }
 
-    /// Lets a frozen dataclass refuse that the program changes an attribute.
+    /// Lets a frozen dataclass or an enum refuse that the program changes an attribute.
     fn check_frozen(&mut self, of: &Value<'p>, name: &str) -> Run<'p, ()> {
         let Some(refuse) = self.special(of, "__frozen__")? else { return Ok(()) };
         self.call_unasked(&refuse, vec![Value::str(name)]).map(|_| ())
@@ -242,10 +256,18 @@ impl<'p> Interpreter<'p> {
         }))
     }
 
-    /// Finds a method such as `__eq__`, if the class of an object has it.
+    /// Finds a method such as `__eq__`, if the class of an object or the metaclass of a class has it.
     pub(super) fn special(&mut self, of: &Value<'p>, name: &str) -> Run<'p, Option<Value<'p>>> {
         match of {
             Value::Object(object) => self.bind_to(of, object.class.find(name)),
+            Value::Class(class) => {
+                Ok(match class.metaclass().and_then(|meta| meta.attributes.get(name)) {
+                    Some(Value::Function(method)) => {
+                        Some(Value::Method(Rc::new((of.clone(), method))))
+                    }
+                    _ => None,
+                })
+            }
             _ => Ok(None),
         }
     }
@@ -273,9 +295,7 @@ fn has_exact_dict(object: &Object) -> bool {
 /// Whether a name that starts with `_` is one of our own making, which means something else in CPython or nothing.
 fn is_hidden(of: &Value, name: &str) -> bool {
     match class_behind(of) {
-        _ if is_special(name) => {
-            matches!(name, "__annotations__" | "__dataclass_fields__" | "__frozen__")
-        }
+        _ if is_special(name) => HIDDEN.contains(&name),
         Some(class) => class.file > BUILTINS && !class.is_exception(),
         None => matches!(of, Value::Module(_)),
     }

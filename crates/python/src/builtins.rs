@@ -17,7 +17,7 @@ const TYPES: &[&str] = words! {
 
 const FUNCTIONS: &[&str] = words! {
     isinstance len _host getattr hasattr setattr abs callable chr divmod format hash issubclass iter next ord pow
-    print repr round _digest _in_any_order _math _note_unset _resume
+    print repr round _blank_object _digest _in_any_order _math _note_unset _resume
 };
 
 /// The other names that CPython has built in, besides those like `__file__`.
@@ -124,6 +124,9 @@ impl<'p> Interpreter<'p> {
             true => self.construct(name, &arguments)?,
             false => self.apply(name, &arguments)?,
         };
+        if result.is_none() && arguments.iter().any(|argument| argument.mixed_in().is_some()) {
+            return self.native(name, arguments.iter().map(Value::plain).collect(), vec![]);
+        }
         result.map_or_else(|| self.unsupported_call(name, &arguments), Ok)
     }
 
@@ -278,6 +281,7 @@ impl<'p> Interpreter<'p> {
     fn serve_module(&mut self, name: &str, arguments: &[Value<'p>]) -> Run<'p, Option<Value<'p>>> {
         match (name, arguments) {
             ("_host", [Value::Str(name), arguments @ ..]) => self.host(name, arguments).map(Some),
+            ("_blank_object", [Value::Class(class)]) => self.object(class, &[]).map(Some),
             ("_note_unset", [Value::Str(name)]) => {
                 if self.replies.is_empty() {
                     self.coverage.unset.insert(name.to_string());

@@ -7,13 +7,17 @@ use ruff_python_ast::{Expr, Stmt, StmtClassDef};
 use ruff_text_size::Ranged;
 
 use crate::calls::Named;
-use crate::modules::{BUILTINS, PROGRAM};
+use crate::metaclasses::{METACLASS, NATIVE};
+use crate::modules::{self, BUILTINS, PROGRAM};
 use crate::names::{is_special, words};
 use crate::scopes::{Env, Kind, Scope, Variables};
-use crate::value::{Object, Value};
+use crate::value::{Marker, Object, Value};
 use crate::{Interpreter, Run, builtins, operators};
 
 const MOST_ANCESTORS: usize = 30;
+
+/// The attribute that marks a class with type parameters.
+const GENERIC: &str = "__generic__";
 
 /// With those of [`operators`], the special names that a class of the program may have. Each is used as in CPython,
 /// or can be reached only through a gap.
@@ -59,7 +63,9 @@ impl<'p> Class<'p> {
     /// Whether no part of it stands in for a class of a library, which has more than ours.
     pub(super) fn is_fully_known(&self) -> bool {
         self.lineage().all(|class| {
-            class.file == PROGRAM || (class.file == BUILTINS && !class.name.starts_with('_'))
+            class.file == PROGRAM
+                || (class.file == BUILTINS && !class.name.starts_with('_'))
+                || (class.name == "ABC" && modules::name_of(class.file) == "abc")
         })
     }
 }
@@ -91,6 +97,7 @@ impl<'p> Interpreter<'p> {
     pub(super) fn define_class(&mut self, it: &'p StmtClassDef, env: &Env<'p>) -> Run<'p, ()> {
         let decorators = self.decorators(&it.decorator_list, env)?;
         let ancestors = self.ancestors(it, env)?;
+        let metaclass = self.metaclass_of(it, &ancestors, env)?;
         let body = Scope::inside(env, Kind::Class);
         self.scopes.push(Rc::clone(&body));
         self.block(&it.body, &body)?;
@@ -104,12 +111,19 @@ impl<'p> Interpreter<'p> {
         if attributes.has("__eq__") && !attributes.has("__hash__") {
             attributes.set("__hash__", Value::None);
         }
+        if it.bases().iter().any(Expr::is_subscript_expr) {
+            attributes.set(GENERIC, Value::None);
+        }
+        if let Some(metaclass) = metaclass {
+            attributes.set(METACLASS, Value::Class(metaclass));
+        }
         let (name, file, offset) = (it.name.as_str(), env.file, it.start().into());
         let is_at_top = file == PROGRAM && env.is_module();
         let class = Class { name, ancestors, attributes, file, offset, is_at_top };
         let class = self.keep(8 + class.ancestors.len(), Value::Class(Rc::new(class)))?;
         // For `super()`.
         body.variables.set("__class__", class.clone());
+        self.complete_class(&class, it)?;
         let class = self.decorate(class, decorators)?;
         self.set(env, &it.name, class)
     }
@@ -123,11 +137,8 @@ impl<'p> Interpreter<'p> {
     }
 
     fn ancestors(&mut self, it: &'p StmtClassDef, env: &Env<'p>) -> Run<'p, Vec<Rc<Class<'p>>>> {
-        if !it.keywords().is_empty() {
-            return self.unsupported("a class with a metaclass or other keywords");
-        }
-        let mut bases = Vec::new();
-        for base in self.eval_all(it.bases(), env)? {
+        let (given, mut bases) = (self.bases(it, env)?, Vec::new());
+        for base in given.iter().cloned() {
             match base {
                 Value::Class(base) if env.file != PROGRAM || can_be_subclassed(&base) => {
                     bases.push(base);
@@ -135,7 +146,7 @@ impl<'p> Interpreter<'p> {
                 Value::Class(base) => {
                     return self.unsupported(format!("a subclass of {}", base.name));
                 }
-                Value::Native(name) => return self.unsupported(format!("a subclass of {name}")),
+                Value::Native(name) => bases.push(self.mixin(name, given.last())?),
                 _ => return self.unsupported("this base class"),
             }
         }
@@ -152,6 +163,26 @@ impl<'p> Interpreter<'p> {
         linearize(&bases).map(Ok).unwrap_or_else(|| {
             self.fail("TypeError", "Cannot create a consistent method resolution order (MRO)")
         })
+    }
+
+    /// Computes the bases. Type parameters are not looked at: `Generic[T]` is left out, and `Step[T]` is `Step`.
+    fn bases(&mut self, it: &'p StmtClassDef, env: &Env<'p>) -> Run<'p, Vec<Value<'p>>> {
+        let mut bases = Vec::new();
+        for base in it.bases() {
+            let Expr::Subscript(generic) = base else {
+                bases.extend(self.eval_all(std::slice::from_ref(base), env)?);
+                continue;
+            };
+            let name = &self.program.clean[generic.value.range()];
+            match self.eval_and_hold(&generic.value, env)? {
+                Value::Marker(Marker::Annotation) if name.ends_with("Generic") => {}
+                Value::Class(class) if class.attributes.has(GENERIC) => {
+                    bases.push(Value::Class(class))
+                }
+                _ => return self.unsupported("this base class"),
+            }
+        }
+        Ok(bases)
     }
 
     /// Sets `__annotations__`, with the text of each annotation.
@@ -184,6 +215,12 @@ impl<'p> Interpreter<'p> {
         arguments: Vec<Value<'p>>,
         named: Named<'p>,
     ) -> Run<'p> {
+        if let Some(call) = self.special(&Value::Class(Rc::clone(class)), "__call__")? {
+            match self.call(&call, arguments.clone(), named.clone())? {
+                Value::Marker(Marker::NotImplemented) => {}
+                made => return Ok(made),
+            }
+        }
         let object = self.object(class, &arguments)?;
         let owner = class.lineage().find(|class| class.attributes.has("__init__"));
         let has_init = owner.is_some_and(|owner| !owner.ancestors.is_empty());
@@ -229,7 +266,9 @@ impl<'p> Interpreter<'p> {
     pub(super) fn type_of(&self, value: &Value<'p>) -> Run<'p> {
         match value {
             Value::Object(object) => Ok(Value::Class(Rc::clone(&object.class))),
-            Value::Class(class) if class.is_fully_known() => Ok(Value::Native("type")),
+            Value::Class(class) if class.is_fully_known() && class.metaclass().is_none() => {
+                Ok(Value::Native("type"))
+            }
             Value::Range(_) | Value::View(..) => Ok(Value::Native(value.native_type())),
             _ if value.is_fully_known() || self.file() > BUILTINS => {
                 Ok(Value::Native(value.native_type()))
@@ -242,6 +281,9 @@ impl<'p> Interpreter<'p> {
     pub(super) fn is_instance(&mut self, value: &Value<'p>, of: &Value<'p>) -> Run<'p, bool> {
         match value {
             Value::Object(object) => self.is_subclass(&Value::Class(Rc::clone(&object.class)), of),
+            Value::Class(class) if let Some(metaclass) = class.metaclass() => Ok(self
+                .is_subclass(&Value::Class(metaclass), of)?
+                || self.is_subclass(&Value::Native("type"), of)?),
             _ => self.is_subclass(&Value::Native(value.native_type()), of),
         }
     }
@@ -260,6 +302,9 @@ impl<'p> Interpreter<'p> {
             (Value::Class(class), Value::Class(of)) => Ok(class.is(of)),
             (_, Value::Class(of)) => Ok(of.ancestors.is_empty()),
             (Value::Native("bool"), Value::Native("int")) => Ok(true),
+            (Value::Class(class), _) if let Some(native) = class.find(NATIVE) => {
+                self.is_subclass(&native, of)
+            }
             (_, Value::Native(of)) if builtins::is_type(of) => {
                 Ok(matches!(class, Value::Native(class) if class == of))
             }
@@ -270,7 +315,10 @@ impl<'p> Interpreter<'p> {
 
 /// A subclass could override a method that the real library calls and ours does not.
 fn can_be_subclassed(class: &Class) -> bool {
-    class.is_fully_known() || class.is_exception() || class.find("_can_be_subclassed").is_some()
+    class.is_fully_known()
+        || class.is_exception()
+        || class.metaclass().is_some()
+        || class.find("_can_be_subclassed").is_some()
 }
 
 /// Returns the class of an object, or the class itself.

@@ -90,6 +90,9 @@ impl<'p> Interpreter<'p> {
             _ if has_object && let Some(result) = self.compare_objects(op, left, right)? => {
                 return Ok(result);
             }
+            _ if has_object && left.mixed_in().or(right.mixed_in()).is_some() => {
+                return self.compare(op, &left.plain(), &right.plain());
+            }
             CmpOp::Eq | CmpOp::NotEq => self.equal(left, right)? == (op == CmpOp::Eq),
             _ => return self.order(op, left, right),
         }))
@@ -250,6 +253,7 @@ impl<'p> Interpreter<'p> {
             (Value::Bytes(_), Value::Int(_) | Value::Bool(_)) | (Value::Set(_), Value::Set(_)) => {
                 self.unsupported("this use of `in`")
             }
+            (Value::Str(_), _) if let Some(one) = one.mixed_in() => self.contains(all, &one),
             (Value::Str(_), _) => {
                 let why = format!(
                     "'in <string>' requires string as left operand, not {}",
@@ -273,6 +277,7 @@ impl<'p> Interpreter<'p> {
                     let found = self.call(&method, vec![one.clone()], vec![])?;
                     self.truth(&found)
                 }
+                None if let Some(all) = all.mixed_in() => self.contains(&all, one),
                 None => self.search(all, one),
             },
         }

@@ -253,7 +253,7 @@ impl<'p> Interpreter<'p> {
                 None => self.eval_pairs(&keyword.value, env)?,
             };
             for (name, value) in more {
-                let Value::Str(name) = name else {
+                let Value::Str(name) = name.plain() else {
                     return self.fail("TypeError", "keywords must be strings");
                 };
                 self.spend(1 + named.len() / 4)?;

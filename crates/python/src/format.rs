@@ -265,6 +265,7 @@ impl<'p> Interpreter<'p> {
             (Some(conversion @ ('s' | 'r')), _) => self.converted(value, conversion)?,
             (Some('d' | 'i'), Value::Float(_)) => self.int(value)?,
             (_, Value::Bool(_) | Value::Int(_) | Value::Float(_)) => value.clone(),
+            _ if let Some(number @ Value::Int(_)) = value.mixed_in() => number,
             (_, Value::Object(_)) => return Ok(None),
             _ => {
                 let why =

@@ -210,6 +210,7 @@ impl<'p> Interpreter<'p> {
             Value::Float(number) => Data::float(*number),
             Value::Str(text) => Data::Str(text.to_string()),
             Value::Bytes(bytes) => Data::Bytes(bytes.to_vec()),
+            _ if let Some(plain) = value.mixed_in() => self.export_flat(&plain)?,
             other => Data::Str(format!("<{}>", other.type_name())),
         })
     }
@@ -263,6 +264,12 @@ impl<'p> Interpreter<'p> {
             }
             Value::Tuple(_) | Value::List(_) | Value::Set(_) | Value::Dict(_) => {
                 return Some(format!("{} of {}", value.type_name(), self.len(value).ok()?));
+            }
+            Value::Object(object)
+                if object.class.metaclass().is_some()
+                    && let Some(Value::Str(member)) = object.attributes.get("_name_") =>
+            {
+                Ok(format!("{}.{member}", object.class.name))
             }
             // Such as a UUID.
             Value::Object(object) if object.class.file != PROGRAM => self.text(value),

@@ -36,6 +36,7 @@ mod host;
 mod iteration;
 mod limits;
 mod long;
+mod metaclasses;
 mod methods;
 mod modules;
 mod names;

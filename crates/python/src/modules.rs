@@ -23,13 +23,14 @@ macro_rules! texts {
     };
 }
 
-/// A module's position is part of a program's state, so a new one goes last.
+/// A module's position is part of a program's state, so a new one goes last. So are its variables and the offsets of
+/// its functions: an edit that changes them changes the fingerprints of scripts that import it.
 const TEXTS: &[(&str, &str)] = texts! {
     "builtins" "_calendar" "_json_reader" "_json_writer" "_redis_commands" "_redis_connection" "_redis_url"
     "_requests_encoding" "_world" "bank" "base64" "contextlib" "dataclasses" "datetime" "functools" "hashlib" "hmac"
     "json" "logging" "math" "os" "random" "redis" "redis.backoff" "redis.client" "redis.exceptions" "redis.lock"
     "redis.retry" "requests" "requests.exceptions" "secrets" "socket" "string" "threading" "time" "uuid"
-    "banks"
+    "banks" "abc" "contextlib.ExitStack" "enum"
 };
 
 /// Only for annotations, which are not looked at.
@@ -87,6 +88,14 @@ impl<'p> Interpreter<'p> {
         let env = self.new_module(file);
         self.block(module.body(), &env)?;
         Ok(Some(Value::Module(env)))
+    }
+
+    /// Loads an attribute of a module that has a file of its own: a submodule, or a class that few programs use.
+    pub(crate) fn part_of_module(&mut self, file: u8, name: &str) -> Run<'p, Option<Value<'p>>> {
+        Ok(match self.module(&format!("{}.{name}", name_of(file)))? {
+            Some(Value::Module(part)) if let Some(class) = part.variables.get(name) => Some(class),
+            found => found,
+        })
     }
 
     /// `import redis.exceptions` gives the last part.

@@ -122,6 +122,11 @@ impl<'p> Interpreter<'p> {
                 return Ok(result);
             }
         }
+        match (left.mixed_in(), right.mixed_in()) {
+            (Some(left), _) => return self.binary(op, &left, right),
+            (_, Some(right)) => return self.binary(op, left, &right),
+            _ => {}
+        }
         let (a, b) = (left.type_name(), right.type_name());
         let why = match (op, left) {
             (Operator::Add, Value::Bytes(_)) => format!("can't concat {b} to bytes"),

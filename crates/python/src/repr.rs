@@ -66,7 +66,7 @@ impl<'p> Interpreter<'p> {
         method: &str,
         arguments: &[Value<'p>],
     ) -> Run<'p, Option<String>> {
-        match self.call_special(of, method, arguments)? {
+        match self.call_special(of, method, arguments)?.map(|text| text.plain()) {
             None => Ok(None),
             Some(text @ Value::Str(_)) => self.text(&text).map(Some),
             Some(other) => {
@@ -106,6 +106,9 @@ impl<'p> Interpreter<'p> {
             Value::Range(it) => Some(format!("range({}, {}, {})", it.start, it.stop, it.step)),
             Value::Class(class) if class.file == BUILTINS => {
                 Some(format!("<class '{}'>", class.name))
+            }
+            Value::Class(_) if let Some(text) = self.text_from(value, "__repr__", &[])? => {
+                Some(text)
             }
             Value::Class(class) if class.is_at_top => {
                 Some(format!("<class 'worker.{}'>", class.name))

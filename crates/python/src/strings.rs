@@ -236,6 +236,7 @@ impl<'p> Interpreter<'p> {
         values: &[Value<'p>],
     ) -> Run<'p, Option<Value<'p>>> {
         let Some(text) = self.read_text(of)? else { return Ok(None) };
+        let values: Vec<_> = values.iter().map(Value::plain).collect();
         let texts =
             values.iter().map(|value| self.read_text(value)).collect::<Run<'p, Vec<_>>>()?;
         let arguments: Vec<_> = (values.iter().zip(&texts))
@@ -291,7 +292,7 @@ impl<'p> Interpreter<'p> {
         let mut joined = String::new();
         for (at, part) in self.items(parts)?.iter().enumerate() {
             let (wanted, found) = (between.type_name(), part.type_name());
-            match (self.read_text(between)?, self.read_text(part)?) {
+            match (self.read_text(between)?, self.read_text(&part.plain())?) {
                 (Some(between), Some(part)) if between.is_bytes == part.is_bytes => {
                     joined += if at > 0 { &between.letters } else { "" };
                     joined += &part.letters;

@@ -99,7 +99,7 @@ impl<'p> Interpreter<'p> {
     }
 
     fn position_in(&mut self, of: &Value<'p>, key: &Value<'p>, what: &str) -> Run<'p, usize> {
-        let Some(at) = key.as_int() else {
+        let Some(at) = key.plain().as_int() else {
             let (of, kind) = (of.type_name(), key.type_name());
             let why = format!("{of} indices must be integers or slices, not {kind}");
             return self.mismatch("an index of type", &[key], why);

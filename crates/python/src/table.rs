@@ -141,13 +141,13 @@ impl<'p> Interpreter<'p> {
                 Ok(hash.wrapping_mul(1_000_003).wrapping_add(self.nested(|run| run.hash(item))?))
             }),
             Value::Object(object) => match object.class.find("__hash__") {
-                None => Ok(0),
+                None => value.mixed_in().map_or(Ok(0), |plain| self.hash(&plain)),
                 Some(Value::None) => self.unhashable(value),
                 Some(_) => {
                     self.hashing += 1;
                     let hash = self.call_special(value, "__hash__", &[]);
                     self.hashing -= 1;
-                    match hash?.and_then(|hash| hash.as_int()) {
+                    match hash?.and_then(|hash| hash.plain().as_int()) {
                         Some(hash) => Ok(hash as i64),
                         None => self.fail("TypeError", "__hash__ method should return an integer"),
                     }

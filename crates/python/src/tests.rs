@@ -189,3 +189,35 @@ fn states_are_equal_if_nothing_is_left_of_the_difference() {
     assert_eq!(once.state, twice.state);
     assert_eq!(once.state, after(text, &[]).state);
 }
+
+#[test]
+fn a_member_of_an_enum_is_sent_as_its_value_and_shown_by_name() {
+    let text = "from enum import Enum\nclass State(str, Enum):\n DONE = 'done'\n\
+                def pay(order):\n state = State.DONE\n _host('a', state)\n";
+    let paused = after(text, &[]);
+    assert_eq!(paused.call.unwrap().arguments[0], Data::Str("done".into()));
+    assert_eq!(paused.variables[1], ("state".into(), "State.DONE".into()));
+}
+
+#[test]
+fn states_with_enums_and_exit_stacks_are_equal_only_if_they_go_on_alike() {
+    for (body, is_equal) in [
+        ("state = State(h('a'))", false),
+        ("State(h('a')).name", true),
+        ("if h('a'): stack.callback(h, 'c')", false),
+        ("stack.callback(h, 'c', h('a'))", false),
+        ("if h('a'): stack.callback(h, 'c'); stack.pop_all()", true),
+        ("stack.callback(h, 'b'); stack.callback(lambda: 1 / h('a')); return", false),
+    ] {
+        let text = format!(
+            "import contextlib, enum\nh = _host\nclass State(enum.Enum):\n NO = False\n YES = True\n\
+             def pay(order):\n with contextlib.ExitStack() as stack:\n  {body}\n  h('b')\n"
+        );
+        let [no, yes] = [false, true].map(|reply| after(&text, &[Data::Bool(reply)]));
+        assert!(
+            [&no, &yes].iter().all(|paused| paused.call.as_ref().unwrap().name == "b"),
+            "{text}"
+        );
+        assert_eq!(no.state == yes.state, is_equal, "{text}");
+    }
+}

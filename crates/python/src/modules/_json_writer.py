@@ -51,12 +51,10 @@ class Writer:
         return self.string(key if isinstance(key, str) else self.scalar(key))
 
     def scalar(self, value: Any) -> str:
-        text = repr(value)
-        if text in ("nan", "inf", "-inf"):
-            if not self.allow_nan:
-                raise ValueError("Out of range float values are not JSON compliant")
-            return text.replace("nan", "NaN").replace("inf", "Infinity")
-        return "null" if value is None else text.lower()
+        text = repr(getattr(value, "value", value)).lower()  # unwraps IntEnums
+        if text in ("nan", "inf", "-inf") and not self.allow_nan:
+            raise ValueError("Out of range float values are not JSON compliant")
+        return text.replace("none", "null").replace("nan", "NaN").replace("inf", "Infinity")
 
     def string(self, text: str) -> str:
         return '"' + ("".join([self.letter(letter) for letter in text]) if text.strip(_PLAIN) else text) + '"'

@@ -57,9 +57,8 @@ def _form(fields: Any) -> str:
             if isinstance(value, (list, tuple, dict, set)) or kind(value) in ("range", "generator"):
                 gap(f"a {kind(value)} in a form or query")
             if value is not None:
-                parts = [
-                    _quote(part if isinstance(part, bytes) else str(part), _UNRESERVED + " ") for part in (name, value)
-                ]
+                # An enum may be a str
+                parts = [_quote(it if isinstance(it, (str, bytes)) else str(it), _UNRESERVED + " ") for it in (name, value)]
                 pairs.append("=".join(parts).replace(" ", "+"))
     return "&".join(pairs)
 
@@ -137,7 +136,7 @@ def basic_auth(auth: Any) -> str:
 
     if not isinstance(auth, tuple) or len(auth) != 2:
         gap("this kind of auth=")
-    text = ":".join([part.decode() if isinstance(part, bytes) else str(part) for part in auth])
+    text = ":".join([part.decode() if isinstance(part, bytes) else part if isinstance(part, str) else str(part) for part in auth])
     if len(text.encode()) != len(text):
         gap("auth= that is not ASCII")
     return "Basic " + base64.b64encode(text.encode()).decode()

@@ -1,6 +1,6 @@
 # Exit 1: the charge has no key. The modules are not simulated, but never used.
 import asyncio  # noqa: F401
-from abc import ABC  # noqa: F401
+from decimal import Decimal  # noqa: F401
 
 import bank
 
