@@ -1,7 +1,7 @@
 // Offline use: a service worker that stores every file of one version of the site and answers with them. It
-// stores a version completely or not at all, and then takes over at once. Tabs that are open keep the files of their
-// own version, so versions never mix. `tools/offline` copies this file to the root of the site and adds VERSION and
-// KEPT, every file with its hash.
+// stores a version completely or not at all, and then takes over at once. Each page is pinned to the version that it
+// was loaded from, and gets no files of another. `tools/offline` copies this file to the root of the site and adds
+// VERSION and KEPT, every file with its hash.
 /* global VERSION, KEPT, clients */
 
 const HERE = new URL("./", location).href;
@@ -10,15 +10,32 @@ const NAME = `${HERE} ${VERSION}`;
 const STATE = `${HERE} state`;
 /** The time for a page that the previous worker has just served to appear among the clients. */
 const OPENING_MS = 1000;
+/** The time that an unused version stays. Back can restore a page from the back/forward cache, which `clients` does not list. */
+const UNUSED_MS = 60 * 60 * 1000;
+/** The number of pins that are saved. No event tells that a page is gone for good, so the least recently used pins go. */
+const MOST_PINS = 500;
 
 const load = async (key) => (await caches.match(HERE + key, { cacheName: STATE }))?.json();
 const save = async (key, value) => (await caches.open(STATE)).put(HERE + key, new Response(JSON.stringify(value)));
 
 let loadedPins;
-/** Resolves to a map from the id of each tab or web worker of an older version to the name of that version's cache. */
+/** Resolves to a map from the id of each page or web worker to the name of its version's cache, which may be deleted. */
 const pins = () => (loadedPins ??= load("pins").catch(() => []).then((pairs) => new Map(pairs)));
-/** Saves the pins. If the storage is full, they last until this worker stops. */
-const savePins = async () => save("pins", [...(await pins())]).catch(() => {});
+
+/** Pins the clients that have no version yet. If the storage is full, the pins last until this worker stops. */
+async function pin(ids, version) {
+  const pinned = await pins();
+  if (ids.every((id) => pinned.has(id))) return;
+  for (const id of ids) if (!pinned.has(id)) pinned.set(id, version);
+  // The open ones move to the end, which is saved.
+  for (const id of await openIds()) {
+    const own = pinned.get(id);
+    if (pinned.delete(id)) pinned.set(id, own);
+  }
+  await save("pins", [...pinned].slice(-MOST_PINS)).catch(() => {});
+}
+
+const openIds = async () => (await clients.matchAll({ type: "all" })).map(({ id }) => id);
 
 /** Lists the caches of this site's other versions, oldest first. Other sites of the same host may have caches, too. */
 const otherVersions = async () => (await caches.keys()).filter((name) => name.startsWith(`${HERE} `) && ![NAME, STATE].includes(name));
@@ -45,20 +62,19 @@ async function install() {
   self.skipWaiting();
 }
 
-/** Pins the open tabs and their web workers to the previous version. The browser holds all requests until this ends. */
+/** Pins the open tabs and their web workers to the previous version. The browser holds all navigations until this ends. */
 async function activate() {
   const recorded = await load("active");
   const previous = recorded ?? (await otherVersions())[0];
   if (previous) {
     await new Promise((done) => setTimeout(done, OPENING_MS));
-    const pinned = await pins();
-    for (const { id } of await clients.matchAll({ type: "all" })) if (!pinned.has(id)) pinned.set(id, previous);
-    await savePins();
+    await pin(await openIds(), previous);
     if (!recorded) await reloadEmptyTabs();
   }
   await save("active", NAME);
   await deleteUnusedVersions();
   await clients.claim();
+  await pin(await openIds(), NAME);
 }
 
 /** Reloads the tabs that opened while this worker waited. Workers up to release 2819c9ae gave them an empty page. */
@@ -72,15 +88,26 @@ async function reloadEmptyTabs() {
   }
 }
 
+/** Deletes the versions that no open page has used for `UNUSED_MS`. */
 async function deleteUnusedVersions() {
-  const [pinned, names, open] = await Promise.all([pins(), otherVersions(), clients.matchAll({ type: "all" })]);
+  const names = await otherVersions();
+  if (names.length === 0) return;
+  const [pinned, open, before] = await Promise.all([pins(), openIds(), load("unused-since")]);
   if (self.registration.installing || self.registration.waiting) return; // one of the caches is the next version's
+  const unusedSince = {};
   for (const name of names) {
-    if (open.some(({ id }) => pinned.get(id) === name)) continue;
-    for (const [id, version] of pinned) if (version === name) pinned.delete(id);
-    await caches.delete(name);
-    await savePins();
+    if (open.some((id) => pinned.get(id) === name)) continue;
+    const since = before?.[name] ?? Date.now();
+    if (Date.now() - since < UNUSED_MS) unusedSince[name] = since;
+    else await caches.delete(name);
   }
+  if (JSON.stringify(unusedSince) !== JSON.stringify(before)) await save("unused-since", unusedSince).catch(() => {});
+}
+
+/** Asks the open pages of a deleted version to reload. `start.js` listens. */
+async function reloadPagesOf(version) {
+  const pinned = await pins();
+  for (const page of await clients.matchAll()) if (pinned.get(page.id) === version) page.postMessage("reload");
 }
 
 addEventListener("fetch", (event) => {
@@ -91,17 +118,24 @@ addEventListener("fetch", (event) => {
   if (method === "GET" && url.startsWith(HERE) && mayBeKept) event.respondWith(answer(path, event));
 });
 
+/** Finds the version of a client. Chromium passes on the requests of open tabs even before `activate` has pinned them. */
+async function versionOf(id) {
+  const pinned = await pins();
+  if (pinned.has(id)) return pinned.get(id);
+  const active = (await load("active")) ?? (await otherVersions())[0] ?? NAME;
+  return pinned.get(id) ?? active;
+}
+
 async function answer(path, event) {
   const { request, clientId, resultingClientId } = event;
-  const pinned = await pins();
-  const older = request.mode === "navigate" ? undefined : pinned.get(clientId);
-  if (older && resultingClientId) {
-    pinned.set(resultingClientId, older); // a web worker has the version of its tab
-    await savePins();
+  const version = request.mode === "navigate" ? NAME : await versionOf(clientId);
+  event.waitUntil(pin([resultingClientId || clientId].filter(Boolean), version)); // a web worker has the version of its page
+  event.waitUntil(deleteUnusedVersions()); // no event tells that a tab has closed
+  if (version !== NAME && !(await caches.has(version))) {
+    await reloadPagesOf(version);
+    return Response.error();
   }
-  // No event tells that a tab has closed.
-  if (!older && pinned.size > 0) event.waitUntil(deleteUnusedVersions());
-  const kept = await caches.match(HERE + path, { cacheName: older ?? NAME });
+  const kept = await caches.match(HERE + path, { cacheName: version });
   // A new response has the request's address, with what stands after the question mark.
   return kept ? new Response(kept.body, kept) : fetch(request);
 }

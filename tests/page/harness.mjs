@@ -22,6 +22,8 @@ const onPath = (name) => execFileSync("sh", ["-c", `command -v ${name} || true`]
 // The one without windows first: the same engine, for less than half of the work.
 const browsers = ["chromium-headless-shell", "chromium", "chromium-browser"];
 export const chromiumPath = process.env.CHROMIUM || browsers.map(onPath).find(Boolean);
+/** The browser with windows, for what the other one lacks, such as the back/forward cache. */
+export const fullChromiumPath = process.env.CHROMIUM || [...browsers.slice(1), "google-chrome"].map(onPath).find(Boolean);
 
 // What keeps a browser from talking to hosts other than the page's, and what a root user needs.
 export const chromiumArgs = [

@@ -5,6 +5,7 @@ import { appendFileSync, copyFileSync, readFileSync, readdirSync, renameSync, wr
 import { join } from "node:path";
 import { after, before, beforeEach, afterEach, test } from "node:test";
 import { expect, installClock, launch, root, serve } from "./harness.mjs";
+import { countCopiesAfterAnHour, stopWorker, update } from "./service-worker.mjs";
 import { assertSteps, tool } from "./visitor.mjs";
 
 const STILL = { reducedMotion: "reduce" }; // the first screen rests on its damage
@@ -80,18 +81,6 @@ async function reload(page) {
   await page.locator("#page:not(.skeleton)").waitFor();
 }
 
-/** Looks for a new version, and waits until its worker is in the state `wanted`, or has been refused. */
-async function update(page, wanted = "activated") {
-  const worker = await page.evaluateHandle(async () => {
-    const registration = await navigator.serviceWorker.getRegistration();
-    await registration.update();
-    return registration.installing ?? registration.waiting ?? registration.active;
-  });
-  const state = () => worker.evaluate(({ state }) => state);
-  await expect.poll(state).toMatch(new RegExp(`${wanted}|redundant`));
-  return state();
-}
-
 /** Checks the version of a page, of a file that it loads now, of a new web worker, and of those that earlier calls started. */
 async function assertVersion(page, title) {
   const loaded = await page.evaluate(() => {
@@ -104,21 +93,6 @@ async function assertVersion(page, title) {
   });
   const all = [await versions(page), loaded].flat(2);
   assert.deepEqual(all, Array(all.length).fill(title));
-}
-
-/** Counts the stored versions, after a request that lets the worker delete the unused ones. */
-const countCopies = (page) =>
-  page.evaluate(async () => {
-    await (await fetch("version.txt")).text();
-    return (await caches.keys()).filter((name) => !name.endsWith(" state")).length;
-  });
-
-/** Stops the service worker, as a browser does when it is idle. */
-async function stopWorker(page) {
-  const session = await page.context().newCDPSession(page);
-  await session.send("ServiceWorker.enable");
-  await session.send("ServiceWorker.stopAllWorkers");
-  await session.detach();
 }
 
 test("after the first load the page works without a network, rules' sources and all", async () => {
@@ -172,7 +146,7 @@ test("a new version comes whole, when it is kept, and only then", async () => {
   assert.equal(await update(page), "activated");
   await reload(page);
   assert.deepEqual(await versions(page), ["Second", "Second"]);
-  await expect.poll(() => countCopies(page), "the older version is forgotten").toBe(1);
+  await expect.poll(() => countCopiesAfterAnHour(page), "the older version is forgotten").toBe(1);
   await context.close();
 });
 
@@ -243,11 +217,11 @@ test("while another page of an old version is open, that version stays, and no l
     assert.equal(await update(page), "activated");
     await reload(page);
     await assertVersion(page, title);
-    await expect.poll(() => countCopies(page)).toBe(2);
+    await expect.poll(() => countCopiesAfterAnHour(page)).toBe(2);
     await assertVersion(other, "First");
   }
   await other.close();
-  await expect.poll(() => countCopies(page)).toBe(1);
+  await expect.poll(() => countCopiesAfterAnHour(page)).toBe(1);
   await context.close();
 });
 
