@@ -166,6 +166,19 @@ fn a_released_session_still_compares_with_the_run_before_its_fix() {
 }
 
 #[test]
+fn released_links_open_their_comparisons() {
+    let links = include_str!("../../../tests/data/released/114ea0e/links.tsv").lines();
+    let links = links.filter_map(|line| line.split_once("\tcompare\t")?.1.split('\t').next());
+    let tones = links.map(|link| {
+        let mut page = State::new(Lang::En, true);
+        page.act(Act::Follow(link.into()));
+        let comparison = page.comparison.expect(link);
+        [0, 1].map(|side| comparison.outcome(side, Lang::En).tone)
+    });
+    assert_eq!(tones.collect::<Vec<_>>(), [[Tone::Good, Tone::Bad]; 2]);
+}
+
+#[test]
 fn a_rival_that_never_ends_is_cut_short() {
     let mut page = with_script(&cut_off());
     choose(&mut page, "Paxos Commit");

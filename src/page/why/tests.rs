@@ -46,6 +46,17 @@ fn play_visits_the_causes_and_closing_returns_to_the_damage() {
 }
 
 #[test]
+fn released_links_open_their_explanations() {
+    let links = include_str!("../../../tests/data/released/114ea0e/links.tsv").lines();
+    let links: Vec<_> =
+        links.filter_map(|line| line.split_once("\twhy\t")?.1.split('\t').next()).collect();
+    assert_eq!(links.len(), 2);
+    for link in links {
+        assert!(explanation(&visit(link)).headline.contains("worker-a"), "{link}");
+    }
+}
+
+#[test]
 fn it_is_the_same_after_a_reload_and_in_another_browser() {
     let mut page = explained();
     page.act(Act::ToStart);
