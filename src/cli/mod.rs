@@ -96,6 +96,11 @@ enum Command {
     Trials(trials::TrialsArgs),
     /// Check whether a history of operations is linearizable
     Linearizable(linearizable::LinearizableArgs),
+    /// Print all that a script from `explore --python` has recorded, to check it for secrets
+    Recording {
+        /// Script file, or `-` for standard input
+        script: String,
+    },
     /// Serve the simulated Redis or memcached, or the built page, on a local port
     #[command(subcommand)]
     Serve(Serve),
@@ -260,6 +265,9 @@ pub fn main() -> ExitCode {
         Command::WeakSpots(spots) => spots.answer(&mut out),
         Command::Trials(trials) => {
             trials.report().map(|rows| (Outcome::Good, trials.write(&rows, &mut out)))
+        }
+        Command::Recording { script } => {
+            real_python::recording(script).map(|text| (Outcome::Good, writeln!(out, "{text}")))
         }
         Command::Completions { shell } => Ok((Outcome::Good, out.write_all(&completions(*shell)))),
         Command::Open => served(page::open_page()),

@@ -6,6 +6,7 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use clap::Args;
 
+use super::source;
 use crate::engine::script::{Script, judge};
 use crate::engine::why::why;
 use crate::ledger::Verdict;
@@ -140,4 +141,11 @@ pub(super) fn recorded(mut script: Script) -> Script {
         script.setup.settings.bring(Program::anew(&recording.below(program.source())));
     }
     script
+}
+
+/// Returns the recording of `script` in plain text.
+pub(super) fn recording(script: &str) -> Result<String, String> {
+    let (name, text) = source::read(script)?;
+    let steps = Recording::contents(&text).map_err(|why| format!("{name}: {why}"))?;
+    Ok(if steps.is_empty() { format!("{name} has no recording.") } else { steps.join("\n") })
 }

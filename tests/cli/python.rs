@@ -251,6 +251,30 @@ fn what_cpython_finds_plays_and_is_explained_without_it() {
 }
 
 #[test]
+#[ignore = "thorough: needs Python"]
+fn a_shared_script_has_no_local_variable_and_says_how_to_read_its_recording() {
+    saved("conf.py", "TOKEN = 'sk_live_4242'\n");
+    let program = "import conf, requests\n\ndef pay(order):\n    token = conf.TOKEN\n    \
+        requests.post('http://bank/charges', json={'order': order}, headers={'Authorization': token}, timeout=5)\n";
+    let found = run(&["explore", &saved("token.py", program), "--python", &real_python()]);
+    assert!(stdout(&found).contains(": faultline recording SCRIPT\n"), "{}", said(&found));
+    assert_eq!(run_script(&[], &found.stdout).status.code(), Some(1));
+    let recording = stdout(&run_with_input(&["recording", "-"], &found.stdout));
+    assert!(recording.contains(r#""http://bank/charges", b"{\"order\": 42}""#), "{recording}");
+    assert!(!(stdout(&found) + &recording).contains("sk_live"));
+}
+
+#[test]
+fn an_old_recording_plays_and_shows_the_variables_that_it_kept() {
+    let script = "tests/data/released/114ea0e/recording.script";
+    let played = run(&["run", script]);
+    assert!(stdout(&played).contains("fingerprint dc4ff24013f78e6c"), "{}", said(&played));
+    assert_eq!(played.status.code(), Some(1));
+    assert!(stdout(&run(&["recording", script])).contains("\n  token = 'sk_live_4242'\n"));
+    assert_eq!(said(&run(&["recording", "slow-work"])), "slow-work has no recording.\n");
+}
+
+#[test]
 fn a_gap_that_only_a_fault_reaches_is_no_verdict_whatever_is_asked() {
     let program = "import bank, redis\n\ndef pay(order):\n    try:\n        bank.charge(order, key=order)\n    \
         except TimeoutError:\n        try:\n            redis.Redis().execute_command('PFADD', 'a', 'b')\n        \

@@ -1,8 +1,10 @@
 //! The calls that a program made in CPython, kept in comments below its text, so that its run plays without CPython.
 //!
-//! The first line is `HEAD` with the versions. The others are JSON, deflated and in Base64: a hash of the source, and
-//! for each list of replies its hash and the [`Paused`] that it led to.
+//! The first line is `HEAD` with the versions. Lines that begin with `##` are for people. The others are JSON, deflated
+//! and in Base64: a hash of the source, and for each list of replies its hash and the [`Paused`] that it led to.
 
+#[cfg(not(target_arch = "wasm32"))]
+mod print;
 #[cfg(not(target_arch = "wasm32"))]
 mod write;
 
@@ -37,12 +39,19 @@ impl Recording {
     /// Reads the recording in a text, unless the source has been edited since.
     pub(super) fn in_text(text: &str) -> Option<Recording> {
         let (source, rest) = text.rsplit_once(HEAD)?;
-        let (versions, lines) = rest.split_once('\n')?;
-        let deflated = STANDARD_NO_PAD.decode(lines.replace(['#', ' ', '\n'], "")).ok()?;
+        let (of, recording) = Recording::unpack(rest)?;
+        (of == xxh3_64(source.trim_end().as_bytes())).then_some(recording)
+    }
+
+    /// Reads the text that follows `HEAD`. Returns the hash of the recorded source, too.
+    fn unpack(text: &str) -> Option<(u64, Recording)> {
+        let mut lines = text.lines().filter(|line| !line.starts_with("##"));
+        let versions = lines.next()?.into();
+        let letters: String = lines.map(|line| line.trim_matches(['#', ' '])).collect();
+        let deflated = STANDARD_NO_PAD.decode(letters).ok()?;
         let json = decompress_to_vec_with_limit(&deflated, MOST_BYTES).ok()?;
-        let (of, steps): (u64, _) = serde_json::from_str(str::from_utf8(&json).ok()?).ok()?;
-        (of == xxh3_64(source.trim_end().as_bytes()))
-            .then(|| Recording { versions: versions.into(), steps })
+        let (of, steps) = serde_json::from_str(str::from_utf8(&json).ok()?).ok()?;
+        Some((of, Recording { versions, steps }))
     }
 
     pub(super) fn run(&self, replies: &[Reply]) -> Paused {

@@ -12,6 +12,12 @@ use crate::python::{Data, Paused, Reply};
 /// The number of Base64 characters in a line.
 const LINE: usize = 116;
 
+const NOTICE: &str = "\
+## The lines below keep, compressed, what the program sent, returned and raised: URLs, request bodies, Redis commands
+## and error texts. They keep no local variables, and only the header values that the bank reads.
+## Before you share this script, look for secrets in all of it: faultline recording SCRIPT
+";
+
 impl Recording {
     pub fn new(versions: String) -> Recording {
         Recording { versions, steps: Vec::new() }
@@ -20,7 +26,8 @@ impl Recording {
     pub fn add(&mut self, replies: &[Reply], paused: &Paused) {
         let hash = hash(replies);
         if self.steps.iter().all(|(known, _)| *known != hash) {
-            let mut paused = Paused { state: 0, printed: String::new(), ..paused.clone() };
+            let Paused { call, line, ended, .. } = paused.clone();
+            let mut paused = Paused { call, line, ended, ..Paused::dead("") };
             paused.call.iter_mut().flat_map(|call| &mut call.arguments).for_each(drop_credentials);
             self.steps.push((hash, paused));
         }
@@ -33,7 +40,7 @@ impl Recording {
             serde_json::to_vec(&(xxh3_64(source.as_bytes()), &self.steps)).unwrap_or_default();
         let letters = STANDARD_NO_PAD.encode(compress_to_vec(&json, 9));
         let lines = letters.as_bytes().chunks(LINE).map(String::from_utf8_lossy);
-        lines.fold(format!("{source}\n{HEAD}{}\n", self.versions), |text, line| {
+        lines.fold(format!("{source}\n{HEAD}{}\n{NOTICE}", self.versions), |text, line| {
             text + "# " + &line + "\n"
         })
     }
@@ -57,6 +64,28 @@ fn drop_credentials(item: &mut Data) {
 mod tests {
     use super::super::source;
     use super::*;
+    use crate::python::{Call, Ending};
+
+    #[test]
+    fn a_recording_keeps_no_variables_and_prints_all_that_it_keeps() {
+        let body = Data::List(vec![Data::Bytes("to=张三".into()), Data::Bytes(vec![b'a', 255])]);
+        let paused = Paused {
+            call: Some(Call { name: "send".into(), arguments: vec![body] }),
+            line: 7,
+            state: 1,
+            ended: Some(Ending::Raised { error: "KeyError: 'id'".into(), line: 3 }),
+            variables: vec![("token".into(), "'sk_live_1'".into())],
+            printed: "sk_live_1".into(),
+        };
+        let mut recording = Recording::new("CPython 3.11.7".into());
+        recording.add(&[], &paused);
+        let text = recording.below("import conf");
+        let kept = "line 3: raised \"KeyError: 'id'\"\nline 7: send([b\"to=张三\", b\"a\\xff\"])";
+        for text in [text.replace("conf", "edited"), text.replace('\n', "\r\n"), text.clone()] {
+            assert_eq!(Recording::contents(&text), Ok(vec![kept.into()]));
+        }
+        assert!(Recording::contents(&(text + "pass()")).is_err());
+    }
 
     #[test]
     fn credentials_are_not_recorded() {
