@@ -109,6 +109,7 @@ fn other_right_programs_pass() {
     );
     let right: [(&str, Edits); _] = [
         ("double-spend", &[(CHECK, ""), GUARDED, counted]),
+        ("double-spend", &[(CHECK, ""), GUARDED, counted, ("ROW_COUNT() = 0", "NOT FOUND")]),
         ("double-spend", &[(CHECK, ""), ("balance INT", "balance INT CHECK (balance >= 0)")]),
         ("double-spend", &[("BEGIN;", "BEGIN ISOLATION LEVEL SERIALIZABLE;")]),
         ("double-spend", &[("1;\nINSERT", "1 AND balance = :balance;\nINSERT"), counted]),

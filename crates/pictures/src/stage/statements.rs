@@ -22,7 +22,7 @@ const MOST_SQL_LINES: usize = 4;
 /// The beginnings of the clauses that keep a statement safe.
 const GUARDS: [&str; 4] = [" AND ", " FOR UPDATE", " ON CONFLICT", " HAVING "];
 /// The listing's variable for the number of rows that the last statement changed.
-const ROW_COUNT: &str = "ROW_COUNT()";
+const ROW_COUNT: &str = "ROW_COUNT";
 
 impl StageNeeds {
     /// Lists the values that a server has read by `step`, marking stale values.

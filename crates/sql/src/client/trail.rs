@@ -131,7 +131,7 @@ impl Trail {
     ) {
         let program = &recipe.programs[call.program];
         let Some(value) = call.variables[slot].as_ref().map(ToString::to_string) else { return };
-        let name = if slot == ROW_COUNT { "ROW_COUNT()" } else { &program.variables[slot] }.into();
+        let name = if slot == ROW_COUNT { "ROW_COUNT" } else { &program.variables[slot] }.into();
         self.assignments.push(Assignment { line: program.steps[step].0, name, value, lookup });
     }
 }

@@ -54,9 +54,9 @@ static SQL: EditorTexts = EditorTexts {
     ),
     details: Text::new(
         "`SELECT … INTO :name` keeps a value, and `IF … THEN … END IF` decides, as your application would. \
-         `ROW_COUNT()` is the last count. A line that ends in `-- postgres` or `-- mysql` is for that database alone.",
-        "`SELECT … INTO :name` 保存查到的值，`IF … THEN … END IF` 相当于应用代码里的判断，`ROW_COUNT()` 是上一条语句\
-         影响的行数。以 `-- postgres` 或 `-- mysql` 结尾的行只用于那种数据库。",
+         `IF NOT FOUND` (in MySQL, `IF ROW_COUNT() = 0`) tests for no row. A line that ends in `-- postgres` or `-- mysql` is for that database alone.",
+        "`SELECT … INTO :name` 保存查到的值，`IF … THEN … END IF` 相当于应用代码里的判断。`IF NOT FOUND`（MySQL 写作 \
+         `IF ROW_COUNT() = 0`）判断影响行数是否为 0。以 `-- postgres` 或 `-- mysql` 结尾的行只用于那种数据库。",
     ),
 };
 

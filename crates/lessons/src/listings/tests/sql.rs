@@ -122,7 +122,7 @@ fn a_statement_runs_with_all_its_lines_and_keeps_the_badge_while_it_waits() {
     assert_eq!((race.run(&[A]), race.badge(A)), (vec![7, 8, 9, 10], 11));
     assert_eq!((race.run(&[B]), race.badge(B)), (vec![7, 8, 9], 8));
     assert_eq!((race.run(&[A]), race.badge(B)), (vec![11], 8));
-    assert_eq!(race.values_after(&[A]), ["ROW_COUNT() 1", "ROW_COUNT() 0"]);
+    assert_eq!(race.values_after(&[A]), ["ROW_COUNT 1", "ROW_COUNT 0"]);
     assert_eq!(race.badge(B), 10);
 }
 

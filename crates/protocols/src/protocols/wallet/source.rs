@@ -30,9 +30,18 @@ pub fn connect(parser: Parser) {
     let _ = PARSER.set(parser);
 }
 
+/// Returns a built-in file in the dialect of `engine`, and other SQL as it is. A second line for MySQL would shift the
+/// numbers by which scripts name statements.
+fn in_dialect(text: &str, engine: Engine) -> String {
+    if engine == Engine::MySql && FILES.iter().any(|file| file.text == text) {
+        return text.replace("IF NOT FOUND", "IF ROW_COUNT() = 0");
+    }
+    text.to_owned()
+}
+
 fn parse(text: &str, engine: Engine) -> Option<Result<Recipe, Refusal>> {
     if cfg!(not(target_arch = "wasm32")) {
-        return Some(crate::sql::read(text, engine));
+        return Some(crate::sql::read(&in_dialect(text, engine), engine));
     }
     match FILES.iter().find(|file| file.text == text) {
         Some(file) => Recipe::from_bytes(file.read[engine as usize]),
@@ -66,7 +75,18 @@ mod tests {
     use super::*;
 
     fn parsed(file: &File) -> [Vec<u8>; 2] {
-        Engine::ALL.map(|engine| Recipe::to_bytes(&crate::sql::read(file.text, engine)))
+        Engine::ALL.map(|engine| Recipe::to_bytes(&parse(file.text, engine).unwrap()))
+    }
+
+    #[test]
+    fn a_listing_tests_the_row_count_as_its_engine_does() {
+        let listing =
+            |text, engine| format!("{:?}", parse(text, engine).unwrap().unwrap().listing(0));
+        for File { name, text, .. } in FILES {
+            let [postgres, mysql] = Engine::ALL.map(|engine| listing(text, engine));
+            assert!(!postgres.contains("ROW_COUNT") && !mysql.contains("FOUND"), "{name}");
+            assert_eq!(postgres.contains("NOT FOUND"), mysql.contains("ROW_COUNT() = 0"), "{name}");
+        }
     }
 
     #[test]

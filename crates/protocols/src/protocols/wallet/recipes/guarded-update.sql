@@ -7,7 +7,7 @@ INSERT INTO accounts VALUES (1, 100);
 BEGIN;
 UPDATE accounts SET balance = balance - :amount
   WHERE id = 1 AND balance >= :amount;
-IF ROW_COUNT() = 0 THEN ROLLBACK; RETURN; END IF;
+IF NOT FOUND THEN ROLLBACK; RETURN; END IF;
 INSERT INTO payouts VALUES (:request, :amount);
 COMMIT;
 

@@ -6,7 +6,7 @@ INSERT INTO accounts VALUES (1, 100), (2, 100);
 BEGIN;
 UPDATE accounts SET balance = balance - :amount
   WHERE id = :payer AND balance >= :amount;
-IF ROW_COUNT() = 0 THEN ROLLBACK; RETURN; END IF;
+IF NOT FOUND THEN ROLLBACK; RETURN; END IF;
 UPDATE accounts SET balance = balance + :amount WHERE id = :payee;
 COMMIT;
 

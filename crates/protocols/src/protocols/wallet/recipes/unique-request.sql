@@ -9,7 +9,7 @@ BEGIN;
 INSERT INTO payouts VALUES (:request, :amount) -- postgres
   ON CONFLICT DO NOTHING; -- postgres
 INSERT IGNORE INTO payouts VALUES (:request, :amount); -- mysql
-IF ROW_COUNT() = 0 THEN ROLLBACK; RETURN; END IF;
+IF NOT FOUND THEN ROLLBACK; RETURN; END IF;
 UPDATE accounts SET balance = balance - :amount WHERE id = 1;
 COMMIT;
 

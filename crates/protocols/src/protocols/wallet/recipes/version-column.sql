@@ -11,7 +11,7 @@ IF :balance < :amount THEN ROLLBACK; RETURN; END IF;
 UPDATE accounts SET balance = balance - :amount,
   version = version + 1
   WHERE id = 1 AND version = :version;
-IF ROW_COUNT() = 0 THEN ROLLBACK; RETURN; END IF;
+IF NOT FOUND THEN ROLLBACK; RETURN; END IF;
 INSERT INTO payouts VALUES (:request, :amount);
 COMMIT;
 
