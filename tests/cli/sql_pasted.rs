@@ -42,6 +42,12 @@ fn a_race_that_was_not_tested_fails_the_build() {
         assert_eq!([text.status.code(), report.status.code()], [Some(2); 2], "{command}");
         assert!(stdout(&text).starts_with("Not tested"), "{}", stdout(&text));
         assert_eq!(json(&report)["verdict"], "not_tested", "{command}");
+        for answer in [stdout(&text), stdout(&report)] {
+            assert!(
+                answer.contains("Only the SQL as written") && !answer.contains("Every order"),
+                "{answer}"
+            );
+        }
     }
     let grid = ask("explore", &["--json"]);
     assert_eq!(verdicts(&grid), ["not_tested"; 6]);

@@ -395,6 +395,10 @@ pub fn scope(lang: Lang, cells: &[Cell]) -> String {
             "Not every order of the statements was tried.",
             "没有试完语句的所有执行顺序。",
         ),
+        _ if cells.iter().any(Cell::is_untested) => Text::new(
+            "Only the SQL as written was searched, without your application’s logic and without faults.",
+            "只搜索了写出来的 SQL，不含应用里的逻辑，也不含故障。",
+        ),
         count if count < cells.len() => Text::new(
             "The search without faults is complete only for {}.",
             "不含故障的搜索只完成了这些：{}。",
