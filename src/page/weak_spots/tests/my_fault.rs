@@ -48,6 +48,23 @@ fn the_harmful_fault_is_mine_and_a_later_one_stays() {
 }
 
 #[test]
+fn a_crash_that_strands_a_race_is_mapped_in_place_of_the_race() {
+    let race = "run wallet/check-then-debit\nat 0s submit payment 1\nat 0s submit payment 2\n";
+    for earlier in ["", "at 0s pause app-a 10ms\n"] {
+        let script = format!("{race}{earlier}when app-b reads crash database\nplay until quiet");
+        let mut visitor = Visitor::with_script(&script);
+        let plan = visitor.shown().plan;
+        assert_eq!(
+            (plan.fault, visitor.my_outcome()),
+            (SpotFault::CrashForGood, SpotOutcome::Stuck)
+        );
+        assert!(visitor.finding().starts_with("Crash database after"), "{}", visitor.finding());
+        visitor.press(SpotsMessage::Try(SpotFault::SecondRequest));
+        assert_eq!(visitor.my_outcome(), SpotOutcome::Harm);
+    }
+}
+
+#[test]
 fn a_longer_lease_is_neutral_until_a_longer_pause_refutes_it_and_its_row_opens_that_run() {
     let mut visitor = Visitor::at("learn/the-lock-that-expired/damage");
     visitor.press(SpotsMessage::Open);

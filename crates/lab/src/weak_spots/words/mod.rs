@@ -136,7 +136,8 @@ pub(super) fn ending(
     struck: &Timeline,
     (outcome, law): (SpotOutcome, Option<Law>),
 ) -> (String, String) {
-    let (news, _) = narrate::news_of_run(lang, struck, law);
+    let known = struck.broken().first().map(|(law, _)| *law);
+    let (news, _) = narrate::news_of_run(lang, struck, law.or(known));
     let breach = law.map(|law| struck.as_it_stands(law).breach.say(lang).to_owned());
     let harm = match outcome {
         SpotOutcome::Stuck => {
@@ -149,6 +150,9 @@ pub(super) fn ending(
         _ => breach.unwrap_or_default(),
     };
     let ending = match outcome {
+        SpotOutcome::NoHarm | SpotOutcome::Late if known.is_some() => {
+            say(lang, "no further harm. {}", "没有新增损害。{}", &[&news])
+        }
         SpotOutcome::NoHarm => say(lang, "no harm seen. {}", "未见损害。{}", &[&news]),
         SpotOutcome::Late => {
             let late = span(lang, baseline.lateness(struck).unwrap_or_default());

@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use serde::Serialize;
 
-use super::harm::{MOST_PLAYED, is_harmed};
+use super::harm::{MOST_PLAYED, has_own_harm, is_harmed};
 use super::{MyFault, SpotFault};
 use crate::catalog::Setup;
 use crate::engine::interference::{self, Interference, Source, Timing};
@@ -51,8 +51,10 @@ impl Baseline {
         faultless: Option<&Timeline>,
         fault: Option<SpotFault>,
     ) -> Baseline {
-        let race =
-            faultless.and_then(Baseline::without_my_request).filter(|race| !race.is_harmed());
+        let race = faultless
+            .filter(|calm| fault == Some(SpotFault::SecondRequest) || !has_own_harm(whole, calm))
+            .and_then(Baseline::without_my_request)
+            .filter(|race| !race.is_harmed());
         if let Some(race) = race {
             return race;
         }

@@ -85,6 +85,11 @@ pub(super) fn is_harmed(run: &Timeline) -> bool {
     SpotOutcome::harm_of(run).is_some()
 }
 
+/// Returns whether the worst harm of `struck` is the work of its faults: `faultless` ends otherwise.
+pub(super) fn has_own_harm(struck: &Timeline, faultless: &Timeline) -> bool {
+    is_harmed(struck) && SpotOutcome::harm_of(struck) != SpotOutcome::harm_of(faultless)
+}
+
 /// Returns whether a run ends with an unanswered customer, and has no law about its end that would judge this.
 fn is_given_up(run: &Timeline) -> bool {
     run.world().laws().iter().all(|law| !law.is_of_the_end)

@@ -25,7 +25,7 @@ fn has_harm_of(whole: &Timeline) -> impl Fn(&Timeline) -> bool + use<> {
     let harm = SpotOutcome::harm_of(whole);
     move |run| match harm {
         Some((_, Some(worst))) => run.broken().iter().any(|(law, _)| *law == worst),
-        Some((_, None)) => is_harmed(run),
+        Some((_, None)) => SpotOutcome::harm_of(run) == harm,
         None => false,
     }
 }

@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use super::baseline::harmed_without_faults;
-use super::harm::is_harmed;
+use super::harm::{has_own_harm, is_harmed};
 use super::{Baseline, MOST_PLAYED, Reduction, Spot, SpotFault, SpotFix, fixes};
 use crate::catalog::Setup;
 use crate::engine::script::FixableScript;
@@ -117,13 +117,18 @@ impl SpotPlan {
         }
     }
 
-    /// Returns the run that is harmed without any fault, unless the map shows that harm as a race of two requests. That
-    /// run is then the map's finding, and the fixes are judged by it.
+    /// Returns the run that is harmed without any fault, unless the map shows that harm as a race of two requests, or
+    /// shows another harm that the user's own fault does. That run is then the map's finding, and the fixes are judged
+    /// by it.
     pub fn unmapped_harm(&self) -> Option<&Timeline> {
         let is_race = self.fault == SpotFault::SecondRequest
             && self.baseline.lacks == Reduction::LaterRequests
             && !self.baseline.is_harmed();
-        if is_race { None } else { self.faultless.as_deref() }
+        let mine =
+            self.baseline.mine.as_ref().filter(|mine| mine.fault.kind() == self.fault.kind());
+        let faultless = self.faultless.as_deref()?;
+        (!is_race && mine.is_none_or(|mine| !has_own_harm(&mine.run, faultless)))
+            .then_some(faultless)
     }
 
     /// Returns the spot of the user's own fault, if the map is for that kind of fault and includes its step.
