@@ -11,7 +11,12 @@ use crate::catalog::ARENAS;
 use crate::engine::costs::{Cost, LockCost};
 use crate::engine::trials::{Candidate, candidates, comparable};
 use crate::protocols::trial::{Column, Measure, Trial};
-use crate::words::{self, Lang};
+use crate::words::{self, Lang, Text};
+
+const ONE_MOMENT: Text = Text::new(
+    "Each fault strikes at one fixed moment, so a good outcome is no proof. `weak-spots` tries every step.",
+    "每种故障只在一个固定的时机注入，所以结果正常不等于证明。`weak-spots` 会逐步尝试。",
+);
 
 #[derive(Args)]
 pub(super) struct TrialsArgs {
@@ -152,7 +157,7 @@ impl TrialsArgs {
                 writeln!(out, "  {}", cost.said)?;
             }
         }
-        Ok(())
+        writeln!(out, "\n{}", ONE_MOMENT.say(self.lang))
     }
 }
 

@@ -164,7 +164,12 @@ fn as_recommended_a_transfer_is_stuck_only_if_its_service_never_comes_back() {
     {
         for trial in protocol.entry.arena.trials.all.iter().map(|trial| trial.name) {
             let blocks = trial == "service-gone" && !NONBLOCKING.contains(&protocol.entry.id);
-            let expected = if blocks { Fate::Stuck } else { Fate::Good };
+            let splits = (protocol.entry.id, trial) == ("three-phase", "bank-cut-off");
+            let expected = match (blocks, splits) {
+                (true, _) => Fate::Stuck,
+                (_, true) => Fate::Broken,
+                _ => Fate::Good,
+            };
             assert_eq!(fate(&protocol, trial), Some(expected), "{} {trial}", protocol.entry.id);
         }
     }
@@ -203,6 +208,13 @@ fn two_phase_commit_costs_what_its_presumption_says() {
     for presumption in [abort, nothing, commit] {
         assert_eq!(presumption.cost(Measure::Delays), costs(|_| 4));
     }
+}
+
+#[test]
+fn a_payment_with_an_unknown_result_is_stuck() {
+    let mut recipes = candidates(&faultline::protocols::wallet::ARENA).into_iter();
+    let guarded = recipes.find(|recipe| recipe.entry.id == "guarded-update").unwrap();
+    assert_eq!(fate(&guarded, "reply-lost"), Some(Fate::Stuck));
 }
 
 fn queues() -> Vec<Candidate> {

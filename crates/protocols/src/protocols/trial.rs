@@ -59,7 +59,8 @@ pub struct Trial {
     /// A title that is short enough for a column heading.
     pub title: Text,
     /// The faults, in script syntax. `{server}` is the protocol's first server, `{next}` its second server, and
-    /// `{partner}` the node that a client talks to. A protocol that lacks such a node skips the trial.
+    /// `{partner}` the node that a client talks to. A protocol that lacks such a node skips the trial. A rule with
+    /// `{others}` is repeated for each node that it does not name.
     pub rules: &'static str,
 }
 

@@ -8,7 +8,7 @@ use crate::catalog::{self, Arena, Entry, Setup};
 use crate::engine::script::Script;
 use crate::engine::{Timeline, Until};
 use crate::kernel::NodeId;
-use crate::ledger::{Law, Payment};
+use crate::ledger::{Law, Payment, Settlement};
 use crate::protocols::Role;
 use crate::protocols::settings::{Setting, Settings};
 use crate::protocols::trial::Trial;
@@ -115,6 +115,7 @@ impl Candidate {
         let fate = match (broken, unsettled) {
             (Some(_), _) => Fate::Broken,
             (None, Some(_)) => Fate::Stuck,
+            (None, None) if run.has_unanswered_customer() => Fate::Stuck,
             (None, None) => Fate::Good,
         };
         let first = run.index().breaks().iter().map(|(_, step)| *step).min();
@@ -122,7 +123,8 @@ impl Candidate {
         let broken = broken.map(|(law, _)| law);
         let payments = run.world().books().payments;
         let is_bad = |payment: &&Payment| (self.entry.arena.outcome)(payment).is_bad;
-        let payment = payments.iter().find(is_bad).or(payments.first())?.clone();
+        let given_up = payments.iter().find(|payment| payment.settlement == Settlement::GivenUp);
+        let payment = payments.iter().find(is_bad).or(given_up).or(payments.first())?.clone();
         Some(Ending { fate, broken, payment, script: script.to_string(), step })
     }
 
@@ -139,6 +141,11 @@ impl Candidate {
             let rival = || self.is_among_workers().then_some("worker-b");
             filled =
                 filled.replace("{partner}", servers.first().map(String::as_str).or_else(rival)?);
+        }
+        if filled.contains("{others}") {
+            let names = Setup::of(self.entry).open().names();
+            let others = names.iter().filter(|name| !filled.split(' ').any(|word| word == *name));
+            return Some(others.map(|other| filled.replace("{others}", other) + "\n").collect());
         }
         Some(filled)
     }

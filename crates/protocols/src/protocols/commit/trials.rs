@@ -1,5 +1,5 @@
 //! The faults with which every commit protocol is tested. At 9 ms the first bank has answered, and the second bank's
-//! answer has not arrived.
+//! answer has not arrived. At 11 ms both banks have voted, and the coordinator's next message is under way.
 
 use crate::ledger::Law;
 use crate::protocols::trial::{Column, Costs, Measure, Trial, Trials};
@@ -44,7 +44,7 @@ pub(super) static TRIALS: Trials = Trials {
         Trial {
             name: "bank-cut-off",
             title: Text::new("a bank cut off 30 s", "一家银行断网 30 秒"),
-            rules: "at 9ms cut transfers <-> bank-south 30s",
+            rules: "at 11ms cut bank-south <-> {others} 30s",
         },
         Trial {
             name: "request-doubled",
