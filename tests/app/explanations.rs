@@ -1,6 +1,7 @@
 //! Runs that are easy to explain wrongly, and what the page says of them.
 
 use faultline::engine::script::judge;
+use faultline::lab::rivals::RunOutcome;
 use faultline::lab::sheet::{Block, Item, Tone};
 use faultline::page::state::{Act, LabAct, PlayAct};
 use faultline::words::Lang;
@@ -249,6 +250,42 @@ fn a_transfer_that_is_aborted_after_its_customer_gave_up_lacks_only_the_answer()
     session.act(Act::Seek(60));
     assert_eq!(headline(Lang::En, &session), "Transfer 7 blocked: banks in doubt");
     assert!(told(&session).contains("are in doubt, and the coordinator is down"));
+}
+
+#[test]
+fn a_blocked_transfer_blames_banks_in_doubt_only_if_there_are_any() {
+    let headline = |lang, protocol: &str, fault: &str| {
+        let script =
+            format!("run commit/{protocol}\nat 0s submit transfer 7\n{fault}\nplay until 200s");
+        headline(lang, &Session::with(&script))
+    };
+    let crash = "at 0s crash bank-south";
+    assert_eq!(
+        Lang::ALL.map(|lang| headline(lang, "saga\nset order credit-first", crash)),
+        ["Transfer 7 blocked: bank-south is down", "转账 #7 阻塞：bank-south 已宕机"]
+    );
+    let cut = headline(Lang::En, "saga", "at 0s cut transfers <-> bank-north");
+    assert_eq!(cut, "Transfer 7 blocked: the network is cut");
+    for protocol in ["saga", "saga-choreographed", "tcc", "seata-at", "card", "verify-update"] {
+        for fault in [crash, "at 0s crash bank-north", "at 9ms crash transfers"] {
+            let said = headline(Lang::En, protocol, fault);
+            assert!(!said.contains("in doubt"), "{protocol}, {fault}: {said}");
+        }
+    }
+}
+
+#[test]
+fn payments_with_an_unknown_result_get_no_tick() {
+    let session = Session::with(
+        "run wallet/check-then-debit\nat 0s submit payment 1\nat 0s submit payment 2\n\
+         when app-b reads crash database\nplay until quiet\n",
+    );
+    assert_eq!(
+        headline(Lang::En, &session),
+        "Payment 1 has an unknown result; Payment 2 has an unknown result"
+    );
+    assert!(session.ledger().contains("\"panel board unsettled\""), "{}", session.ledger());
+    assert_eq!(RunOutcome::of(Lang::En, &session.page.run().look()).tone, Tone::Open);
 }
 
 #[test]

@@ -135,7 +135,7 @@ impl RunOutcome {
             None
         } else if payments.iter().any(|payment| payment.settlement == Settlement::Open) {
             Some(UNANSWERED)
-        } else if run.is_unsettled() || run.position() == 0 {
+        } else if run.lacks_a_result() || run.position() == 0 {
             Some(UNSETTLED)
         } else if !run.world().cuts().is_empty() {
             Some(STILL_CUT)

@@ -121,8 +121,9 @@ pub(super) fn verdict(props: &BoardProps, has_why: bool) -> Html {
     }
     let untested = props.run.untested(props.lang);
     let lacks_logic = !grid::missing_logic(run.setup()).is_empty();
-    let is_inconclusive =
-        props.run.lacks_a_fault || props.run.lecture().is_none() && !run.left_paused().is_empty();
+    let is_inconclusive = run.lacks_a_result()
+        || props.run.lacks_a_fault
+        || props.run.lecture().is_none() && !run.left_paused().is_empty();
     let (class, drawing) = if bad {
         ("panel board bad", Icon::Bad)
     } else if waste.is_some() {
@@ -164,7 +165,7 @@ pub(super) fn verdict(props: &BoardProps, has_why: bool) -> Html {
                     </div>
                 }) }
                 { for books.payments.iter().map(|payment| {
-                    let (outcome, is_bad) = narrate::payment_outcome(props.lang, arena, payment);
+                    let (outcome, is_bad) = narrate::outcome_in_run(props.lang, &run, payment);
                     let settlement = narrate::settlement_word(props.lang, payment.settlement);
                     html! {
                         <div class={classes!("order", is_bad.then_some("bad"))}>

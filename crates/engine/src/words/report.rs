@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 
 use super::narrate::{
-    misfire_sentence, news_of_run, payment_outcome, protocol_title, request_name, setting,
+    misfire_sentence, news_of_run, outcome_in_run, protocol_title, request_name, setting,
     settlement_word, spoken_names, step_sentence, verdict_word,
 };
 use super::text::{self, fill};
@@ -194,7 +194,7 @@ fn ledger(lang: Lang, timeline: &Timeline) -> Vec<String> {
     let books = timeline.world().books();
     let (arena, calls) = (timeline.setup().entry.arena, timeline.world().calls());
     let payments = books.payments.iter().map(|payment| {
-        let (outcome, _) = payment_outcome(lang, arena, payment);
+        let (outcome, _) = outcome_in_run(lang, timeline, payment);
         let name = request_name(lang, arena, calls, payment.id);
         if !calls.is_empty() {
             return labelled(lang, &name, &outcome);

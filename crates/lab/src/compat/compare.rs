@@ -154,7 +154,7 @@ impl Compare {
             };
             let tone = match bad {
                 true => Tone::Bad,
-                false if run.is_unsettled() => Tone::Open,
+                false if run.lacks_a_result() => Tone::Open,
                 false => Tone::Good,
             };
             sheet = sheet.with(Block::Heading(name)).saying(tone, headline);

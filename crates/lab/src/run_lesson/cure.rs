@@ -96,7 +96,7 @@ fn confirmed_run(text: &str, law: Law) -> Option<Timeline> {
     let holds = error.is_none()
         && cured.broken().is_empty()
         && cured.world().law(law.name).is_some()
-        && !cured.is_unsettled()
+        && !cured.lacks_a_result()
         && RunFault::missing(&first, &cured).is_empty()
         && script.omissions(&first, &cured).is_empty();
     holds.then_some(cured)

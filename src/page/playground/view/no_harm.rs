@@ -40,7 +40,7 @@ fn is_unharmed(run: &Timeline, list: &[Interference]) -> bool {
     run.index().standing_breaks(run.len()).next().is_none()
         && list.iter().any(|it| !it.is_routine())
         && list.iter().all(is_past)
-        && !run.is_unsettled()
+        && !run.lacks_a_result()
         && (list.iter().all(|it| it.lasts.is_none()) || run.is_undisturbed_from_here())
 }
 

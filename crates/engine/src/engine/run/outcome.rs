@@ -65,6 +65,13 @@ impl Timeline {
             || self.world().laws().iter().any(|law| law.judge(&score, false) == Verdict::Undecided)
     }
 
+    /// Tells whether the run is unsettled, or a customer has given up although no law is broken. Such a run has not
+    /// ended well.
+    #[doc(hidden)]
+    pub fn lacks_a_result(&self) -> bool {
+        self.is_unsettled() || self.has_unanswered_customer() && self.broken().is_empty()
+    }
+
     /// Lists the machines that are still paused when the run looks decided, with no resume to come.
     /// They could still do harm if resumed.
     #[doc(hidden)]

@@ -45,7 +45,7 @@ pub use money::{
     account_name, drift, headline, news, payment_name, payment_outcome, settlement_word, times,
 };
 #[doc(hidden)]
-pub use money::{has_balances, news_of_run, request_name, without_requests};
+pub use money::{has_balances, news_of_run, outcome_in_run, request_name, without_requests};
 pub use protocols::protocol_title;
 pub use refusals::{misfire_sentence, refusal};
 pub use scripts::{halt, link_error, script_error, unmet};

@@ -1,16 +1,17 @@
 //! The ledger in words.
 
+use super::caption::damage::absent;
 use super::fragments::span;
 use crate::catalog::Arena;
 use crate::engine::Timeline;
 use crate::kernel::{NodeId, Span};
-use crate::ledger::{Books, Cents, Claimed, Law, Payment, PaymentId, Settlement};
-use crate::protocols::Outcome;
+use crate::ledger::{Booked, Books, Cents, Claimed, Law, Payment, PaymentId, Settlement};
 use crate::protocols::agree::event::SEES;
 use crate::protocols::card::Machine;
 use crate::protocols::lock::event::SUBMITS;
-use crate::protocols::simulation::{Health, call_name};
-use crate::words::text::fill;
+use crate::protocols::simulation::{Health, Simulation, call_name};
+use crate::protocols::{Outcome, commit};
+use crate::words::text::{fill, labelled};
 use crate::words::{Lang, Text, say};
 
 const BLOCKED: Text = Text::new("blocked for {}, then {}", "阻塞了 {}，之后{}");
@@ -34,16 +35,16 @@ pub(crate) fn headline_of_calls(
     calls: &[String],
     books: &Books,
 ) -> String {
-    headline_with(lang, arena, calls, books, &|_| None)
+    headline_with(lang, arena, calls, books, None)
 }
 
-/// Builds the headline. `blocked_for` returns how long a payment was blocked before it finished.
+/// Builds the headline. With the `run`, it also says what blocks a payment, or for how long it was blocked.
 fn headline_with(
     lang: Lang,
     arena: &Arena,
     calls: &[String],
     books: &Books,
-    blocked_for: &dyn Fn(&Payment) -> Option<Span>,
+    run: Option<&Timeline>,
 ) -> String {
     let is_any = books.payments.iter().any(is_begun);
     // With three or more payments, list only the harmed ones, which would otherwise be hard to spot.
@@ -54,8 +55,11 @@ fn headline_with(
         .iter()
         .filter(|payment| if only_bad { is_bad(payment) } else { !is_any || is_begun(payment) });
     let payments = listed.map(|payment| {
-        let (mut outcome, _) = payment_outcome(lang, arena, payment);
-        if let Some(blocked) = blocked_for(payment) {
+        let (mut outcome, _) = match run {
+            Some(run) => outcome_in_run(lang, run, payment),
+            None => payment_outcome(lang, arena, payment),
+        };
+        if let Some(blocked) = run.and_then(|run| run.blocked_for(payment)) {
             let seconds = span(lang, Span::s((blocked.as_ms() + 500) / 1_000));
             let end = if payment.times() == 0 { ABORTED.say(lang) } else { &outcome };
             outcome = fill(BLOCKED.say(lang), &[&seconds, end]);
@@ -85,9 +89,8 @@ pub fn news_of_run(
 ) -> (String, bool) {
     let (arena, world) = (run.setup().entry.arena, run.world());
     let books = world.books();
-    let summary = without_requests(lang, run, run.position(), &books).unwrap_or_else(|| {
-        headline_with(lang, arena, world.calls(), &books, &|payment| run.blocked_for(payment))
-    });
+    let summary = without_requests(lang, run, run.position(), &books)
+        .unwrap_or_else(|| headline_with(lang, arena, world.calls(), &books, Some(run)));
     let summary = match world.dialect().cost {
         Some((verb, words)) => {
             let events = run.index().events_between(1, run.position()).iter();
@@ -189,6 +192,25 @@ pub fn has_balances(run: &Timeline) -> bool {
 pub fn payment_outcome(lang: Lang, arena: &Arena, payment: &Payment) -> (String, bool) {
     let Outcome { text, is_bad } = (arena.outcome)(payment);
     (text.say(lang).replace("{times}", &payment.times().to_string()), is_bad)
+}
+
+/// Returns the [`payment_outcome`] at a run's current step, with what blocks a blocked transfer.
+pub fn outcome_in_run(lang: Lang, run: &Timeline, payment: &Payment) -> (String, bool) {
+    let (outcome, is_bad) = payment_outcome(lang, run.setup().entry.arena, payment);
+    let is_blocked = outcome == commit::BLOCKED.say(lang);
+    let obstacle = if is_blocked { obstacle(lang, run.world(), payment) } else { None };
+    (obstacle.map(|obstacle| labelled(lang, &outcome, &obstacle)).unwrap_or(outcome), is_bad)
+}
+
+/// Names what blocks a transfer: banks that are in doubt about it, or else a fault that still lasts.
+fn obstacle(lang: Lang, world: &Simulation, transfer: &Payment) -> Option<String> {
+    let claims = world.score().claims;
+    let is_in_doubt = |bank| Claimed::InDoubt.among(&claims).any(|claim| claim.lane == bank);
+    if transfer.booked(Booked::Pending).any(|booking| is_in_doubt(booking.at)) {
+        return Some(say(lang, "banks in doubt", "银行未决", &[]));
+    }
+    let cut = (!world.cuts().is_empty()).then(|| say(lang, "the network is cut", "网络中断", &[]));
+    absent(lang, world).into_iter().next().or(cut)
 }
 
 /// Formats a count as `once`, `twice`, `3 times` and so on.

@@ -186,7 +186,7 @@ impl LessonState {
             Some(_) if has_damage_of(&run, scripted) && is_order => FOUND,
             Some(_) if has_damage_of(&run, scripted) => COUNTS,
             Some(_) => OTHER,
-            None if run.is_unsettled() && has_requests(&run) => UNDECIDED,
+            None if run.lacks_a_result() && has_requests(&run) => UNDECIDED,
             None if is_healthy => HOLDS,
             None if is_order => SAFE,
             None if run.branch().log().get(stop).is_some_and(|made| self.is_too_short(made)) => {

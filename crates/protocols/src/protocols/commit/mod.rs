@@ -92,6 +92,10 @@ pub static ARENA: Arena = Arena {
     notes: NOTES,
 };
 
+/// The outcome of a transfer that is pending when its customer gives up. The books do not tell what blocks it.
+#[doc(hidden)]
+pub const BLOCKED: Text = Text::new("blocked", "阻塞");
+
 /// Describes the transfer's current outcome.
 fn outcome(transfer: &Payment) -> Outcome {
     let done = transfer.times();
@@ -99,7 +103,7 @@ fn outcome(transfer: &Payment) -> Outcome {
     let unheard = transfer.settlement == Settlement::GivenUp;
     let net: i64 = transfer.booked(Booked::Done).map(|booking| booking.amount.0).sum();
     let (text, is_bad) = match done {
-        0 if pending && unheard => (Text::new("blocked: banks in doubt", "阻塞：银行未决"), true),
+        0 if pending && unheard => (BLOCKED, true),
         0 if pending && transfer.settlement == Settlement::Declined => {
             (Text::new("not done, but a bank still waits", "未执行，但仍有银行在等待"), false)
         }

@@ -298,7 +298,7 @@ impl Sweep {
         if value > self.near && !turned.is_quiet() {
             self.endless = self.endless.min(value);
         }
-        self.unsettled.extend(turned.is_unsettled().then_some(value));
+        self.unsettled.extend(turned.lacks_a_result().then_some(value));
         let removes_the_fault = value == 0 && matches!(self.dial, Dial::Fault(..));
         if !removes_the_fault && !RunFault::missing(run, &turned).is_empty() {
             self.lacking_a_fault.push(value);

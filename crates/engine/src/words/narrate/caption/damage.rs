@@ -35,6 +35,11 @@ pub(super) fn damage(lang: Lang, run: &Timeline, is_idle: bool) -> Option<(Strin
 
 /// Lists the [`blockers`], followed by the nodes that are down or paused.
 fn obstacles(lang: Lang, world: &Simulation) -> Vec<String> {
+    [blockers(lang, world), absent(lang, world)].concat()
+}
+
+/// Lists clauses about the nodes that are down or paused.
+pub(in crate::words::narrate) fn absent(lang: Lang, world: &Simulation) -> Vec<String> {
     let away = [
         (Text::new("{} {} down", "{} 已宕机"), Health::Down),
         (Text::new("{} {} paused", "{} 已暂停"), Health::Paused),
@@ -42,7 +47,7 @@ fn obstacles(lang: Lang, world: &Simulation) -> Vec<String> {
     let away = away.map(|(words, health)| {
         said_of(lang, world, words, &|node| world.health(node) == Some(health))
     });
-    blockers(lang, world).into_iter().chain(away.into_iter().flatten()).collect()
+    away.into_iter().flatten().collect()
 }
 
 /// Fills `words` with the names of the nodes that match `is_one`. Returns `None` if no node matches.
