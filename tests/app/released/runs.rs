@@ -5,7 +5,7 @@ use faultline::words::{Lang, narrate};
 
 /// A script for each run of 10e07bce's built-in scripts: the first, the cured ones, and each `then run`. Its title is
 /// its name, and it expects the fingerprint of its end. Empty lines stand between the scripts.
-/// A later release adds the runs that are new in it.
+/// A later release adds runs that are new in it.
 const RUNS: [&str; 4] = [
     include_str!("../../data/released/10e07bc/runs.txt"),
     include_str!("../../data/released/9e5a4c9/runs.txt"),

@@ -48,7 +48,7 @@ impl RepairJob for TransferChecks {
         };
         RepairReport {
             grade: Some(answer.grade()),
-            needs_corrected_check: answer.needs_corrected_check(),
+            needs_corrected_check: answer.needs_corrected_check,
             headline: both(|lang| answer.headline(lang)),
             sentence: both(|lang| answer.sentence(lang)),
             notes: english.into_iter().zip(chinese).map(Into::into).collect(),

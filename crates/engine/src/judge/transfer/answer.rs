@@ -11,7 +11,7 @@ use crate::engine::{Script, Timeline};
 use crate::ledger::{Books, Law, PaymentId, Settlement, Verdict};
 use crate::protocols::commit::python::ids::{IdCause, IdFailure};
 use crate::protocols::commit::{SECOND, TRANSFER};
-use crate::protocols::program::transfer::{MOST_ASKS, NEXT, REFUSES};
+use crate::protocols::program::transfer::{NEXT, REFUSES};
 use crate::protocols::program::{Coverage, Program};
 
 /// A conclusion about a program, with the run that shows it.
@@ -21,6 +21,8 @@ pub struct TransferAnswer {
     pub script: Option<Script>,
     /// The run of `script`, at its last step.
     pub run: Option<Timeline>,
+    /// Whether the checks ended at a second transfer, another id or a long outage, which 0.2.0 did not try.
+    pub needs_corrected_check: bool,
 }
 
 /// The reason why the checks have ended.
@@ -49,13 +51,13 @@ pub enum Conclusion {
 
 impl From<Conclusion> for TransferAnswer {
     fn from(conclusion: Conclusion) -> TransferAnswer {
-        TransferAnswer { conclusion, script: None, run: None }
+        TransferAnswer { conclusion, script: None, run: None, needs_corrected_check: false }
     }
 }
 
 impl TransferAnswer {
     pub(super) fn with_run(conclusion: Conclusion, run: Timeline) -> TransferAnswer {
-        TransferAnswer { conclusion, script: Some(Script::of(&run, "")), run: Some(run) }
+        TransferAnswer { script: Some(Script::of(&run, "")), run: Some(run), ..conclusion.into() }
     }
 
     /// Judges a script that breaks `law`. A gap or an error in its run takes precedence, as it may cause the breach.
@@ -71,7 +73,7 @@ impl TransferAnswer {
             (_, Some(error)) => Conclusion::Error(error),
             _ => Conclusion::Breaks { law, blame: blame::of(&run, breach) },
         };
-        TransferAnswer { conclusion, script: Some(script), run: Some(run) }
+        TransferAnswer { script: Some(script), run: Some(run), ..conclusion.into() }
     }
 
     /// Judges a finished run that breaks no law. Returns `None` unless it declines a transfer for no reason.
@@ -98,13 +100,6 @@ impl TransferAnswer {
             _ => Conclusion::Ids(failure),
         }
         .into()
-    }
-
-    /// Tells whether the failure needs a second transfer, another id or a long outage, which 0.2.0 did not try.
-    pub fn needs_corrected_check(&self) -> bool {
-        let changed = self.run.iter().flat_map(|run| run.setup().settings.changed());
-        changed.into_iter().any(|setting| [NEXT.name, MOST_ASKS.name].contains(&setting.name))
-            || matches!(self.conclusion, Conclusion::Ids(_))
     }
 
     pub fn grade(&self) -> Grade {

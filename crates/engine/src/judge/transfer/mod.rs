@@ -115,6 +115,9 @@ impl TransferChecks {
             }
             CheckPart::Outage(outage) => self.outlast(outage),
         };
+        if let Some(answer) = &mut self.answer {
+            answer.needs_corrected_check = !part.is_search_of_one_transfer();
+        }
         if self.answer.is_some() || self.exploration.is_some() {
             self.parts.push_front(part);
         }

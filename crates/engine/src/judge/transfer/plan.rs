@@ -97,6 +97,10 @@ pub(super) enum CheckPart {
 }
 
 impl CheckPart {
+    pub(super) fn is_search_of_one_transfer(self) -> bool {
+        matches!(self, CheckPart::Search(search) if search.world.next == NEXT.values[0].name)
+    }
+
     pub(super) fn check(self) -> Check {
         match self {
             CheckPart::Search(search) => search.check,

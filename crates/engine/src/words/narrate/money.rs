@@ -196,8 +196,9 @@ pub fn payment_outcome(lang: Lang, arena: &Arena, payment: &Payment) -> (String,
 
 /// Returns the [`payment_outcome`] at a run's current step, with what blocks a blocked transfer.
 pub fn outcome_in_run(lang: Lang, run: &Timeline, payment: &Payment) -> (String, bool) {
-    let (outcome, is_bad) = payment_outcome(lang, run.setup().entry.arena, payment);
-    let is_blocked = outcome == commit::BLOCKED.say(lang);
+    let arena = run.setup().entry.arena;
+    let (outcome, is_bad) = payment_outcome(lang, arena, payment);
+    let is_blocked = (arena.outcome)(payment).text == commit::BLOCKED;
     let obstacle = if is_blocked { obstacle(lang, run.world(), payment) } else { None };
     (obstacle.map(|obstacle| labelled(lang, &outcome, &obstacle)).unwrap_or(outcome), is_bad)
 }
