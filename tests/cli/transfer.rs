@@ -82,13 +82,28 @@ fn an_outage_ends_just_when_the_program_gives_up() {
     assert!(
         failure_of("verdicts/backs-off-then-rolls-back").contains("line 20  south.rollback(id)")
     );
-    assert!(failure_of("reports/refunds-after-eight-tries").contains("bank-south is down for "));
+    assert!(failure_of("reports/refunds-after-eight-tries").contains("bank-south was down for "));
 }
 
 #[test]
 fn a_shared_key_names_both_ids() {
     let report = json(&run(&["explore", "tests/data/faults/reports/key-cut-short.py", "--json"]));
     assert_eq!(report["summary"], "Transfers 1 and 10 share a key.");
+}
+
+#[test]
+#[ignore = "thorough"]
+fn a_failure_in_a_series_says_what_came_before() {
+    for (name, words) in [
+        ("bad-counter-in-memory", "Your process restarted in between"),
+        (
+            "bad-leaking-pool",
+            "It returns False, and changes Alice’s balance by 0.00 and Bob’s by 0.00. A bank had refused",
+        ),
+    ] {
+        let advice = explore(name, &[])["advice"].to_string();
+        assert!(advice.contains(words), "{advice}");
+    }
 }
 
 #[test]

@@ -4,7 +4,7 @@ use faultline::catalog;
 use faultline::engine::program::{gap, last_exception};
 use faultline::engine::{Script, Timeline};
 use faultline::ledger::{Cents, Settlement};
-use faultline::protocols::commit::python::ids::{self, IdCause};
+use faultline::protocols::commit::python::series::{self, SeriesCause};
 use faultline::protocols::program::Program;
 use faultline::protocols::program::transfer::{EXAMPLES, is_transfer};
 use faultline::words::Lang;
@@ -209,12 +209,15 @@ fn a_call_succeeds_at_once_after_many_time_outs() {
 
 #[test]
 fn different_ids_must_not_share_a_key() {
-    let failure =
-        |body: &str| ids::first_failure(&Program::anew(&transfer(&format!("{body}\nreturn True"))));
+    let failure = |body: &str| {
+        series::with_many_ids(&Program::anew(&transfer(&format!("{body}\nreturn True"))))
+    };
     let shared = |key: &str| match failure(&format!("north.debit(id)\nsouth.credit({key})")) {
-        Some(ids::IdFailure {
-            id, cause: Some(IdCause::SharedKey { line: 3, owner, .. }), ..
-        }) => [owner, id],
+        Some(series::SeriesFailure {
+            transfer,
+            cause: Some(SeriesCause::SharedKey { line: 3, owner, .. }),
+            ..
+        }) => [owner, transfer.id],
         other => panic!("{key}: {other:?}"),
     };
     assert_eq!(shared("'id'"), [1, 2]);
@@ -246,12 +249,12 @@ fn a_short_hash_or_random_key_is_no_pass() {
         let body = format!(
             "import hashlib, uuid\nkey = {key}\nnorth.debit(key)\nsouth.credit(key)\nreturn True"
         );
-        ids::first_failure(&Program::anew(&transfer(&body))).and_then(|failure| failure.cause)
+        series::with_many_ids(&Program::anew(&transfer(&body))).and_then(|failure| failure.cause)
     };
     for source in ["hashlib.sha256(str(id).encode()).hexdigest()", "uuid.uuid4().hex"] {
         let short = cause(&format!("'transfer-' + {source}[:8]"));
         assert!(
-            matches!(&short, Some(IdCause::Gap { line: 4, what }) if what.contains("only 8 characters")),
+            matches!(&short, Some(SeriesCause::Gap { line: 4, what }) if what.contains("only 8 characters")),
             "{short:?}"
         );
         assert_eq!(cause(&format!("{source}[:16]")), None);
@@ -264,8 +267,8 @@ fn a_failure_with_many_ids_names_as_few_as_it_takes() {
         let body = format!(
             "log.put('n', log.get('n', 0) + 1)\nif {skips}: return True\nlog.put(str(id)[:2], 1)\n{BOOK}\nreturn True"
         );
-        let failure = ids::first_failure(&Program::anew(&transfer(&body))).expect(skips);
-        (failure.after, failure.id)
+        let failure = series::with_many_ids(&Program::anew(&transfer(&body))).expect(skips);
+        (Vec::from_iter(failure.after.iter().map(|earlier| earlier.id)), failure.transfer.id)
     };
     assert_eq!(failure("id > 500"), (vec![], 700));
     assert_eq!(failure("log.get(str(id)[:2])"), (vec![10], 107));
@@ -399,12 +402,12 @@ fn why_names_the_line_that_confuses_two_transfers() {
     assert_cause(
         "set next-transfer accepted",
         &transfer("north.debit(id)\nsouth.credit('id')\nreturn True"),
-        "Line 3 sent “credit” with the key of the other transfer, so bank-south took it for a repeat.",
+        "Line 3 sent “credit” with the key of transfer 7, so bank-south took it for a repeat.",
     );
     assert_cause(
         "set next-transfer south-refuses",
         &trying(BOOK, "north.undo(7)\nnorth.undo(id)\nreturn False"),
-        "In the other transfer, line 6 sent “undo” with this one’s key, so bank-north undid its booking.",
+        "In transfer 8, line 6 sent “undo” with the key of transfer 7, so bank-north undid that booking.",
     );
 }
 

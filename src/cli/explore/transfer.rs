@@ -101,7 +101,7 @@ pub(in crate::cli) fn transfer_verdict(answer: &TransferAnswer) -> &'static str 
         Conclusion::Passes { .. } => "holds",
         Conclusion::Breaks { .. }
         | Conclusion::Declines(_)
-        | Conclusion::Ids(_)
+        | Conclusion::Series(_)
         | Conclusion::Error(_) => "broken",
         Conclusion::Gap(_) => "cannot-tell",
         Conclusion::CutOff(_) | Conclusion::Unfinished(_) => "unfinished",

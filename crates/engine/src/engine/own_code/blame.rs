@@ -12,6 +12,7 @@ use crate::protocols::Role;
 use crate::protocols::commit::event::{
     ACKNOWLEDGES, APPLIES, DROPS, KNOWS_KEY, LOGS, PROMISES, RETURNS, UNDOES,
 };
+use crate::protocols::commit::{SECOND, TRANSFER};
 use crate::protocols::event::Verb;
 use crate::protocols::lock::event::RAISES;
 use crate::protocols::program::transfer::Operation;
@@ -32,7 +33,7 @@ pub struct Blame {
 }
 
 /// The words for one kind of mistake. In `cause`, `{0}` is the line to blame, and `{1}` the bank. `{2}` and `{3}` are the
-/// name and the line of a call to that bank.
+/// name and the line of a call to that bank. `{4}` is the damaged transfer, and `{5}` the run's other one.
 struct MistakeWords {
     note: Text,
     cause: Text,
@@ -53,11 +54,11 @@ mistakes! {
         "Line {0} sent “{2}” with another key than before, so {1} booked again"
         "第 {0} 行的“{2}”换了一个键，{1} 于是又记了一次账";
     OLD_KEY "used key" "键已用过"
-        "Line {0} sent “{2}” with the key of the other transfer, so {1} took it for a repeat"
-        "第 {0} 行的“{2}”用了另一笔转账的键，{1} 把它当成了重试";
+        "Line {0} sent “{2}” with the key of transfer {5}, so {1} took it for a repeat"
+        "第 {0} 行的“{2}”用了转账 #{5} 的键，{1} 把它当成了重试";
     UNDOES_OTHER "wrong transfer" "撤销错了转账"
-        "In the other transfer, line {0} sent “{2}” with this one’s key, so {1} undid its booking"
-        "处理另一笔转账时，第 {0} 行的“{2}”用了这笔转账的键，{1} 于是撤销了它的记账";
+        "In transfer {5}, line {0} sent “{2}” with the key of transfer {4}, so {1} undid that booking"
+        "处理转账 #{5} 时，第 {0} 行的“{2}”用了转账 #{4} 的键，{1} 于是撤销了那笔记账";
     HALF_ROLLED_BACK "undoes half" "只回滚了一半"
         "{1} committed in line {3}, but line {0} rolled the other bank back"
         "{1} 已在第 {3} 行提交，第 {0} 行却回滚了另一家银行";
@@ -318,7 +319,9 @@ impl Inquiry<'_> {
             vec![line.into(), self.run.world().names().swap_remove(bank.index()).into()];
         let mut steps = steps.to_vec();
         if let Some(call) = call {
+            let other = if self.transfer.id == TRANSFER { SECOND } else { TRANSFER };
             values.extend([call.operation.name().into(), call.line.into()]);
+            values.extend([self.transfer.id.into(), other.into()]);
             steps.extend(call.timed_out.or(call.refused));
         }
         Blame { line, note: words.note, cause: Phrase::Words(words.cause, values), steps }

@@ -9,7 +9,7 @@ use crate::engine::program::{Raised, exception, gap};
 use crate::engine::script::{Expectation, Lined};
 use crate::engine::{Script, Timeline};
 use crate::ledger::{Books, Law, PaymentId, Settlement, Verdict};
-use crate::protocols::commit::python::ids::{IdCause, IdFailure};
+use crate::protocols::commit::python::series::{SeriesCause, SeriesFailure};
 use crate::protocols::commit::{SECOND, TRANSFER};
 use crate::protocols::program::transfer::{NEXT, REFUSES};
 use crate::protocols::program::{Coverage, Program};
@@ -38,8 +38,8 @@ pub enum Conclusion {
     },
     /// The program declines this transfer, which meets no fault and no refusal.
     Declines(PaymentId),
-    /// A transfer goes wrong with other ids than those of a run.
-    Ids(IdFailure),
+    /// A transfer of a long series goes wrong.
+    Series(SeriesFailure),
     /// The program cannot be loaded, or raises an exception by accident.
     Error(Raised),
     /// The program needs something that is not simulated.
@@ -79,7 +79,9 @@ impl TransferAnswer {
     /// Judges a finished run that breaks no law. Returns `None` unless it declines a transfer for no reason.
     pub(super) fn of_decline(run: Timeline, has_fault: bool) -> Option<TransferAnswer> {
         let transfer = declined_for_no_reason(run.setup(), &run.world().books(), has_fault)?;
-        Some(TransferAnswer::with_run(Conclusion::Declines(transfer), run))
+        let title = format!("Transfer {transfer} is declined for no reason, which no law forbids");
+        let script = Some(Script::of(&run, &title));
+        Some(TransferAnswer { script, run: Some(run), ..Conclusion::Declines(transfer).into() })
     }
 
     /// Judges a script with an outage in the first transfer. Returns `None` if nothing goes wrong.
@@ -94,10 +96,10 @@ impl TransferAnswer {
         Some(TransferAnswer::of_breach(script.with_line_numbers(), law))
     }
 
-    pub(super) fn of_ids(failure: IdFailure) -> TransferAnswer {
+    pub(super) fn of_series(failure: SeriesFailure) -> TransferAnswer {
         match failure.cause {
-            Some(IdCause::Gap { line, what }) => Conclusion::Gap(Raised { line, error: what }),
-            _ => Conclusion::Ids(failure),
+            Some(SeriesCause::Gap { line, what }) => Conclusion::Gap(Raised { line, error: what }),
+            _ => Conclusion::Series(failure),
         }
         .into()
     }
@@ -107,7 +109,7 @@ impl TransferAnswer {
             Conclusion::Passes { .. } => Grade::Holds,
             Conclusion::Breaks { .. }
             | Conclusion::Declines(_)
-            | Conclusion::Ids(_)
+            | Conclusion::Series(_)
             | Conclusion::Error(_) => Grade::Broken,
             Conclusion::Gap(_) | Conclusion::CutOff(_) | Conclusion::Unfinished(_) => {
                 Grade::Undecided

@@ -7,7 +7,7 @@ use super::{Conclusion, TransferAnswer};
 use crate::engine::{Script, Timeline};
 use crate::protocols::commit::SERVICE;
 use crate::protocols::commit::event::{GETS_REFUSAL, RETURNS, TIMES_OUT};
-use crate::protocols::commit::python::ids::IdCause;
+use crate::protocols::commit::python::series::SeriesCause;
 use crate::protocols::lock::event::RAISES;
 use crate::protocols::program::Program;
 use crate::protocols::simulation::Health;
@@ -61,11 +61,11 @@ impl TransferAnswer {
                 let (_, returns) = events.rfind(|(_, event)| *event.verb == RETURNS)?;
                 Some((returns.number("line")? as u32, Text::new("declines", "拒绝转账")))
             }
-            Conclusion::Ids(failure) => match failure.cause.as_ref()? {
-                IdCause::SharedKey { line, .. } => {
+            Conclusion::Series(failure) => match failure.cause.as_ref()? {
+                SeriesCause::SharedKey { line, .. } => {
                     Some((*line, Text::new("shared key", "键重复了")))
                 }
-                IdCause::Raised { line, .. } | IdCause::Gap { line, .. } => {
+                SeriesCause::Raised { line, .. } | SeriesCause::Gap { line, .. } => {
                     Some((*line, Text::new("error", "出错")))
                 }
             },

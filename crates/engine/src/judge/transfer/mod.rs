@@ -10,6 +10,7 @@ mod cost;
 mod lines;
 mod outage;
 mod plan;
+mod series_words;
 mod words;
 
 use std::collections::VecDeque;
@@ -25,7 +26,7 @@ use crate::catalog::Setup;
 use crate::checker::{self, Statistics, Why};
 use crate::engine::explore::{Exploration, Outcome};
 use crate::engine::program::{Raised, cannot_begin_in};
-use crate::protocols::commit::python::ids;
+use crate::protocols::commit::python::series;
 use crate::protocols::program::Program;
 use answer::is_accident;
 use outage::Outage;
@@ -107,7 +108,10 @@ impl TransferChecks {
         };
         self.answer = match part {
             CheckPart::Search(search) => self.search(search),
-            CheckPart::Ids => ids::first_failure(&self.program).map(TransferAnswer::of_ids),
+            CheckPart::Ids => series::with_many_ids(&self.program).map(TransferAnswer::of_series),
+            CheckPart::Refusals => {
+                series::with_many_refusals(&self.program).map(TransferAnswer::of_series)
+            }
             CheckPart::Outages(refuses) => {
                 let outages = Outage::all(&self.setup, refuses).into_iter().rev();
                 outages.for_each(|outage| self.parts.push_front(CheckPart::Outage(outage)));

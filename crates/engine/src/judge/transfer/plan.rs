@@ -91,6 +91,8 @@ pub(super) enum CheckPart {
     Search(CheckSearch),
     /// Many ids in turn, without faults.
     Ids,
+    /// Many refused transfers in turn.
+    Refusals,
     /// All outages while this bank refuses. They are listed when their turn comes.
     Outages(&'static str),
     Outage(Outage),
@@ -105,6 +107,7 @@ impl CheckPart {
         match self {
             CheckPart::Search(search) => search.check,
             CheckPart::Ids => Check::NoFaults,
+            CheckPart::Refusals => Check::Refusal,
             CheckPart::Outages(_) | CheckPart::Outage(_) => Check::OneFault,
         }
     }
@@ -137,6 +140,7 @@ pub(super) fn parts(has_refusals: bool) -> Vec<CheckPart> {
         vec![CheckPart::Ids],
         searches(Check::Refusal, &singles[1..]),
         searches(Check::Refusal, &pairs[1..]),
+        Vec::from_iter(has_refusals.then_some(CheckPart::Refusals)),
         searches(Check::OneFault, &singles),
         singles.iter().map(|world| CheckPart::Outages(world.refuses)).collect(),
         searches(Check::OneFault, &pairs),

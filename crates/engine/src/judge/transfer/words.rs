@@ -3,7 +3,7 @@
 use super::cost::OUTAGE;
 use super::outage::{LONGEST_DAYS, MOST_TIME_OUTS};
 use super::plan::{ONE_FAULT_WINDOW, TWO_FAULTS_WINDOW};
-use super::{Conclusion, TransferAnswer, TransferCost};
+use super::{Conclusion, TransferAnswer, TransferCost, series_words};
 use crate::checker::Why;
 use crate::engine::blame::damaged;
 use crate::engine::instruction::Rule;
@@ -12,12 +12,15 @@ use crate::judge::answer::never_ran;
 use crate::judge::cannot_tell;
 use crate::kernel::Action;
 use crate::ledger::{Booked, Law, Payment, Settlement};
-use crate::protocols::commit::python::ids::{self, IdCause, IdFailure};
+use crate::protocols::commit::event::TIMES_OUT;
+use crate::protocols::commit::python::series;
 use crate::protocols::commit::{SECOND, SERVICE, TRANSFER};
 use crate::protocols::program::transfer::{MOST_ASKS, NEXT};
-use crate::text::Short;
-use crate::words::narrate::{phrase, span};
+use crate::words::narrate::{phrase, span, times};
 use crate::words::{Lang, Text, say};
+
+/// The space between two sentences.
+const SPACE: Text = Text::new(" ", "");
 
 const ONE_SEQUENCE: Text =
     Text::new("Only one sequence of random values was tried.", "随机值只试了一种序列。");
@@ -37,7 +40,7 @@ impl TransferAnswer {
             Conclusion::Declines(_) => {
                 Text::new("The next transfer is declined for no reason.", "下一笔转账被无故拒绝。")
             }
-            Conclusion::Ids(failure) => return ids_headline(lang, failure),
+            Conclusion::Series(failure) => return series_words::headline(lang, failure),
             Conclusion::Error(error) if error.line == 0 => return error.error.clone(),
             Conclusion::Error(error) => {
                 return say(
@@ -64,8 +67,8 @@ impl TransferAnswer {
             matches!(self.conclusion, Conclusion::Breaks { .. } | Conclusion::Declines(_));
         let setting =
             self.run.iter().filter(|_| is_failure).flat_map(|run| circumstances(lang, run));
-        let sentences: Vec<String> = setting.chain([self.cause(lang)]).collect();
-        sentences.join(Text::new(" ", "").say(lang))
+        let sentences: Vec<String> = [self.cause(lang)].into_iter().chain(setting).collect();
+        sentences.join(SPACE.say(lang))
     }
 
     fn cause(&self, lang: Lang) -> String {
@@ -93,7 +96,9 @@ impl TransferAnswer {
                 "If nothing fails and no bank refuses, transfer(id) must move the money and return True.",
                 "没有故障、银行也不拒绝时，transfer(id) 必须完成转账并返回 True。",
             ),
-            Conclusion::Ids(failure) => return ids_cause(lang, failure),
+            Conclusion::Series(failure) => {
+                return series_words::sentences(lang, failure).join(SPACE.say(lang));
+            }
             Conclusion::Error(_)
             | Conclusion::Gap(_)
             | Conclusion::Unfinished(Why::Stopped | Why::OutsideBounds) => return String::new(),
@@ -142,9 +147,10 @@ fn further_bounds(lang: Lang) -> [String; 2] {
     );
     let transfers = say(
         lang,
-        "With at most one fault, a second transfer follows the first. Without faults, {} ids of 1 to 19 digits run in turn.",
-        "至多一次故障时，第一笔转账之后还会有第二笔。无故障时，还会依次尝试 {} 个 1 到 19 位的 id。",
-        &[&ids::COUNT.to_string()],
+        "With at most one fault, a second transfer follows the first. Without faults, {} ids of 1 to 19 digits run in turn, \
+         with one restart. A bank that refuses does so up to {} times in a row.",
+        "至多一次故障时，第一笔转账之后还会有第二笔。无故障时，还会依次尝试 {} 个 1 到 19 位的 id，中间重启一次。会拒绝的银行最多连续拒绝 {} 笔。",
+        &[&series::ID_COUNT.to_string(), &series::IN_A_ROW.to_string()],
     );
     [outages, transfers]
 }
@@ -189,52 +195,6 @@ impl TransferCost {
     }
 }
 
-fn ids_headline(lang: Lang, IdFailure { id, after, cause }: &IdFailure) -> String {
-    let (text, other) = match (cause, &after[..]) {
-        (Some(IdCause::SharedKey { owner, .. }), _) => (
-            Text::new("Transfers {1} and {0} share a key.", "转账 #{1} 和 #{0} 用了同一个键。"),
-            *owner,
-        ),
-        (_, []) => (Text::new("Transfer {0} goes wrong.", "转账 #{0} 出错了。"), 0),
-        (_, [earlier]) => (
-            Text::new(
-                "Transfer {0} goes wrong after transfer {1}.",
-                "转账 #{1} 之后，转账 #{0} 出错了。",
-            ),
-            *earlier,
-        ),
-        (_, all) => (
-            Text::new(
-                "Transfer {0} goes wrong after {1} others.",
-                "前 {1} 笔转账之后，转账 #{0} 出错了。",
-            ),
-            all.len() as i64,
-        ),
-    };
-    say(lang, text.en, text.zh, &[&id.to_string(), &other.to_string()])
-}
-
-fn ids_cause(lang: Lang, failure: &IdFailure) -> String {
-    match &failure.cause {
-        Some(IdCause::SharedKey { line, key, .. }) => say(
-            lang,
-            "Line {} sends the key “{}” for both, so the bank takes the second for a repeat, and books nothing.",
-            "第 {} 行给两笔转账发的键都是“{}”，银行把第二笔当成重试，不再记账。",
-            &[&line.to_string(), &Short(key).to_string()],
-        ),
-        Some(IdCause::Raised { line, error: what } | IdCause::Gap { line, what }) => {
-            say(lang, "Line {}: {}", "第 {} 行：{}", &[&line.to_string(), what])
-        }
-        None => say(
-            lang,
-            "It meets no fault and no refusal, so each bank must book it once, and it must return True. \
-             Check what your variables and log keys keep of an id.",
-            "它没有遇到故障，也没有被拒绝，所以两家银行必须各记一次账，并返回 True。请检查变量和日志的键是否保留了完整的 id。",
-            &[],
-        ),
-    }
-}
-
 /// Names what a failing run needs that its lines do not show: a long outage, or a second transfer.
 fn circumstances(lang: Lang, run: &Timeline) -> Vec<String> {
     let (changed, mut sentences) = (run.setup().settings.changed(), Vec::new());
@@ -246,18 +206,20 @@ fn circumstances(lang: Lang, run: &Timeline) -> Vec<String> {
         && *node != SERVICE
     {
         let bank = &run.world().names()[node.index()];
+        let time_outs = run.index().events().iter().filter(|(_, event)| *event.verb == TIMES_OUT);
+        let times = times(lang, time_outs.count() as u32);
         sentences.push(say(
             lang,
-            "{} is down for {}.",
-            "{} 宕机了 {}。",
-            &[bank, &span(lang, *lasts)],
+            "{} was down for {}, and your code timed out {}.",
+            "{} 宕机了 {}，你的代码超时了{}。",
+            &[bank, &span(lang, *lasts), &times],
         ));
     }
     if has(NEXT.name) {
         sentences.push(say(
             lang,
-            "Transfer 8 follows transfer 7, and meets its variables, log and keys.",
-            "转账 #8 紧随转账 #7，会遇到它留下的变量、日志和键。",
+            "Transfer 8 came after transfer 7: check what that left in your variables and log.",
+            "转账 #8 在转账 #7 之后执行：请检查前一笔在变量和日志里留下了什么。",
             &[],
         ));
     }

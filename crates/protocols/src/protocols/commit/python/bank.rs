@@ -115,14 +115,12 @@ impl KeyedBank {
             (known.map(|record| record.state), known.map_or(transfer, |record| record.owner));
         let accepts = !self.refuses.contains(&transfer.0) && self.covers_one_more(cx.me(), &keys);
         let (new, verb) = KeyState::after(old, operation, accepts);
-        // A refusal is final, also if the next transfer sends that key again.
-        let keeps_refusal =
-            self.has_next_transfer && operation.is_first_step() && key.is_some() && old.is_none();
-        let stored = new.or(keeps_refusal.then_some(KeyState::Refused));
-        if let Some(state) = stored
-            && stored != old
-        {
-            keys.set(key, state, owner);
+        match new {
+            Some(state) => keys.set(key, state, owner),
+            None if self.has_next_transfer => keys.keep_refusal(operation, key, owner),
+            None => {}
+        }
+        if keys != *cx.disk() {
             cx.save(keys);
         }
         if owner != transfer && operation.is_first_step() {

@@ -88,6 +88,18 @@ impl Keys {
         }
     }
 
+    /// Stores that a new key was refused. So the refusal stays final, even if the next transfer sends that key again.
+    pub(super) fn keep_refusal(
+        &mut self,
+        operation: Operation,
+        key: Option<&String>,
+        owner: ServedTransfer,
+    ) {
+        if operation.is_first_step() && key.is_some() && self.find(key).is_none() {
+            self.set(key, KeyState::Refused, owner);
+        }
+    }
+
     pub(super) fn count(&self, counts: impl Fn(KeyState) -> bool) -> usize {
         self.0.iter().filter(|record| counts(record.state)).count()
     }

@@ -10,9 +10,10 @@
 //! Two transfers or attempts at once, an auditor, clocks, and a Bob who spends the money before it is taken back.
 
 mod bank;
+mod direct;
 mod gateway;
-pub mod ids;
 mod keys;
+pub mod series;
 mod service;
 mod wire;
 

@@ -216,7 +216,11 @@ impl TransferService {
                     return Ok(());
                 }
                 (need @ (Need::Unique | Need::Random), _) => {
-                    memory.drawn = memory.drawn.wrapping_add(1);
+                    // Jitter keeps its value in a long outage: the interpreter is much faster if replies repeat.
+                    let has_timed_out = !memory.banks.is_current(memory.banks.ticket());
+                    if !(self.meets_long_outages && has_timed_out && *need == Need::Random) {
+                        memory.drawn = memory.drawn.wrapping_add(1);
+                    }
                     // The count wraps, so the second transfer needs values of its own.
                     let series = if memory.transfer.0 == TRANSFER { 0 } else { 0x80 };
                     transfer::draw(need, [cx.disk().starts as u8 ^ series, memory.drawn])
