@@ -4,7 +4,7 @@ use faultline::catalog;
 use faultline::engine::program::{gap, last_exception};
 use faultline::engine::{Script, Timeline};
 use faultline::ledger::{Cents, Settlement};
-use faultline::protocols::commit::python::series::{self, SeriesCause};
+use faultline::protocols::commit::series::{self, SeriesCause};
 use faultline::protocols::program::Program;
 use faultline::protocols::program::transfer::{EXAMPLES, is_transfer};
 use faultline::words::Lang;

@@ -69,5 +69,5 @@ fn a_progress_file_adds_its_lesson_its_tick_and_its_draft() {
             .flat_map(|work| ["level", "draft", "solved", "hints"].map(|field| work[field].clone()))
             .collect()
     };
-    assert_eq!(kept(&saved(&page, "progress")["repairs"]), kept(&then["repairs"]));
+    assert_eq!(kept(&saved(&page, "progress")["coursework"]["repairs"]), kept(&then["repairs"]));
 }

@@ -9,7 +9,7 @@ use crate::engine::program::{Raised, exception, gap};
 use crate::engine::script::{Expectation, Lined};
 use crate::engine::{Script, Timeline};
 use crate::ledger::{Books, Law, PaymentId, Settlement, Verdict};
-use crate::protocols::commit::python::series::{SeriesCause, SeriesFailure};
+use crate::protocols::commit::series::{SeriesCause, SeriesFailure};
 use crate::protocols::commit::{SECOND, TRANSFER};
 use crate::protocols::program::transfer::{NEXT, REFUSES};
 use crate::protocols::program::{Coverage, Program};

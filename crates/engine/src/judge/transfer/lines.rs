@@ -7,7 +7,7 @@ use super::{Conclusion, TransferAnswer};
 use crate::engine::{Script, Timeline};
 use crate::protocols::commit::SERVICE;
 use crate::protocols::commit::event::{GETS_REFUSAL, RETURNS, TIMES_OUT};
-use crate::protocols::commit::python::series::SeriesCause;
+use crate::protocols::commit::series::SeriesCause;
 use crate::protocols::lock::event::RAISES;
 use crate::protocols::program::Program;
 use crate::protocols::simulation::Health;

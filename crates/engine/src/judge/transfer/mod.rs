@@ -26,7 +26,7 @@ use crate::catalog::Setup;
 use crate::checker::{self, Statistics, Why};
 use crate::engine::explore::{Exploration, Outcome};
 use crate::engine::program::{Raised, cannot_begin_in};
-use crate::protocols::commit::python::series;
+use crate::protocols::commit::series;
 use crate::protocols::program::Program;
 use answer::is_accident;
 use outage::Outage;

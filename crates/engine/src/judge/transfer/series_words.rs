@@ -2,7 +2,7 @@
 
 use crate::ledger::Cents;
 use crate::protocols::commit::AMOUNT;
-use crate::protocols::commit::python::series::{SeriesCause, SeriesFailure};
+use crate::protocols::commit::series::{SeriesCause, SeriesFailure};
 use crate::text::Short;
 use crate::words::text::fill;
 use crate::words::{Lang, Text, say};

@@ -28,8 +28,7 @@ pub mod outbox;
 pub mod paxos_commit;
 pub mod percolator;
 pub(super) mod playground;
-#[doc(hidden)]
-pub mod python;
+mod python;
 mod remedies;
 pub mod saga;
 pub mod seata_at;
@@ -54,6 +53,8 @@ use crate::text::Text;
 
 use audit::Auditor;
 pub use laws::{ALL_LAWS, ISOLATED, LAWS};
+#[doc(hidden)]
+pub use python::{program_situation, series};
 pub use words::WORKLOAD;
 
 protocols! {
