@@ -1,11 +1,35 @@
-//! Two checks that know nothing of protocols or money.
+//! A model checker: searches everything that a system can do, within bounds.
 //!
-//! [`checker`] searches every state of a model, within bounds. [`linearizability`] judges a recorded history of
-//! concurrent operations.
+//! It knows nothing of networks or money; what it searches is a [`Model`], written by hand or made
+//! from a world.
+//!
+//! ```
+//! use faultline_checker::checker::{Checker, specs::TwoPhase};
+//!
+//! let report = Checker::new(TwoPhase::new(3)).run();
+//! assert!(report.holds());
+//! assert_eq!((report.statistics.distinct, report.statistics.generated), (288, 1_146));
+//! ```
 
-use faultline_kernel::kernel;
+mod bounds;
+mod breadth_first;
+mod cycle;
+mod depth_first;
+mod judge;
+mod liveness;
+mod memory;
+pub mod model;
+mod outcome;
+mod path;
+mod search;
+mod sleep_sets;
+pub mod specs;
+mod successors;
+mod table;
 
-pub mod checker;
-pub mod linearizability;
-#[doc(hidden)]
-pub mod parallel;
+pub use crate::parallel::all_threads;
+pub use bounds::Bounds;
+pub use model::{Expectation, Model, Property};
+pub use outcome::{Counterexample, Finding, Outcome, Report, Statistics, Verdict, Why};
+pub use path::Path;
+pub use search::{Checker, Search, Strategy};

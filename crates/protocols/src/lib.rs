@@ -1,12 +1,186 @@
-//! The protocols, and the laws that they must keep.
-//!
-//! [`protocols`] has a folder for each arena, such as locks or commits. A protocol is a few actors that do no I/O.
-//! Each actor reports its part of the [`ledger`]'s score, which the laws judge.
+//! The protocols, and the types with which they describe their state for display.
 
-use faultline_kernel::{kernel, ran, rule, services, sorted, text};
-use {faultline_python as python, faultline_sql as sql};
-
+pub mod actor;
+pub mod agree;
+mod assumption;
+pub mod cache;
+pub mod call;
+pub mod card;
+pub mod checkout;
+pub mod commit;
+pub(crate) mod connection;
 #[doc(hidden)]
-pub mod glossary;
-pub mod ledger;
-pub mod protocols;
+pub mod damage;
+#[doc(hidden)]
+pub mod descriptor;
+#[doc(hidden)]
+pub mod dialect;
+mod entry;
+pub mod event;
+#[doc(hidden)]
+pub mod fault;
+pub mod gateway;
+pub mod lock;
+mod never;
+#[doc(hidden)]
+pub mod playground;
+pub mod program;
+pub mod queue;
+#[doc(hidden)]
+pub mod quorum;
+#[doc(hidden)]
+pub mod remark;
+pub mod settings;
+pub mod simulation;
+#[doc(hidden)]
+pub mod timeouts;
+pub mod trial;
+pub mod wallet;
+#[doc(hidden)]
+pub mod waste;
+#[doc(hidden)]
+pub mod weakness;
+pub mod wording;
+
+pub use entry::{Arena, Entry, Name, Notes, Outcome};
+pub use never::Never;
+
+use crate::ledger::Cents;
+use crate::text::Text;
+use wording::Phrase;
+
+/// All arenas. A new arena needs a folder, a line here, and a line each in `DESCRIPTORS`, `STORIES` and `PLAYGROUNDS`.
+pub static ARENAS: &[&Arena] = &[
+    &lock::ARENA,
+    &commit::ARENA,
+    &queue::ARENA,
+    &agree::ARENA,
+    &cache::ARENA,
+    &wallet::ARENA,
+    &checkout::ARENA,
+];
+
+/// The protocols' descriptors, by arena and module.
+static DESCRIPTORS: &[(&Arena, &[&[descriptor::Descriptor]])] = &[
+    (&lock::ARENA, lock::DESCRIPTORS),
+    (&commit::ARENA, commit::DESCRIPTORS),
+    (&queue::ARENA, queue::DESCRIPTORS),
+    (&agree::ARENA, agree::DESCRIPTORS),
+    (&cache::ARENA, cache::DESCRIPTORS),
+    (&wallet::ARENA, wallet::DESCRIPTORS),
+    (&checkout::ARENA, checkout::DESCRIPTORS),
+];
+
+/// The protocols' stories, by arena and module. Only the page reads them. As a field of the descriptors, they would
+/// also be linked into the web worker.
+static STORIES: &[&[&[&str]]] = &[
+    lock::STORIES,
+    commit::STORIES,
+    queue::STORIES,
+    agree::STORIES,
+    cache::STORIES,
+    wallet::STORIES,
+    checkout::STORIES,
+];
+
+/// The playground of each arena.
+#[doc(hidden)]
+pub static PLAYGROUNDS: &[&playground::Playground] = &[
+    &lock::playground::PLAYGROUND,
+    &wallet::playground::PLAYGROUND,
+    &checkout::playground::PLAYGROUND,
+    &commit::playground::PLAYGROUND,
+    &agree::playground::PLAYGROUND,
+    &queue::playground::PLAYGROUND,
+    &cache::playground::PLAYGROUND,
+];
+
+/// A line of a node's memory or disk.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Row {
+    pub label: Phrase,
+    pub value: Phrase,
+}
+
+impl Row {
+    pub fn new(label: impl Into<Phrase>, value: impl Into<Phrase>) -> Row {
+        Row { label: label.into(), value: value.into() }
+    }
+
+    /// Creates a row with a numbered label, such as `charge 1`.
+    pub fn nth(label: Text, nth: impl Into<Phrase>, value: impl Into<Phrase>) -> Row {
+        Row::new(label.with([nth.into()]), value)
+    }
+
+    /// Creates a row with a customer's balance.
+    pub fn account(owner: impl Into<Phrase>, balance: Cents) -> Row {
+        Row::nth(Text::new("account of {}", "{} 的账户"), owner, balance)
+    }
+}
+
+/// A summary of a node's state, as text.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Glance {
+    /// A status of one or two words for the node's lane, such as `idle` or `working on 42`.
+    pub badge: Option<Phrase>,
+    /// Whether the node has unfinished work.
+    pub busy: bool,
+    /// The state in memory, which a crash destroys.
+    pub memory: Vec<Row>,
+    /// The state on disk.
+    pub disk: Vec<Row>,
+    /// The node's mapping of keys to nodes, and the alternatives to that mapping.
+    pub rings: Vec<HashRing>,
+}
+
+impl Glance {
+    pub fn of(
+        memory: impl IntoIterator<Item = Row>,
+        disk: impl IntoIterator<Item = Row>,
+    ) -> Glance {
+        let (memory, disk) = (memory.into_iter().collect(), disk.into_iter().collect());
+        Glance { memory, disk, ..Glance::default() }
+    }
+
+    /// Sets the badge to `what`, and marks the node as busy if `what` is `Some`.
+    pub fn busy_with(self, what: Option<impl Into<Phrase>>) -> Glance {
+        Glance { busy: what.is_some(), badge: what.map(Into::into), ..self }
+    }
+}
+
+/// A hash ring with 2³² positions and its keys, for display.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct HashRing {
+    /// The name of the method that assigns keys to nodes.
+    pub title: Text,
+    pub nodes: Vec<String>,
+    /// The length and the owning node of each arc, from position 0. Empty if a key's position does not decide its node.
+    pub parts: Vec<(u32, u8)>,
+    pub keys: Vec<HashedKey>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct HashedKey {
+    pub name: String,
+    pub place: u32,
+    pub node: u8,
+    /// The node that would own the key if the last node joined or left.
+    pub otherwise: u8,
+}
+
+/// A node's purpose in its arena.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Role {
+    /// A node that accepts the customer's requests and forwards them.
+    Gateway,
+    /// One of several nodes that do the same work, so that one can take over from another.
+    Worker,
+    /// A server that belongs to the protocol under test.
+    Server,
+    /// A node that keeps accounts.
+    Bank,
+    /// A node that keeps a copy of the ledger. A majority of replicas can continue without the others.
+    Replica,
+    /// A node that stores votes. A majority of acceptors can continue without the others.
+    Acceptor,
+}
