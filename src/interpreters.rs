@@ -1,14 +1,13 @@
 //! Passes work to the interpreters and to the parser of SQL, which are programs of their own in a browser.
 
+use faultline_engine::words::Lang;
+use faultline_protocols::program::{self, LuaServer, connect_lua_runner};
+use faultline_protocols::wallet::{self, Marked};
+use faultline_python::call::write_request;
+use faultline_python::{Paused, Reply};
 use js_sys::{Function, Reflect, Uint8Array};
 use wasm_bindgen::closure::ScopedClosure;
 use wasm_bindgen::{JsCast, JsValue};
-
-use crate::protocols::program::{self, LuaServer, connect_lua_runner};
-use crate::protocols::wallet::{self, Marked};
-use crate::python::call::write_request;
-use crate::python::{Paused, Reply};
-use crate::words::Lang;
 
 /// The names of the interpreters' global JavaScript functions.
 pub const PYTHON: &str = "runPython";

@@ -68,7 +68,7 @@
   const importsOfGlue = __wbg_get_imports;
   __wbg_get_imports = () => ({ ...importsOfGlue(), [RELEASE]: new Proxy({}, { get: (_, slot) => placeholder(Number(slot)) }) });
 
-  // src/page/view/texts.rs calls this.
+  // src/page/shell/view/texts.rs calls this.
   globalThis.faultlineSecondPart = async () => isLoaded || (loading ??= load());
   // A link or a saved session needs both parts, so they load side by side. See skeleton.js.
   if (isPage && document.documentElement.dataset.opens) compile();

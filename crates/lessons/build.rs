@@ -8,9 +8,9 @@ use std::{env, fs, io};
 
 const SCRIPTS: &str = "src/scripts";
 /// The folder that is searched for listings, as each is stored beside its protocol.
-const PROTOCOLS: &str = "../protocols/src/protocols";
+const PROTOCOLS: &str = "../protocols/src";
 const GLOSSARY: &str = "../protocols/src/glossary";
-const LEVELS: &str = "src/lessons/levels/levels.txt";
+const LEVELS: &str = "src/levels/levels.txt";
 /// The only lesson that is compiled into the page. The others are loaded from `lessons.txt`.
 const FIRST_LESSON: &str = "the-lock-that-expired";
 /// The listing of `FIRST_LESSON`, and the files that it includes.
@@ -44,7 +44,7 @@ fn main() -> io::Result<()> {
     fs::write(out.join("scripts.rs"), format!("&[\n{list}]"))
 }
 
-/// Joins scripts, listings, levels and the glossary, each after a form feed and its name. `src/page/view/texts.rs` loads them.
+/// Joins scripts, listings, levels and the glossary, each after a form feed and its name. `src/page/shell/view/texts.rs` loads them.
 fn loaded_later() -> io::Result<String> {
     let mut all = String::new();
     for (name, text) in scripts_of_page()? {

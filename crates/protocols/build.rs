@@ -1,5 +1,8 @@
 //! Generates the protocols' `NOTES` from the glossary, and the list of the Wallet arena's SQL files.
 
+// For `text` below.
+extern crate self as faultline_kernel;
+
 #[allow(dead_code, unreachable_pub, reason = "the library uses the rest")]
 #[path = "src/glossary/format.rs"]
 mod glossary;
@@ -69,7 +72,7 @@ fn write_glossary(out: &Path, is_loaded_later: bool) -> io::Result<()> {
 /// Generates the list of the Wallet arena's SQL files, each with its parsed form from `parsed.txt`, so that the page
 /// can run them without the parser. A test in `wallet/source.rs` keeps `parsed.txt` up to date.
 fn recipes() -> io::Result<String> {
-    const FOLDER: &str = "src/protocols/wallet/recipes";
+    const FOLDER: &str = "src/wallet/recipes";
     println!("cargo::rerun-if-changed={FOLDER}");
     let parsed = fs::read_to_string(Path::new(FOLDER).join("parsed.txt"))?;
     let parsed: BTreeMap<_, _> = parsed.lines().filter_map(|line| line.split_once(' ')).collect();

@@ -4,17 +4,17 @@ use std::io::{self, Write};
 use std::path::Path;
 
 use clap::Args;
+use faultline_engine::Timeline;
+use faultline_engine::catalog::{self, Setup};
+use faultline_engine::script::nearest;
+use faultline_engine::words::{Lang, narrate};
+use faultline_lessons::listings::{Line, Listing, Listings};
+use faultline_lessons::scripts::BUILT_IN;
 use serde_json::{Map, Value, json};
 
 use super::explore::entry_of;
 use super::source::{Source, refusal, set_all};
 use super::{guess, language, write_json};
-use crate::catalog::{self, Setup};
-use crate::engine::Timeline;
-use crate::engine::script::nearest;
-use crate::listings::{Line, Listing, Listings};
-use crate::scripts::BUILT_IN;
-use crate::words::{Lang, narrate};
 
 #[derive(Args)]
 pub(super) struct CodeArgs {

@@ -3,16 +3,17 @@
 use std::io::{self, Write};
 
 use clap::Args;
+use faultline_engine::catalog::Setup;
+use faultline_engine::explain::compare::{Alike, Comparison, Row, Side};
+use faultline_engine::replay::{self, interference};
+use faultline_engine::script::Vocabulary;
+use faultline_engine::words::{self, Lang, narrate};
+use faultline_engine::{RunFault, Timeline};
+use faultline_kernel::Action;
 use serde::Serialize;
 
 use super::source::{Changes, Source, play};
 use super::{Outcome, language, write_json};
-use crate::catalog::Setup;
-use crate::engine::compare::{Alike, Comparison, Row, Side};
-use crate::engine::script::Vocabulary;
-use crate::engine::{RunFault, Timeline, interference, replay};
-use crate::kernel::Action;
-use crate::words::{self, Lang, narrate};
 
 /// The width of a column, in characters.
 const WIDTH: usize = 64;

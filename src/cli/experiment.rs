@@ -9,17 +9,17 @@ use std::time::Instant;
 
 use clap::Args;
 use clap::builder::PossibleValuesParser;
+use faultline_checker::parallel;
+use faultline_engine::catalog::{ARENAS, Arena};
+use faultline_engine::experiments::CHANCES;
+use faultline_engine::measure::costs::{self, PaymentCost};
+use faultline_engine::measure::experiment::{Experiment, Measured};
+use faultline_engine::words::explore::with_commas;
+use faultline_engine::words::{Lang, experiment as say};
 use serde::Serialize;
 
 use super::progress::ProgressLine;
 use super::{complain, counted, interrupt, language, write_json};
-use crate::catalog::{ARENAS, Arena};
-use crate::engine::costs::{self, PaymentCost};
-use crate::engine::experiment::{Experiment, Measured};
-use crate::experiments::CHANCES;
-use crate::parallel;
-use crate::words::explore::with_commas;
-use crate::words::{Lang, experiment as say};
 
 /// The names of the cost experiments: `costs-` followed by an arena's name.
 const COSTS: [&str; 5] =

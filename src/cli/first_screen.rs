@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use clap::Args;
 
-use crate::page::first_screen::screens;
+use crate::page::shell::first_screen::screens;
 
 /// The tag in `index.html` after which the first screen is inserted.
 const PLACE: &str = "<div id=\"page\" class=\"skeleton\">";

@@ -3,16 +3,16 @@
 use std::io::{self, Write};
 use std::time::Instant;
 
+use faultline_engine::Script;
+use faultline_engine::fix::{Grade, Ruling, Trial};
+use faultline_engine::script::{Fix, FixIt};
+use faultline_engine::words::{Lang, fix as words};
+use faultline_lessons::listings;
 use serde::Serialize;
 
 use super::progress::ProgressLine;
 use super::source::Source;
 use super::{Outcome, complain, interrupt, write_json};
-use crate::engine::Script;
-use crate::engine::fix::{Grade, Ruling, Trial};
-use crate::engine::script::{Fix, FixIt};
-use crate::words::{Lang, fix as words};
-use crate::{lessons, listings};
 
 #[derive(Serialize)]
 pub(super) struct FixesReport {
@@ -50,8 +50,10 @@ impl FixesReport {
     pub(super) fn of(source: &Source, harder: bool, lang: Lang) -> Result<FixesReport, String> {
         let (script, fix_it) = (&source.written, source.fix_it()?);
         super::source::play(script)?;
-        for remains in
-            fix_it.remains.iter().filter(|remains| lessons::find(&remains.lesson).is_none())
+        for remains in fix_it
+            .remains
+            .iter()
+            .filter(|remains| faultline_lessons::find(&remains.lesson).is_none())
         {
             complain(&format!(
                 "'remains {}' names no lesson; `faultline list PROTOCOL` has their names",

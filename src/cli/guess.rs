@@ -1,10 +1,11 @@
 //! Guesses what an unknown name of a script or protocol was meant to be.
 
-use crate::catalog::{self, Entry};
-use crate::engine::script::nearest;
-use crate::page::find::find;
-use crate::scripts::BUILT_IN;
-use crate::words::Lang;
+use faultline_engine::catalog::{self, Entry};
+use faultline_engine::script::nearest;
+use faultline_engine::words::Lang;
+use faultline_lessons::scripts::BUILT_IN;
+
+use crate::page::places::learn::find::find;
 
 /// Returns a protocol's name on the command line: `lock/redis`.
 pub(super) fn path(entry: &Entry) -> String {

@@ -4,13 +4,13 @@ use std::io::{self, Write};
 
 use clap::Args;
 use clap::builder::{PossibleValue, PossibleValuesParser};
+use faultline_engine::catalog::{self, ARENAS, Entry, Setup};
+use faultline_engine::words::Lang;
+use faultline_engine::words::narrate::protocol_title;
+use faultline_protocols::settings::{Quantity, Range, Switch};
 use serde::Serialize;
 
 use super::{guess, is_for_a_person, write_json};
-use crate::catalog::{self, ARENAS, Entry, Setup};
-use crate::protocols::settings::{Quantity, Range, Switch};
-use crate::words::Lang;
-use crate::words::narrate::protocol_title;
 
 #[derive(Args)]
 pub(super) struct ListArgs {

@@ -27,8 +27,6 @@ mod trials;
 mod weak_spots;
 mod why;
 
-pub use linearizable::{Judged, LinearizabilityReport, OperationReport, Pairs};
-
 use std::io::{self, BufWriter, IsTerminal, Write};
 use std::net::{Ipv4Addr, TcpListener};
 use std::path::PathBuf;
@@ -37,11 +35,12 @@ use std::process::ExitCode;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{CommandFactory, Parser, Subcommand};
 use clap_complete::Shell;
+use faultline_engine::catalog::ARENAS;
+use faultline_engine::words::Lang;
+use faultline_engine::words::explore::with_commas;
 use serde::Serialize;
 
-use crate::catalog::ARENAS;
-use crate::words::Lang;
-use crate::words::explore::with_commas;
+pub use linearizable::{Judged, LinearizabilityReport, OperationReport, Pairs};
 
 const EXIT_CODES: &str = "\
 Exit codes:

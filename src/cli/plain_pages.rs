@@ -5,7 +5,7 @@ use std::{fs, io};
 
 use clap::Args;
 
-use crate::page::plain::{MARK, files};
+use crate::page::places::learn::plain::{MARK, files};
 
 #[derive(Args)]
 pub(super) struct PlainPages {

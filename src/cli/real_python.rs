@@ -5,15 +5,15 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use clap::Args;
+use faultline_engine::explain::why::why;
+use faultline_engine::script::{Script, judge};
+use faultline_protocols::ledger::Verdict;
+use faultline_protocols::program::recording::Recording;
+use faultline_protocols::program::{Lines, Program, RealPython, use_real_python};
+use faultline_python::cpython::CPython;
+use faultline_python::{Call, Data, Paused, Reply};
 
 use super::source;
-use crate::engine::script::{Script, judge};
-use crate::engine::why::why;
-use crate::ledger::Verdict;
-use crate::protocols::program::recording::Recording;
-use crate::protocols::program::{Lines, Program, RealPython, use_real_python};
-use crate::python::cpython::CPython;
-use crate::python::{Call, Data, Paused, Reply};
 
 #[derive(Args)]
 pub(super) struct PythonOption {

@@ -3,18 +3,17 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use serde::{Serialize, Serializer};
-
-use crate::engine::script::{
+use faultline_engine::run::undone::Undone;
+use faultline_engine::script::{
     Expectation, LawReport, Lined, Performance, Script, Vocabulary, judge,
 };
-use crate::engine::undone::Undone;
-use crate::engine::{By, Misfire, Timeline};
-use crate::kernel::{Action, Fate, NodeId, Seed};
-use crate::ledger::{Law, PaymentId, Verdict};
-use crate::lessons::{Lesson, LessonState};
-use crate::protocols::simulation::{Event, StepRecord, call_name};
-use crate::words::{Lang, anomaly, narrate};
+use faultline_engine::words::{Lang, anomaly, narrate};
+use faultline_engine::{By, Misfire, Timeline};
+use faultline_kernel::{Action, Fate, NodeId, Seed};
+use faultline_lessons::{Lesson, LessonState};
+use faultline_protocols::ledger::{Law, PaymentId, Verdict};
+use faultline_protocols::simulation::{Event, StepRecord, call_name};
+use serde::{Serialize, Serializer};
 
 #[derive(Serialize)]
 pub(super) struct RunReport<'r> {

@@ -3,17 +3,17 @@
 use std::io::{self, Write};
 
 use clap::Args;
+use faultline_engine::own_code::program::last_exception;
+use faultline_engine::script::{LawReport, Performance, Script, judge};
+use faultline_engine::words::{Lang, narrate};
+use faultline_protocols::ledger::Verdict;
 
 use super::fixes::FixesReport;
 use super::real_python::PythonOption;
 use super::report::RunReport;
 use super::source::{Changes, Source, complain_of, refusal};
 use super::{Outcome, complain, is_for_a_person, language, text, write_json};
-use crate::engine::program::last_exception;
-use crate::engine::script::{LawReport, Performance, Script, judge};
-use crate::ledger::Verdict;
-use crate::page::picture;
-use crate::words::{Lang, narrate};
+use crate::page::player::picture;
 
 #[derive(Args)]
 pub(super) struct RunArgs {

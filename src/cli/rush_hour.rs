@@ -4,16 +4,16 @@ use std::io::{self, Write};
 use std::sync::OnceLock;
 
 use clap::Args;
+use faultline_checker::parallel;
+use faultline_engine::catalog::{self, Setup};
+use faultline_engine::measure::rush::{Counts, Dot, DotKind, RushHour, RushRow};
+use faultline_engine::words::{Lang, narrate, rush as words};
+use faultline_engine::{Script, Timeline};
+use faultline_kernel::Span;
 use serde::Serialize;
 
 use super::source::Source;
 use super::{Outcome, language, write_json};
-use crate::catalog::{self, Setup};
-use crate::engine::rush::{Counts, Dot, DotKind, RushHour, RushRow};
-use crate::engine::{Script, Timeline};
-use crate::kernel::Span;
-use crate::parallel;
-use crate::words::{Lang, narrate, rush as words};
 
 #[derive(Args)]
 pub(super) struct RushArgs {

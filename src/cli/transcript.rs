@@ -2,10 +2,9 @@
 //!
 //! A line has text in one column only, and results are comments. So whole lines can be pasted into a session.
 
+use faultline_protocols::wallet::transcript::{Passage, Told};
+use faultline_sql::spelling::split;
 use serde::Serialize;
-
-use crate::protocols::wallet::transcript::{Passage, Told};
-use crate::services::sql::spelling::split;
 
 /// The width of all columns together, unless their heads need more.
 const WIDTH: usize = 116;

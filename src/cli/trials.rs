@@ -4,14 +4,14 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use clap::Args;
+use faultline_engine::catalog::ARENAS;
+use faultline_engine::measure::costs::{Cost, LockCost};
+use faultline_engine::measure::trials::{Candidate, candidates, comparable};
+use faultline_engine::words::{self, Lang, Text};
+use faultline_protocols::trial::{Column, Measure, Trial};
 use serde::Serialize;
 
 use super::{language, write_json};
-use crate::catalog::ARENAS;
-use crate::engine::costs::{Cost, LockCost};
-use crate::engine::trials::{Candidate, candidates, comparable};
-use crate::protocols::trial::{Column, Measure, Trial};
-use crate::words::{self, Lang, Text};
 
 const ONE_MOMENT: Text = Text::new(
     "Each fault strikes at one fixed moment, so a good outcome is no proof. `weak-spots` tries every step.",

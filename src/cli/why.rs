@@ -3,6 +3,16 @@
 use std::io::{self, Write};
 
 use clap::Args;
+use faultline_engine::explain::why::{self, Account, Part};
+use faultline_engine::judge::transfer::TransferChecks;
+use faultline_engine::script::judge;
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{self, Lang, Text, transcript};
+use faultline_engine::{Script, Timeline};
+use faultline_pictures::explanation::Explanation;
+use faultline_protocols::ledger::{Law, Verdict};
+use faultline_protocols::wallet;
+use faultline_sql::spelling;
 use serde::Serialize;
 
 use super::explore::{cells_until_broken, outcome_of, transfer_verdict, verdict_of};
@@ -10,17 +20,7 @@ use super::real_python::PythonOption;
 use super::source::{Changes, Source, is_program, is_sql, names_set, play, protocol_named};
 use super::transcript::TranscriptReport;
 use super::{Outcome, is_for_a_person, language, write_json};
-use crate::engine::script::judge;
-use crate::engine::why::{self, Account, Part};
-use crate::engine::{Script, Timeline};
-use crate::explanation::Explanation;
-use crate::judge::transfer::TransferChecks;
-use crate::ledger::{Law, Verdict};
-use crate::page::picture;
-use crate::protocols::wallet;
-use crate::services::sql::spelling;
-use crate::words::text::fill;
-use crate::words::{self, Lang, Text, transcript};
+use crate::page::player::picture;
 
 const ONE_RUN: Text = Text::new(
     "Only one run was played, without faults. To search the others: faultline explore {}",
@@ -312,7 +312,7 @@ impl WhyAnswer {
                 writeln!(out, "                   {}", self.spelled(&said.note))?;
             }
         }
-        let advice = crate::judge::advice(self.lang, &self.timeline, account.law);
+        let advice = faultline_engine::judge::advice(self.lang, &self.timeline, account.law);
         let remarks = [advice, words::why::remarks(self.lang, account)].concat();
         if !remarks.is_empty() {
             writeln!(out)?;
@@ -360,7 +360,7 @@ impl WhyAnswer {
             past: account.past.clone(),
             spare: account.spare.clone(),
             thorough: account.thorough,
-            advice: crate::judge::advice(self.lang, &self.timeline, account.law),
+            advice: faultline_engine::judge::advice(self.lang, &self.timeline, account.law),
         }
     }
 }

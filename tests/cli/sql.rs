@@ -9,7 +9,7 @@ use serde_json::Value;
 use crate::common::command::{json, run, run_script, stderr, stdout};
 
 pub(super) const RECIPES: &str =
-    concat!(env!("CARGO_MANIFEST_DIR"), "/crates/protocols/src/protocols/wallet/recipes");
+    concat!(env!("CARGO_MANIFEST_DIR"), "/crates/protocols/src/wallet/recipes");
 pub(super) const MYSQL: [&str; 4] = ["--set", "engine=mysql", "--set", "isolation=repeatable-read"];
 
 pub(super) fn recipe(name: &str) -> String {

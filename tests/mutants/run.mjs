@@ -19,7 +19,7 @@ pub fn is_removed(name: &str) -> bool {
 
 const ours = (path) => !path.includes("node_modules");
 for (const part of PARTS) cpSync(part, join(COPY, part), { recursive: true, preserveTimestamps: true, filter: ours });
-appendFileSync(join(COPY, "crates/kernel/src/kernel/mod.rs"), QUESTION);
+appendFileSync(join(COPY, "crates/kernel/src/lib.rs"), QUESTION);
 for (const rule of rules) {
   const file = join(COPY, rule.file);
   writeFileSync(file, asked(rule, readFileSync(file, "utf8")));

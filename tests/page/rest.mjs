@@ -1,5 +1,5 @@
 // Makes Playwright wait for the page: before each action and each reading, and after each load. The page is at rest when
-// its program has started and `data-busy` of <html> is empty; see src/page/view/busy.rs.
+// its program has started and `data-busy` of <html> is empty; see src/page/widgets/busy.rs.
 
 /** Milliseconds until anything that is awaited counts as a failure. */
 export const TIMEOUT = 60_000;

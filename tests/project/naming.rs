@@ -34,7 +34,7 @@ fn files(folder: &Path, found: &mut Vec<PathBuf>) {
 
 /// The modules of an arena's protocols, from its list.
 fn modules(arena: &str) -> Vec<String> {
-    let list = read(&format!("crates/protocols/src/protocols/{arena}/mod.rs"));
+    let list = read(&format!("crates/protocols/src/{arena}/mod.rs"));
     list.lines().filter_map(|line| Some(line.trim().split_once(" = (\"")?.0.to_owned())).collect()
 }
 
@@ -48,8 +48,8 @@ fn the_manual_shows_the_smallest_lock_and_where_the_other_arenas_begin() {
     let manual = read("docs/writing-a-protocol.md");
     let linked = |arena: &str| {
         let files = manual.split("](../").filter_map(|link| Some(link.split_once(')')?.0));
-        let mut its = files
-            .filter(|file| file.starts_with(&format!("crates/protocols/src/protocols/{arena}/")));
+        let mut its =
+            files.filter(|file| file.starts_with(&format!("crates/protocols/src/{arena}/")));
         its.any(|file| root().join(file).is_file())
     };
     let missing: Vec<&str> =
@@ -109,7 +109,7 @@ fn a_protocol_is_named_in_its_own_files_and_in_the_list() {
     for arena in ARENAS.iter().map(|arena| arena.id) {
         let modules = modules(arena);
         assert!(!modules.is_empty(), "{arena}");
-        let folder = root().join("crates/protocols/src/protocols").join(arena);
+        let folder = root().join("crates/protocols/src").join(arena);
         for path in &sources {
             let text = fs::read_to_string(path).expect("a readable source");
             for module in &modules {

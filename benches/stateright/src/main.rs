@@ -17,9 +17,7 @@ const TURNS: usize = 3;
 /// By the name that a process is started with.
 const MEASURES: [(&str, fn() -> (u64, u64)); 6] = [
     ("two-phase", || two_phase::ours(MANAGERS, 1)),
-    ("two-phase-all-threads", || {
-        two_phase::ours(MANAGERS, faultline_checker::checker::all_threads())
-    }),
+    ("two-phase-all-threads", || two_phase::ours(MANAGERS, faultline_checker::all_threads())),
     ("two-phase-stateright", || two_phase::stateright_plain(MANAGERS)),
     ("two-phase-stateright-our-state", || two_phase::stateright_our_state(MANAGERS)),
     ("paxos", || paxos::ours(CLIENTS)),
@@ -39,7 +37,7 @@ fn main() {
     print(&ours, "ours", None);
     print(&plain, "Stateright, state as vectors and a set", Some(&ours));
     print(&same, "Stateright, our state", Some(&ours));
-    let threads = faultline_checker::checker::all_threads();
+    let threads = faultline_checker::all_threads();
     println!("  ours on {threads} threads: {:.2} times as fast as on one", ours.wall / all.wall);
     println!("Paxos, {CLIENTS} clients, {} states, one thread:", paxos.distinct);
     print(&paxos, "ours", None);

@@ -3,7 +3,8 @@
 
 use std::borrow::Cow;
 
-use faultline_checker::checker::{Checker, specs::Paxos};
+use faultline_checker::Checker;
+use faultline_checker::specs::Paxos;
 use stateright::actor::register::{RegisterActor, RegisterMsg};
 use stateright::actor::{Actor, ActorModel, Id, Network, Out, majority, model_peers};
 use stateright::semantics::LinearizabilityTester;

@@ -3,8 +3,8 @@
 
 use std::collections::BTreeSet;
 
-use faultline_checker::checker::specs::{ResourceManager, TwoPhase, TwoPhaseAction, TwoPhaseState};
-use faultline_checker::checker::{Checker, Model as _};
+use faultline_checker::specs::{ResourceManager, TwoPhase, TwoPhaseAction, TwoPhaseState};
+use faultline_checker::{Checker, Model as _};
 use stateright::{Checker as _, Model, Property};
 
 pub fn ours(managers: usize, threads: usize) -> (u64, u64) {

@@ -1,7 +1,7 @@
 //! Bounds of a search.
 
 /// The limits at which a search stops. If a limit prevents a verdict, the result is
-/// [`Unfinished`](super::Verdict::Unfinished), never `Holds`.
+/// [`Unfinished`](crate::Verdict::Unfinished), never `Holds`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Bounds {
     /// The maximum depth. States this many actions away from the start are checked, but not expanded.

@@ -6,12 +6,12 @@
 
 use std::collections::VecDeque;
 
-use super::judge::{End, Judge};
-use super::path::{Link, Links, ROOT};
-use super::successors::{Candidate, PART, Part};
-use super::table::Table;
-use super::{Bounds, Model, Statistics, Why};
+use crate::judge::{End, Judge};
 use crate::parallel::for_each;
+use crate::path::{Link, Links, ROOT};
+use crate::successors::{Candidate, PART, Part};
+use crate::table::Table;
+use crate::{Bounds, Model, Statistics, Why};
 
 /// The model, properties and options that every search strategy needs.
 pub(super) struct Context<'a, M: Model> {

@@ -7,14 +7,14 @@
 use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
 use std::sync::{Mutex, PoisonError};
 
-use super::breadth_first::{Context, SHARDS, shard};
-use super::judge::{End, Judge};
-use super::memory::MemoryUse;
-use super::path::Path;
-use super::successors::fingerprint;
-use super::table::Table;
-use super::{Model, Statistics, Why};
+use crate::breadth_first::{Context, SHARDS, shard};
+use crate::judge::{End, Judge};
+use crate::memory::MemoryUse;
 use crate::parallel::for_each;
+use crate::path::Path;
+use crate::successors::fingerprint;
+use crate::table::Table;
+use crate::{Model, Statistics, Why};
 
 /// The maximum number of steps that a thread takes in one round. Work is redistributed between rounds.
 const ROUND: usize = 4096;

@@ -1,6 +1,6 @@
 //! Properties that a single state can decide.
 
-use super::{Counterexample, Expectation, Finding, Model, Path, Property, Verdict, Why};
+use crate::{Counterexample, Expectation, Finding, Model, Path, Property, Verdict, Why};
 
 /// The properties of a model, and the runs that decided them.
 pub(super) struct Judge<M: Model> {

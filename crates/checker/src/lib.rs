@@ -4,22 +4,27 @@
 //! from a world.
 //!
 //! ```
-//! use faultline_checker::checker::{Checker, specs::TwoPhase};
+//! use faultline_checker::{Checker, specs::TwoPhase};
 //!
 //! let report = Checker::new(TwoPhase::new(3)).run();
 //! assert!(report.holds());
 //! assert_eq!((report.statistics.distinct, report.statistics.generated), (288, 1_146));
 //! ```
+//!
+//! [`linearizability`] is a check of its own: it judges a recorded history of concurrent operations.
 
 mod bounds;
 mod breadth_first;
 mod cycle;
 mod depth_first;
 mod judge;
+pub mod linearizability;
 mod liveness;
 mod memory;
 pub mod model;
 mod outcome;
+#[doc(hidden)]
+pub mod parallel;
 mod path;
 mod search;
 mod sleep_sets;
@@ -27,9 +32,9 @@ pub mod specs;
 mod successors;
 mod table;
 
-pub use crate::parallel::all_threads;
 pub use bounds::Bounds;
 pub use model::{Expectation, Model, Property};
 pub use outcome::{Counterexample, Finding, Outcome, Report, Statistics, Verdict, Why};
+pub use parallel::all_threads;
 pub use path::Path;
 pub use search::{Checker, Search, Strategy};

@@ -9,12 +9,12 @@
 
 use std::collections::VecDeque;
 
-use super::cycle::Graph;
-use super::memory::MemoryUse;
-use super::path::{Link, Links, ROOT};
-use super::successors::fingerprint;
-use super::table::Table;
-use super::{Bounds, Counterexample, Model, Path, Verdict, Why};
+use crate::cycle::Graph;
+use crate::memory::MemoryUse;
+use crate::path::{Link, Links, ROOT};
+use crate::successors::fingerprint;
+use crate::table::Table;
+use crate::{Bounds, Counterexample, Model, Path, Verdict, Why};
 
 /// The maximum number of states expanded in one round.
 const ROUND: usize = 1024;

@@ -3,7 +3,7 @@
 use std::fmt::Debug;
 use std::hash::Hash;
 
-use crate::kernel::Fingerprint;
+use faultline_kernel::Fingerprint;
 
 /// A system as a transition graph.
 ///
@@ -34,7 +34,7 @@ pub trait Model: Clone + Sync {
         Fingerprint::of(state)
     }
 
-    /// Returns the size of a state and all that it owns, for [`Bounds::bytes`](super::Bounds::bytes). The size may
+    /// Returns the size of a state and all that it owns, for [`Bounds::bytes`](crate::Bounds::bytes). The size may
     /// depend on which other states share memory with it.
     fn bytes(&self, _state: &Self::State) -> usize {
         size_of::<Self::State>()

@@ -1,6 +1,6 @@
 //! The results of a search.
 
-use super::{Expectation, Model, Path};
+use crate::{Expectation, Model, Path};
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Verdict<M: Model> {

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::Model;
+use crate::Model;
 
 #[derive(Clone, PartialEq)]
 pub struct Path<M: Model> {

@@ -1,11 +1,11 @@
 //! Configures a search, runs it in slices and reports its result.
 
-use super::breadth_first::{BreadthFirst, Context};
-use super::depth_first::DepthFirst;
-use super::judge::{End, Judge};
-use super::liveness::Liveness;
-use super::sleep_sets::SleepSets;
-use super::{Bounds, Expectation, Model, Property, Report, Statistics, Verdict, Why, all_threads};
+use crate::breadth_first::{BreadthFirst, Context};
+use crate::depth_first::DepthFirst;
+use crate::judge::{End, Judge};
+use crate::liveness::Liveness;
+use crate::sleep_sets::SleepSets;
+use crate::{Bounds, Expectation, Model, Property, Report, Statistics, Verdict, Why, all_threads};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Strategy {

@@ -20,12 +20,12 @@
 
 use std::collections::VecDeque;
 
-use super::breadth_first::Context;
-use super::judge::End;
-use super::memory::MemoryUse;
-use super::path::{Link, Links, ROOT};
-use super::table::Table;
-use super::{Model, Statistics, Why};
+use crate::breadth_first::Context;
+use crate::judge::End;
+use crate::memory::MemoryUse;
+use crate::path::{Link, Links, ROOT};
+use crate::table::Table;
+use crate::{Model, Statistics, Why};
 
 /// The maximum number of visits in one round.
 const ROUND: usize = 1024;

@@ -1,9 +1,9 @@
 //! Computes the successors of a batch of states. A batch, called a part, is one thread's unit of work.
 
-use super::Model;
-use super::breadth_first::{SHARDS, shard};
-use super::path::Link;
-use super::table::Table;
+use crate::Model;
+use crate::breadth_first::{SHARDS, shard};
+use crate::path::Link;
+use crate::table::Table;
 
 /// The maximum number of states that one `Part` expands.
 pub(super) const PART: usize = 128;

@@ -127,8 +127,9 @@ fn key(fingerprint: u128) -> u128 {
 
 #[cfg(test)]
 mod tests {
+    use faultline_kernel::Fingerprint;
+
     use super::*;
-    use crate::kernel::Fingerprint;
 
     #[test]
     fn it_holds_what_was_put_in_and_nothing_else() {

@@ -1,12 +1,12 @@
 //! Finds the built-in protocols by name, and defines the setup that a run starts from.
 
-use crate::kernel::Seed;
-use crate::ledger::Law;
-use crate::protocols::settings::Settings;
-use crate::protocols::simulation::Simulation;
-use crate::text::Text;
+use faultline_kernel::Seed;
+use faultline_kernel::text::Text;
+use faultline_protocols::ledger::Law;
+use faultline_protocols::settings::Settings;
+use faultline_protocols::simulation::Simulation;
 
-pub use crate::protocols::{ARENAS, Arena, Entry, Name};
+pub use faultline_protocols::{ARENAS, Arena, Entry, Name};
 
 /// Lists the built-in protocols.
 pub fn all() -> impl Iterator<Item = &'static Entry> {

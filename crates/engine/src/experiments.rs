@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use crate::engine::experiment::{Curve, Experiment};
-use crate::engine::{Performance, Timeline};
-use crate::protocols::cache::event::SHOWS;
-use crate::protocols::call::{Effect, What};
-use crate::text::Text;
+use faultline_kernel::text::Text;
+use faultline_protocols::cache::event::SHOWS;
+use faultline_protocols::call::{Effect, What};
+
+use crate::measure::experiment::{Curve, Experiment};
+use crate::{Performance, Timeline};
 
 /// The experiments that measure how a probability depends on a parameter.
 pub static CHANCES: [Experiment; 5] = [DOUBLE_CHARGE, LOCK_TRIES, TIME_OUT, OLD_BALANCE, SURVIVAL];

@@ -1,43 +1,33 @@
-//! Plays, searches, explains and measures runs, and reads and writes them as scripts.
+//! Plays, searches, explains and measures runs of any protocol, and reads and writes them as scripts.
 //!
-//! Almost everything reaches a protocol through
-//! [`Simulation`](crate::protocols::simulation::Simulation).
-//!
-//! The files are grouped by their job. Callers leave the group out: `explain/why` is `engine::why`.
+//! [`catalog`] finds a protocol by its name. A [`Script`] becomes a [`Timeline`], which steps in both directions, and
+//! [`explore`] searches for the faults that break a law. [`words`] says what happened in English and Chinese.
+//! Almost everything reaches a protocol through [`Simulation`](faultline_protocols::simulation::Simulation).
 
-mod explain;
+pub mod catalog;
+pub mod experiments;
+pub mod explain;
 pub mod explore;
+pub mod figure;
 #[doc(hidden)]
 pub mod fix;
+#[doc(hidden)]
+pub mod judge;
 pub mod link;
-mod measure;
-mod own_code;
+pub mod measure;
+pub mod own_code;
 pub mod replay;
-mod run;
+pub mod run;
 pub mod script;
-
-pub use explain::{compare, lost, map, minimise, what_if, why};
-pub use measure::{costs, experiment, trials};
-pub use own_code::program;
-pub use replay::rerun;
-pub use run::{branch, director, index, instruction, timeline, undone};
+pub mod words;
 
 #[doc(hidden)]
-pub use explain::{cures, weak_spots};
-#[doc(hidden)]
-pub use measure::rush;
-#[doc(hidden)]
-pub use own_code::{bank_calls, blame, grid};
-#[doc(hidden)]
-pub use replay::{fault::RunFault, interference};
-#[doc(hidden)]
-pub use run::{is_precursor, news, partition, slow, turns};
-
-pub use branch::{Branch, BranchId, By, Entry};
-pub use director::Director;
-pub use index::{Index, MessageLine, Misfire, Posting, UnderWay};
-pub use instruction::{Anchor, Instruction, Move, Rule, Trigger, Until};
-pub use news::News;
+pub use replay::fault::RunFault;
 pub use replay::{Lapse, replay};
+pub use run::branch::{Branch, BranchId, By, Entry};
+pub use run::director::Director;
+pub use run::index::{Index, MessageLine, Misfire, Posting, UnderWay};
+pub use run::instruction::{Anchor, Instruction, Move, Rule, Trigger, Until};
+pub use run::news::News;
+pub use run::timeline::{MoveError, PlayError, Timeline};
 pub use script::{Performance, Script, ScriptErrors};
-pub use timeline::{MoveError, PlayError, Timeline};

@@ -2,9 +2,9 @@
 
 use std::fmt;
 
-use super::network::InFlight;
-use super::node::NodeId;
-use super::time::{Jump, Rate, Span};
+use crate::network::InFlight;
+use crate::node::NodeId;
+use crate::time::{Jump, Rate, Span};
 
 /// An event that changes a world. Actions mean the same in every protocol, so runs, links and scripts need not know
 /// which protocol they belong to.
@@ -56,7 +56,7 @@ impl Action {
     /// everything that it had not synced before that message. Scripts write it as `crash NODE saving`.
     pub const SAVING: u16 = u16::MAX;
 
-    /// The number of the first [further command](super::Protocol::further_commands).
+    /// The number of the first [further command](crate::Protocol::further_commands).
     #[doc(hidden)]
     pub const FIRST_FURTHER: u16 = 1 << 15;
 

@@ -1,7 +1,10 @@
-//! The kernel: worlds, and the one way in which they change. It knows no protocol.
+//! The simulated world: nodes, a network and time. It knows no protocol.
 //!
-//! In reading order: [`time`], [`node`], [`network`], [`action`] (what can happen), [`protocol`],
-//! [`outcome`] (what a step did) and the [`world`] that holds them.
+//! A world is a value, and [`World::apply`] is the only way it changes. In reading order: [`time`], [`node`],
+//! [`network`], [`action`] (what can happen), [`protocol`], [`outcome`] (what a step did) and the [`world`] that holds them.
+//!
+//! [`services`] has Redis, memcached, ZooKeeper, etcd and a file system as state machines. [`text`] holds a text in
+//! English and Chinese, for all the crates above.
 
 pub mod action;
 pub mod fingerprint;
@@ -9,10 +12,16 @@ mod mid_step;
 pub mod network;
 pub mod node;
 pub mod outcome;
+#[doc(hidden)]
+pub mod phrase;
 pub mod protocol;
 mod rare;
 pub mod rng;
+pub mod services;
 mod size;
+#[doc(hidden)]
+pub mod sorted;
+pub mod text;
 pub mod time;
 pub mod world;
 

@@ -3,8 +3,8 @@
 //! A handler always runs to its end. On the way, its context records the points at which a crash could strike. If one
 //! does strike, the world discards what the handler did after that point.
 
-use super::action::Action;
-use super::node::Disk;
+use crate::action::Action;
+use crate::node::Disk;
 
 /// The disk and the effects that remain if a node crashes at a certain point of a step.
 pub(super) struct CrashPoint<D> {
@@ -17,7 +17,7 @@ pub(super) struct CrashPoint<D> {
 
 /// A tracker of one step's sends and syncs, which finds the point where a planned crash strikes.
 pub(super) struct MidStep<D> {
-    /// See [`Process::crashes_after`](super::node::Process::crashes_after).
+    /// See [`Process::crashes_after`](crate::node::Process::crashes_after).
     planned: Option<u16>,
     sends: usize,
     /// The number of events emitted before the latest send. It is `None` if nothing was sent yet, or if a sync has

@@ -2,9 +2,9 @@
 
 use litemap::LiteMap;
 
-use super::node::NodeId;
-use super::size::{Shared, row};
-use super::time::{Dated, Rate, Span};
+use crate::node::NodeId;
+use crate::size::{Shared, row};
+use crate::time::{Dated, Rate, Span};
 
 /// The behaviour of a link in one direction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

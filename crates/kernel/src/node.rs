@@ -5,10 +5,10 @@ use std::hash::{Hash, Hasher};
 
 use litemap::LiteMap;
 
-use super::size::{Shared, row};
-use super::time::{Countdown, Dated, Jump, Rate, Span};
+use crate::size::{Shared, row};
+use crate::time::{Countdown, Dated, Jump, Rate, Span};
 
-/// A node's position in [`Protocol::nodes`](super::Protocol::nodes).
+/// A node's position in [`Protocol::nodes`](crate::Protocol::nodes).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeId(pub u8);
 
@@ -49,7 +49,7 @@ pub struct Process<M, T: Ord> {
     pub memory: M,
     pub timers: Timers<T>,
     /// The planned crash, if any: the number of messages that the process can still send, or
-    /// [`Action::SAVING`](super::Action::SAVING).
+    /// [`Action::SAVING`](crate::Action::SAVING).
     pub crashes_after: Option<u16>,
 }
 

@@ -1,11 +1,11 @@
 //! What a step did: enough to draw and explain it without knowing the protocol.
 
-use super::action::Action;
-use super::network::InFlight;
-use super::node::NodeId;
-use super::protocol::{Protocol, Rule, TimerChange};
-use super::time::Span;
-use super::world::NodeOf;
+use crate::action::Action;
+use crate::network::InFlight;
+use crate::node::NodeId;
+use crate::protocol::{Protocol, Rule, TimerChange};
+use crate::time::Span;
+use crate::world::NodeOf;
 
 #[derive(Clone, Debug)]
 pub struct Sent<M> {

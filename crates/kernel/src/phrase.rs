@@ -2,7 +2,7 @@
 
 use std::fmt::Display;
 
-use crate::kernel::Span;
+use crate::Span;
 use crate::text::Text;
 
 /// A text for the user that can be rendered in any language.

@@ -6,12 +6,12 @@ use std::sync::{Mutex, PoisonError};
 
 use litemap::LiteMap;
 
-use super::mid_step::MidStep;
-use super::network::Link;
-use super::node::{Clock, Disk, NodeId, Timers};
-use super::rng::Rng;
-use super::size::Shared;
-use super::time::{Countdown, Dated, Span};
+use crate::mid_step::MidStep;
+use crate::network::Link;
+use crate::node::{Clock, Disk, NodeId, Timers};
+use crate::rng::Rng;
+use crate::size::Shared;
+use crate::time::{Countdown, Dated, Span};
 
 /// The name of the function that handled an input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -24,11 +24,11 @@ pub struct Rule(pub &'static str);
 macro_rules! rule {
     ($this:ident . $rule:ident ( $($argument:expr),* $(,)? )) => {{
         $this.$rule($($argument),*);
-        $crate::kernel::Rule(stringify!($rule))
+        $crate::Rule(stringify!($rule))
     }};
     ($rule:ident ( $($argument:expr),* $(,)? )) => {{
         $rule($($argument),*);
-        $crate::kernel::Rule(stringify!($rule))
+        $crate::Rule(stringify!($rule))
     }};
 }
 
@@ -39,13 +39,13 @@ macro_rules! rule {
 #[macro_export]
 macro_rules! ran {
     ($this:ident . $rule:ident ( $($argument:expr),* $(,)? )) => {
-        ($crate::kernel::Rule(stringify!($rule)), $this.$rule($($argument),*).into())
+        ($crate::Rule(stringify!($rule)), $this.$rule($($argument),*).into())
     };
     ($this:ident . $part:ident . $rule:ident ( $($argument:expr),* $(,)? )) => {
-        ($crate::kernel::Rule(stringify!($rule)), $this.$part.$rule($($argument),*).into())
+        ($crate::Rule(stringify!($rule)), $this.$part.$rule($($argument),*).into())
     };
     ($rule:ident ( $($argument:expr),* $(,)? )) => {
-        ($crate::kernel::Rule(stringify!($rule)), $rule($($argument),*).into())
+        ($crate::Rule(stringify!($rule)), $rule($($argument),*).into())
     };
 }
 

@@ -9,7 +9,7 @@ use std::str::FromStr;
 use rand::RngExt;
 use rand_pcg::Pcg32;
 
-use super::time::Span;
+use crate::time::Span;
 
 /// The seed that determines every random draw of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

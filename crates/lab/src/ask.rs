@@ -4,11 +4,12 @@ use serde::{Deserialize, Serialize};
 
 #[allow(deprecated)]
 pub use super::compat::{Drawn, LEAVE, PAUSE, SAY, STOP, is_aside};
+use faultline_engine::Script;
+use faultline_engine::words::Lang;
+use faultline_protocols::program::Language;
+
 use super::sheet::{Place, Sheet};
-use crate::engine::Script;
 use crate::json;
-use crate::protocols::program::Language;
-use crate::words::Lang;
 
 /// A command that starts a job or controls the current job.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -179,7 +180,7 @@ mod tests {
 
     #[test]
     fn only_a_run_with_a_program_needs_python() {
-        let own = crate::engine::program::script_of("def pay(order):\n    pass\n");
+        let own = faultline_engine::own_code::program::script_of("def pay(order):\n    pass\n");
         for (script, needs_python) in
             [(own, true), ("run lock/python\n".into(), true), ("run lock/none\n".into(), false)]
         {

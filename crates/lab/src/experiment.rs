@@ -3,16 +3,17 @@
 use super::ask::Command;
 #[allow(deprecated)]
 pub use super::compat::EXPERIMENT;
+use faultline_engine::Script;
+use faultline_engine::catalog::{Arena, Entry};
+use faultline_engine::experiments::CHANCES;
+use faultline_engine::figure::Drawing;
+use faultline_engine::measure::costs::{self, PaymentCost};
+use faultline_engine::measure::experiment::{Experiment, Measured};
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text, experiment as say};
+
 use super::runner::{Job, Working};
 use super::sheet::{Block, Button, File, Item, Place, Sheet, Tone};
-use crate::catalog::{Arena, Entry};
-use crate::engine::Script;
-use crate::engine::costs::{self, PaymentCost};
-use crate::engine::experiment::{Experiment, Measured};
-use crate::experiments::CHANCES;
-use crate::figure::Drawing;
-use crate::words::text::fill;
-use crate::words::{Lang, Text, experiment as say};
 
 #[doc(hidden)]
 pub const TITLE: Text = Text::new("Measured curves", "实测曲线");
@@ -194,7 +195,7 @@ mod tests {
             let curves = one.curves.iter().map(|curve| curve.title);
             let texts = [one.title, one.gloss, one.finding, one.x, one.y].into_iter().chain(curves);
             for text in texts {
-                assert_eq!(crate::words::unspaced(text.zh), None, "{}", text.zh);
+                assert_eq!(faultline_engine::words::unspaced(text.zh), None, "{}", text.zh);
             }
         }
     }

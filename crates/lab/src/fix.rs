@@ -2,16 +2,16 @@
 //!
 //! The answer is text in both languages, so the page can store it and needs none of the judging code.
 
+use faultline_engine::Script;
+use faultline_engine::catalog::Setup;
+use faultline_engine::fix::{Grade, Ruling, Trial};
+use faultline_engine::script::FixableScript;
+use faultline_engine::words::{Lang, fix as words};
+use faultline_protocols::program::Language;
 use serde::{Deserialize, Serialize};
 
-use crate::catalog::Setup;
-use crate::engine::Script;
-use crate::engine::fix::{Grade, Ruling, Trial};
-use crate::engine::script::FixableScript;
 use crate::json;
 use crate::message::Topic;
-use crate::protocols::program::Language;
-use crate::words::{Lang, fix as words};
 
 /// A request to judge a fix, or to stop. It replaces the previous request.
 #[derive(Default, Serialize, Deserialize)]
@@ -180,7 +180,7 @@ mod tests {
     use crate::{Answer, Ask, Command, Runner, Shown};
 
     fn lesson() -> &'static str {
-        crate::scripts::find("the-lock-that-expired").unwrap().text
+        faultline_lessons::scripts::find("the-lock-that-expired").unwrap().text
     }
 
     fn ask_about(setting: &str, value: &str) -> String {

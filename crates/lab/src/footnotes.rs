@@ -1,7 +1,8 @@
 //! The assumptions behind a table's good cells: a star on each cell, and the texts below the table.
 
+use faultline_engine::words::{Lang, Text};
+
 use super::sheet::{Item, Sheet, Tone};
-use crate::words::{Lang, Text};
 
 /// The assumptions of the cells that have got a star.
 #[derive(Default)]

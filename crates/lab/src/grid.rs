@@ -1,12 +1,13 @@
 //! The grid of engines and isolation levels as a job. Each cell leads to its shortest run.
 
+use faultline_engine::own_code::grid::{Cell, Limits, Verdict, cells, why_one_engine};
+use faultline_engine::words::{Lang, Text, grid as say, transcript};
+use faultline_engine::{Script, Timeline};
+use faultline_protocols::wallet::{self, ENGINE, ISOLATION};
+
 use super::ask::Command;
 use super::runner::{Job, Working};
 use super::sheet::{Block, Button, Item, Line, Place, Sheet, Tone};
-use crate::engine::grid::{Cell, Limits, Verdict, cells, why_one_engine};
-use crate::engine::{Script, Timeline};
-use crate::protocols::wallet::{self, ENGINE, ISOLATION};
-use crate::words::{Lang, Text, grid as say, transcript};
 
 const GLOSS: Text =
     Text::new("Select a cell to watch its shortest run.", "点开任意一格，可以看到最短的那次运行。");

@@ -2,9 +2,10 @@
 
 use std::iter::once;
 
+use faultline_engine::words::{Lang, Text};
+use faultline_protocols::wallet::transcript::{Told, plain_markdown};
+
 use super::sheet::{Block, File, Line, MARKDOWN, Tone};
-use crate::protocols::wallet::transcript::{Told, plain_markdown};
-use crate::words::{Lang, Text};
 
 const COPY: Text = Text::new("Copy as Markdown", "复制为 Markdown");
 const SIMULATED: Text = Text::new(

@@ -1,16 +1,17 @@
 //! The history of a run: its operations as bars, with the verdicts on them.
 
+use faultline_engine::Timeline;
+use faultline_engine::figure::Wave;
+use faultline_engine::words::{Lang, Text};
+use faultline_kernel::NodeId;
+use faultline_protocols::call::Like;
+use faultline_protocols::ledger::Cents;
+
 use super::occupancy;
 use super::operations::{Operation, by_object, operations};
 use super::runner::{Job, Working};
 use super::sheet::{Bar, Block, Item, Lane, Place, Sheet, Tone};
 use super::verdict::{judge, opening};
-use crate::engine::Timeline;
-use crate::figure::Wave;
-use crate::kernel::NodeId;
-use crate::ledger::Cents;
-use crate::protocols::call::Like;
-use crate::words::{Lang, Text};
 
 const LOCAL: Text = Text::new(
     "No other machine is asked here: each grants these calls to itself.",
@@ -204,7 +205,8 @@ impl Job for History {
 fn only_a_lock_with_a_lease_has_its_failure_blamed_on_the_lease() {
     for (script, has_lease) in [("the-lock-that-expired", true), ("how-a-redis-lock-works", false)]
     {
-        let script = crate::engine::Script::parse(crate::scripts::find(script).unwrap().text);
+        let script =
+            faultline_engine::Script::parse(faultline_lessons::scripts::find(script).unwrap().text);
         let sheet =
             History::of(&script.unwrap().play().timeline).sheet(Lang::En, &Working::default());
         let text = format!("{sheet:?}");

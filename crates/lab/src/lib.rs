@@ -19,14 +19,6 @@
 //! An [`Answer`] holds a whole [`Sheet`](sheet::Sheet), with fields and buttons for the next ask. So the
 //! page draws sheets, and needs no code for any one such job.
 
-use faultline_checker::{checker, linearizability};
-use faultline_engine::{catalog, engine, experiments, figure, judge, words};
-use faultline_kernel::kernel;
-#[cfg(test)]
-use faultline_lessons::scripts;
-use faultline_pictures::scene;
-use faultline_protocols::{ledger, protocols};
-
 pub mod ask;
 mod compat;
 #[doc(hidden)]

@@ -1,15 +1,17 @@
 //! The faults of one run under every protocol of its arena, one row a protocol.
 
+use faultline_engine::catalog::{Entry, Setup};
+use faultline_engine::explain::cures;
+use faultline_engine::explain::weak_spots::MOST_PLAYED;
+use faultline_engine::replay::interference::{self, Interference};
+use faultline_engine::words::{Lang, Text, narrate};
+use faultline_engine::{Script, Timeline};
+use faultline_protocols::ledger::Law;
+use faultline_protocols::settings::Setting;
+
 use super::footnotes::Footnotes;
 use super::rivals::{DOES_NOT_FIT, RivalRun, RunOutcome, protocols_beside};
 use super::sheet::{Block, Item, Line, Place, Sheet, Tone};
-use crate::catalog::{Entry, Setup};
-use crate::engine::interference::{self, Interference};
-use crate::engine::weak_spots::MOST_PLAYED;
-use crate::engine::{Script, Timeline, cures};
-use crate::ledger::Law;
-use crate::protocols::settings::Setting;
-use crate::words::{Lang, Text, narrate};
 
 const TITLE: Text = Text::new("Your faults", "你制造的故障");
 const GLOSS: Text = Text::new(

@@ -1,10 +1,11 @@
 //! Counts over a run's time: how many nodes held the lock or worked on a task, and how many requests were open.
 
+use faultline_engine::Timeline;
+use faultline_engine::figure::{Wave, Waves};
+use faultline_engine::words::{Lang, Text};
+use faultline_protocols::ledger::{Claim, Claimed};
+
 use super::operations::Operation;
-use crate::engine::Timeline;
-use crate::figure::{Wave, Waves};
-use crate::ledger::{Claim, Claimed};
-use crate::words::{Lang, Text};
 
 type Counted = (fn(&Claim) -> bool, Text);
 
@@ -60,13 +61,16 @@ pub(super) const TITLE: Text = Text::new("How many, over time", "数量随时间
 
 #[cfg(test)]
 mod tests {
+    use faultline_engine::Script;
+
     use super::super::operations::operations;
     use super::*;
-    use crate::engine::Script;
 
     fn highest(script: &str) -> Vec<(&'static str, usize)> {
-        let run =
-            Script::parse(crate::scripts::find(script).unwrap().text).unwrap().play().timeline;
+        let run = Script::parse(faultline_lessons::scripts::find(script).unwrap().text)
+            .unwrap()
+            .play()
+            .timeline;
         let waves = waves(&run, &operations(&run));
         let most = |wave: &Wave| wave.iter().map(|(_, count)| *count).max().unwrap_or(0);
         waves.iter().map(|(text, wave)| (text.say(Lang::En), most(wave))).collect()

@@ -1,8 +1,8 @@
 //! The operations of a run: each call with its answer.
 
-use crate::engine::Timeline;
-use crate::kernel::NodeId;
-use crate::protocols::call::{Call, Passing, What};
+use faultline_engine::Timeline;
+use faultline_kernel::NodeId;
+use faultline_protocols::call::{Call, Passing, What};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Operation {
@@ -70,10 +70,11 @@ pub fn by_object(operations: &[Operation]) -> Vec<Vec<&Operation>> {
 
 #[cfg(test)]
 mod tests {
+    use faultline_engine::Script;
+    use faultline_lessons::scripts;
+    use faultline_protocols::call::Effect;
+
     use super::*;
-    use crate::engine::Script;
-    use crate::protocols::call::Effect;
-    use crate::scripts;
 
     /// An operation's node, effect, first and last step, and answer. The answer of a refused call is `None`.
     type Summary = (String, Effect, u32, Option<u32>, Option<Vec<i64>>);

@@ -2,18 +2,19 @@
 
 use std::collections::VecDeque;
 
+use faultline_engine::catalog::{self, Entry, Setup};
+use faultline_engine::explain::weak_spots::MOST_PLAYED;
+use faultline_engine::replay::{self, interference};
+use faultline_engine::words::what_if::UNSETTLED;
+use faultline_engine::words::{Lang, Text, narrate};
+use faultline_engine::{By, RunFault, Script, Timeline};
+use faultline_kernel::{Action, Span};
+use faultline_protocols::ledger::Settlement;
+use faultline_protocols::program::Language;
 use serde::{Deserialize, Serialize};
 
-use crate::catalog::{self, Entry, Setup};
-use crate::engine::weak_spots::MOST_PLAYED;
-use crate::engine::{By, RunFault, Script, Timeline, interference, replay};
-use crate::kernel::{Action, Span};
-use crate::ledger::Settlement;
 use crate::message::Topic;
-use crate::protocols::program::Language;
 use crate::sheet::Tone;
-use crate::words::what_if::UNSETTLED;
-use crate::words::{Lang, Text, narrate};
 use crate::{json, runner};
 
 pub const DOES_NOT_FIT: Text = Text::new("a fault does not apply here", "有故障不适用于此协议");

@@ -1,14 +1,14 @@
 //! Writes a run as Mermaid or as a lesson, or the advice on its program, so that the page need not carry the code.
 
+use faultline_engine::Script;
+use faultline_engine::words::{Lang, narrate};
+use faultline_protocols::program::Language;
 use serde::{Deserialize, Serialize};
 
 use crate::ask::{Ask, Command, Shown};
-use crate::engine::Script;
 use crate::json;
 use crate::message::Topic;
-use crate::protocols::program::Language;
 use crate::runner::replay;
-use crate::words::{Lang, narrate};
 
 /// A request for a text about a run.
 #[derive(Serialize, Deserialize)]
@@ -79,7 +79,7 @@ impl RunTextAsk {
         }
         let Some(law) = run.world().law(&self.law) else { return String::new() };
         if self.topic == Topic::Advice {
-            return crate::judge::advice(self.lang, &run, law).join(" ");
+            return faultline_engine::judge::advice(self.lang, &run, law).join(" ");
         }
         let chosen = Script::parse(&self.fixed).ok().map(|script| script.setup);
         crate::run_lesson::write(&run, law, chosen.as_ref(), &self.taken_titles).unwrap_or_default()

@@ -1,8 +1,8 @@
 //! Plays the customers of a rush hour in the worker, without replacing the job of the open sheet.
 
+use faultline_engine::measure::rush::{Dot, RushHour, RushRow};
 use serde::{Deserialize, Serialize};
 
-use crate::engine::rush::{Dot, RushHour, RushRow};
 use crate::json;
 use crate::message::Topic;
 

@@ -154,7 +154,7 @@ pub enum Block {
     Picture(Vec<Canvas>),
     Field(Field),
     Buttons(Vec<Button>),
-    /// A [`Drawing`](crate::figure::Drawing), which is SVG already, or other markup whose texts are escaped.
+    /// A [`Drawing`](faultline_engine::figure::Drawing), which is SVG already, or other markup whose texts are escaped.
     Figure(String),
     Files(Vec<File>),
 }

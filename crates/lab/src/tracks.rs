@@ -1,13 +1,13 @@
 //! The coloured tracks of the sliders: how a run ends with each value of each of its numbers.
 
+use faultline_engine::Timeline;
+use faultline_engine::explain::what_if::{Stretch, Sweep};
+use faultline_engine::words::{Lang, Text, what_if as say};
+use faultline_protocols::program::Language;
 use serde::{Deserialize, Serialize};
 
-use crate::engine::Timeline;
-use crate::engine::what_if::{Stretch, Sweep};
 use crate::message::Topic;
-use crate::protocols::program::Language;
 use crate::sheet::Tone;
-use crate::words::{Lang, Text, what_if as say};
 use crate::{json, runner};
 
 const NO_HARM: Text = Text::new("no harm", "没有损失");

@@ -1,8 +1,9 @@
 //! The transcript of a SQL run on a sheet. The worker writes its HTML, to keep this code out of the page's first load.
 
+use faultline_engine::words::text::escaped;
+use faultline_protocols::wallet::transcript::{Exchange, Passage, Told};
+
 use super::sheet::Block;
-use crate::protocols::wallet::transcript::{Exchange, Passage, Told};
-use crate::words::text::escaped;
 
 pub(super) fn blocks(transcript: &Told) -> [Block; 2] {
     [Block::Heading(transcript.heading.clone()), Block::Figure(html(transcript))]

@@ -1,12 +1,13 @@
 //! Checks whether an object's history is linearizable against models such as a mutex or a register.
 
-use super::operations::Operation;
-use crate::engine::Timeline;
-use crate::linearizability::models::{
+use faultline_checker::linearizability::models::{
     Account, AccountInput, Accounts, AccountsInput, FencedLock, LockInput, Register, RegisterInput,
 };
-use crate::linearizability::{History, Model, Verdict, check};
-use crate::protocols::call::{Effect, Like};
+use faultline_checker::linearizability::{History, Model, Verdict, check};
+use faultline_engine::Timeline;
+use faultline_protocols::call::{Effect, Like};
+
+use super::operations::Operation;
 
 /// Checks an object's history against each of its models. `opening` holds the accounts' opening balances.
 ///
@@ -134,10 +135,11 @@ fn search<M: Model>(
 
 #[cfg(test)]
 mod tests {
+    use faultline_engine::Script;
+    use faultline_lessons::scripts;
+
     use super::*;
-    use crate::engine::Script;
     use crate::operations::{by_object, operations};
-    use crate::scripts;
 
     /// Returns each object's models, with the effect and step of the operation that cannot be linearized.
     fn judged(script: &str, set: &str) -> Vec<(Like, Option<(Effect, u32)>)> {

@@ -1,9 +1,9 @@
 //! The captions of the lessons' runs are one short sentence, cause first. `--nocapture` prints them, to be read.
 
+use faultline_engine::words::narrate::{caption, has_balances, phrase};
 use faultline_tiers::sweep;
 
-use super::*;
-use crate::words::narrate::{caption, has_balances, phrase};
+use crate::*;
 
 fn lecture(id: &str) -> LessonState {
     LessonState::new(Arc::clone(find(id).unwrap())).unwrap()
@@ -11,7 +11,7 @@ fn lecture(id: &str) -> LessonState {
 
 /// Returns the English caption of a step of a built-in script's run.
 fn at(id: &str, step: usize) -> String {
-    let script = crate::engine::Script::parse(crate::scripts::find(id).unwrap().text).unwrap();
+    let script = faultline_engine::Script::parse(crate::scripts::find(id).unwrap().text).unwrap();
     let mut run = script.play().timeline;
     run.seek(step);
     caption(Lang::En, &run).unwrap()
@@ -83,7 +83,7 @@ fn every_step_has_one_short_sentence_without_wire_text() {
                 let is_garbled = ["  ", "“”", "{"].iter().any(|flaw| en.contains(flaw))
                     || en.replace("= ", "").contains('=')
                     || zh.contains("  ")
-                    || crate::words::unspaced(&zh).is_some();
+                    || faultline_engine::words::unspaced(&zh).is_some();
                 if words > 24 || !is_one || quotes_wire || is_garbled {
                     flawed.push((en, zh));
                 }

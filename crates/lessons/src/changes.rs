@@ -2,7 +2,7 @@
 //!
 //! An answer whose question or choice is gone is *retired*: it stays in the bookmark, and counts for no other question.
 
-use super::{Bookmark, LessonState, released};
+use crate::{Bookmark, LessonState, released};
 
 #[derive(Default)]
 pub(super) struct Changes {

@@ -4,11 +4,12 @@
 //! lesson's id, its task is the challenge, its faults are a solution, and its `expect` names the
 //! law. The page shows the number of faults as par.
 
-use super::Lesson;
-use crate::engine::Script;
-use crate::engine::script::Expectation;
-use crate::ledger::Law;
-use crate::text::Said;
+use faultline_engine::Script;
+use faultline_engine::script::Expectation;
+use faultline_kernel::text::Said;
+use faultline_protocols::ledger::Law;
+
+use crate::Lesson;
 
 const SCRIPTS: &str = include_str!("closing.txt");
 

@@ -1,8 +1,9 @@
 //! The step that a lesson's cover shows.
 
-use super::rehearsal::Rehearsal;
-use crate::engine::Script;
-use crate::kernel::Span;
+use faultline_engine::Script;
+use faultline_kernel::Span;
+
+use crate::rehearsal::Rehearsal;
 
 /// The time after a breach within which a change of a balance is still shown on the cover.
 const SOON: Span = Span::ms(50);

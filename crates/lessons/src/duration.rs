@@ -1,7 +1,8 @@
 //! Estimates a lesson's length from its screens, questions, tries, fixes and notes, rounded up to minutes.
 
-use super::Lesson;
-use crate::words::Lang;
+use faultline_engine::words::Lang;
+
+use crate::Lesson;
 
 /// The seconds that each thing in a lesson takes.
 struct Pace {

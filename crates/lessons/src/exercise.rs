@@ -5,15 +5,16 @@
 
 use std::sync::{Arc, OnceLock};
 
-use super::break_it::BreakIt;
-use super::chapters::{self, CHAPTERS};
-use super::{FIX_IT, Lesson, find};
-use crate::engine::Timeline;
-use crate::engine::fix::same_run;
-use crate::engine::script::fix_it::Expected;
-use crate::engine::script::{Fix, FixIt};
-use crate::words::text::{fill, labelled};
-use crate::words::{Lang, Text};
+use faultline_engine::Timeline;
+use faultline_engine::fix::same_run;
+use faultline_engine::script::fix_it::Expected;
+use faultline_engine::script::{Fix, FixIt};
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Lang, Text};
+
+use crate::break_it::BreakIt;
+use crate::chapters::{self, CHAPTERS};
+use crate::{FIX_IT, Lesson, find};
 
 const CHOOSE: Text = Text::new(
     "Find a fix that the search cannot break. Read the code first: your first pick is counted.",
@@ -158,14 +159,14 @@ impl Exercise {
             return fix.because.say(lang).into();
         }
         let damage = find(self.review).and_then(|review| review.script.task.parts.get(2));
-        damage.map_or("", |part| super::state::slide(part, lang)).into()
+        damage.map_or("", |part| crate::state::slide(part, lang)).into()
     }
 
     /// Describes the system and its damage briefly, for a student who begins at Fix it.
     pub fn premise(self, lang: Lang) -> String {
         let parts = find(self.review).map_or(&[][..], |review| &review.script.task.parts);
         let slides =
-            [0, 2].map(|nth| parts.get(nth).map_or("", |part| super::state::slide(part, lang)));
+            [0, 2].map(|nth| parts.get(nth).map_or("", |part| crate::state::slide(part, lang)));
         slides.join(Text::new(" ", "").say(lang))
     }
 

@@ -7,6 +7,9 @@
 //! A lesson's stops are moves, and its cure is a change of the setup.
 //! So a trainer's own file, a built-in lesson and a golden run share one format.
 //! Under another setup a lesson keeps its run but loses its texts, as the moments that they describe may never come.
+//!
+//! [`scripts`] has the files. `listings` reads the code that the page shows for each role, and finds the line that each
+//! machine is on.
 
 #[doc(hidden)]
 pub mod break_it;
@@ -26,6 +29,8 @@ pub mod exercise;
 mod fix_tests;
 #[doc(hidden)]
 pub mod levels;
+#[doc(hidden)]
+pub mod listings;
 mod names;
 #[cfg(test)]
 mod number_tests;
@@ -39,6 +44,7 @@ mod questions;
 mod rehearsal;
 #[doc(hidden)]
 pub mod released;
+pub mod scripts;
 mod state;
 mod summary;
 mod terms;
@@ -60,8 +66,6 @@ pub use predictions::Responses;
 pub use predictions::{Revealed, Votes};
 #[doc(hidden)]
 pub use state::FIX_IT;
-/// The released name of [`LessonState`].
-pub use state::LessonState as Lecture;
 #[doc(hidden)]
 pub use state::review::{Review, ReviewTask};
 pub use state::{Asked, LessonState};
@@ -71,12 +75,15 @@ pub use state::{FaultGoal, GoalHint, GoalRecord, GoalTry, Interlude, LeaseSlider
 use std::borrow::Cow;
 use std::sync::{Arc, LazyLock, OnceLock};
 
-use crate::catalog::Setup;
-use crate::engine::script::{Expectation, FixIt, FixableScript, Lined, Part, Script, ScriptErrors};
-use crate::ledger::Verdict;
-use crate::protocols::Arena;
-use crate::scripts::{self, BUILT_IN};
-use crate::words::Lang;
+use faultline_engine::catalog::Setup;
+use faultline_engine::script::{
+    Expectation, FixIt, FixableScript, Lined, Part, Script, ScriptErrors,
+};
+use faultline_engine::words::Lang;
+use faultline_protocols::Arena;
+use faultline_protocols::ledger::Verdict;
+
+use crate::scripts::BUILT_IN;
 
 /// The lessons in the order of their files.
 pub static LESSONS: LazyLock<Vec<Arc<Lesson>>> =

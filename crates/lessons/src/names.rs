@@ -1,11 +1,11 @@
 //! The names of parts, questions and choices. Links and sessions use names, as numbers change when a lesson is edited.
 
+use faultline_engine::script::PartNames;
+use faultline_engine::words::Lang;
 use serde::{Deserialize, Serialize};
 
-use super::changes::Changes;
-use super::{FIX_IT, Lesson, LessonState, Review, released};
-use crate::engine::script::PartNames;
-use crate::words::Lang;
+use crate::changes::Changes;
+use crate::{FIX_IT, Lesson, LessonState, Review, released};
 
 /// A learner's place in a lesson, and the answers so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use faultline_engine::{By, Instruction, Timeline};
+use faultline_kernel::{Action, Jump, Span, TimerChange};
+use faultline_protocols::ledger::Cents;
 use faultline_tiers::sweep;
 
-use super::rehearsal::Rehearsal;
-use super::*;
-use crate::engine::{By, Instruction, Timeline};
-use crate::kernel::{Action, Jump, Span, TimerChange};
-use crate::ledger::Cents;
+use crate::rehearsal::Rehearsal;
+use crate::*;
 
 /// The numbers that a text may use: `10 s`, `8 ms`, `100.00`.
 #[derive(Default)]

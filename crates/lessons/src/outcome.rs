@@ -1,14 +1,16 @@
 //! How the two runs of a lesson end, and what differs between them.
 
-use super::LessonState;
-use super::rehearsal::Rehearsal;
-use crate::engine::news::is_fault_or_repair;
-use crate::engine::script::{Change, Script, Vocabulary, judge};
-use crate::engine::{Timeline, interference};
-use crate::kernel::Action;
-use crate::ledger::{Account, Books, Cents, Law, Verdict};
-use crate::words::narrate::{self, account_name, news_of_run};
-use crate::words::{Lang, Text, say};
+use faultline_engine::Timeline;
+use faultline_engine::replay::interference;
+use faultline_engine::run::news::is_fault_or_repair;
+use faultline_engine::script::{Change, Script, Vocabulary, judge};
+use faultline_engine::words::narrate::{self, account_name, news_of_run};
+use faultline_engine::words::{Lang, Text, say};
+use faultline_kernel::Action;
+use faultline_protocols::ledger::{Account, Books, Cents, Law, Verdict};
+
+use crate::LessonState;
+use crate::rehearsal::Rehearsal;
 
 const OWN_ATTACK: Text = Text::new("Your attack", "你的攻击");
 const OWN_CODE: Text = Text::new("Your own code", "你写的代码");

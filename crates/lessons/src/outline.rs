@@ -1,10 +1,11 @@
 //! An outline of a lesson's parts, for its author.
 
-use super::questions::Answer;
-use super::{Asked, LessonState};
-use crate::engine::cures::avoided_mistakes;
-use crate::protocols::settings::Setting;
-use crate::words::{Lang, narrate};
+use faultline_engine::explain::cures::avoided_mistakes;
+use faultline_engine::words::{Lang, narrate};
+use faultline_protocols::settings::Setting;
+
+use crate::questions::Answer;
+use crate::{Asked, LessonState};
 
 pub struct Outlined {
     pub text: String,

@@ -5,10 +5,10 @@
 
 use std::sync::{Arc, Mutex, PoisonError};
 
+use faultline_engine::script::ScriptErrors;
 use xxhash_rust::xxh3::xxh3_64;
 
-use super::Lesson;
-use crate::engine::script::ScriptErrors;
+use crate::Lesson;
 
 /// The prefix of the id of a user's lesson. A hash of the text follows, so the id is the same in every browser.
 pub(super) const PREFIX: &str = "own-";
@@ -16,7 +16,7 @@ pub(super) const PREFIX: &str = "own-";
 /// The registered lessons. Like the built-in lessons, they are never freed.
 static ALL: Mutex<Vec<&'static Arc<Lesson>>> = Mutex::new(Vec::new());
 
-/// Parses a script, and registers it for [`find`](super::find).
+/// Parses a script, and registers it for [`find`](crate::find).
 pub fn adopt(source: &str) -> Result<&'static Arc<Lesson>, ScriptErrors> {
     let id = format!("{PREFIX}{:012x}", xxh3_64(source.as_bytes()) >> 16);
     if let Some(known) = find(&id) {

@@ -2,9 +2,10 @@
 
 use std::sync::Arc;
 
-use super::exercise::{Exercise, ExerciseKind};
-use super::{Lesson, find};
-use crate::words::{Lang, Text};
+use faultline_engine::words::{Lang, Text};
+
+use crate::exercise::{Exercise, ExerciseKind};
+use crate::{Lesson, find};
 
 /// Some lessons, and how long the class takes for each, in minutes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -319,9 +320,10 @@ impl Plan {
 
 #[cfg(test)]
 mod tests {
+    use faultline_engine::Instruction;
+
     use super::*;
-    use crate::engine::Instruction;
-    use crate::lessons::{chapters, own, text};
+    use crate::{chapters, own, text};
 
     #[test]
     fn a_course_comes_back_from_its_link() {

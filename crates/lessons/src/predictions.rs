@@ -1,8 +1,9 @@
 //! A learner's predictions and a class's votes, and whether the run proves them right.
 
-use super::{Asked, LessonState};
-use crate::words::Lang;
-use crate::words::narrate::list;
+use faultline_engine::words::Lang;
+use faultline_engine::words::narrate::list;
+
+use crate::{Asked, LessonState};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Revealed {

@@ -1,15 +1,17 @@
 //! Predictions: the choices, the right one, and the steps that decided it.
 
-use super::choices::{Choice, comes_before, with_truth};
-use super::rehearsal::Rehearsal;
-use crate::engine::Index;
-use crate::engine::script::About;
-use crate::kernel::NodeId;
-use crate::ledger::Booked;
-use crate::ledger::{Account, Books, Cents, Claim, Claimed, Payment, PaymentId};
-use crate::protocols::Role;
-use crate::words::narrate::{span, spoken_names, step_sentence};
-use crate::words::{Lang, Text, say};
+use faultline_engine::Index;
+use faultline_engine::script::About;
+use faultline_engine::words::narrate::{span, spoken_names, step_sentence};
+use faultline_engine::words::{Lang, Text, say};
+use faultline_kernel::NodeId;
+use faultline_protocols::Role;
+use faultline_protocols::ledger::{
+    Account, Booked, Books, Cents, Claim, Claimed, Payment, PaymentId,
+};
+
+use crate::choices::{Choice, comes_before, with_truth};
+use crate::rehearsal::Rehearsal;
 
 const MOST_REASONS: usize = 3;
 

@@ -12,7 +12,7 @@
 //! `moved.txt` has the parts that other parts have taken in. `double-spend/updates second-read` names the part that
 //! tells of that moment now. A third word, such as `how-raft-heals/no-op`, is a better place in another lesson.
 
-use super::Bookmark;
+use crate::Bookmark;
 
 const TABLE: &str = include_str!("released.txt");
 const MOVED: &str = include_str!("moved.txt");
@@ -96,9 +96,10 @@ pub fn bookmark(
 mod tests {
     use std::sync::Arc;
 
+    use faultline_engine::words::Lang;
+
     use super::*;
-    use crate::lessons::{Lesson, LessonState, find, with_recipes};
-    use crate::words::Lang;
+    use crate::{Lesson, LessonState, find, with_recipes};
 
     const LOCK: &str = "the-lock-that-expired";
 

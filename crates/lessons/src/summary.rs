@@ -1,8 +1,9 @@
 //! What people take home from a lesson.
 
-use super::Lesson;
-use super::state::slide;
-use crate::words::Lang;
+use faultline_engine::words::Lang;
+
+use crate::Lesson;
+use crate::state::slide;
 
 /// A lesson in three texts. Any of them may be empty.
 pub struct Summary {

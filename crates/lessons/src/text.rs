@@ -1,8 +1,9 @@
 //! Slides of plain text: somebody's own lesson that has a title and texts, and no run.
 
-use super::Lesson;
-use crate::engine::Script;
-use crate::engine::script::words;
+use faultline_engine::Script;
+use faultline_engine::script::words;
+
+use crate::Lesson;
 
 /// Writes the script of one slide. Each line of `text` becomes a paragraph.
 pub fn script(title: &str, text: &str) -> String {
@@ -43,8 +44,9 @@ impl Lesson {
 
 #[cfg(test)]
 mod tests {
+    use faultline_engine::words::Lang;
+
     use super::*;
-    use crate::words::Lang;
 
     #[test]
     fn a_slide_keeps_its_text_also_where_that_reads_like_a_script() {

@@ -1,9 +1,9 @@
 //! The faults of a run as a viewer counts them: links that change together are one fault.
 
-use crate::engine::partition::{Cut, Partition};
-use crate::engine::{By, Index, Instruction, Timeline};
-use crate::kernel::{Action, NodeId};
-use crate::protocols::simulation::Health;
+use faultline_engine::run::partition::{Cut, Partition};
+use faultline_engine::{By, Index, Instruction, Timeline};
+use faultline_kernel::{Action, NodeId};
+use faultline_protocols::simulation::Health;
 
 /// A fault, or its repair.
 #[derive(Clone, Debug, PartialEq)]

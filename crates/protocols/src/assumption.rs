@@ -2,9 +2,10 @@
 //!
 //! A protocol's descriptor lists them. Every view that shows a passing result or the protocol's code shows them too.
 
-use super::Entry;
-use super::settings::Settings;
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::Entry;
+use crate::settings::Settings;
 
 /// A condition that a protocol's guarantees depend on.
 pub(super) struct Assumption {

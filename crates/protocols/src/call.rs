@@ -1,7 +1,7 @@
 //! Calls that nodes make on shared objects, and their results. They form the history that is checked for
 //! linearizability.
 
-use crate::text::Text;
+use faultline_kernel::text::Text;
 
 /// An object that several nodes use concurrently, such as a lock or an account.
 #[derive(Debug, PartialEq, Eq)]

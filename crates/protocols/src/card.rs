@@ -5,12 +5,13 @@
 //! worker's task, a leader's crown, a cached copy. It also detects unsynced writes, overwritten log entries and cycles
 //! of waiting nodes.
 
-use super::event::Verb;
-use super::wording::Phrase;
-use super::{Glance, HashRing, Role, Row};
-use crate::kernel::{NodeId, Span};
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Span};
+
+use crate::event::Verb;
 use crate::ledger::{Cents, PaymentId};
-use crate::text::Text;
+use crate::wording::Phrase;
+use crate::{Glance, HashRing, Role, Row};
 
 /// The kind of a machine. It selects the icon, and the stage groups machines of the same kind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

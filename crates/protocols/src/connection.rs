@@ -10,9 +10,10 @@
 //! - Numbers are reused when no older reply can arrive: see [`Numbering`].
 //! - A client that gets no replies runs out of tickets: see [`MOST_UNANSWERED`].
 
-use crate::kernel::{Dated, NodeId, Span};
-use crate::protocols::actor::{Actor, Cx, Data, Message};
-use crate::protocols::wording::{MessageWords, Phrase, Worded};
+use faultline_kernel::{Dated, NodeId, Span};
+
+use crate::actor::{Actor, Cx, Data, Message};
+use crate::wording::{MessageWords, Phrase, Worded};
 
 /// The maximum number of consecutive unanswered requests that get new tickets.
 ///

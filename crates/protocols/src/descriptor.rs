@@ -2,15 +2,16 @@
 //!
 //! A protocol's module has its `DESCRIPTORS` beside its `ENTRIES`, in the same order. `protocols!` collects them.
 
-use super::assumption::Assumption;
-use super::dialect::Dialect;
-use super::fault::Fault;
-use super::program::Language;
-use super::settings::{Setting, Settings};
-use super::weakness::Weakness;
-use super::{Arena, DESCRIPTORS, Entry, STORIES};
+use faultline_kernel::text::Text;
+
+use crate::assumption::Assumption;
+use crate::dialect::Dialect;
+use crate::fault::Fault;
 use crate::ledger::Law;
-use crate::text::Text;
+use crate::program::Language;
+use crate::settings::{Setting, Settings};
+use crate::weakness::Weakness;
+use crate::{Arena, DESCRIPTORS, Entry, STORIES};
 
 /// A protocol's guarantee, weaknesses, language, dialect and assumptions, and the workloads that expose its mistakes.
 pub struct Descriptor {
@@ -211,8 +212,8 @@ impl Workload {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocols::settings::{Knobs, SHORTEST_SLEEP, Settings, Value};
-    use crate::protocols::{ARENAS, cache};
+    use crate::settings::{Knobs, SHORTEST_SLEEP, Settings, Value};
+    use crate::{ARENAS, cache};
 
     #[test]
     fn every_protocol_has_one_descriptor_and_one_story() {

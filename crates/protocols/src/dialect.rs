@@ -1,12 +1,13 @@
 //! A protocol's own terms, for cases where its arena's terms would be wrong. Scripts keep the arena's names.
 
-use super::actor::{System, World};
-use super::event::Verb;
-use super::simulation::{Event, Simulation};
-use super::waste::{EventLog, Waste};
-use crate::kernel::NodeId;
+use faultline_kernel::NodeId;
+use faultline_kernel::text::Text;
+
+use crate::actor::{System, World};
+use crate::event::Verb;
 use crate::ledger::{Law, PaymentId};
-use crate::text::Text;
+use crate::simulation::{Event, Simulation};
+use crate::waste::{EventLog, Waste};
 
 /// The words in which a protocol differs from its arena.
 #[derive(Clone, Copy)]

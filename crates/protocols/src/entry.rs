@@ -1,11 +1,12 @@
 //! The definitions of arenas and protocols.
 
-use super::event::Verb;
-use super::settings::{Knobs, Settings};
-use super::simulation::Simulation;
-use super::trial::Trials;
+use faultline_kernel::text::Text;
+
+use crate::event::Verb;
 use crate::ledger::{Law, Payment};
-use crate::text::Text;
+use crate::settings::{Knobs, Settings};
+use crate::simulation::Simulation;
+use crate::trial::Trials;
 
 /// A workload and its laws, shared by protocols that solve the same problem.
 pub struct Arena {
@@ -95,15 +96,15 @@ impl std::fmt::Debug for Arena {
 /// because `cargo fmt` does not look into macros.
 macro_rules! protocols {
     ($($module:ident = $(($id:literal, $en:literal, $zh:literal)),+;)+) => {
-        const NAMES: &[$crate::protocols::Name] = &[$($($crate::protocols::Name {
+        const NAMES: &[$crate::Name] = &[$($($crate::Name {
             id: $id,
-            title: $crate::text::Text::new($en, $zh),
+            title: faultline_kernel::text::Text::new($en, $zh),
         },)+)+];
-        static PROTOCOLS: &[&[$crate::protocols::Entry]] = &[$($module::ENTRIES,)+];
-        pub(super) static DESCRIPTORS: &[&[$crate::protocols::descriptor::Descriptor]] =
+        static PROTOCOLS: &[&[$crate::Entry]] = &[$($module::ENTRIES,)+];
+        pub(super) static DESCRIPTORS: &[&[$crate::descriptor::Descriptor]] =
             &[$($module::DESCRIPTORS,)+];
         pub(super) const STORIES: &[&[&str]] = &[$($module::STORIES,)+];
-        const NOTES: &[&$crate::protocols::Notes] = &[&words::NOTES, $(&$module::NOTES,)+];
+        const NOTES: &[&$crate::Notes] = &[&words::NOTES, $(&$module::NOTES,)+];
     };
 }
 pub(super) use protocols;
@@ -112,7 +113,7 @@ pub(super) use protocols;
 macro_rules! notes {
     ($module:literal) => {{
         #[allow(unused_imports, reason = "the page's lists are empty")]
-        use $crate::text::Text;
+        use faultline_kernel::text::Text;
         include!(concat!(env!("OUT_DIR"), "/terms/", $module, "/notes.rs"))
     }};
 }

@@ -1,8 +1,9 @@
 //! The events that actors emit for diagrams, captions and scripts.
 
-use super::call::Passing;
+use faultline_kernel::text::Text;
+
+use crate::call::Passing;
 use crate::ledger::PaymentId;
-use crate::text::Text;
 
 /// A function that looks up one of an event's numbers by name.
 pub type Numbers<'a> = &'a dyn Fn(&str) -> Option<u64>;

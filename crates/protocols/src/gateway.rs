@@ -1,15 +1,15 @@
 //! The gateway, which accepts a customer's request and retries it until there is an answer.
 
-use super::actor::{Actor, Cx, Message, Seen};
-use super::call::Call;
-use super::card::{Card, Slip, Stamp};
-use super::event::Verb;
-use super::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, ask_again, phrase};
-use super::{Glance, Role, Row};
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, Span, rule};
+
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::call::Call;
+use crate::card::{Card, Slip, Stamp};
+use crate::event::Verb;
 use crate::ledger::{Cents, PaymentId, Score, Settlement};
-use crate::rule;
-use crate::text::Text;
+use crate::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, ask_again, phrase};
+use crate::{Glance, Role, Row};
 
 /// The number of attempts after which the gateway gives up, and leaves the payment to a person.
 #[doc(hidden)]

@@ -1,4 +1,7 @@
-//! The protocols, and the types with which they describe their state for display.
+//! The protocols, the laws that they must keep, and the types with which they describe their state for display.
+//!
+//! Each of the [`ARENAS`], such as [`lock`] or [`commit`], has a folder. A protocol is a few [`actor`]s that do no I/O.
+//! Each actor reports its part of the [`ledger`]'s score, which the laws judge.
 
 pub mod actor;
 pub mod agree;
@@ -20,6 +23,9 @@ pub mod event;
 #[doc(hidden)]
 pub mod fault;
 pub mod gateway;
+#[doc(hidden)]
+pub mod glossary;
+pub mod ledger;
 pub mod lock;
 mod never;
 #[doc(hidden)]
@@ -42,12 +48,13 @@ pub mod waste;
 pub mod weakness;
 pub mod wording;
 
-pub use entry::{Arena, Entry, Name, Notes, Outcome};
-pub use never::Never;
+use faultline_kernel::text::Text;
 
 use crate::ledger::Cents;
-use crate::text::Text;
 use wording::Phrase;
+
+pub use entry::{Arena, Entry, Name, Notes, Outcome};
+pub use never::Never;
 
 /// All arenas. A new arena needs a folder, a line here, and a line each in `DESCRIPTORS`, `STORIES` and `PLAYGROUNDS`.
 pub static ARENAS: &[&Arena] = &[

@@ -1,5 +1,6 @@
-use super::wording::{MessageWords, Timed, TimerWords, Worded};
-use crate::kernel::Dated;
+use faultline_kernel::Dated;
+
+use crate::wording::{MessageWords, Timed, TimerWords, Worded};
 
 /// A type without values, used as the message or timer type of a lock or actor that has no messages or timers.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

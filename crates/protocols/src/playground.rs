@@ -3,13 +3,14 @@
 //! A workload grows on demand: a customer's button increases a count in the settings and replays the run. So a protocol
 //! opens without idle machines.
 
-use super::Arena;
-use super::card::Machine;
-use super::settings::{Quantity, Settings};
-use super::simulation::{Health, Simulation};
-use crate::kernel::NodeId;
+use faultline_kernel::NodeId;
+use faultline_kernel::text::Text;
+
+use crate::Arena;
+use crate::card::Machine;
 use crate::ledger::{Claimed, Settlement};
-use crate::text::Text;
+use crate::settings::{Quantity, Settings};
+use crate::simulation::{Health, Simulation};
 
 pub struct Playground {
     pub arena: &'static Arena,
@@ -29,7 +30,7 @@ pub const REQUESTS: Text = Text::new("Requests", "请求");
 impl Playground {
     /// Finds the playground of a built-in arena.
     pub fn of(arena: &Arena) -> Option<&'static Playground> {
-        super::PLAYGROUNDS.iter().copied().find(|playground| playground.arena == arena)
+        crate::PLAYGROUNDS.iter().copied().find(|playground| playground.arena == arena)
     }
 }
 

@@ -1,9 +1,10 @@
 //! Vote counts, read from the card of the node that collects the votes.
 
-use super::card::{Card, Item, Tally};
-use super::wording::Phrase;
-use crate::kernel::NodeId;
-use crate::text::Text;
+use faultline_kernel::NodeId;
+use faultline_kernel::text::Text;
+
+use crate::card::{Card, Item, Tally};
+use crate::wording::Phrase;
 
 /// The words for a count whose voters the node does not remember.
 const ANONYMOUS: Text = Text::new("{}/{}, needs {}", "{}/{}，需要 {}");

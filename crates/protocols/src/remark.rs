@@ -4,9 +4,9 @@
 //! A world keeps no history, so an actor derives a remark from the step's record, and the run's index stores it.
 //! Unlike events, remarks are invisible to scripts and searches.
 
-use super::card::Stamp;
-use super::simulation::{Simulation, StepRecord};
-use super::wording::Phrase;
+use crate::card::Stamp;
+use crate::simulation::{Simulation, StepRecord};
+use crate::wording::Phrase;
 
 /// A label and a value, which the timeline writes at their step.
 #[derive(Clone, Debug, PartialEq, Eq)]

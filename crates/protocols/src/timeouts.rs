@@ -2,8 +2,9 @@
 
 use std::ops::Deref;
 
-use super::settings::{Settings, Value};
-use crate::kernel::Span;
+use faultline_kernel::Span;
+
+use crate::settings::{Settings, Value};
 
 /// A source of time-outs for `Bounds::outlasting`.
 pub trait Timeouts {

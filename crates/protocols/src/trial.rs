@@ -1,7 +1,8 @@
 //! The fault scenarios with which every protocol of an arena is tested.
 
+use faultline_kernel::text::Text;
+
 use crate::ledger::Law;
-use crate::text::Text;
 
 pub struct Trials {
     pub title: Text,

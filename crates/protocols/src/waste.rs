@@ -1,10 +1,11 @@
 //! Waste: a cost that breaks no law, such as an idle worker or a burst of reads. Views show it in amber.
 
-use super::event::Verb;
-use super::settings::Settings;
-use super::simulation::Event;
-use super::wording::Phrase;
-use crate::kernel::{NodeId, Span};
+use faultline_kernel::{NodeId, Span};
+
+use crate::event::Verb;
+use crate::settings::Settings;
+use crate::simulation::Event;
+use crate::wording::Phrase;
 
 /// The waste of a run so far.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -2,11 +2,12 @@
 
 use std::fmt;
 
-use super::Entry;
-use super::card::Machine;
-use super::settings::{Quantity, Switch};
-use crate::kernel::Span;
-use crate::text::Text;
+use faultline_kernel::Span;
+use faultline_kernel::text::Text;
+
+use crate::Entry;
+use crate::card::Machine;
+use crate::settings::{Quantity, Switch};
 
 /// A fault that can be tried at every step of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

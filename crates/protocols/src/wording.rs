@@ -6,8 +6,7 @@ use std::fmt::{self, Display};
 pub(crate) use faultline_kernel::phrase;
 pub use faultline_kernel::phrase::Phrase;
 use faultline_kernel::phrase::printed;
-
-use crate::text::Text;
+use faultline_kernel::text::Text;
 
 pub(super) const HEARTBEAT: Text = Text::new("heartbeat", "心跳");
 pub(super) const PING: Text = Text::new("ping", "心跳");
@@ -26,7 +25,7 @@ pub trait Worded {
         first_word(&self.words().wire)
     }
 
-    /// Returns the message's yes or no, if a [`Tally`](super::card::Tally) counts it. Captions need this for the last
+    /// Returns the message's yes or no, if a [`Tally`](crate::card::Tally) counts it. Captions need this for the last
     /// vote, after which the tally is gone.
     fn as_vote(&self) -> Option<bool> {
         None
@@ -80,9 +79,9 @@ impl<T: Into<String>> From<T> for MessageWords {
 /// Describes a message by its text on the wire, and by what the sender does, in English and in Chinese.
 macro_rules! says {
     ($wire:literal, $en:literal, $zh:literal $(,)?) => {
-        $crate::protocols::wording::MessageWords::constant(
+        $crate::wording::MessageWords::constant(
             format!($wire),
-            const { &$crate::text::Text::new($en, $zh) },
+            const { &faultline_kernel::text::Text::new($en, $zh) },
         )
     };
 }

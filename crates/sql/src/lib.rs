@@ -44,7 +44,7 @@
 //! - MySQL pads the result of `COALESCE` and `CASE` with zeros, and skips more `AUTO_INCREMENT` numbers
 //!   after `INSERT … SELECT`. Without its binary log, an `UPDATE` that changes nothing can still write.
 //!
-//! `tests/fidelity/transactions.rs` compares the model with real servers.
+//! `tests/fidelity/transactions/mod.rs` compares the model with real servers.
 //!
 //! # Typed statements
 //! The lock and queue protocols talk to the same [`Server`] through a [`Database`]. It takes a typed
@@ -66,8 +66,6 @@
 //!
 //! # Reading order
 //! `tree`, what a file becomes; `client`; `server`, then its `postgres` and `innodb`; `serial`; `parse`; `spelling`; `typed`.
-
-use faultline_kernel::text;
 
 mod client;
 mod parse;
@@ -98,4 +96,4 @@ pub use typed::{
     Value, Waits, Where,
 };
 
-impl faultline_kernel::kernel::Dated for Database {}
+impl faultline_kernel::Dated for Database {}

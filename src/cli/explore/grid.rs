@@ -4,29 +4,29 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 use std::time::Instant;
 
+use faultline_checker::Why;
+use faultline_engine::catalog::Setup;
+use faultline_engine::explore::{self, SearchPlan, Way, at_the_start};
+use faultline_engine::own_code::grid::{
+    Cell, CellSearch, Gap, Limit, Limits, Verdict, answered_and_not, cells, engine_left_out,
+    why_one_engine,
+};
+use faultline_engine::script::{Expectation, Lined};
+use faultline_engine::words::{Lang, anomaly, grid as say, transcript};
+use faultline_engine::{Script, Timeline};
+use faultline_protocols::ledger::{self, Law};
+use faultline_protocols::wallet::coverage::Warning;
+use faultline_protocols::wallet::{self, ENGINE, ISOLATION, ROW_COUNT};
+use faultline_sql::spelling;
 use serde::Serialize;
 
 use super::report::ExploreReport;
 use super::{ExploreArgs, survey};
-use crate::catalog::Setup;
-use crate::checker::Why;
 use crate::cli::progress::ProgressLine;
 use crate::cli::real_python::PythonOption;
 use crate::cli::source::{Source, set_all};
 use crate::cli::transcript::TranscriptReport;
 use crate::cli::{Outcome, counted, interrupt, write_json};
-use crate::engine::explore::{self, SearchPlan, Way, at_the_start};
-use crate::engine::grid::{
-    Cell, CellSearch, Gap, Limit, Limits, Verdict, answered_and_not, cells, engine_left_out,
-    why_one_engine,
-};
-use crate::engine::script::{Expectation, Lined};
-use crate::engine::{Script, Timeline};
-use crate::ledger::{self, Law};
-use crate::protocols::wallet::coverage::Warning;
-use crate::protocols::wallet::{self, ENGINE, ISOLATION, ROW_COUNT};
-use crate::services::sql::spelling;
-use crate::words::{Lang, anomaly, grid as say, transcript};
 
 pub(super) const NOT_TESTED: &str = "not_tested";
 

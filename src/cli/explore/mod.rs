@@ -10,29 +10,28 @@ use std::path::Path;
 use std::time::Instant;
 
 use clap::Args;
+use faultline_checker::all_threads;
+use faultline_engine::Timeline;
+use faultline_engine::catalog::{self, Entry, Setup};
+use faultline_engine::explore::{
+    Bounds, Chosen, Fault, Faults, Progress, Question, RandomRuns, SearchOptions, SearchPlan, Way,
+    after_script, at_the_start, tries_any_time, with_second_click,
+};
+use faultline_engine::judge::{Judge, cannot_tell};
+use faultline_engine::own_code::grid::missing_logic;
+use faultline_engine::own_code::program::{Failure, fails_undisturbed};
+use faultline_engine::script::{Vocabulary, nearest};
+use faultline_engine::words::Lang;
+use faultline_engine::words::explore::with_commas;
+use faultline_kernel::{NodeId, Span};
+use faultline_lessons::scripts;
+use faultline_protocols::ledger::Law;
+use faultline_protocols::settings::SHORTEST_SLEEP;
 
 use super::progress::ProgressLine;
 use super::real_python::PythonOption;
 use super::source::{Source, is_program, is_sql, names_set, set_all};
 use super::{counted, guess, interrupt};
-use crate::catalog::{self, Entry, Setup};
-use crate::checker::{self, all_threads};
-use crate::engine::Timeline;
-use crate::engine::explore::{
-    Bounds, Chosen, Fault, Faults, Progress, Question, RandomRuns, SearchOptions, SearchPlan, Way,
-    after_script, at_the_start, tries_any_time, with_second_click,
-};
-use crate::engine::grid::missing_logic;
-use crate::engine::program::{Failure, fails_undisturbed};
-use crate::engine::script::{Vocabulary, nearest};
-use crate::judge::{Judge, cannot_tell};
-use crate::kernel::{NodeId, Span};
-use crate::ledger::Law;
-use crate::protocols::settings::SHORTEST_SLEEP;
-use crate::scripts;
-use crate::words::Lang;
-use crate::words::explore::with_commas;
-
 pub(super) use grid::{cells_until_broken, outcome_of, verdict_of};
 use report::ExploreReport;
 pub(super) use transfer::transfer_verdict;
@@ -207,7 +206,7 @@ impl ExploreArgs {
                 ..self.bounds()
             },
             laws: self.laws(&vocabulary)?,
-            limits: checker::Bounds {
+            limits: faultline_checker::Bounds {
                 depth: self.depth.unwrap_or(u32::MAX),
                 states: self.max_states.unwrap_or(u32::MAX),
                 bytes: self.most_bytes(),

@@ -2,14 +2,15 @@
 
 use std::time::Instant;
 
+use faultline_engine::Timeline;
+use faultline_engine::explore::{Question, RandomRuns, Way};
+use faultline_engine::words::explore::with_commas;
+use faultline_engine::words::{Lang, survey as say};
+use faultline_protocols::ledger::Law;
+
 use super::report::{ExploreReport, LeftOutReport, bounds_in_words, script};
 use crate::cli::interrupt;
 use crate::cli::progress::ProgressLine;
-use crate::engine::Timeline;
-use crate::engine::explore::{Question, RandomRuns, Way};
-use crate::ledger::Law;
-use crate::words::explore::with_commas;
-use crate::words::{Lang, survey as say};
 
 /// Makes runs until one breaks a law, all are done, or Ctrl+C is pressed.
 pub(super) fn run(

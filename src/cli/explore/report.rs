@@ -2,20 +2,22 @@
 
 use std::io::{self, Write};
 
+use faultline_checker::Why;
+use faultline_engine::Timeline;
+use faultline_engine::explore::{
+    self, Finding, Found, Happened, OutageHarm, Purpose, Question, Way,
+};
+use faultline_engine::judge::Judge;
+use faultline_engine::words::{Lang, grid, survey as say};
+use faultline_kernel::{NodeId, Span};
+use faultline_protocols::ledger::Law;
+use faultline_protocols::wallet::coverage::Warning;
 use serde::Serialize;
 
 use super::grid::NOT_TESTED;
 use super::transfer::TransferReport;
-use crate::checker::Why;
 use crate::cli::real_python::recorded;
 use crate::cli::{Outcome, write_json};
-use crate::engine::Timeline;
-use crate::engine::explore::{self, Finding, Found, Happened, OutageHarm, Purpose, Question, Way};
-use crate::judge::Judge;
-use crate::kernel::{NodeId, Span};
-use crate::ledger::Law;
-use crate::protocols::wallet::coverage::Warning;
-use crate::words::{Lang, grid, survey as say};
 
 /// The output of `explore --json`.
 #[derive(Default, Serialize)]

@@ -1,12 +1,13 @@
 //! The script that a search begins with, and warnings where the search departs from the script.
 
-use crate::catalog::Setup;
+use faultline_engine::Timeline;
+use faultline_engine::catalog::Setup;
+use faultline_engine::script::Script;
+use faultline_kernel::Seed;
+use faultline_protocols::simulation::Event;
+
 use crate::cli::real_python::PythonOption;
 use crate::cli::source::{Source, protocol_named};
-use crate::engine::Timeline;
-use crate::engine::script::Script;
-use crate::kernel::Seed;
-use crate::protocols::simulation::Event;
 
 /// Reads the script. A protocol's opening run stops at its first request, as no fault after its end could break a law.
 pub(super) fn source(script: &str, python: &PythonOption) -> Result<Source, String> {

@@ -2,18 +2,20 @@
 
 use std::time::Instant;
 
+use faultline_engine::Script;
+use faultline_engine::catalog::Setup;
+use faultline_engine::judge::transfer::{
+    Check, Conclusion, TransferAnswer, TransferChecks, bounds,
+};
+use faultline_engine::words::Lang;
+use faultline_protocols::program::transfer::CALLS;
 use serde::Serialize;
 
 use super::ExploreArgs;
 use super::report::{ExploreReport, why_in_words};
-use crate::catalog::Setup;
 use crate::cli::interrupt;
 use crate::cli::progress::ProgressLine;
 use crate::cli::source::names_set;
-use crate::engine::Script;
-use crate::judge::transfer::{Check, Conclusion, TransferAnswer, TransferChecks, bounds};
-use crate::protocols::program::transfer::CALLS;
-use crate::words::Lang;
 
 /// The fields that `explore --json` adds for a transfer.
 #[derive(Serialize)]

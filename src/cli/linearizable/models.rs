@@ -1,15 +1,15 @@
 //! How each model's operations are written.
 
+use faultline_checker::linearizability::compiled::CompiledModel;
+use faultline_checker::linearizability::models::{
+    Account, AccountInput, FencedLock, FifoQueue, Kv, KvInput, LockInput, Mutex, QueueInput,
+    Register, RegisterInput, Text,
+};
 use serde_json::Value;
 
 use super::ModelName;
 use super::parse::{Notation, parse};
 use super::report::LinearizabilityReport;
-use crate::linearizability::compiled::CompiledModel;
-use crate::linearizability::models::{
-    Account, AccountInput, FencedLock, FifoQueue, Kv, KvInput, LockInput, Mutex, QueueInput,
-    Register, RegisterInput, Text,
-};
 
 /// Reads a history of a model, and judges it.
 pub(super) fn judge(
@@ -140,9 +140,10 @@ fn register(f: &str, value: &Value) -> Result<RegisterInput<Text>, String> {
 
 #[cfg(test)]
 mod tests {
+    use proptest::prelude::*;
+
     use super::*;
     use crate::mutated::mutated;
-    use proptest::prelude::*;
 
     const CAS: &str = r#"{"process": 0, "type": "invoke", "f": "cas", "value": [null, 2]}
 {"process": 1, "type": "invoke", "f": "read", "time": 3}

@@ -3,11 +3,11 @@
 //! A register can also hold such a pair as its value. An operation whose own value cannot be a pair resolves the
 //! ambiguity: a read is invoked without a value, so `["a",null]` there can only name a key.
 
+use faultline_checker::linearizability::Model;
 use serde::Serialize;
 use serde_json::{Map, Value};
 
 use super::parse::Notation;
-use crate::linearizability::Model;
 
 /// How values such as `["a",1]` were read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

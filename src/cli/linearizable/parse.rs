@@ -3,13 +3,13 @@
 use std::collections::HashMap;
 use std::fmt;
 
+use faultline_checker::linearizability::{History, Model, OperationId};
+use faultline_engine::script::nearest;
+use faultline_engine::words::text::Short;
 use serde_json::{Map, Value};
 
 use super::pairs::{self, Pairs};
 use super::report::OperationReport;
-use crate::engine::script::nearest;
-use crate::linearizability::{History, Model, OperationId};
-use crate::words::text::Short;
 
 /// How a model's operations are written. An error says what the value should be.
 pub(super) struct Notation<M: Model> {

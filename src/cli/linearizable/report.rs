@@ -3,13 +3,13 @@
 use std::fmt;
 use std::io::{self, Write};
 
+use faultline_checker::linearizability::{Interrupted, Model, Outcome, Refutation, Verdict, parts};
 use serde::Serialize;
 use serde_json::Value;
 
 use super::pairs::Pairs;
 use super::parse::Parsed;
 use crate::cli::counted;
-use crate::linearizability::{Interrupted, Model, Outcome, Refutation, Verdict, parts};
 
 #[derive(Clone, Debug, Serialize)]
 pub struct LinearizabilityReport {

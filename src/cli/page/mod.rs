@@ -26,7 +26,7 @@ use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 
-use crate::page::choices::DisplayMode;
+use crate::page::state::choices::DisplayMode;
 use class::ClassServer;
 use site::Site;
 

@@ -9,7 +9,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::exercise::{DeviceProgress, Gradebook};
-use crate::page::class::{Bilingual, Phase, Shown, VoteCounts};
+use crate::page::places::teach::class::{Bilingual, Phase, Shown, VoteCounts};
 
 /// The maximum number of phones. It exceeds any real class, and limits a client that invents device ids.
 pub(super) const MOST_PHONES: usize = 500;

@@ -4,9 +4,10 @@ use std::io::{self, Read, Write};
 use std::net::{TcpListener, TcpStream};
 use std::sync::{Mutex, PoisonError};
 
+use faultline_kernel::services::memcached::{Cache, Calendar, Connection};
+
 use super::{INPUT_BUFFER, PATIENCE, unix_ms};
 use crate::cli::clients;
-use crate::services::memcached::{Cache, Calendar, Connection};
 
 /// Serves the simulated memcached for ever. All clients share one cache.
 pub fn serve_memcached_on(listener: &TcpListener) -> ! {

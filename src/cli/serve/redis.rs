@@ -5,13 +5,14 @@ use std::net::{TcpListener, TcpStream};
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
+use faultline_kernel::services::redis::connection::{Connection, Outcome, Statistics};
+use faultline_kernel::services::redis::resp::RequestParser;
+use faultline_kernel::services::redis::script_cache::ScriptCache;
+use faultline_kernel::services::redis::waiting::{Waiting, patience_ms};
+use faultline_kernel::services::redis::{Calendar, Keyspace, Reply, Request};
+
 use super::{INPUT_BUFFER, PATIENCE, unix_ms};
 use crate::cli::clients;
-use crate::services::redis::connection::{Connection, Outcome, Statistics};
-use crate::services::redis::resp::RequestParser;
-use crate::services::redis::script_cache::ScriptCache;
-use crate::services::redis::waiting::{Waiting, patience_ms};
-use crate::services::redis::{Calendar, Keyspace, Reply, Request};
 
 /// The number of buffered bytes above which replies are sent. They are also sent when every request is answered.
 const OUTPUT_BUFFER: usize = 64 * 1024;

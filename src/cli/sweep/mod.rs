@@ -6,15 +6,14 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use clap::Args;
+use faultline_engine::explain::map::Map;
+use faultline_engine::explain::what_if::Sweep;
+use faultline_engine::words::{Lang, what_if as say};
+use faultline_engine::{Timeline, figure};
 use serde::Serialize;
 
 use super::source::{Changes, Source, play};
 use super::{language, write_json};
-use crate::engine::Timeline;
-use crate::engine::map::Map;
-use crate::engine::what_if::Sweep;
-use crate::figure;
-use crate::words::{Lang, what_if as say};
 use vary::vary;
 
 #[derive(Args)]

@@ -1,9 +1,9 @@
 //! `--vary pause=0s..60s`: a number of a script, and its values.
 
-use crate::engine::Timeline;
-use crate::engine::script::nearest;
-use crate::engine::what_if::{Dial, Sweep};
-use crate::kernel::Span;
+use faultline_engine::Timeline;
+use faultline_engine::explain::what_if::{Dial, Sweep};
+use faultline_engine::script::nearest;
+use faultline_kernel::Span;
 
 pub(super) fn vary(run: &Timeline, argument: &str) -> Result<Sweep, String> {
     let fail = |why: String| format!("--vary {argument}: {why}");

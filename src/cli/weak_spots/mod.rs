@@ -5,18 +5,19 @@ mod report;
 use std::io::{self, Write};
 
 use clap::Args;
+use faultline_engine::Timeline;
+use faultline_engine::explain::weak_spots::{SpotFault, SpotOutcome, SpotPlan, SpotTarget};
+use faultline_engine::script::FixableScript;
+use faultline_engine::words::text::labelled;
+use faultline_engine::words::{Lang, Text, say};
+use faultline_lab::weak_spots::{MapRow, SpotMap, SpotPainter, SpotWindow, words};
 
 use self::report::SpotsReport;
 use super::real_python::PythonOption;
 use super::source::{self, Changes, Source};
 use super::{Outcome, interrupt, language, write_json};
-use crate::engine::Timeline;
-use crate::engine::script::FixableScript;
-use crate::engine::weak_spots::{SpotFault, SpotOutcome, SpotPlan, SpotTarget};
-use crate::lab::weak_spots::{MapRow, SpotMap, SpotPainter, SpotWindow, words};
-use crate::page::{picture, playground};
-use crate::words::text::labelled;
-use crate::words::{Lang, Text, say};
+use crate::page::places::playground;
+use crate::page::player::picture;
 
 pub(super) const EXIT_CODES: &str = "\
 Exit codes:

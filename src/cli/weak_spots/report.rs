@@ -1,14 +1,14 @@
 //! The JSON of `faultline weak-spots`.
 
+use faultline_engine::Script;
+use faultline_engine::explain::weak_spots::{Reduction, SpotOutcome, SpotPlan, SpotTarget};
+use faultline_engine::words::Lang;
+use faultline_kernel::Action;
+use faultline_lab::weak_spots::{FixGrade, FixVerdict, SpotMap, SpotWindow, words};
 use serde::Serialize;
 
 use super::Painted;
-use crate::engine::Script;
-use crate::engine::weak_spots::{Reduction, SpotOutcome, SpotPlan, SpotTarget};
-use crate::kernel::Action;
-use crate::lab::weak_spots::{FixGrade, FixVerdict, SpotMap, SpotWindow, words};
-use crate::page::playground;
-use crate::words::Lang;
+use crate::page::places::playground;
 
 /// The output of `--json`.
 #[derive(Serialize)]

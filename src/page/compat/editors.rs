@@ -1,14 +1,14 @@
 //! The editors, for callers who draw their own page and handle only `Act`s.
 
+use faultline_engine::words::Lang;
 use yew::prelude::*;
 
-use crate::page::code::{CodeMessage, Opened, view};
-use crate::page::notice::Notice;
-use crate::page::place;
-use crate::page::run::Run;
+use crate::page::places::code::{CodeMessage, Opened, view};
+use crate::page::player::run::Run;
+use crate::page::shell::place;
+use crate::page::state::notice::Notice;
 use crate::page::state::{Act, LabAct, OpenRun, State};
-use crate::page::view::context::Shell;
-use crate::words::Lang;
+use crate::page::widgets::context::Shell;
 
 /// The editor for a user's own worker in Python.
 #[deprecated = "use `page::view::app::App`"]

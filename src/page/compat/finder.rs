@@ -1,13 +1,13 @@
 //! The finder as a component that keeps its own query.
 
+use faultline_engine::words::Lang;
 use yew::prelude::*;
 
-use crate::page::learn::LearnMessage;
-use crate::page::learn::view::finder::finder;
-use crate::page::message::Message;
+use crate::page::places::learn::LearnMessage;
+use crate::page::places::learn::view::finder::finder;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, State};
-use crate::page::view::context::Shell;
-use crate::words::Lang;
+use crate::page::widgets::context::Shell;
 
 #[deprecated(note = "the finder is on the map, which `App` draws")]
 #[derive(Properties, PartialEq)]

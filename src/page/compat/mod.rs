@@ -1,8 +1,9 @@
-//! Released items that the page no longer uses. Each is exported at its released path.
+//! What only callers of the library need: the released [`paths`], and items that the page no longer uses.
 #![expect(deprecated)]
 
 mod editors;
 pub mod finder;
+pub(super) mod paths;
 pub mod published;
 #[deprecated(note = "`Act::Tab(Tab::Branches)` opens the list of Compare with…")]
 pub mod runs;

@@ -1,11 +1,11 @@
 //! "As published": popular recipes that do not work, each with its cure.
 
+use faultline_engine::words::Lang;
 use yew::prelude::*;
 
-use crate::page::learn::view::appendix::recipes;
+use crate::page::places::learn::view::appendix::recipes;
 use crate::page::state::{Act, State};
-use crate::page::view::context::Shell;
-use crate::words::Lang;
+use crate::page::widgets::context::Shell;
 
 #[deprecated(note = "the recipes are on the map, which `App` draws")]
 pub fn gallery(lang: Lang, act: &Callback<Act>) -> Html {

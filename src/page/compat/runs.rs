@@ -1,14 +1,15 @@
 //! The open runs and their branches.
 
+use faultline_engine::words::text::labelled;
+use faultline_engine::words::{Lang, Ui};
+use faultline_engine::{BranchId, Timeline};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::engine::{BranchId, Timeline};
-use crate::page::run::{self, Run};
-use crate::page::say;
+use crate::page::player::run::{self, Run};
+use crate::page::player::say;
 use crate::page::state::{Act, OpenRun};
-use crate::page::view::on_click;
-use crate::words::{Lang, Ui, text::labelled};
+use crate::page::widgets::on_click;
 
 pub struct RunsProps {
     pub runs: Vec<Run>,
@@ -58,7 +59,7 @@ fn branches(props: &RunsProps, run: &Timeline, seen: usize) -> Html {
             Act::NameBranch(id, input.value().chars().take(60).collect())
         }
     });
-    let line = |(at, branch): (usize, &crate::engine::Branch)| {
+    let line = |(at, branch): (usize, &faultline_engine::Branch)| {
         let id = BranchId(at);
         let current = id == run.current();
         let broken = branch.index().standing_breaks(seen).count();

@@ -1,23 +1,24 @@
 //! Pieces of the shell, for callers who draw a page of their own.
 
+use faultline_engine::Timeline;
+use faultline_engine::words::Lang;
+use faultline_kernel::Span;
+use faultline_lessons::plan::Plan;
 use yew::prelude::*;
 
 use super::finder::Finder;
-use crate::engine::Timeline;
-use crate::kernel::Span;
-use crate::lessons::plan::Plan;
-use crate::page::learn::view::map::map;
-use crate::page::place::{Editor, Place};
-use crate::page::run::Run;
+use crate::page::places::learn::view::map::map;
+use crate::page::places::teach::class::Class;
+use crate::page::player::run::Run;
+use crate::page::player::view::player;
+use crate::page::shell::place::{Editor, Place};
+use crate::page::shell::view::bar::header;
+use crate::page::shell::view::dialogs::open_dialog;
+use crate::page::shell::view::home;
+use crate::page::shell::view::storage::use_address;
 use crate::page::state::{Act, Dialog, State, Theme};
-use crate::page::teach::class::Class;
-use crate::page::view::bar::header;
-use crate::page::view::context::Shell;
-use crate::page::view::dialogs::open_dialog;
-use crate::page::view::memory::use_address;
-use crate::page::view::modal::Modal;
-use crate::page::view::{home, player};
-use crate::words::Lang;
+use crate::page::widgets::context::Shell;
+use crate::page::widgets::modal::Modal;
 
 #[deprecated = "use `page::view::app::App`"]
 pub struct BarProps {

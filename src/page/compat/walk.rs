@@ -3,10 +3,11 @@
 
 use std::rc::Rc;
 
-use crate::engine::BranchId;
-use crate::lessons::Side;
-use crate::lessons::walk::{self, Stop};
-use crate::page::run::Run;
+use faultline_engine::BranchId;
+use faultline_lessons::Side;
+use faultline_lessons::walk::{self, Stop};
+
+use crate::page::player::run::Run;
 
 #[derive(Clone)]
 pub struct Walk {

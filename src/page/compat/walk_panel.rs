@@ -1,17 +1,18 @@
 //! The panel of a recipe, shown in place of the lesson: what happened at the current stop, and the navigation.
 
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Lang, Text, Ui};
+use faultline_lessons::Side;
+use faultline_lessons::walk;
 use yew::prelude::*;
 
-use crate::lessons::{Side, walk};
-use crate::page::learn::view::ending::comparison;
-use crate::page::learn::view::lesson::navigation;
-use crate::page::say;
+use crate::page::compat::walk::Walk;
+use crate::page::places::learn::view::ending::comparison;
+use crate::page::places::learn::view::lesson::navigation;
+use crate::page::player::say;
 use crate::page::state::{Act, Dialog, State};
-use crate::page::view::icons::{Icon, icon};
-use crate::page::view::on_click;
-use crate::page::walk::Walk;
-use crate::words::text::{fill, labelled};
-use crate::words::{Lang, Text, Ui};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::on_click;
 
 const KIND: Text = Text::new("As published", "网上常见的写法");
 const KEYS: Text = Text::new(

@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use super::walk::Walk;
+use crate::page::shell::view::keyboard::use_shortcuts;
 use crate::page::state::{Act, State};
-use crate::page::view::keyboard::use_shortcuts;
 
 impl State {
     /// Returns [`State::walk`], if one of its runs is shown.

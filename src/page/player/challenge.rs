@@ -3,12 +3,13 @@
 
 use std::sync::Arc;
 
+use faultline_engine::script::judge;
+use faultline_engine::{By, Instruction, Timeline};
+use faultline_kernel::Action;
+use faultline_lessons::Lesson;
+use faultline_protocols::ledger::{Law, Verdict};
+
 use super::run::Run;
-use crate::engine::script::judge;
-use crate::engine::{By, Instruction, Timeline};
-use crate::kernel::Action;
-use crate::ledger::{Law, Verdict};
-use crate::lessons::{self, Lesson};
 
 #[derive(Clone, PartialEq)]
 pub struct Challenge {
@@ -41,7 +42,7 @@ impl Challenge {
     }
 
     pub fn lesson(&self) -> Option<&'static Arc<Lesson>> {
-        lessons::find(self.lesson)
+        faultline_lessons::find(self.lesson)
     }
 
     /// Returns the score at the run's current step.
@@ -76,11 +77,12 @@ pub fn broken_at_the_end(run: &Run) -> Option<Vec<Law>> {
 
 #[cfg(test)]
 mod tests {
+    use faultline_engine::Until;
+    use faultline_engine::run::slow::Slow;
+    use faultline_kernel::{NodeId, Span};
+    use faultline_lessons::LESSONS;
+
     use super::*;
-    use crate::engine::Until;
-    use crate::engine::slow::Slow;
-    use crate::kernel::{NodeId, Span};
-    use crate::lessons::LESSONS;
 
     #[test]
     fn the_ordinary_course_of_things_wins_nothing() {
@@ -94,7 +96,7 @@ mod tests {
     #[test]
     fn making_a_wire_fast_again_costs_nothing() {
         let mut challenge =
-            Challenge::begin(lessons::find("the-lock-that-expired").unwrap()).unwrap();
+            Challenge::begin(faultline_lessons::find("the-lock-that-expired").unwrap()).unwrap();
         for by in [Span::s(40), Span::ZERO] {
             let change = Instruction::Do(Slow { from: NodeId(1), to: NodeId(3), by }.action());
             challenge.run.change(|run| run.give(Span::ZERO, &change, None)).unwrap();
@@ -105,7 +107,7 @@ mod tests {
     #[test]
     fn one_pause_wins_and_its_end_costs_nothing() {
         let mut challenge =
-            Challenge::begin(lessons::find("the-lock-that-expired").unwrap()).unwrap();
+            Challenge::begin(faultline_lessons::find("the-lock-that-expired").unwrap()).unwrap();
         let worker = NodeId(1);
         challenge.run.change(|run| {
             run.play(Until::Steps(4)).unwrap();

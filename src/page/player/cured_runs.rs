@@ -1,16 +1,16 @@
 //! The cured runs of a script that has a `cure` but no texts, so that no lesson leads to them.
 
+use faultline_engine::script::Performance;
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text, narrate};
+use faultline_engine::{Script, Timeline};
+use faultline_lessons::Outcome;
 use yew::prelude::*;
 
-use super::playground::acts::seek_result;
 use super::run::{self, Run};
-use super::state::{Act, OpenRun};
-use super::view::context::{use_act, use_lang};
-use crate::engine::script::Performance;
-use crate::engine::{Script, Timeline};
-use crate::lessons::Outcome;
-use crate::words::text::fill;
-use crate::words::{Lang, Text, narrate};
+use crate::page::places::playground::acts::seek_result;
+use crate::page::state::{Act, OpenRun};
+use crate::page::widgets::context::{use_act, use_lang};
 
 const WITH_CURE: Text = Text::new("With the cure ({}): {}", "修复后（{}）：{}");
 const OPEN: Text = Text::new("Open the cured run", "打开修复后的运行");
@@ -60,7 +60,7 @@ impl CuredRun {
 
 /// Tells how each cure of the run's script ends, and offers its run. Draws nothing once the run is changed, or if the
 /// learner is to find the cure.
-pub(super) fn cured_runs(run: &Run) -> Html {
+pub(crate) fn cured_runs(run: &Run) -> Html {
     let script = run.origin.as_ref().map(|origin| &origin.lesson.script);
     match script {
         Some(script)

@@ -4,16 +4,17 @@
 //! messages that travel together. The leg's steps are taken only when the animation ends, so a
 //! fault applies to the state that the user sees.
 
+use faultline_engine::catalog::Setup;
+use faultline_engine::{BranchId, Timeline};
+use faultline_kernel::{Action, InFlight, NodeId, Span};
+use faultline_pictures::key_moments::KeyMoment;
+use faultline_protocols::card::{Item, Machine};
+use faultline_protocols::simulation::Simulation;
+
 use super::pace::SHORTEST_MS;
-use crate::catalog::Setup;
-use crate::engine::{BranchId, Timeline};
-use crate::kernel::{Action, InFlight, NodeId, Span};
-use crate::key_moments::KeyMoment;
-use crate::protocols::card::{Item, Machine};
-use crate::protocols::simulation::Simulation;
 
 /// The shortest wait that visibly changes a timer's ring.
-pub(super) const NOTICED: Span = Span::ms(20);
+pub(crate) const NOTICED: Span = Span::ms(20);
 /// The maximum gap between the arrivals of messages that are animated together.
 const TOGETHER: Span = Span::ms(100);
 /// The maximum number of steps in a leg, unless the pacing needs more.
@@ -35,20 +36,20 @@ const ROUTINE_MS: f64 = 320.0;
 /// One animated stretch of playback, which covers one or more steps after the current step.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Leg {
-    pub(super) steps: usize,
+    pub(crate) steps: usize,
     /// The simulated time until the leg's first step. `wait` is the time until its last step.
     first_wait: Span,
-    pub(super) wait: Span,
+    pub(crate) wait: Span,
     /// The message that the leg's first step delivers, if any. A script may deliver it before it is due.
-    pub(super) first: Option<InFlight>,
+    pub(crate) first: Option<InFlight>,
     /// Whether the leg skips over repeated steps, and so ends at the first step that is not a repeat.
-    pub(super) is_hurried: bool,
+    pub(crate) is_hurried: bool,
     /// The leg's duration at normal speed.
-    pub(super) ms: f64,
+    pub(crate) ms: f64,
     /// The fraction that was complete at the wall-clock time `since_ms`. `tempo` is the speed since then.
     done: f64,
     since_ms: f64,
-    pub(super) tempo: f64,
+    pub(crate) tempo: f64,
 }
 
 /// A slowdown of playback while the user chooses a fault.
@@ -63,7 +64,7 @@ pub(crate) enum Hold {
 
 /// The kind of pace, which decides how long a leg takes.
 #[derive(Clone, Copy)]
-pub(super) enum Pacing {
+pub(crate) enum Pacing {
     /// Step by step, with time to read what matters.
     Watched,
     /// For an endless cluster, with the duration of a message's flight in milliseconds.
@@ -74,7 +75,7 @@ pub(super) enum Pacing {
 
 /// The planner of legs. It remembers the leases and the waits that it has seen.
 #[derive(Clone, Default, PartialEq)]
-pub(super) struct Pacer {
+pub(crate) struct Pacer {
     /// The leases seen under `setup`, each with the longest remaining time observed.
     leases: Vec<Lease>,
     setup: Option<Setup>,
@@ -133,38 +134,38 @@ impl Leg {
     }
 
     /// Makes a leg that takes `ms`, however long its step waits.
-    pub(super) fn lasting(run: &Timeline, ms: f64) -> Leg {
+    pub(crate) fn lasting(run: &Timeline, ms: f64) -> Leg {
         Leg { ms, ..Leg::of(run, 1, 1) }
     }
 
     /// Returns the fraction of the leg that is complete at the wall-clock time `now_ms`.
-    pub(super) fn share(&self, now_ms: f64) -> f64 {
+    pub(crate) fn share(&self, now_ms: f64) -> f64 {
         (self.done + (now_ms - self.since_ms) * self.tempo / self.ms).clamp(0.0, 1.0)
     }
 
     /// Returns the simulated time that has passed since the current step.
-    pub(super) fn passed(&self, now_ms: f64) -> Span {
+    pub(crate) fn passed(&self, now_ms: f64) -> Span {
         Span::us((self.wait.as_us() as f64 * self.share(now_ms)) as u64)
     }
 
     /// Returns the simulated wait before a fault that is injected now. A very short wait, as during a message's flight,
     /// becomes zero, so that the fault directly follows the step that prompted it.
-    pub(super) fn wait_for_fault(&self, now_ms: f64) -> Span {
+    pub(crate) fn wait_for_fault(&self, now_ms: f64) -> Span {
         let passed = Span::ms(self.passed(now_ms).min(self.first_wait).as_ms());
         if passed < NOTICED { Span::ZERO } else { passed }
     }
 
     /// Returns the milliseconds from the leg's last change of speed to its end, or `None` while it is paused.
-    pub(super) fn left_ms(&self) -> Option<u32> {
+    pub(crate) fn left_ms(&self) -> Option<u32> {
         (self.tempo > 0.0).then(|| ((1.0 - self.done) * self.ms / self.tempo) as u32)
     }
 
     /// Returns the simulated seconds per real second.
-    pub(super) fn rate(&self) -> f64 {
+    pub(crate) fn rate(&self) -> f64 {
         self.wait.as_s() * 1000.0 * self.tempo / self.ms
     }
 
-    pub(super) fn set_tempo(&mut self, tempo: f64, now_ms: f64) {
+    pub(crate) fn set_tempo(&mut self, tempo: f64, now_ms: f64) {
         if tempo != self.tempo {
             self.done = self.share(now_ms);
             self.since_ms = now_ms;
@@ -175,7 +176,7 @@ impl Leg {
 
 impl Pacer {
     /// Plans the next leg, with at most `most` steps.
-    pub(super) fn leg(&mut self, run: &Timeline, pacing: Pacing, most: usize) -> Leg {
+    pub(crate) fn leg(&mut self, run: &Timeline, pacing: Pacing, most: usize) -> Leg {
         let (repeats, shortest) = (run.index().repeats(run.position()), f64::from(SHORTEST_MS));
         let lease = self.expiring_lease(run, repeats);
         let least = match pacing {

@@ -2,11 +2,12 @@
 
 use std::sync::{Arc, OnceLock};
 
+use faultline_engine::Timeline;
+use faultline_engine::run::undone::Undone;
+use faultline_engine::script::{Halt, Task};
+use faultline_lessons::{Lesson, LessonState};
+
 use super::run::Run;
-use crate::engine::Timeline;
-use crate::engine::script::{Halt, Task};
-use crate::engine::undone::Undone;
-use crate::lessons::{Lesson, LessonState};
 
 /// The source script of a run that is not shown as a lesson.
 pub struct Origin {
@@ -25,7 +26,7 @@ impl Origin {
     }
 
     /// Returns the faults that follow the damage in the script's own run.
-    pub(super) fn aftermath(&self) -> &[Undone] {
+    pub(crate) fn aftermath(&self) -> &[Undone] {
         self.aftermath.get_or_init(|| self.lesson.script.play().timeline.aftermath())
     }
 }

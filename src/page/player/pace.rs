@@ -1,9 +1,9 @@
 //! Playback speed, and the time that a single step takes on the stage. Continuous playback is timed by `flow`.
 
-use crate::kernel::Span;
+use faultline_kernel::Span;
 
 /// The minimum time between pictures that a viewer can still follow.
-pub(super) const SHORTEST_MS: u32 = 100;
+pub(crate) const SHORTEST_MS: u32 = 100;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[serde(rename_all = "lowercase")]
@@ -43,7 +43,7 @@ impl Speed {
         }
     }
 
-    pub(super) fn factor(self) -> f64 {
+    pub(crate) fn factor(self) -> f64 {
         f64::from(self.eighths()) / 8.0
     }
 

@@ -5,19 +5,20 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 #[expect(deprecated)]
-pub use super::compat::next_wait;
+pub use crate::page::compat::next_wait;
+use faultline_engine::run::partition::gesture;
+use faultline_engine::{BranchId, PlayError, Timeline};
+use faultline_kernel::{NodeId, Span};
+use faultline_lessons::LessonState;
+use faultline_pictures::key_moments::KeyMoment;
+
 use super::origin::Origin;
-use super::place::Place;
-use super::playground::{self, Guide, Task};
-use super::saved::{SavedTimeline, restore_timeline, save_timeline};
-use crate::engine::partition::gesture;
-use crate::engine::{BranchId, PlayError, Timeline};
-use crate::kernel::{NodeId, Span};
-use crate::key_moments::KeyMoment;
-use crate::lessons::LessonState;
+use crate::page::places::playground::{self, Guide, Task};
+use crate::page::shell::place::Place;
+use crate::page::shell::saved::{SavedTimeline, restore_timeline, save_timeline};
 
 /// "To the end" stops after this many steps, in case the run never ends.
-pub(super) const MOST_STEPS_AT_ONCE: usize = 5_000;
+pub(crate) const MOST_STEPS_AT_ONCE: usize = 5_000;
 /// The maximum number of changes that can be undone.
 const MOST_UNDONE: usize = 20;
 
@@ -35,13 +36,13 @@ pub struct Run {
     source: TimelineOwner,
     version: u64,
     /// The script that the run was opened from.
-    pub(super) origin: Option<Arc<Origin>>,
-    pub(super) place: Place,
-    pub(super) guide: Guide,
+    pub(crate) origin: Option<Arc<Origin>>,
+    pub(crate) place: Place,
+    pub(crate) guide: Guide,
     /// The undo history: the run before each recent change, oldest first.
-    pub(super) earlier: Vec<Rc<SavedTimeline>>,
+    pub(crate) earlier: Vec<Rc<SavedTimeline>>,
     /// Whether the last change left out a fault that had no counterpart.
-    pub(super) lacks_a_fault: bool,
+    pub(crate) lacks_a_fault: bool,
 }
 
 impl PartialEq for Run {
@@ -85,17 +86,17 @@ impl Run {
         }
     }
 
-    pub(super) fn tasks(&self) -> Vec<Task> {
+    pub(crate) fn tasks(&self) -> Vec<Task> {
         playground::tasks(&self.look(), &self.guide)
     }
 
     /// Saves the run as it is now, for Undo or the session.
-    pub(super) fn saved(&self) -> SavedTimeline {
+    pub(crate) fn saved(&self) -> SavedTimeline {
         SavedTimeline { lacks_a_fault: self.lacks_a_fault, ..self.survey(save_timeline) }
     }
 
     /// Remembers the run as it was before a change, for [`Run::undone`].
-    pub(super) fn remember(&mut self, before: SavedTimeline) {
+    pub(crate) fn remember(&mut self, before: SavedTimeline) {
         if self.earlier.len() == MOST_UNDONE {
             self.earlier.remove(0);
         }
@@ -103,7 +104,7 @@ impl Run {
     }
 
     /// Creates a run of `timeline` from which Undo returns to this run.
-    pub(super) fn revised(&self, timeline: Timeline) -> Run {
+    pub(crate) fn revised(&self, timeline: Timeline) -> Run {
         let mut run =
             Run { earlier: self.earlier.clone(), guide: self.guide.clone(), ..Run::new(timeline) };
         run.remember(self.saved());
@@ -111,28 +112,28 @@ impl Run {
     }
 
     /// Makes Undo return from this run to `left`, which stays open.
-    pub(super) fn return_to_on_undo(&mut self, left: &Run) {
+    pub(crate) fn return_to_on_undo(&mut self, left: &Run) {
         self.remember(left.saved());
     }
 
     /// Returns a copy at the last step, for a link or a picture that needs all steps.
-    pub(super) fn copy_at_last_step(&self) -> Run {
+    pub(crate) fn copy_at_last_step(&self) -> Run {
         let mut copy = self.look().clone();
         copy.seek(copy.len());
         Run { origin: self.origin.clone(), ..Run::new(copy) }
     }
 
     /// Tells whether the run's protocol is a user's `transfer(id)`.
-    pub(super) fn is_transfer(&self) -> bool {
+    pub(crate) fn is_transfer(&self) -> bool {
         self.look().setup().entry.knobs.run_transfers()
     }
 
-    pub(super) fn can_undo(&self) -> bool {
+    pub(crate) fn can_undo(&self) -> bool {
         !self.earlier.is_empty()
     }
 
     /// Returns the run as it was before its last change.
-    pub(super) fn undone(&self) -> Option<Run> {
+    pub(crate) fn undone(&self) -> Option<Run> {
         let (last, earlier) = self.earlier.split_last()?;
         Some(Run {
             earlier: earlier.to_vec(),
@@ -158,7 +159,7 @@ impl Run {
     }
 
     /// Returns the number that identifies the fix's run, if the lesson shows such a run.
-    pub(super) fn tryout_number(&self) -> Option<usize> {
+    pub(crate) fn tryout_number(&self) -> Option<usize> {
         self.lecture()?.tryout_number()
     }
 
@@ -214,7 +215,7 @@ pub fn go_to(run: &mut Timeline, step: usize) {
 }
 
 /// Takes a step, or all the cuts of one gesture.
-pub(super) fn step(run: &mut Timeline) -> Result<(), PlayError> {
+pub(crate) fn step(run: &mut Timeline) -> Result<(), PlayError> {
     run.step()?;
     let first = run.position();
     // The heals that end a timed partition are not in the log yet.
@@ -224,12 +225,12 @@ pub(super) fn step(run: &mut Timeline) -> Result<(), PlayError> {
 }
 
 /// Takes a step back, or all the cuts of one gesture.
-pub(super) fn step_back(run: &mut Timeline) {
+pub(crate) fn step_back(run: &mut Timeline) {
     run.seek(gesture(run.branch().log(), run.position()).start.saturating_sub(1));
 }
 
 /// Returns the simulated time between the current step and the one before.
-pub(super) fn last_wait(run: &Timeline) -> Span {
+pub(crate) fn last_wait(run: &Timeline) -> Span {
     run.now().minus(run.index().time(run.position().saturating_sub(1)))
 }
 
@@ -270,7 +271,7 @@ pub fn to_break_or_end(run: &mut Timeline) -> bool {
 
 /// Goes to the next or previous key moment, up to step `seen`. If `seen` lies beyond the recorded
 /// steps, plays on to find the next key moment.
-pub(super) fn to_key_moment(run: &mut Timeline, onward: bool, seen: usize) {
+pub(crate) fn to_key_moment(run: &mut Timeline, onward: bool, seen: usize) {
     let (here, last) = (run.position(), seen.min(run.len()));
     let mut steps = KeyMoment::up_to(run, last).into_iter().map(|moment| moment.step);
     if !onward {
@@ -322,10 +323,11 @@ pub fn branch_name(run: &Timeline, id: BranchId, unnamed: impl Fn(usize) -> Stri
 
 #[cfg(test)]
 mod tests {
+    use faultline_engine::catalog::{self, Setup};
+    use faultline_engine::{Instruction, Rule, Trigger};
+    use faultline_kernel::Action;
+
     use super::*;
-    use crate::catalog::{self, Setup};
-    use crate::engine::{Instruction, Rule, Trigger};
-    use crate::kernel::Action;
 
     fn run() -> Timeline {
         let submit = Rule {

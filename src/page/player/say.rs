@@ -1,14 +1,15 @@
-//! The page's sentences about runs, from [`crate::words`].
+//! The page's sentences about runs, from [`faultline_engine::words`].
 
-use super::notice::{Notice, Part, Unreadable};
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Lang, Text, Ui, narrate};
+use faultline_engine::{PlayError, Timeline};
+use faultline_kernel::{Refusal, Span};
+use faultline_protocols::Arena;
+use faultline_protocols::ledger::{Books, Cents};
+
 use super::run::branch_name;
-use super::scripts::Trouble;
-use crate::engine::{PlayError, Timeline};
-use crate::kernel::{Refusal, Span};
-use crate::ledger::{Books, Cents};
-use crate::protocols::Arena;
-use crate::words::text::{fill, labelled};
-use crate::words::{Lang, Text, Ui, narrate};
+use crate::page::shell::scripts::Trouble;
+use crate::page::state::notice::{Notice, Part, Unreadable};
 
 /// The maximum number of successful payments that a headline lists separately. Above it, payments
 /// with the same outcome share a clause, so that the headline does not crowd the stage.
@@ -249,9 +250,10 @@ pub fn trouble(lang: Lang, trouble: &Trouble) -> String {
 
 #[cfg(test)]
 mod tests {
+    use faultline_engine::Script;
+    use faultline_lessons::scripts;
+
     use super::*;
-    use crate::engine::Script;
-    use crate::scripts;
 
     #[test]
     fn a_headline_tells_what_went_well_from_what_did_not() {

@@ -3,15 +3,16 @@
 //! Built-in lessons are not checked, since the user did not write them. In free play, only an armed
 //! crash can be pending.
 
-use super::place::{Editor, Place};
+use faultline_engine::run::undone::Undone;
+use faultline_engine::script::Omission;
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Lang, Text, narrate};
+use faultline_engine::{Instruction, Move, Rule, Script, Timeline, Until};
+use faultline_kernel::Action;
+use faultline_lessons::{Lesson, Side};
+
 use super::run::Run;
-use crate::engine::script::Omission;
-use crate::engine::undone::Undone;
-use crate::engine::{Instruction, Move, Rule, Script, Timeline, Until};
-use crate::kernel::Action;
-use crate::lessons::{Lesson, Side};
-use crate::words::text::{fill, labelled};
-use crate::words::{Lang, Text, narrate};
+use crate::page::shell::place::{Editor, Place};
 
 /// The maximum number of steps that the editor plays per run after a keystroke: about 50 ms in a browser.
 const MOST_STEPS_WHILE_TYPING: usize = 1_000;
@@ -100,7 +101,7 @@ pub(crate) fn in_script(lang: Lang, lesson: &Lesson) -> Vec<Untested> {
         all.extend(omitted(lang, &script, &first, &run).into_iter().map(of_alternative));
     }
     all.retain(|fault| fault.is_final);
-    crate::sorted::sort_by_key(&mut all, |fault| fault.line);
+    faultline_kernel::sorted::sort_by_key(&mut all, |fault| fault.line);
     all.dedup_by_key(|fault| fault.line);
     all
 }

@@ -1,16 +1,16 @@
 //! The laboratory's sheets, in place of the lesson.
 
+use faultline_engine::words::{Text, Ui};
+use faultline_lab::sheet::Block;
 use yew::prelude::*;
 
-use super::context::Shell;
-use super::crumb::crumb;
-use super::icons::{Icon, icon};
-use super::on_click;
 use super::sheet::SheetBlock;
-use crate::lab::sheet::Block;
-use crate::page::place::{Place, Screen};
+use crate::page::shell::place::{Place, Screen};
 use crate::page::state::{Act, Lab, LabAct, State};
-use crate::words::{Text, Ui};
+use crate::page::widgets::context::Shell;
+use crate::page::widgets::crumb::crumb;
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::on_click;
 
 const OUTDATED: Text = Text::new(
     "This is about an earlier run or earlier settings, not about what is shown now.",
@@ -19,13 +19,13 @@ const OUTDATED: Text = Text::new(
 const AGAIN: Text = Text::new("Ask again for this run", "对当前运行重新分析");
 const BACK: Text = Text::new("Back to that run", "回到那次运行");
 
-/// Draws the open sheet outside [`App`](super::app::App).
+/// Draws the open sheet outside [`App`](crate::page::shell::view::app::App).
 pub fn lab_panel(state: &State, act: &Callback<Act>) -> Html {
     Shell::of_acts(state.lang, act).around(lab_sheet(state, act))
 }
 
 #[inline(never)]
-pub(super) fn lab_sheet(state: &State, act: &Callback<Act>) -> Html {
+pub(crate) fn lab_sheet(state: &State, act: &Callback<Act>) -> Html {
     let ui = Ui::of(state.lang);
     let sheet = state.lab.sheet();
     let title = sheet.map_or(ui.lab_waits, |sheet| &sheet.title).to_owned();

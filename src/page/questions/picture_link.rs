@@ -9,31 +9,32 @@
 //! The address bar has `ROUTE/with/LINK`. A browser that has the run, as after a reload or Back, shows the picture over
 //! it. Any other opens the link.
 
+use faultline_engine::link::{self, LinkError, PREFIX};
+use faultline_protocols::program;
+
 use super::comparison::{CompareMessage, RivalKind, VERSUS};
-use super::notice::Notice;
-use super::route::{Route, WEAK_SPOTS};
-use super::run::Run;
-use super::scripts::{self, Linked};
-use super::state::State;
 use super::why::WHY;
-use crate::engine::link::{self, LinkError, PREFIX};
-use crate::protocols::program;
+use crate::page::player::run::Run;
+use crate::page::shell::route::{Route, WEAK_SPOTS};
+use crate::page::shell::scripts::{self, Linked};
+use crate::page::state::State;
+use crate::page::state::notice::Notice;
 
 const WITH: &str = "/with/";
 
 /// Splits a picture's address into its route and its link.
-pub(super) fn split_address(fragment: &str) -> Option<(&str, &str)> {
+pub(crate) fn split_address(fragment: &str) -> Option<(&str, &str)> {
     fragment.split_once(WITH).filter(|(_, link)| link.starts_with(PREFIX))
 }
 
 /// Splits a link into its run, and the rest that names a picture.
-pub(super) fn split_link(link: &str) -> (&str, &str) {
+pub(crate) fn split_link(link: &str) -> (&str, &str) {
     let picture = link.find(VERSUS).or(link.find(WHY)).or(link.find(&format!("/{WEAK_SPOTS}")));
     link.split_at(picture.unwrap_or(link.len()))
 }
 
 /// Returns a link with all steps of `run`. The link is not compressed, because browsers compress only asynchronously.
-pub(super) fn played_link(run: &Run) -> Option<String> {
+pub(crate) fn played_link(run: &Run) -> Option<String> {
     let (text, end) = scripts::shared(&run.copy_at_last_step());
     scripts::link(&text, None, &end)
 }
@@ -49,7 +50,7 @@ impl State {
         Some(format!("{}{WITH}{}", Route::of_run(self.screen.place, self.addressed_run()), link?))
     }
 
-    pub(super) fn follow_picture_address(&mut self, route: &str, link: &str) {
+    pub(crate) fn follow_picture_address(&mut self, route: &str, link: &str) {
         // In a run that was opened from a map of weak spots, Back acts as Undo.
         if self.is_map_behind_undo(link) {
             return self.undo();
@@ -84,7 +85,7 @@ impl State {
     }
 
     /// Opens a picture over the shown run. `picture` is the link's suffix, as `split_link` returns it.
-    pub(super) fn open_picture(&mut self, picture: &str) {
+    pub(crate) fn open_picture(&mut self, picture: &str) {
         if let Some(address) = picture.strip_prefix(WHY) {
             return self.follow_to_why(address);
         }

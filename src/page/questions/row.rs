@@ -1,21 +1,21 @@
 //! The row above a run: its verdict, and the three questions about it.
 
+use faultline_engine::words::{Lang, Text, Ui};
+use faultline_lab::Command;
 use yew::prelude::*;
 
-use super::board::{BoardProps, verdict};
-use super::context::Link;
-use super::laws::ask;
-use super::on_click;
-use crate::lab::Command;
-use crate::page::code::run_lesson::view::MakeLesson;
-use crate::page::comparison;
-use crate::page::place::Place;
-use crate::page::playground::view::faults::UNDO;
-use crate::page::route::Route;
+use crate::page::places::code::run_lesson::view::MakeLesson;
+use crate::page::places::playground::view::faults::UNDO;
+use crate::page::player::view::board::{BoardProps, verdict};
+use crate::page::player::view::laws::ask;
+use crate::page::questions::comparison;
+use crate::page::questions::weak_spots::view::ToWeakSpots;
+use crate::page::questions::why::can_explain;
+use crate::page::shell::place::Place;
+use crate::page::shell::route::Route;
 use crate::page::state::{Act, Dialog, DisplayMode, PlayAct, State};
-use crate::page::weak_spots::view::ToWeakSpots;
-use crate::page::why::can_explain;
-use crate::words::{Lang, Text, Ui};
+use crate::page::widgets::context::Link;
+use crate::page::widgets::on_click;
 
 const QUESTIONS: Text = Text::new("Questions about this run", "分析这次运行");
 const NOTHING_BROKE: Text = Text::new("Nothing has broken so far.", "目前还没有出问题。");
@@ -24,7 +24,7 @@ const ALL_SETTINGS: Text = Text::new("All settings", "全部设置");
 
 /// Draws the row. On screens that hide the story, the row also shows the protocol's name and Undo.
 #[inline(never)]
-pub(super) fn run_head(state: &State, facts: &BoardProps) -> Html {
+pub(crate) fn run_head(state: &State, facts: &BoardProps) -> Html {
     let verdict = match &state.hand {
         Some(held) if let Some(open) = held.open_verdict() => open,
         Some(held) if let Some(run) = held.outcome().cloned() => {

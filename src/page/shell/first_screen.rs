@@ -6,13 +6,13 @@
 //!
 //! `faultline first-screen` writes the HTML into the file. The program draws the same screen after `view::warm_up`.
 
+use faultline_engine::words::Lang;
 use yew::Callback;
 
-use super::stage::{StageView, StageViewProps};
-use super::state::State;
 use super::view::app::{App, AppProps};
-use super::view::written;
-use crate::words::Lang;
+use crate::page::player::stage::{StageView, StageViewProps};
+use crate::page::state::State;
+use crate::page::widgets::written;
 
 /// The stage's size on a phone, a tablet, a laptop and a desktop.
 const STAGES: [(i32, i32); 4] = [(390, 470), (820, 700), (1366, 340), (1440, 520)];
@@ -45,13 +45,13 @@ fn screen(lang: Lang) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lessons;
 
     #[test]
     fn the_damage_is_on_the_first_screen() {
         for lang in Lang::ALL {
             let screen = screen(lang);
-            let lesson = lessons::find(crate::page::opening::FIRST_LESSON).unwrap();
+            let lesson =
+                faultline_lessons::find(crate::page::shell::opening::FIRST_LESSON).unwrap();
             for said in [lesson.title(lang), lesson.teaser(lang), "300.00", "200.00"] {
                 assert!(screen.contains(said), "{said}");
             }

@@ -1,8 +1,8 @@
 //! Keyboard shortcuts.
 
 #[expect(deprecated)]
-pub use super::compat::walking;
-use super::state::{Act, Dialog};
+pub use crate::page::compat::walking;
+use crate::page::state::{Act, Dialog};
 
 /// The kind of element that has the focus.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -2,11 +2,12 @@
 //!
 //! Escape, Next, the address, the focus and the views all take the order from [`State::layers`].
 
-use super::comparison::CompareMessage;
-use super::learn::fix::FixMessage;
-use super::state::{DisplayMode, LabAct, State};
-use super::table::TableSubject;
-use crate::lessons::levels::Level;
+use faultline_lessons::levels::Level;
+
+use crate::page::places::learn::fix::FixMessage;
+use crate::page::places::learn::table::TableSubject;
+use crate::page::questions::comparison::CompareMessage;
+use crate::page::state::{DisplayMode, LabAct, State};
 
 /// A screen, or a panel that opens and closes. The variants are ordered from top to bottom.
 #[derive(Clone, Copy, PartialEq)]
@@ -90,7 +91,7 @@ impl State {
     }
 
     /// Closes the uppermost layer that Escape can close.
-    pub(super) fn escape(&mut self) {
+    pub(crate) fn escape(&mut self) {
         for layer in self.layers() {
             match layer {
                 Layer::WeakSpots => self.close_weak_spots(),

@@ -1,8 +1,8 @@
 //! The run that the page opens with.
 
-use crate::catalog::{self, Setup};
-use crate::engine::{Anchor, Instruction, Rule, Timeline, Trigger};
-use crate::kernel::{Action, NodeId, Span};
+use faultline_engine::catalog::{self, Setup};
+use faultline_engine::{Anchor, Instruction, Rule, Timeline, Trigger};
+use faultline_kernel::{Action, NodeId, Span};
 
 pub const FIRST_LESSON: &str = "the-lock-that-expired";
 /// The initially selected node: the worker that pauses.

@@ -20,14 +20,15 @@
 
 use std::fmt;
 
+use faultline_engine::catalog::{self, ARENAS, Arena, Entry};
+use faultline_engine::measure::rush::RushHour;
+use faultline_lessons::LessonState;
+use faultline_lessons::chapters::{CHAPTERS, Chapter};
+
 use super::opening::FIRST_LESSON;
 use super::place::{Editor, Place};
-use super::playground;
-use super::run::Run;
-use crate::catalog::{self, ARENAS, Arena, Entry};
-use crate::engine::rush::RushHour;
-use crate::lessons::chapters::{CHAPTERS, Chapter};
-use crate::lessons::{self, LessonState};
+use crate::page::places::playground;
+use crate::page::player::run::Run;
 
 #[derive(Clone)]
 pub(crate) enum Route {
@@ -52,7 +53,7 @@ pub(crate) enum Route {
     Repair(String),
 }
 
-pub(super) const WEAK_SPOTS: &str = "weak-spots";
+pub(crate) const WEAK_SPOTS: &str = "weak-spots";
 const RUSH_HOUR: &str = "rush-hour";
 
 /// The escapes that chats and mail programs put into an address.
@@ -132,7 +133,7 @@ impl Route {
                 Some(Route::WeakSpots(place, entry, fault.concat()))
             }
             [id, ref part @ ..] => {
-                let part = part.join("/").replace("fix/attack", lessons::FIX_IT);
+                let part = part.join("/").replace("fix/attack", faultline_lessons::FIX_IT);
                 Some(Route::moved(place, id, &part).unwrap_or(Route::Lesson {
                     place,
                     id: id.into(),
@@ -144,7 +145,7 @@ impl Route {
 
     /// Returns the route to a part that has moved to another lesson.
     fn moved(place: Place, id: &str, part: &str) -> Option<Route> {
-        let (id, part) = lessons::released::moved(id, part)?.elsewhere?;
+        let (id, part) = faultline_lessons::released::moved(id, part)?.elsewhere?;
         Some(Route::Lesson { place, id: id.into(), part: part.into() })
     }
 
@@ -157,7 +158,8 @@ impl Route {
             return Some(route);
         }
         let number = number.parse().ok()?;
-        let part = lessons::find(id).map(|lesson| lesson.part_name(lesson.released_part(number)));
+        let part = faultline_lessons::find(id)
+            .map(|lesson| lesson.part_name(lesson.released_part(number)));
         Some(Route::Lesson { place: Place::Learn, id: id.into(), part: part.unwrap_or_default() })
     }
 

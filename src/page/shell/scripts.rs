@@ -1,12 +1,13 @@
 //! Runs as scripts and links.
 
-use super::run::Run;
-use super::say;
-use crate::engine::link::{self, End, LinkError};
-use crate::engine::script::{Found, Halt, MOST_BYTES, Performance, Script, ScriptError, Unmet};
-use crate::engine::{MoveError, PlayError, Timeline};
-use crate::lessons::Lesson;
-use crate::words::{Lang, Ui, narrate};
+use faultline_engine::link::{self, End, LinkError};
+use faultline_engine::script::{Found, Halt, MOST_BYTES, Performance, Script, ScriptError, Unmet};
+use faultline_engine::words::{Lang, Ui, narrate};
+use faultline_engine::{MoveError, PlayError, Timeline};
+use faultline_lessons::Lesson;
+
+use crate::page::player::run::Run;
+use crate::page::player::say;
 
 /// A mistake in a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -98,7 +99,7 @@ fn mistake(lang: Lang, error: &ScriptError) -> String {
 fn judge(timeline: &mut Timeline, script: &Script) -> Vec<Unmet> {
     let begins = script.moves.is_empty();
     if begins {
-        super::run::to_end(timeline);
+        crate::page::player::run::to_end(timeline);
     }
     let mut unmet = script.unmet(timeline);
     // Ignore the fingerprint, which is expected to differ after an edit.
@@ -164,10 +165,11 @@ pub fn open_link(lang: Lang, fragment: &str) -> Result<Linked, String> {
 
 #[cfg(test)]
 mod tests {
+    use faultline_engine::{Instruction, Until};
+    use faultline_kernel::{Action, NodeId, Span};
+
     use super::*;
-    use crate::engine::{Instruction, Until};
-    use crate::kernel::{Action, NodeId, Span};
-    use crate::page::opening;
+    use crate::page::shell::opening;
 
     fn played() -> Timeline {
         let mut run = opening::first();

@@ -1,16 +1,16 @@
 //! The flow of time in Play, and the films of the first screen.
 
+use faultline_engine::Script;
+use faultline_engine::words::narrate::caption;
+use faultline_kernel::{Action, TimerChange};
+use faultline_lessons::LESSONS;
 use faultline_tiers::{by_tier, is_thorough};
 
 use super::*;
-use crate::engine::Script;
-use crate::kernel::{Action, TimerChange};
-use crate::lessons::LESSONS;
-use crate::page::film::FILMS;
-use crate::page::flow::Hold;
-use crate::page::message::Message;
-use crate::page::scripts;
-use crate::words::narrate::caption;
+use crate::page::places::learn::film::FILMS;
+use crate::page::player::flow::Hold;
+use crate::page::shell::scripts;
+use crate::page::state::message::Message;
 
 fn at(address: &str) -> State {
     let mut page = State::new(Lang::En, false);

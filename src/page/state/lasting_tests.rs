@@ -1,11 +1,11 @@
 //! Tests that outdated results and notices are marked or removed, and that the user's work is kept.
 
+use faultline_engine::BranchId;
+use faultline_lab::{Command, Goal, Runner};
+
 use super::tests::crash;
 use super::*;
-use crate::engine::BranchId;
-use crate::lab::Runner;
-use crate::lab::{Command, Goal};
-use crate::page::scripts;
+use crate::page::shell::scripts;
 
 fn page() -> State {
     let mut page = State::new(Lang::En, true);
@@ -100,7 +100,7 @@ fn a_notice_about_a_run_goes_with_it() {
 fn what_could_not_be_done_is_told_until_something_else_is() {
     let mut page = page();
     page.act(Act::Jump { onward: true });
-    page.act(Act::Give(vec![Instruction::Do(crate::kernel::Action::Resume(NodeId(1)))], None));
+    page.act(Act::Give(vec![Instruction::Do(faultline_kernel::Action::Resume(NodeId(1)))], None));
     assert!(matches!(page.notice, Some(Notice::Refused(_))));
     page.act(Act::Step);
     assert_eq!(page.notice, None);

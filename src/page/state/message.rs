@@ -2,30 +2,31 @@
 //!
 //! The handlers that the first screen does not need are `#[inline(never)]`, which keeps them out of the first download.
 
-use super::code::CodeMessage;
-use super::comparison::CompareMessage;
-use super::flow::Hold;
-use super::hand::HandMessage;
-use super::inspect::InspectTab;
-use super::learn::LearnMessage;
-use super::learn::fix::FixMessage;
-use super::learn::review::ReviewMessage;
-use super::playground::choice::Choice;
-use super::playground::length::LengthMessage;
-use super::repair::RepairMessage;
-use super::route::Route;
-use super::rush::RushMessage;
-use super::settings::SliderMove;
-use super::state::{Act, DisplayMode, LabAct, State};
-use super::table::TableMessage;
-use super::teach::TeachMessage;
-use super::teach::homework::HomeworkMessage;
-use super::weak_spots::SpotsMessage;
-use super::why::WhyMessage;
-use crate::engine::interference::Interference;
-use crate::engine::script::View;
-use crate::kernel::NodeId;
-use crate::lab::Command;
+use faultline_engine::replay::interference::Interference;
+use faultline_engine::script::View;
+use faultline_kernel::NodeId;
+use faultline_lab::Command;
+
+use super::{Act, DisplayMode, LabAct, State};
+use crate::page::places::code::CodeMessage;
+use crate::page::places::learn::LearnMessage;
+use crate::page::places::learn::fix::FixMessage;
+use crate::page::places::learn::repair::RepairMessage;
+use crate::page::places::learn::review::ReviewMessage;
+use crate::page::places::learn::table::TableMessage;
+use crate::page::places::playground::choice::Choice;
+use crate::page::places::playground::length::LengthMessage;
+use crate::page::places::playground::rush::RushMessage;
+use crate::page::places::teach::TeachMessage;
+use crate::page::places::teach::homework::HomeworkMessage;
+use crate::page::player::flow::Hold;
+use crate::page::player::hand::HandMessage;
+use crate::page::player::inspect::InspectTab;
+use crate::page::player::settings::SliderMove;
+use crate::page::questions::comparison::CompareMessage;
+use crate::page::questions::weak_spots::SpotsMessage;
+use crate::page::questions::why::WhyMessage;
+use crate::page::shell::route::Route;
 
 #[derive(Clone, PartialEq)]
 pub(crate) enum Message {
@@ -156,7 +157,7 @@ impl State {
             }
             Message::GoToStep(step) => {
                 self.perform(Act::Seek(step));
-                self.change(|timeline| super::run::go_to(timeline, step));
+                self.change(|timeline| crate::page::player::run::go_to(timeline, step));
             }
             Message::KeyMoment { onward } if self.why.is_some() => self.turn_in_why(onward),
             Message::KeyMoment { onward } => self.go_to_key_moment(onward),
@@ -178,7 +179,7 @@ impl State {
 
     /// Updates the derived state after any change. Each group of calls depends only on the groups above it and does not
     /// change their inputs. So one pass is enough, and a second pass changes nothing.
-    pub(super) fn settle(&mut self) {
+    pub(crate) fn settle(&mut self) {
         // Decide which run is shown, and at which step.
         self.leave_hidden_exercise();
         self.end_hold();

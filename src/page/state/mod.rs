@@ -5,42 +5,42 @@
 
 use std::rc::Rc;
 
-use super::challenge::Challenge;
-pub use super::choices::{Dialog, DisplayMode, Guise, Tab, Theme};
-use super::code::Editors;
-use super::code::saved::SavedEditors;
-use super::comparison::{CompareMessage, Rivals, RunComparison};
-use super::hand::HeldFault;
-use super::inspect::InspectTab;
-use super::learn::Learn;
-use super::learn::fix::{FixMessage, Judging};
-use super::learn::lesson;
-use super::message::Message;
-use super::notice::Notice;
-use super::opening;
-use super::pace::Speed;
-use super::place::{Place, PlaceState, Screen};
-pub use super::playground::acts::PlayAct;
-use super::playground::length::LengthSlider;
-use super::repair::Checks;
-use super::run::Run;
-use super::rush::Rush;
-use super::rush::saved::SavedRush;
-use super::saved::Preferences;
-use super::selection::Selection;
-use super::settings::Sliders;
-use super::table::Tables;
-use super::teach::Teach;
-use super::teach::class::{Class, Stage};
-pub use super::teach::course::CourseAct;
-use super::teach::turning::SlidePosition;
-use super::weak_spots::WeakSpots;
-use super::why::OpenWhy;
-use crate::engine::script::View;
-use crate::engine::{Instruction, Timeline};
-use crate::kernel::{NodeId, Refusal, Seed, Span};
-use crate::lessons::plan::Plan;
-use crate::words::Lang;
+pub use choices::{Dialog, DisplayMode, Guise, Tab, Theme};
+use faultline_engine::script::View;
+use faultline_engine::words::Lang;
+use faultline_engine::{Instruction, Timeline};
+use faultline_kernel::{NodeId, Refusal, Seed, Span};
+use faultline_lessons::plan::Plan;
+use message::Message;
+use notice::Notice;
+
+use crate::page::places::code::Editors;
+use crate::page::places::code::saved::SavedEditors;
+use crate::page::places::learn::fix::{FixMessage, Judging};
+use crate::page::places::learn::repair::Checks;
+use crate::page::places::learn::table::Tables;
+use crate::page::places::learn::{Learn, lesson};
+pub use crate::page::places::playground::acts::PlayAct;
+use crate::page::places::playground::length::LengthSlider;
+use crate::page::places::playground::rush::Rush;
+use crate::page::places::playground::rush::saved::SavedRush;
+use crate::page::places::teach::Teach;
+use crate::page::places::teach::class::{Class, Stage};
+pub use crate::page::places::teach::course::CourseAct;
+use crate::page::places::teach::turning::SlidePosition;
+use crate::page::player::challenge::Challenge;
+use crate::page::player::hand::HeldFault;
+use crate::page::player::inspect::InspectTab;
+use crate::page::player::pace::Speed;
+use crate::page::player::run::Run;
+use crate::page::player::selection::Selection;
+use crate::page::player::settings::Sliders;
+use crate::page::questions::comparison::{CompareMessage, Rivals, RunComparison};
+use crate::page::questions::weak_spots::WeakSpots;
+use crate::page::questions::why::OpenWhy;
+use crate::page::shell::opening;
+use crate::page::shell::place::{Place, PlaceState, Screen};
+use crate::page::shell::saved::Preferences;
 pub use act::{Act, OpenRun};
 pub use lab::{Lab, LabAct};
 use next::PressedBy;
@@ -125,7 +125,7 @@ pub struct State {
     /// Unused: the page leaves this field `None`.
     #[deprecated(note = "a recipe is a lesson, which `Act::Recipe` opens")]
     #[allow(deprecated)]
-    pub walk: Option<super::walk::Walk>,
+    pub walk: Option<crate::page::compat::walk::Walk>,
     /// The course that Learn follows, opened from a link. An empty plan means all lessons.
     pub plan: Plan,
     pub(crate) slide_position: SlidePosition,
@@ -281,7 +281,9 @@ impl State {
             Act::Set(name, value) => self.set(name, &value),
             Act::Protocol(id) => self.protocol(&id),
             Act::OpenProtocol(id) => {
-                super::playground::find(&id).into_iter().for_each(|it| self.open_protocol(it));
+                crate::page::places::playground::find(&id)
+                    .into_iter()
+                    .for_each(|it| self.open_protocol(it));
                 self.begin_playing();
             }
             Act::Play(act) => self.play(act),
@@ -371,7 +373,7 @@ impl State {
     fn speak(&mut self, lang: Lang) {
         self.lang = lang;
         if self.lab.is_open() {
-            self.ask(crate::lab::Command::Refresh, None);
+            self.ask(faultline_lab::Command::Refresh, None);
         }
     }
 
@@ -431,12 +433,15 @@ fn other(lang: Lang) -> Lang {
 }
 
 mod act;
+pub mod choices;
 #[cfg(test)]
 mod flow_tests;
 mod lab;
 #[cfg(test)]
 mod lasting_tests;
+pub(crate) mod message;
 mod next;
+pub mod notice;
 mod playback;
 mod runs;
 #[cfg(test)]

@@ -1,9 +1,9 @@
 //! Decides where Next and Previous lead, in a lesson and in a presentation. Elsewhere they go by key moments.
 
 use super::{Notice, State};
-use crate::page::layer::Layer;
-use crate::page::teach::goal::GoalSlide;
-use crate::page::teach::turning::SlidePosition;
+use crate::page::places::teach::goal::GoalSlide;
+use crate::page::places::teach::turning::SlidePosition;
+use crate::page::shell::layer::Layer;
 
 /// The control with which Next or Previous was pressed.
 #[derive(Clone, Copy, PartialEq, Eq)]

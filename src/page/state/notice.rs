@@ -1,11 +1,10 @@
 //! Notices for the user, independent of the language.
 
+use faultline_engine::script::Unmet;
+use faultline_engine::{Lapse, PlayError};
+use faultline_kernel::Refusal;
+use faultline_protocols::settings::SettingError;
 use serde::{Deserialize, Serialize};
-
-use crate::engine::script::Unmet;
-use crate::engine::{Lapse, PlayError};
-use crate::kernel::Refusal;
-use crate::protocols::settings::SettingError;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Notice {

@@ -1,14 +1,15 @@
 //! Playback: stepping, playing and jumping within a run.
 
+use faultline_engine::{PlayError, Timeline};
+use faultline_kernel::Span;
+use faultline_lessons::LessonState;
+
 use super::{DisplayMode, Notice, State};
-use crate::engine::{PlayError, Timeline};
-use crate::kernel::Span;
-use crate::lessons::LessonState;
-use crate::page::flow::{Hold, Leg, Pacer, Pacing};
-use crate::page::pace::SHORTEST_MS;
-use crate::page::place::Place;
-use crate::page::playground::cluster;
-use crate::page::run::{self, Run};
+use crate::page::places::playground::cluster;
+use crate::page::player::flow::{Hold, Leg, Pacer, Pacing};
+use crate::page::player::pace::SHORTEST_MS;
+use crate::page::player::run::{self, Run};
+use crate::page::shell::place::Place;
 
 /// The maximum playback time to a lesson's next part, for any number of steps. Showing a lease
 /// expire can take additional time.

@@ -1,6 +1,7 @@
 //! Browser APIs. Whatever a browser may deny is an `Option` or a `Result`, and the page works without
 //! it.
 
+use faultline_engine::words::Lang;
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::JsValue;
@@ -9,7 +10,6 @@ use yew::Callback;
 
 use super::busy;
 use crate::page::state::{DisplayMode, Theme};
-use crate::words::Lang;
 
 pub fn wants_stillness() -> bool {
     let query = gloo::utils::window().match_media("(prefers-reduced-motion: reduce)");
@@ -63,14 +63,14 @@ pub fn guise() -> DisplayMode {
 }
 
 /// Returns the value of a query parameter. A parameter without `=` has an empty value.
-pub(super) fn parameter(name: &str) -> Option<String> {
+pub(crate) fn parameter(name: &str) -> Option<String> {
     let query = gloo::utils::window().location().search().unwrap_or_default();
     let mut pairs = query.split(['?', '&']).map(|pair| pair.split_once('=').unwrap_or((pair, "")));
     pairs.find(|(known, _)| *known == name).map(|(_, value)| value.into())
 }
 
 /// Tells whether the page is shown in a frame of another page.
-pub(super) fn is_framed() -> bool {
+pub(crate) fn is_framed() -> bool {
     let window = gloo::utils::window();
     window.parent().ok().flatten().is_some_and(|parent| parent != window)
 }
@@ -82,7 +82,7 @@ pub fn clear_fragment() {
 
 /// Changes the address without loading a page. Pushes a history entry if `is_entry` is true, or
 /// else replaces the current entry.
-pub(super) fn set_address(presents: bool, fragment: &str, is_entry: bool) {
+pub(crate) fn set_address(presents: bool, fragment: &str, is_entry: bool) {
     let Ok(history) = gloo::utils::window().history() else { return };
     let address = address(presents, fragment);
     // This fails only in a document of another origin, and then leaves the address unchanged.
@@ -169,7 +169,7 @@ pub fn run_script(address: &str) -> Result<web_sys::Element, wasm_bindgen::JsVal
 }
 
 /// Returns the local date, as `2026-03-31`.
-pub(super) fn today() -> String {
+pub(crate) fn today() -> String {
     let now = js_sys::Date::new_0();
     format!("{}-{:02}-{:02}", now.get_full_year(), now.get_month() + 1, now.get_date())
 }

@@ -83,7 +83,7 @@ pub(crate) fn draw_after(ms: u32, draw: impl FnOnce() + 'static) -> Timeout {
 
 /// Marks the page as busy after each input event, because a component may handle an event without
 /// sending a message.
-pub(super) fn watch_input() {
+pub(crate) fn watch_input() {
     for name in ["click", "keydown", "input", "change", "pointerup", "resize"] {
         let capture = EventListenerOptions::run_in_capture_phase();
         EventListener::new_with_options(&window(), name, capture, |_| until_drawn()).forget();
@@ -100,7 +100,7 @@ pub(crate) fn until_drawn() {
 }
 
 /// Waits until Yew has drawn the last change, and the browser has laid it out.
-pub(super) async fn laid_out() {
+pub(crate) async fn laid_out() {
     yew_is_idle().await;
     // A hidden page has no frames.
     if !document().hidden() {

@@ -1,12 +1,12 @@
 //! The context of every component: the language, and the callbacks that send messages.
 
+use faultline_engine::words::Lang;
 use yew::prelude::*;
 
-use crate::page::learn::fix::FixMessage;
-use crate::page::message::Message;
-use crate::page::route::Route;
+use crate::page::places::learn::fix::FixMessage;
+use crate::page::shell::route::Route;
 use crate::page::state::Act;
-use crate::words::Lang;
+use crate::page::state::message::Message;
 
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct Shell {

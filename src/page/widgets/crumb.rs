@@ -1,17 +1,18 @@
 //! The breadcrumb above a story: the current location, and a link back to the place's home.
 
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Text, rush};
+use faultline_lessons::chapters::{self, Position};
 use yew::prelude::*;
 
 use super::context::Link;
-use crate::lessons::chapters::{self, Position};
-use crate::page::place::Place;
-use crate::page::route::Route;
-use crate::page::rush::view::BACK;
+use crate::page::places::learn::repair;
+use crate::page::places::playground;
+use crate::page::places::playground::rush::view::BACK;
+use crate::page::places::teach::homework::view::student;
+use crate::page::shell::place::Place;
+use crate::page::shell::route::Route;
 use crate::page::state::State;
-use crate::page::teach::homework::view::student;
-use crate::page::{playground, repair};
-use crate::words::text::fill;
-use crate::words::{Text, rush};
 
 pub(crate) const ALL_LESSONS: Text = Text::new("All lessons", "全部课程");
 pub(crate) const ALL_PROTOCOLS: Text = Text::new("All protocols", "全部协议");

@@ -24,7 +24,7 @@ thread_local! {
 /// Updates the focus after each render. The first screen does not take the focus, because it may be
 /// embedded in another page.
 #[hook]
-pub(super) fn use_next(state: &State) {
+pub(crate) fn use_next(state: &State) {
     use_effect_with((), |()| {
         let listener = EventListener::new(&document(), "focusin", |event| {
             let focused = event.target_dyn_into::<Element>();

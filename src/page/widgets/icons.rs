@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::page::place::Place;
+use crate::page::shell::place::Place;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Icon {
@@ -63,7 +63,7 @@ pub fn icon(icon: Icon) -> Html {
     drawn(if icon.is_solid() { "icon solid" } else { "icon" }, icon.path())
 }
 
-pub(super) fn place(place: Place) -> Html {
+pub(crate) fn place(place: Place) -> Html {
     match place {
         Place::Learn => icon(Icon::Lesson),
         Place::Playground => icon(Icon::Bolt),
@@ -72,17 +72,17 @@ pub(super) fn place(place: Place) -> Html {
     }
 }
 
-pub(super) fn code() -> Html {
+pub(crate) fn code() -> Html {
     drawn("icon", "M4.5 4.5 1 8l3.5 3.5M11.5 4.5 15 8l-3.5 3.5M9.3 3 6.7 13")
 }
 
 /// Draws two lanes, with a message and its answer between them.
-pub(super) fn timeline() -> Html {
+pub(crate) fn timeline() -> Html {
     drawn("icon", "M1 3h14M1 13h14M3.5 3 7 13M9 13l3.500-10")
 }
 
 /// Draws a circular arrow.
-pub(super) fn endless() -> Html {
+pub(crate) fn endless() -> Html {
     drawn("icon", "M13.3 9.5A5.5 5.5 0 1 1 13 5.7M13.5 2v4h-4")
 }
 
@@ -91,7 +91,7 @@ pub(crate) fn chevron(onward: bool) -> Html {
 }
 
 /// Draws an "i" in a circle.
-pub(super) fn information() -> Html {
+pub(crate) fn information() -> Html {
     drawn("icon", "M2 8a6 6 0 0 0 12 0A6 6 0 0 0 2 8M8 7.5V11M8 5v.2")
 }
 

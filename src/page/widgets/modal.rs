@@ -1,10 +1,10 @@
 //! A native dialog: Esc closes it, and the focus returns to where it was.
 
+use faultline_engine::words::{Lang, Ui};
 use web_sys::{HtmlDialogElement, HtmlElement};
 use yew::prelude::*;
 
 use super::icons::{Icon, icon};
-use crate::words::{Lang, Ui};
 
 #[derive(Properties, PartialEq)]
 pub struct ModalProps {

@@ -1,13 +1,13 @@
 //! Formats a text: node names get the colours of their cards and lanes, and backticks mark code.
 
+use faultline_engine::words::Lang;
+use faultline_pictures::scene::{GREY, palette};
+use faultline_protocols::simulation::Simulation;
 use web_sys::Element;
 use yew::prelude::*;
 
 use super::prose::with_code;
-use crate::page::names::{Part, parts, with_spoken};
-use crate::protocols::simulation::Simulation;
-use crate::scene::{GREY, palette};
-use crate::words::Lang;
+use crate::page::widgets::names::{Part, parts, with_spoken};
 
 /// Marks the names in a text, without colours.
 pub fn named(names: &[String], text: &str) -> Html {
@@ -34,7 +34,7 @@ pub(crate) fn unbroken(text: &str) -> Html {
 
 /// Tells the style sheet which name the pointer is on. With `:has(:hover)`, the browser would search the whole page
 /// after every change of a picture.
-pub(super) fn point_out(event: MouseEvent) {
+pub(crate) fn point_out(event: MouseEvent) {
     let target: Element = event.target_unchecked_into();
     let Ok(Some(page)) = target.closest(".page") else { return };
     let name = target.get_attribute("class").filter(|class| class.starts_with("who "));

@@ -8,7 +8,7 @@ pub(crate) fn prose(text: &str) -> Html {
 }
 
 /// Draws the spans between backticks as `<code>`, and the rest with `draw`. An unmatched backtick stays text.
-pub(super) fn with_code<'t>(mut text: &'t str, draw: impl Fn(&'t str) -> Html) -> Html {
+pub(crate) fn with_code<'t>(mut text: &'t str, draw: impl Fn(&'t str) -> Html) -> Html {
     let mut pieces = Vec::new();
     while let [words, code, rest] = text.splitn(3, '`').collect::<Vec<_>>()[..] {
         pieces.extend([draw(words), html! { <code>{ code }</code> }]);

@@ -1,11 +1,11 @@
 //! A slider whose track is coloured by the outcome of each value.
 
+use faultline_engine::words::text::labelled;
+use faultline_lab::tracks::TrackStretch;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::context::use_lang;
-use crate::lab::tracks::TrackStretch;
-use crate::words::text::labelled;
 
 /// The minimum number of steps on a long track. The maximum is ten times as many.
 const FEWEST_STEPS: u64 = 20;

@@ -24,13 +24,13 @@ use faultline_tiers::by_tier;
 use serde_json::{Value, json};
 
 /// A name and a link on each line: to a run, a part of a lesson or a course.
-const LINKS: &str = include_str!("../data/released/links.txt");
+const LINKS: &str = include_str!("../../data/released/links.txt");
 
 /// A name and a session of version 2 on each line.
-const SESSIONS: &str = include_str!("../data/released/sessions.jsonl");
+const SESSIONS: &str = include_str!("../../data/released/sessions.jsonl");
 
 /// The same for version 3.
-const SESSIONS_3: &str = include_str!("../data/released/c487f02.jsonl");
+const SESSIONS_3: &str = include_str!("../../data/released/c487f02.jsonl");
 
 /// The released choices of the one built-in question that sessions of version 2 have answered.
 const BELIEVERS: [&str; 4] = ["nobody", "worker-a", "worker-b", "worker-a+worker-b"];

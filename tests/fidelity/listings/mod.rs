@@ -17,7 +17,7 @@ use faultline_lessons::listings::{Listing, Listings};
 use crate::installed;
 
 /// The tables that listings speak of, without rows.
-const SCHEMA: &str = include_str!("listings/schema.sql");
+const SCHEMA: &str = include_str!("schema.sql");
 
 /// Prints a role's code.
 fn printed(role: &Listing) -> String {

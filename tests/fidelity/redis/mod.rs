@@ -240,7 +240,7 @@ pub(crate) fn corner_cases_are_answered_as_redis_answers() {
 pub(crate) fn scripts_are_answered_as_redis_answers() {
     let server = RealServer::start();
     let mut comparison = Comparison::with(&server);
-    for script in include_str!("redis/scripts.txt").trim_end().split("\n--\n") {
+    for script in include_str!("scripts.txt").trim_end().split("\n--\n") {
         for before in ["FLUSHALL", "SET k v", "RPUSH l a b"] {
             comparison.ask(&Request::words(before)).unwrap_or_else(|it| panic!("{it}"));
         }

@@ -9,8 +9,7 @@ use super::real::{Real, Response};
 use super::recipes::Source;
 use crate::common::command::{run, stdout};
 
-const FOLDERS: [&str; 2] =
-    ["crates/protocols/src/protocols/wallet/recipes", "tests/data/sql/transcripts"];
+const FOLDERS: [&str; 2] = ["crates/protocols/src/wallet/recipes", "tests/data/sql/transcripts"];
 
 pub(crate) fn printed_answers_replay_in_postgresql() {
     replay_all(Engine::Postgres, &["ERROR 40001", "ERROR 40P01", "ERROR 23514", "AS snapshot"]);

@@ -9,7 +9,7 @@ use super::comparison::{Answers, Comparison, Difference, confirmed};
 use super::real::Real;
 
 pub(super) const FOLDER: &str =
-    concat!(env!("CARGO_MANIFEST_DIR"), "/crates/protocols/src/protocols/wallet/recipes");
+    concat!(env!("CARGO_MANIFEST_DIR"), "/crates/protocols/src/wallet/recipes");
 
 pub(super) fn compare_all(real: &mut Real) {
     let files = fs::read_dir(FOLDER).expect("the recipes").flatten().map(|file| file.path());

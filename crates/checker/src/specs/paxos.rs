@@ -1,6 +1,6 @@
 //! Single-decree Paxos as a register, with a check that what the clients see is linearizable.
 
-use crate::checker::{Expectation, Model, Property};
+use crate::{Expectation, Model, Property};
 
 /// The smallest number of servers that survives a failure.
 const SERVERS: usize = 3;

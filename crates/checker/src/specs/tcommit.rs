@@ -1,7 +1,7 @@
 //! Transaction commit.
 
 use super::ResourceManager;
-use crate::checker::{Expectation, Model, Property};
+use crate::{Expectation, Model, Property};
 
 /// Transaction commit, after Gray and Lamport, *Consensus on Transaction Commit* (2006), and its TLA+
 /// specification `TCommit`: what every commit protocol must achieve, without messages.

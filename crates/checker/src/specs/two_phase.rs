@@ -1,6 +1,6 @@
 //! Two-phase commit.
 
-use crate::checker::{Expectation, Model, Property};
+use crate::{Expectation, Model, Property};
 
 /// Two-phase commit, after Gray and Lamport, *Consensus on Transaction Commit* (ACM Transactions on
 /// Database Systems 31, 2006), and its TLA+ specification `TwoPhase`.

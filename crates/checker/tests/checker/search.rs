@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use faultline_checker::checker::specs::{Paxos, TCommit, TwoPhase};
-use faultline_checker::checker::{
+use faultline_checker::specs::{Paxos, TCommit, TwoPhase};
+use faultline_checker::{
     Bounds, Checker, Counterexample, Expectation, Model, Outcome, Path, Property, Report, Strategy,
     Verdict, Why,
 };

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use faultline_checker::checker::{
+use faultline_checker::{
     Bounds, Checker, Counterexample, Expectation, Model, Path, Property, Strategy as Order,
     Verdict, Why,
 };

@@ -1,15 +1,17 @@
 //! Finds the cure that kept a run's faults from doing harm, by playing them again with each mistake.
 
+use faultline_kernel::Action;
+use faultline_protocols::ledger::Law;
+use faultline_protocols::queue::event::RECOGNISES;
+use faultline_protocols::settings::Setting;
+use faultline_protocols::simulation::Event;
+use faultline_protocols::weakness::{SpotFault, Weakness};
+
 use crate::catalog::Setup;
-use crate::engine::interference::{self, Interference, Timing};
-use crate::engine::slow::Slow;
-use crate::engine::{Instruction, RunFault, Timeline, is_precursor};
-use crate::kernel::Action;
-use crate::ledger::Law;
-use crate::protocols::queue::event::RECOGNISES;
-use crate::protocols::settings::Setting;
-use crate::protocols::simulation::Event;
-use crate::protocols::weakness::{SpotFault, Weakness};
+use crate::replay::interference::{self, Interference, Timing};
+use crate::run::is_precursor;
+use crate::run::slow::Slow;
+use crate::{Instruction, RunFault, Timeline};
 
 /// The number of steps after its last fault within which a run must break a law to count as harmed.
 const MOST_STEPS: usize = 600;
@@ -34,7 +36,7 @@ impl Harm {
 /// others, such as `fencing off`.
 pub fn avoided_mistakes(setup: &Setup) -> Vec<Vec<Setting>> {
     let switches = setup.entry.knobs.switches.iter();
-    let mistakes = |switch: &'static crate::protocols::settings::Switch| {
+    let mistakes = |switch: &'static faultline_protocols::settings::Switch| {
         let all: Vec<_> =
             switch.values.iter().filter(|it| it.is_mistake).map(|it| switch.at(it)).collect();
         let is_made = all.iter().any(|it| setup.settings.get(it.name) == Some(it.value));

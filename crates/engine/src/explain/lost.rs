@@ -1,10 +1,11 @@
 //! Finds the step that decided a bad outcome. From each step of a run that broke a law, the run is continued many
 //! times, with other latencies and without further faults. At the deciding step, the share of bad endings jumps.
 
-use crate::engine::script::judge;
-use crate::engine::timeline::Timeline;
-use crate::kernel::Seed;
-use crate::ledger::{Law, Verdict};
+use faultline_kernel::Seed;
+use faultline_protocols::ledger::{Law, Verdict};
+
+use crate::run::timeline::Timeline;
+use crate::script::judge;
 
 /// The number of times that the run is continued from each step.
 pub const WAYS: u32 = 20;
@@ -70,7 +71,7 @@ fn ends_badly(run: &Timeline, step: usize, seed: Seed, law: Law) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::engine::Script;
+    use crate::Script;
 
     fn lost(script: &str) -> Option<Lost> {
         let run = Script::parse(script).unwrap().play().timeline;
@@ -83,14 +84,14 @@ mod tests {
     #[test]
     #[ignore = "thorough"]
     fn the_pause_decides_that_alice_pays_twice() {
-        let script = include_str!("../../expired-lock.script");
+        let script = include_str!("../expired-lock.script");
         let lost = lost(script).unwrap();
         let (step, before, after) = lost.decisive().unwrap();
         assert_eq!((before, after), (0, WAYS));
         let run = Script::parse(script).unwrap().play().timeline;
         assert_eq!(
             run.record(step).unwrap().step.action,
-            crate::kernel::Action::Pause(crate::kernel::NodeId(1))
+            faultline_kernel::Action::Pause(faultline_kernel::NodeId(1))
         );
         assert!(lost.bad.iter().all(|(at, bad)| *bad == if *at < step { 0 } else { WAYS }));
     }

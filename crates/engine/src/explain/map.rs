@@ -1,7 +1,7 @@
 //! Varies two parameters of a run, and records the outcome of each combination in a grid.
 
 use super::what_if::{Dial, Ending, Sweep};
-use crate::engine::{RunFault, Timeline};
+use crate::{RunFault, Timeline};
 
 /// The number of intervals into which the first parameter's range is divided.
 const COLUMNS: u64 = 30;
@@ -48,7 +48,7 @@ impl Map {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::engine::Script;
+    use crate::Script;
 
     #[test]
     #[ignore = "thorough"]
@@ -64,7 +64,7 @@ mod tests {
     #[test]
     #[ignore = "thorough"]
     fn a_pause_does_harm_only_if_it_outlasts_the_lease() {
-        let text = include_str!("../../expired-lock.script");
+        let text = include_str!("../expired-lock.script");
         let run = Script::parse(text).unwrap().play().timeline;
         let all = Sweep::all(&run);
         let lease = all.iter().find(|sweep| sweep.dial.name(&run) == "lease").unwrap();

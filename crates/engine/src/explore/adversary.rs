@@ -2,14 +2,15 @@
 
 use std::sync::Arc;
 
+use faultline_checker::{Expectation, Model, Property};
+use faultline_protocols::actor::World;
+use faultline_protocols::event::Verb;
+use faultline_protocols::ledger::Law;
+
 use super::asynchronous;
 use super::bounds::Bounds;
 use super::happened::EventCounters;
 use super::state::{SearchState, Turn};
-use crate::checker::{Expectation, Model, Property};
-use crate::ledger::Law;
-use crate::protocols::actor::World;
-use crate::protocols::event::Verb;
 
 #[derive(Clone)]
 pub(super) struct Adversary {

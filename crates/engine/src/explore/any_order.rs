@@ -1,10 +1,11 @@
 //! Runs the asynchronous search on the checker.
 
+use faultline_checker::{Checker, Counterexample, Search, Strategy, Verdict, Why};
+
 use super::adversary::Adversary;
 use super::bounds::Faults;
 use super::{Answer, CutOff, Found, Outcome, Progress, Question};
-use crate::checker::{self, Checker, Counterexample, Search, Strategy, Verdict, Why};
-use crate::engine::timeline::Timeline;
+use crate::run::timeline::Timeline;
 
 /// The number of states in the first breadth-first phase. Most mistakes break a law within that many states.
 const FIRST_PHASE_STATES: u64 = 50_000;
@@ -127,6 +128,6 @@ fn begin(model: Adversary, question: &Question, phase: Phase) -> Search<Adversar
         Phase::DepthFirst => Strategy::DepthFirst { symmetry: false },
     };
     // Each of the two searches may use half of the memory.
-    let limits = checker::Bounds { bytes: question.limits.bytes / 2, ..question.limits };
+    let limits = faultline_checker::Bounds { bytes: question.limits.bytes / 2, ..question.limits };
     Checker::new(model).strategy(strategy).bounds(limits).threads(question.threads).start()
 }

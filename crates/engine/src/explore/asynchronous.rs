@@ -14,12 +14,13 @@
 //! link the message may be lost anyway.
 //!
 //! # Laws that are not judged
-//! The search skips laws that [rest on clocks](crate::ledger::Law::rests_on_clocks). A lease means nothing without
+//! The search skips laws that [rest on clocks](faultline_protocols::ledger::Law::rests_on_clocks). A lease means nothing without
 //! clocks, and no order is sure to be settled if every event can be put off for ever.
+
+use faultline_kernel::{Action, InFlight, NodeId, Protocol, Step};
 
 use super::bounds::{Bounds, BudgetCost, Fault};
 use super::state::{SearchState, Turn};
-use crate::kernel::{Action, InFlight, NodeId, Protocol, Step};
 
 pub(super) fn turns(
     start: &SearchState,

@@ -2,11 +2,12 @@
 
 use std::fmt;
 
+use faultline_kernel::{NodeId, Span};
+pub use faultline_protocols::fault::Fault;
+pub use faultline_protocols::timeouts::Timeouts;
+
 use crate::catalog::Setup;
-use crate::engine::program::longest_timer;
-use crate::kernel::{NodeId, Span};
-pub use crate::protocols::fault::Fault;
-pub use crate::protocols::timeouts::Timeouts;
+use crate::own_code::program::longest_timer;
 
 /// A number of faults for each kind of fault.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -130,7 +131,7 @@ impl Bounds {
 
     /// Returns a value for [`Bounds::within`] with which a fault can outlast every time-out.
     ///
-    /// Takes a [`Setup`] or its [`Settings`](crate::protocols::settings::Settings). The timers of a Python program are
+    /// Takes a [`Setup`] or its [`Settings`](faultline_protocols::settings::Settings). The timers of a Python program are
     /// included only if a setup is passed.
     pub fn outlasting(timeouts: &impl Timeouts) -> Span {
         let longest = timeouts.longest_timeout();

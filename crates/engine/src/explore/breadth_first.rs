@@ -2,11 +2,12 @@
 
 use std::collections::VecDeque;
 
+use faultline_checker::Statistics;
+
 use super::packed::{Memo, Packed};
 use super::route::Route;
 use super::seen::{Seen, Visit};
 use super::{Status, TimedTask, timed};
-use crate::checker::Statistics;
 
 pub(super) struct BreadthFirst {
     seen: Seen,

@@ -9,14 +9,14 @@
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
+use faultline_checker::{Statistics, parallel};
+use faultline_kernel::{Action, Step};
+
 use super::packed::{Memo, Packed};
 use super::route::Route;
 use super::seen::{Recent, Seen, Visit};
 use super::state::Turn;
 use super::{CutOff, Status, TimedTask, timed};
-use crate::checker::Statistics;
-use crate::kernel::{Action, Step};
-use crate::parallel;
 
 /// The maximum number of cut-off runs that a thread keeps. Resuming more would be too expensive.
 const MOST_KEPT: usize = 20_000;

@@ -1,8 +1,9 @@
 //! Lists the faults and nodes that a search did not try, so that its answer does not claim too much.
 
+use faultline_kernel::NodeId;
+
 use super::bounds::BudgetCost;
 use super::{Bounds, Fault, Way};
-use crate::kernel::NodeId;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LeftOut {

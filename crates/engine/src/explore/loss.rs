@@ -3,10 +3,11 @@
 //! Both break a liveness law. But once every node has given up on a customer who has paid, no restart helps. The arenas
 //! Lock, Commit, Agree and Cache need no such distinction, because lost money breaks a law there at once.
 
+use faultline_kernel::{Action, Rng, Span};
+use faultline_protocols::actor::score;
+use faultline_protocols::ledger::{Fact, Law, Payment, Score, Settlement};
+
 use super::Finding;
-use crate::kernel::{Action, Rng, Span};
-use crate::ledger::{Fact, Law, Payment, Score, Settlement};
-use crate::protocols::actor::score;
 
 /// The laws about customers who have paid, each narrowed to the breaches that nothing repairs.
 const FOR_GOOD: [Law; 2] = [

@@ -71,11 +71,12 @@ pub use workloads::Mistake;
 
 use std::fmt;
 
-use super::timeline::Timeline;
-use crate::checker::{self, Statistics, Why};
-use crate::kernel::{Seed, Step};
-use crate::ledger::Law;
-use crate::protocols::event::Verb;
+use faultline_checker::{Statistics, Why};
+use faultline_kernel::{Seed, Step};
+use faultline_protocols::event::Verb;
+use faultline_protocols::ledger::Law;
+
+use crate::run::timeline::Timeline;
 use any_order::AnyOrder;
 use rounds::Rounds;
 use state::SearchState;
@@ -87,9 +88,9 @@ pub struct Question {
     /// The laws to check. An asynchronous search skips those that depend on clocks.
     pub laws: Vec<Law>,
     /// The resource limits at which the search gives up. A timed search counts from zero for each number of faults.
-    pub limits: checker::Bounds,
+    pub limits: faultline_checker::Bounds,
     pub threads: usize,
-    /// Whether an asynchronous search uses [`checker::Strategy::SleepSets`], which takes fewer steps but runs on one
+    /// Whether an asynchronous search uses [`faultline_checker::Strategy::SleepSets`], which takes fewer steps but runs on one
     /// thread.
     pub sleep_sets: bool,
 }
@@ -97,7 +98,7 @@ pub struct Question {
 impl Question {
     /// Asks whether any of `laws` can break within `bounds`, on one thread and without limits.
     pub fn new(bounds: Bounds, laws: &[Law]) -> Question {
-        let limits = checker::Bounds::NONE;
+        let limits = faultline_checker::Bounds::NONE;
         Question { bounds, laws: laws.to_vec(), limits, threads: 1, sleep_sets: false }
     }
 
@@ -230,7 +231,7 @@ impl Exploration {
     }
 
     /// Makes a timed search give up after `most` units of work. One unit is the cost of a cached step.
-    pub(in crate::engine) fn limit_work(&mut self, most: u64) {
+    pub(crate) fn limit_work(&mut self, most: u64) {
         if let Algorithm::Timed(rounds) = &mut self.0 {
             rounds.limit_work(most);
         }

@@ -6,14 +6,15 @@
 //! [`Bounds::within`] is then a deadline. The search does not advance to the deadline while a fault is active, and
 //! never treats a run with an active fault as ended.
 
+use faultline_kernel::{Action, Rng, Span, Step};
+use faultline_protocols::Role;
+use faultline_protocols::actor::{World, score};
+use faultline_protocols::ledger::{Law, Settlement};
+
 use super::state::{has_fault_to_end, is_held};
 use super::{Bounds, Fault};
-use crate::engine::run::news::is_fault_or_repair;
-use crate::engine::timeline::Timeline;
-use crate::kernel::{Action, Rng, Span, Step};
-use crate::ledger::{Law, Settlement};
-use crate::protocols::Role;
-use crate::protocols::actor::{World, score};
+use crate::run::news::is_fault_or_repair;
+use crate::run::timeline::Timeline;
 
 /// The number of steps of an outage after which a customer who still retries is assumed to retry for ever.
 const OUTAGE_STEPS: usize = 500;

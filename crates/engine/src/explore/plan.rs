@@ -10,20 +10,20 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use faultline_checker::Why;
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Span};
+use faultline_protocols::Role;
+use faultline_protocols::ledger::{Claimed, Fact, Law, Score, settled};
+
 use super::loss::for_good;
-use super::workloads::Mistake;
-use super::workloads::search_for;
+use super::workloads::{Mistake, search_for};
 use super::{
     Answer, Bounds, CutOff, Exploration, Fault, Faults, Found, Outcome, Progress, Question,
     SearchOptions, Team, Way, explore_past_gaps, explore_with,
 };
 use crate::catalog::Setup;
-use crate::checker::Why;
-use crate::engine::timeline::Timeline;
-use crate::kernel::{NodeId, Span};
-use crate::ledger::{Claimed, Fact, Law, Score, settled};
-use crate::protocols::Role;
-use crate::text::Text;
+use crate::run::timeline::Timeline;
 
 /// The maximum number of states in a follow-up search: first for a timed search, then for an asynchronous one.
 const CHEAP: [u32; 2] = [1_000_000, 30_000];

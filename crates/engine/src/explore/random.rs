@@ -5,6 +5,9 @@
 
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 
+use faultline_checker::parallel;
+use faultline_kernel::{Action, Fingerprint, NodeId};
+use faultline_protocols::Role;
 use rand::RngExt;
 use rand_pcg::Pcg32;
 
@@ -13,10 +16,7 @@ use super::packed::{Memo, Packed};
 use super::route::Route;
 use super::state::Turn;
 use super::{Found, Question, TimedTask, timed};
-use crate::engine::timeline::Timeline;
-use crate::kernel::{Action, Fingerprint, NodeId};
-use crate::parallel;
-use crate::protocols::Role;
+use crate::run::timeline::Timeline;
 
 /// The maximum number of steps in a run.
 const LONGEST: u32 = 800;

@@ -3,19 +3,20 @@
 
 use std::sync::{Arc, Mutex};
 
+use faultline_checker::specs::{ResourceManager, TCommit};
+use faultline_checker::{Checker, Expectation, Model, Property};
+use faultline_kernel::{Action, Fingerprint, NodeId, Rng, Step};
+use faultline_protocols::Role;
+use faultline_protocols::actor::World;
+use faultline_protocols::commit::TRANSFER;
+use faultline_protocols::commit::database::{Database, Decision, Transaction};
+
 use super::adversary::Adversary;
 use super::bounds::{Bounds, Fault, Faults, Way};
 use super::packed::{Memo, Packed};
 use super::state::{SearchState, Turn};
 use super::{Question, TimedTask, at_the_start, timed};
 use crate::catalog::{self, Setup};
-use crate::checker::specs::{ResourceManager, TCommit};
-use crate::checker::{Checker, Expectation, Model, Property};
-use crate::kernel::{Action, Fingerprint, NodeId, Rng, Step};
-use crate::protocols::Role;
-use crate::protocols::actor::World;
-use crate::protocols::commit::TRANSFER;
-use crate::protocols::commit::database::{Database, Decision, Transaction};
 
 type Settings = &'static [(&'static str, &'static str)];
 

@@ -6,6 +6,8 @@
 //!
 //! Runs that a limit cuts off are always counted (`CutOff`). They are also kept, and continued while that is cheap.
 
+use faultline_checker::{Statistics, Why};
+
 use super::bounds::{Bounds, Way};
 use super::breadth_first::BreadthFirst;
 use super::depth_first::DepthFirst;
@@ -14,8 +16,7 @@ use super::route::Route;
 use super::{
     Answer, CutOff, Happened, Outcome, Progress, Question, SearchOptions, Status, TimedTask,
 };
-use crate::checker::{Statistics, Why};
-use crate::engine::timeline::Timeline;
+use crate::run::timeline::Timeline;
 
 // Work is measured in cached steps: one unit is the cost of looking up a step in the `Memo`.
 /// The work of one call of `go_on` on one thread, which takes a millisecond or two.

@@ -1,10 +1,11 @@
 //! A timed run, stored as its deviations from the ordinary schedule.
 
+use faultline_kernel::Step;
+
 use super::bounds::{BudgetCost, Faults};
 use super::packed::{Memo, Packed};
 use super::state::Turn;
 use super::{Found, TimedTask};
-use crate::kernel::Step;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Route {

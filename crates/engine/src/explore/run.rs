@@ -1,17 +1,18 @@
 //! Prepares the run from which a search begins, and converts a counterexample to a script.
 
+use faultline_kernel::{Action, Seed, Span, Step};
+use faultline_protocols::actor::score;
+use faultline_protocols::ledger::{Law, Verdict};
+
 use super::loss::for_good;
 use super::options::keeps_deadline;
 use super::{Found, Way};
 use crate::catalog::Setup;
-use crate::engine::director::{Choice, Director};
-use crate::engine::instruction::Instruction;
-use crate::engine::minimise::minimise_among;
-use crate::engine::script::{Expectation, Halt, Lined, Script};
-use crate::engine::timeline::{MoveError, Timeline};
-use crate::kernel::{Action, Seed, Span, Step};
-use crate::ledger::{Law, Verdict};
-use crate::protocols::actor::score;
+use crate::explain::minimise::minimise_among;
+use crate::run::director::{Choice, Director};
+use crate::run::instruction::Instruction;
+use crate::run::timeline::{MoveError, Timeline};
+use crate::script::{Expectation, Halt, Lined, Script};
 
 /// Starts a run to search from. In a timed search, the first request has been submitted.
 pub fn at_the_start(setup: &Setup, way: Way) -> Timeline {

@@ -1,9 +1,10 @@
 //! A search in which the customer clicks twice. The second click is part of every run, and does not count as a fault.
 
-use crate::engine::instruction::Instruction;
-use crate::engine::timeline::Timeline;
-use crate::kernel::{Action, Protocol, Span};
-use crate::protocols::actor::World;
+use faultline_kernel::{Action, Protocol, Span};
+use faultline_protocols::actor::World;
+
+use crate::run::instruction::Instruction;
+use crate::run::timeline::Timeline;
 
 /// The request that is repeated.
 const FIRST: u16 = 0;
@@ -35,7 +36,7 @@ impl Timeline {
     }
 
     /// Tells whether the customer has clicked twice so far.
-    pub(in crate::engine) fn has_second_click(&self) -> bool {
+    pub(crate) fn has_second_click(&self) -> bool {
         can_click_twice(self) && self.world().world().further_given() > 0
     }
 

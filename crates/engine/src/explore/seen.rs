@@ -6,7 +6,7 @@
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 use std::sync::{Mutex, PoisonError};
 
-use crate::kernel::Span;
+use faultline_kernel::Span;
 
 /// The mask of the bits of a [`Visit`] that hold the time. They can hold twice [`Span::LONGEST`], and leave 85 bits for
 /// the fingerprint.

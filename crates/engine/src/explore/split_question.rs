@@ -11,12 +11,13 @@
 
 use std::cmp::Ordering;
 
+use faultline_checker::Statistics;
+use faultline_kernel::NodeId;
+use faultline_protocols::Role;
+use faultline_protocols::ledger::Law;
+
 use super::{Answer, Bounds, Fault, Faults, Outcome, Question, Way};
-use crate::checker::Statistics;
-use crate::engine::timeline::Timeline;
-use crate::kernel::NodeId;
-use crate::ledger::Law;
-use crate::protocols::Role;
+use crate::run::timeline::Timeline;
 
 const LEAVE_OTHERS: [Fault; 4] = [Fault::Crash, Fault::Drop, Fault::Duplicate, Fault::Delay];
 

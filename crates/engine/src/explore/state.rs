@@ -1,10 +1,13 @@
 //! A state of a search: a world, and what the adversary may still do.
 
+use faultline_kernel::{
+    Action, Delivery, InFlight, NodeId, Protocol, Rate, Refusal, Rng, Span, Step,
+};
+use faultline_protocols::actor::{World, score};
+use faultline_protocols::event::Happening;
+use faultline_protocols::ledger::Law;
+
 use super::bounds::{Bounds, Budget, BudgetCost};
-use crate::kernel::{Action, Delivery, InFlight, NodeId, Protocol, Rate, Refusal, Rng, Span, Step};
-use crate::ledger::Law;
-use crate::protocols::actor::{World, score};
-use crate::protocols::event::Happening;
 
 /// The time that a delay fault adds to a message: 100 hours, so that everything else happens first.
 pub(super) const HELD: Span = Span::s(360_000);

@@ -1,5 +1,9 @@
 //! Uses random walks to test the properties of the model that the checker relies on.
 
+use faultline_checker::{Checker, Model, Strategy};
+use faultline_kernel::Protocol;
+use faultline_protocols::actor::World;
+use faultline_protocols::ledger::Law;
 use rand::RngExt;
 use rand_pcg::Pcg32;
 
@@ -7,10 +11,6 @@ use super::adversary::Adversary;
 use super::bounds::{Bounds, Fault};
 use super::state::{SearchState, Turn};
 use crate::catalog::{self, Setup};
-use crate::checker::{Checker, Model, Strategy};
-use crate::kernel::Protocol;
-use crate::ledger::Law;
-use crate::protocols::actor::World;
 
 fn walk<M: Model>(model: &M, seed: u64, mut look: impl FnMut(&M::State, &[M::Action])) {
     let mut dice = Pcg32::new(seed, 11);

@@ -41,10 +41,11 @@
 //! same as a cut. A delayed message takes a hundred hours longer than usual, so everything else happens first. The
 //! adversary ends the delay by delivering the message early, as a user could. Otherwise it arrives eventually.
 
+use faultline_kernel::{Action, Clock, Dated, Jump, NodeId, Protocol, Rate, Span, Step};
+
 use super::bounds::{Bounds, BudgetCost, Fault};
 use super::packed::{ABOUT_TO_CRASH, DOWN, Memo, PAUSED, Packed, SKEWED};
 use super::state::{HELD, SearchState, Turn, is_held};
-use crate::kernel::{Action, Clock, Dated, Jump, NodeId, Protocol, Rate, Span, Step};
 
 /// The rates that are tried for a skewed clock: twice as fast and half as fast.
 const WRONG_RATES: [Option<Rate>; 2] = [Rate::permille(2_000), Rate::permille(500)];

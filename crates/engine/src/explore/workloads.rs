@@ -1,13 +1,14 @@
 //! Searches for a mistake that the default search misses, using the [`Workload`] that the protocol declares for it.
 
+use faultline_kernel::NodeId;
+use faultline_protocols::descriptor::Workload;
+use faultline_protocols::settings::{Setting, Value};
+
 use super::bounds::BudgetCost;
 use super::{Bounds, Chosen, Faults, Question, Way, after_script, at_the_start, tries_any_time};
+use crate::Script;
 use crate::catalog::Setup;
-use crate::engine::Script;
-use crate::engine::timeline::Timeline;
-use crate::kernel::NodeId;
-use crate::protocols::descriptor::Workload;
-use crate::protocols::settings::{Setting, Value};
+use crate::run::timeline::Timeline;
 
 /// A known design mistake that is present in a setup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -98,7 +99,7 @@ mod tests {
 
     use super::*;
     use crate::catalog;
-    use crate::engine::explore::{Outcome, SearchPlan, explore};
+    use crate::explore::{Outcome, SearchPlan, explore};
 
     fn usual(setup: &Setup) -> (Timeline, Question) {
         let from = at_the_start(setup, Way::Timed { faults: 1 });

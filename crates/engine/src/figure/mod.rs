@@ -11,14 +11,14 @@ mod map;
 mod scale;
 mod waves;
 
+use std::fmt::Write;
+
+use faultline_kernel::text::escaped;
+
 pub use bars::Bars;
 pub use curves::{Curve, Curves, Point};
 pub use map::{Kind, Map};
 pub use waves::{Wave, Waves};
-
-use std::fmt::Write;
-
-use crate::text::escaped;
 
 /// The colour of each curve. Curves also have different markers, so they can be distinguished without colour.
 const COLOURS: [&str; 6] = ["#2a7fc9", "#cc6a1b", "#2f9470", "#b0569f", "#8a7a2a", "#cf4f4f"];

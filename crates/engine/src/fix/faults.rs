@@ -1,8 +1,10 @@
 //! Translates the faults of a lesson's run into the fault kinds and bounds of a search.
 
-use crate::engine::explore::{Bounds, Fault, Faults, Way};
-use crate::engine::{By, Entry, Timeline, interference, replay};
-use crate::kernel::{Action, NodeId, Rate, Span};
+use faultline_kernel::{Action, NodeId, Rate, Span};
+
+use crate::explore::{Bounds, Fault, Faults, Way};
+use crate::replay::{self, interference};
+use crate::{By, Entry, Timeline};
 
 /// Returns the action's kind of fault, if any, and the node that it hits. A fault of a link or a message has no node.
 pub(crate) fn fault_of(action: Action) -> Option<(Fault, Option<NodeId>)> {
@@ -69,9 +71,10 @@ pub(super) fn last_change(run: &Timeline) -> Span {
 
 #[cfg(test)]
 mod tests {
+    use faultline_protocols::ledger::Law;
+
     use super::*;
-    use crate::engine::Script;
-    use crate::ledger::Law;
+    use crate::Script;
 
     #[test]
     fn a_prolonged_pause_outlasts_the_lease_if_the_attack_allows_it() {

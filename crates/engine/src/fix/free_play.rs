@@ -2,15 +2,16 @@
 
 use std::rc::Rc;
 
+use faultline_kernel::Span;
+use faultline_kernel::text::Said;
+use faultline_protocols::ledger::Law;
+
 use super::laws;
 use super::plan::{Case, Search, start};
+use crate::Timeline;
 use crate::catalog::Setup;
-use crate::engine::Timeline;
-use crate::engine::explore::{Bounds, SearchOptions, Way, at_the_start};
-use crate::engine::script::fix_it::{AllowedFaults, Attack, FixIt, Goal};
-use crate::kernel::Span;
-use crate::ledger::Law;
-use crate::text::Said;
+use crate::explore::{Bounds, SearchOptions, Way, at_the_start};
+use crate::script::fix_it::{AllowedFaults, Attack, FixIt, Goal};
 
 /// The work after which one search gives up, measured in cached steps. This much work takes a few seconds.
 pub(super) const MOST_WORK: u64 = 20_000_000;

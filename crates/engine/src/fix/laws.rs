@@ -1,15 +1,16 @@
 //! The laws that a fix must keep, and the checks that stop it from keeping them trivially, such as by paying nobody.
 
+use faultline_kernel::{Action, Span};
+use faultline_protocols::ledger::{Law, Payment, Settlement};
+use faultline_protocols::program::Language;
+use faultline_protocols::{cache, wallet};
+
 use super::Doubt;
 use crate::catalog::Setup;
-use crate::engine::grid::{Gap, Verdict};
-use crate::engine::is_precursor;
-use crate::engine::program::gap;
-use crate::engine::{Instruction, Timeline};
-use crate::kernel::{Action, Span};
-use crate::ledger::{Law, Payment, Settlement};
-use crate::protocols::program::Language;
-use crate::protocols::{cache, wallet};
+use crate::own_code::grid::{Gap, Verdict};
+use crate::own_code::program::gap;
+use crate::run::is_precursor;
+use crate::{Instruction, Timeline};
 
 /// A variant of the cache's law that does not wait for the end of the run, when every stale balance would have expired.
 const BEFORE_EXPIRY: Law = Law {

@@ -10,18 +10,20 @@ mod plan;
 mod ruling;
 mod trial;
 
+use faultline_protocols::ledger::Law;
 pub(crate) use faults::fault_of;
 pub use free_play::patience;
 #[doc(hidden)]
 pub use laws::{one_by_one, paid};
+
+use crate::catalog::Setup;
+use crate::replay::{self, interference};
+use crate::{Script, Timeline};
+
 pub(crate) use plan::allowed;
 pub(crate) use ruling::{Breach, Conclusion, Doubt};
 pub use ruling::{Grade, Ruling};
 pub use trial::Trial;
-
-use super::{Script, Timeline, interference, replay};
-use crate::catalog::Setup;
-use crate::ledger::Law;
 
 /// Plays the faults of a lesson under another setup, to the end. An endless run stops at a step limit.
 pub fn same_run(lesson: &Script, setup: &Setup) -> Timeline {

@@ -2,19 +2,20 @@
 
 use std::rc::Rc;
 
+use faultline_kernel::{NodeId, Seed, Span};
+use faultline_protocols::gateway::MOST_ASKS;
+use faultline_protocols::ledger::Law;
+use faultline_protocols::lock::workload::ASK_AGAIN;
+use faultline_protocols::settings::{Range, Setting, Value};
+
 use super::{faults, laws, same_run};
 use crate::catalog::Setup;
-use crate::engine::explore::{
+use crate::explore::{
     Bounds, Fault, Faults, Question, SearchOptions, Team, Timeouts, Way, after_script,
     at_the_start, for_good, tries_any_time, with_second_click,
 };
-use crate::engine::script::fix_it::{AllowedFaults, FixIt, Remains};
-use crate::engine::{Script, Timeline};
-use crate::kernel::{NodeId, Seed, Span};
-use crate::ledger::Law;
-use crate::protocols::gateway::MOST_ASKS;
-use crate::protocols::lock::workload::ASK_AGAIN;
-use crate::protocols::settings::{Range, Setting, Value};
+use crate::script::fix_it::{AllowedFaults, FixIt, Remains};
+use crate::{Script, Timeline};
 
 /// The memory limit of a search: what browsers give a page without asking. The command line uses the same limit, so
 /// that it gives the same answers.

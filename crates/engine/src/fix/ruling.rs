@@ -1,14 +1,15 @@
 //! The result of a fix's trial.
 
+use faultline_checker::Why;
+use faultline_kernel::text::Text;
+use faultline_protocols::ledger::Law;
+use faultline_protocols::settings::Setting;
 use serde::{Deserialize, Serialize};
 
-use crate::checker::Why;
-use crate::engine::explore::{Bounds, Faults};
-use crate::engine::program::Raised;
-use crate::engine::{Script, grid};
-use crate::ledger::Law;
-use crate::protocols::settings::Setting;
-use crate::text::Text;
+use crate::Script;
+use crate::explore::{Bounds, Faults};
+use crate::own_code::grid;
+use crate::own_code::program::Raised;
 
 /// The verdict on a fix.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

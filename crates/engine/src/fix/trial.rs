@@ -2,17 +2,18 @@
 
 use std::collections::VecDeque;
 
+use faultline_checker::Why;
+use faultline_kernel::Span;
+use faultline_protocols::ledger::Law;
+use faultline_protocols::program::Language;
+
 use super::plan::{Case, Search};
 use super::{Breach, Conclusion, Doubt, Ruling, faults, free_play, laws, same_run};
 use crate::catalog::Setup;
-use crate::checker::Why;
-use crate::engine::explore::{Exploration, Found, Outcome, explore_with};
-use crate::engine::program::{cannot_begin, with_clock_for};
-use crate::engine::script::{Fix, FixIt};
-use crate::engine::{RunFault, Script, Timeline};
-use crate::kernel::Span;
-use crate::ledger::Law;
-use crate::protocols::program::Language;
+use crate::explore::{Exploration, Found, Outcome, explore_with};
+use crate::own_code::program::{cannot_begin, with_clock_for};
+use crate::script::{Fix, FixIt};
+use crate::{RunFault, Script, Timeline};
 
 /// The test of one fix, which runs in short time slices.
 pub struct Trial {

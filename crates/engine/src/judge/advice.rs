@@ -1,13 +1,14 @@
 //! Tells the author of a program what breaks it, in which line, and what cures it.
 
+use faultline_kernel::NodeId;
+use faultline_kernel::text::fill;
+use faultline_protocols::ledger::Law;
+use faultline_protocols::program::settings::failure_status;
+
 use super::diagnosis::{Diagnosis, Flaw, InjectedFault, LockFate, diagnose};
-use crate::engine::Timeline;
-use crate::engine::program::Raised;
-use crate::kernel::NodeId;
-use crate::ledger::Law;
-use crate::protocols::program::settings::failure_status;
+use crate::Timeline;
+use crate::own_code::program::Raised;
 use crate::words::narrate::list;
-use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
 /// Formats a gap, such as `Cannot tell: line 7: Redis.scan() is not simulated`.

@@ -2,18 +2,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use faultline_kernel::text::fill;
+use faultline_protocols::ledger::Law;
+use faultline_protocols::program::settings::KEY_LIFE;
+use faultline_protocols::program::{Coverage, Program};
+
 use super::advice::{advice, cannot_tell, describe_faults};
 use super::diagnosis::diagnose;
 use super::doubt::SuspectedFlaw;
 use super::{Judge, other_settings};
-use crate::engine::explore::{Bounds, Fault, Finding, Outcome, Purpose, SearchPlan};
-use crate::engine::program::Raised;
-use crate::ledger::Law;
-use crate::protocols::program::settings::KEY_LIFE;
-use crate::protocols::program::{Coverage, Program};
+use crate::explore::{Bounds, Fault, Finding, Outcome, Purpose, SearchPlan};
+use crate::own_code::program::Raised;
 use crate::words::explore::{kind, quoted, sep};
 use crate::words::survey::{self as say, LawRow, Standing};
-use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
 /// The most values of a setting that are listed between its first and its last.

@@ -1,11 +1,14 @@
 //! Diagnoses a run in which the user's program breaks a law: finds the faults and the lines that caused the breach.
 
-use crate::engine::Timeline;
-use crate::engine::program::{Raised, last_exception, line_of};
-use crate::kernel::{Action, NodeId, Span};
-use crate::ledger::Law;
-use crate::protocols::Role;
-use crate::protocols::lock::event::{CALLS_BANK, CALLS_REDIS, CHARGES, DELETES, EXPIRES, GRANTS};
+use faultline_kernel::{Action, NodeId, Span};
+use faultline_protocols::Role;
+use faultline_protocols::ledger::Law;
+use faultline_protocols::lock::event::{
+    CALLS_BANK, CALLS_REDIS, CHARGES, DELETES, EXPIRES, GRANTS,
+};
+
+use crate::Timeline;
+use crate::own_code::program::{Raised, last_exception, line_of};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Diagnosis {

@@ -1,13 +1,14 @@
 //! Finds out whether a law breaks only because the simulation exaggerates: it stretches short sleeps, can make every
 //! random draw unlucky, and repeats random values. Such a run is no verdict on a program.
 
+use faultline_kernel::text::Text;
+use faultline_protocols::ledger::{Law, Verdict};
+use faultline_protocols::program::settings::{CHANCE, DRAWS};
+use faultline_protocols::settings::SHORTEST_SLEEP;
+
 use super::doubt::SuspectedFlaw;
-use crate::engine::Script;
-use crate::engine::script::judge;
-use crate::ledger::{Law, Verdict};
-use crate::protocols::program::settings::{CHANCE, DRAWS};
-use crate::protocols::settings::SHORTEST_SLEEP;
-use crate::text::Text;
+use crate::Script;
+use crate::script::judge;
 
 /// Each setting that exaggerates, with a value that does not, and the reason for a doubt.
 const EXAGGERATIONS: [(&str, &str, Text); 2] = [

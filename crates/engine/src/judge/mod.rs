@@ -22,19 +22,20 @@ pub mod transfer;
 
 use std::ptr;
 
-pub use advice::{advice, cannot_tell};
+use faultline_checker::Why;
+use faultline_protocols::ledger::Law;
+use faultline_protocols::program::settings::ORDERS;
+use faultline_protocols::program::{Coverage, Language, Program};
 
-use crate::checker::Why;
-use crate::engine::Timeline;
-use crate::engine::explore::{
+use crate::Timeline;
+use crate::explore::{
     Answer, Bounds, Faults, Finding, Found, Outcome, PlannedSearch, Purpose, Question, SearchPlan,
     Way, at_the_start,
 };
-use crate::engine::program::{Raised, gap, with_clock_for};
-use crate::ledger::Law;
-use crate::protocols::program::settings::ORDERS;
-use crate::protocols::program::{Coverage, Language, Program};
+use crate::own_code::program::{Raised, gap, with_clock_for};
 use doubt::SuspectedFlaw;
+
+pub use advice::{advice, cannot_tell};
 
 /// A wrapper around a search plan that adds searches for a Python program. Any other plan runs unchanged.
 pub struct Judge {

@@ -7,23 +7,24 @@
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
+use faultline_kernel::Span;
+use faultline_kernel::text::Text;
+use faultline_protocols::Role;
+use faultline_protocols::ledger::Law;
+use faultline_protocols::lock::workload::ASK_AGAIN;
+use faultline_protocols::program::Coverage;
+use faultline_protocols::program::settings::{
+    CARD, CHANCE, CLOCKS, FAR_ORDERS, KEY_LIFE, LUCK, NO_ANSWER, ORDERS, REFUSAL, SECOND_ORDER,
+};
+use faultline_protocols::settings::Setting;
+use faultline_protocols::simulation::Health;
+
 use crate::catalog::Setup;
-use crate::engine::explore::{
+use crate::explore::{
     Bounds, Chosen, Fault, Faults, PlannedSearch, Purpose, Question, SearchPlan, Way, after_script,
     at_the_start,
 };
-use crate::engine::{Script, Timeline};
-use crate::kernel::Span;
-use crate::ledger::Law;
-use crate::protocols::Role;
-use crate::protocols::lock::workload::ASK_AGAIN;
-use crate::protocols::program::Coverage;
-use crate::protocols::program::settings::{
-    CARD, CHANCE, CLOCKS, FAR_ORDERS, KEY_LIFE, LUCK, NO_ANSWER, ORDERS, REFUSAL, SECOND_ORDER,
-};
-use crate::protocols::settings::Setting;
-use crate::protocols::simulation::Health;
-use crate::text::Text;
+use crate::{Script, Timeline};
 
 /// The period in which faults may occur, in searches that would have too many states with a longer one.
 const FIRST_TRY: Span = Span::s(3);

@@ -10,13 +10,12 @@
 //!   2 bytes   for each law, a checksum of its name; the highest bit is set if it is broken
 //! ```
 
+use faultline_kernel::{Fingerprint, Span, sorted};
+use faultline_protocols::ledger::Verdict;
 use xxhash_rust::xxh3::xxh3_64;
 
-use crate::engine::script::judge;
-use crate::engine::timeline::Timeline;
-use crate::kernel::{Fingerprint, Span};
-use crate::ledger::Verdict;
-use crate::sorted;
+use crate::run::timeline::Timeline;
+use crate::script::judge;
 
 const VERSION: u8 = 1;
 
@@ -44,7 +43,7 @@ impl End {
         let mut money: Vec<String> =
             accounts.map(|it| format!("{} {}\n", it.owner, it.balance)).collect();
         sorted::sort(&mut money);
-        let law = |report: crate::engine::script::LawReport| {
+        let law = |report: crate::script::LawReport| {
             let name = xxh3_64(report.law.name.as_bytes()) as u16 & !BROKEN;
             if report.verdict == Verdict::Broken { name | BROKEN } else { name }
         };

@@ -19,19 +19,19 @@
 mod base64;
 mod end;
 
-pub use end::{End, Visible};
-
 use std::fmt;
 
+use faultline_kernel::Fingerprint;
+use faultline_kernel::text::{Lang, Text, fill};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::TINFLStatus;
 use miniz_oxide::inflate::core::inflate_flags::TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF;
 use miniz_oxide::inflate::core::{DecompressorOxide, decompress};
 use xxhash_rust::xxh3::xxh3_64;
 
-use super::script::{MOST_BYTES, Script, ScriptErrors};
-use crate::kernel::Fingerprint;
-use crate::text::{Lang, Text, fill};
+use crate::script::{MOST_BYTES, Script, ScriptErrors};
+
+pub use end::{End, Visible};
 
 pub const PREFIX: &str = "run-";
 

@@ -2,18 +2,19 @@
 
 use std::ops::RangeInclusive;
 
+use faultline_kernel::{Action, NodeId, Span};
+use faultline_protocols::Role;
+use faultline_protocols::cache::event::READS;
+use faultline_protocols::commit::event::APPLIES;
+use faultline_protocols::ledger::Claimed;
+use faultline_protocols::lock::event::{ACKNOWLEDGES, ACQUIRES, RELEASES, SUBMITS};
+use faultline_protocols::queue::event::CREDITS;
+use faultline_protocols::trial::Measure;
+
 use super::experiment::HEAD;
 use super::trials::{Candidate, GATEWAY};
 use crate::catalog::{self, Arena, Entry, Setup};
-use crate::engine::{Instruction, Rule, Timeline, Trigger, Until};
-use crate::kernel::{Action, NodeId, Span};
-use crate::ledger::Claimed;
-use crate::protocols::Role;
-use crate::protocols::cache::event::READS;
-use crate::protocols::commit::event::APPLIES;
-use crate::protocols::lock::event::{ACKNOWLEDGES, ACQUIRES, RELEASES, SUBMITS};
-use crate::protocols::queue::event::CREDITS;
-use crate::protocols::trial::Measure;
+use crate::{Instruction, Rule, Timeline, Trigger, Until};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Cost {

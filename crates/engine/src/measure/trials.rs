@@ -4,15 +4,16 @@
 //! A fault waits for an event (`when worker-a acquires …`), so it hits every protocol at the same
 //! point. A protocol without servers skips the trials that need one.
 
+use faultline_kernel::NodeId;
+use faultline_kernel::text::Text;
+use faultline_protocols::Role;
+use faultline_protocols::ledger::{Law, Payment, Settlement};
+use faultline_protocols::settings::{Setting, Settings};
+use faultline_protocols::trial::Trial;
+
 use crate::catalog::{self, Arena, Entry, Setup};
-use crate::engine::script::Script;
-use crate::engine::{Timeline, Until};
-use crate::kernel::NodeId;
-use crate::ledger::{Law, Payment, Settlement};
-use crate::protocols::Role;
-use crate::protocols::settings::{Setting, Settings};
-use crate::protocols::trial::Trial;
-use crate::text::Text;
+use crate::script::Script;
+use crate::{Timeline, Until};
 
 /// The step limit of a trial. A run that reaches it is stuck, as the longest run that ends takes only hundreds of
 /// steps.

@@ -1,13 +1,14 @@
 //! The calls that a user's transfer has made to the banks in a run, and what became of each.
 
-use crate::engine::timeline::Timeline;
-use crate::kernel::{Fate, NodeId};
-use crate::ledger::PaymentId;
-use crate::protocols::Role;
-use crate::protocols::commit::event::{CALLS, GETS_REFUSAL, TIMES_OUT};
-use crate::protocols::commit::{SECOND, TRANSFER, Workload};
-use crate::protocols::program::transfer::{BEGINS, Operation};
-use crate::protocols::simulation::Event;
+use faultline_kernel::{Fate, NodeId};
+use faultline_protocols::Role;
+use faultline_protocols::commit::event::{CALLS, GETS_REFUSAL, TIMES_OUT};
+use faultline_protocols::commit::{SECOND, TRANSFER, Workload};
+use faultline_protocols::ledger::PaymentId;
+use faultline_protocols::program::transfer::{BEGINS, Operation};
+use faultline_protocols::simulation::Event;
+
+use crate::run::timeline::Timeline;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]

@@ -3,22 +3,23 @@
 //! It compares the customer's answer with the books of each bank, and looks for the call that should have made them
 //! agree. Every sentence states only what the run's events show.
 
-use super::bank_calls::{self, BankCall, origin};
-use super::program::exception;
-use crate::engine::timeline::Timeline;
-use crate::kernel::NodeId;
-use crate::ledger::{Booked, Books, Law, Payment, PaymentId, Settlement};
-use crate::protocols::Role;
-use crate::protocols::commit::event::{
+use faultline_kernel::NodeId;
+use faultline_kernel::text::Text;
+use faultline_protocols::Role;
+use faultline_protocols::commit::event::{
     ACKNOWLEDGES, APPLIES, DROPS, KNOWS_KEY, LOGS, PROMISES, RETURNS, UNDOES,
 };
-use crate::protocols::commit::{SECOND, TRANSFER};
-use crate::protocols::event::Verb;
-use crate::protocols::lock::event::RAISES;
-use crate::protocols::program::transfer::Operation;
-use crate::protocols::simulation::Event;
-use crate::protocols::wording::Phrase;
-use crate::text::Text;
+use faultline_protocols::commit::{SECOND, TRANSFER};
+use faultline_protocols::event::Verb;
+use faultline_protocols::ledger::{Booked, Books, Law, Payment, PaymentId, Settlement};
+use faultline_protocols::lock::event::RAISES;
+use faultline_protocols::program::transfer::Operation;
+use faultline_protocols::simulation::Event;
+use faultline_protocols::wording::Phrase;
+
+use super::bank_calls::{self, BankCall, origin};
+use super::program::exception;
+use crate::run::timeline::Timeline;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]

@@ -4,20 +4,21 @@
 
 use std::fmt;
 
+use faultline_kernel::text::with_plain_line_ends;
+use faultline_kernel::{Span, TimerChange};
+use faultline_protocols::ledger::{Law, Verdict};
+use faultline_protocols::lock::event::{CALLS_BANK, CHARGES, GIVES_UP, RAISES, SUBMITS};
+use faultline_protocols::program::settings::{HIDDEN_CLOCK, TIME_OF_DAY, UNPAID};
+use faultline_protocols::program::transfer::is_transfer;
+use faultline_protocols::program::{Language, NOT_PAID, Program};
+use faultline_protocols::settings::Setting;
+use faultline_protocols::wallet::{self, ENGINE};
+
 use super::grid::{all_at_once, is_foreign};
 use crate::catalog::{self, Setup};
-use crate::engine::instruction::{Move, Until};
-use crate::engine::script::{Script, judge};
-use crate::engine::timeline::Timeline;
-use crate::kernel::{Span, TimerChange};
-use crate::ledger::{Law, Verdict};
-use crate::protocols::lock::event::{CALLS_BANK, CHARGES, GIVES_UP, RAISES, SUBMITS};
-use crate::protocols::program::settings::{HIDDEN_CLOCK, TIME_OF_DAY, UNPAID};
-use crate::protocols::program::transfer::is_transfer;
-use crate::protocols::program::{Language, NOT_PAID, Program};
-use crate::protocols::settings::Setting;
-use crate::protocols::wallet::{self, ENGINE};
-use crate::text::with_plain_line_ends;
+use crate::run::instruction::{Move, Until};
+use crate::run::timeline::Timeline;
+use crate::script::{Script, judge};
 
 const ONE_TRANSFER: &str = "run commit/python\n\nat 0s submit transfer 7\n\nplay until quiet\n";
 const ONE_ORDER: &str = "run lock/python\n\nat 0s submit order 42\n\nplay until quiet\n";

@@ -3,10 +3,11 @@
 //! A fault's cue is the message that it hit, or the event before it. Time alone is not enough: if acquiring a lock now
 //! takes one more round trip, a pause would come too early, and the new setup would wrongly look like a cure.
 
+use faultline_kernel::{InFlight, NodeId, Span};
+
 use super::renumber::Renumbering;
-use crate::engine::instruction::{Anchor, Instruction};
-use crate::engine::timeline::Timeline;
-use crate::kernel::{InFlight, NodeId, Span};
+use crate::run::instruction::{Anchor, Instruction};
+use crate::run::timeline::Timeline;
 
 /// The number of earlier events that are tried as a cue, the latest first.
 const MOST_EVENTS: usize = 3;

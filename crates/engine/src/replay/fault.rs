@@ -3,14 +3,14 @@
 //! A run records a fault in pieces: a partition is many cuts, and a pause may end by a later `resume`.
 //! Every tool reads the user's fault from this module, so that all tools agree on it.
 
+use faultline_kernel::{Action, NodeId, Span, sorted};
+use faultline_protocols::weakness::SpotFault;
+
 use super::interference::{self, Interference, Source};
 use super::played_out;
-use crate::engine::fix::fault_of;
-use crate::engine::partition::Partition;
-use crate::engine::{By, Instruction, Timeline};
-use crate::kernel::{Action, NodeId, Span};
-use crate::protocols::weakness::SpotFault;
-use crate::sorted;
+use crate::fix::fault_of;
+use crate::run::partition::Partition;
+use crate::{By, Instruction, Timeline};
 
 /// A fault that has happened in a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -201,7 +201,7 @@ fn without(list: Vec<Interference>, entries: &[usize]) -> Vec<Interference> {
 }
 
 /// Finds the first step that executed an entry of a run's list. Returns `None` for a rule that never ran.
-pub(in crate::engine) fn step_of(run: &Timeline, made: &Interference) -> Option<usize> {
+pub(crate) fn step_of(run: &Timeline, made: &Interference) -> Option<usize> {
     match &made.source {
         Source::Hand(steps, _) => Some(steps.start),
         Source::Rule(_, line) => (1..).zip(run.branch().log()).find_map(|(step, entry)| {

@@ -2,17 +2,17 @@
 
 use std::ops::Range;
 
-use super::Lapse;
-use super::cue;
+use faultline_kernel::{Action, NodeId, Refusal, Span};
+use faultline_protocols::card::Machine;
+
 use super::renumber::Renumbering;
+use super::{Lapse, cue};
 use crate::catalog::Setup;
-use crate::engine::branch::By;
-use crate::engine::fix::fault_of;
-use crate::engine::instruction::{Instruction, Rule, Trigger};
-use crate::engine::partition::{LinkChange, Partition, gesture};
-use crate::engine::timeline::Timeline;
-use crate::kernel::{Action, NodeId, Refusal, Span};
-use crate::protocols::card::Machine;
+use crate::fix::fault_of;
+use crate::run::branch::By;
+use crate::run::instruction::{Instruction, Rule, Trigger};
+use crate::run::partition::{LinkChange, Partition, gesture};
+use crate::run::timeline::Timeline;
 
 /// The maximum number of faults and requests that are timed by cues. A longer list is timed by the clock, as finding
 /// cues is slow.
@@ -59,7 +59,7 @@ impl Interference {
 
     /// Returns the machine that this fault hits, or the sender on the wire that it hits. For a partition, that is a
     /// machine on its smaller side.
-    pub(in crate::engine) fn victim(&self, machines: &[Machine]) -> Option<NodeId> {
+    pub(crate) fn victim(&self, machines: &[Machine]) -> Option<NodeId> {
         match self.action()? {
             Action::Cut(from, _) => match Partition::made_by(&self.instructions, machines) {
                 Some(Partition([near, far])) if near.len() < far.len() => Some(near[0]),
@@ -97,7 +97,7 @@ impl Interference {
     }
 
     /// Splits this into one interference for each instruction, such as each cut of a partition.
-    pub(in crate::engine) fn split(self) -> impl Iterator<Item = Interference> {
+    pub(crate) fn split(self) -> impl Iterator<Item = Interference> {
         let Interference { source, instructions, lasts } = self;
         instructions.into_iter().enumerate().map(move |(nth, instruction)| {
             let source = match &source {
@@ -165,7 +165,7 @@ pub(crate) fn play(
 }
 
 /// Replays like [`play`], with `added` rules that are written for `setup`.
-pub(in crate::engine) fn play_with(
+pub(crate) fn play_with(
     old: &Timeline,
     list: &[Interference],
     setup: Setup,
@@ -200,7 +200,7 @@ pub(in crate::engine) fn play_with(
 }
 
 /// Repeats in `new` the manual steps that `old` took after `step`, a step that both runs share.
-pub(in crate::engine) fn resume(old: &Timeline, step: usize, new: &mut Timeline) {
+pub(crate) fn resume(old: &Timeline, step: usize, new: &mut Timeline) {
     let mut later =
         list(old, old.len()).into_iter().flat_map(Interference::split).collect::<Vec<_>>();
     later.retain(|made| matches!(&made.source, Source::Hand(steps, _) if steps.start > step));
@@ -210,7 +210,7 @@ pub(in crate::engine) fn resume(old: &Timeline, step: usize, new: &mut Timeline)
     }
 }
 
-pub(in crate::engine) fn missing(step: usize) -> Lapse {
+pub(crate) fn missing(step: usize) -> Lapse {
     Lapse { step, why: Refusal::NoSuchNode(NodeId(u8::MAX)) }
 }
 

@@ -7,12 +7,13 @@ pub mod interference;
 pub(super) mod renumber;
 pub mod rerun;
 
+use faultline_kernel::Refusal;
+
 use self::cue::play_up_to;
 use self::fault::RunFault;
 use self::interference::{Interference, Timing};
-use super::timeline::Timeline;
 use crate::catalog::Setup;
-use crate::kernel::Refusal;
+use crate::run::timeline::Timeline;
 
 /// The maximum number of steps that a replay takes at its final instant. More would indicate an endless loop.
 const MOST_STEPS_AT_ONCE: u32 = 5_000;
@@ -97,10 +98,10 @@ fn or_missing_faults(
 
 #[cfg(test)]
 mod tests {
+    use faultline_kernel::{Action, NodeId, Span};
+
     use super::*;
-    use crate::catalog;
-    use crate::engine::{Anchor, Instruction, Rule, Trigger, Until};
-    use crate::kernel::{Action, NodeId, Span};
+    use crate::{Anchor, Instruction, Rule, Trigger, Until, catalog};
 
     fn run() -> Timeline {
         let submit = Rule {

@@ -1,14 +1,15 @@
 //! Translates instructions to another setup, whose nodes and commands have different numbers. They are matched by name.
 
-use crate::engine::partition::Partition;
-use crate::engine::{Anchor, Instruction, Rule, Trigger};
-use crate::kernel::{Action, InFlight, NodeId};
-use crate::protocols::Role;
-use crate::protocols::card::Machine;
-use crate::protocols::simulation::Simulation;
+use faultline_kernel::{Action, InFlight, NodeId};
+use faultline_protocols::Role;
+use faultline_protocols::card::Machine;
+use faultline_protocols::simulation::Simulation;
+
+use crate::run::partition::Partition;
+use crate::{Anchor, Instruction, Rule, Trigger};
 
 #[derive(Clone, Debug)]
-pub(in crate::engine) struct Renumbering {
+pub(crate) struct Renumbering {
     nodes: Vec<Option<NodeId>>,
     /// The old and the new number of each command that both setups have.
     commands: Vec<(u16, u16)>,
@@ -17,7 +18,7 @@ pub(in crate::engine) struct Renumbering {
 }
 
 impl Renumbering {
-    pub(in crate::engine) fn between(old: &Simulation, new: &Simulation) -> Renumbering {
+    pub(crate) fn between(old: &Simulation, new: &Simulation) -> Renumbering {
         let all = |world: &Simulation| [world.commands(), world.further_commands()].concat();
         let (names, commands) = (new.names(), all(new));
         let node = |name| names.iter().position(|it| *it == name).map(|at| NodeId(at as u8));
@@ -33,7 +34,7 @@ impl Renumbering {
     }
 
     /// Pairs the servers that have no match by name, in order. For example, `redis` may replace `zookeeper`.
-    pub(in crate::engine) fn match_servers(&mut self, old: &Simulation, new: &Simulation) {
+    pub(crate) fn match_servers(&mut self, old: &Simulation, new: &Simulation) {
         let mut free = new.nodes_as(Role::Server);
         free.retain(|it| !self.nodes.contains(&Some(*it)));
         let mut free = free.into_iter();
@@ -43,7 +44,7 @@ impl Renumbering {
         }
     }
 
-    pub(in crate::engine) fn node(&self, old: NodeId) -> Option<NodeId> {
+    pub(crate) fn node(&self, old: NodeId) -> Option<NodeId> {
         self.nodes.get(old.index()).copied().flatten()
     }
 
@@ -52,7 +53,7 @@ impl Renumbering {
     }
 
     /// Translates an instruction. Returns `None` if its node or command does not exist in the new setup.
-    pub(in crate::engine) fn instruction(&self, instruction: &Instruction) -> Option<Instruction> {
+    pub(crate) fn instruction(&self, instruction: &Instruction) -> Option<Instruction> {
         Some(match instruction {
             Instruction::Do(action) => Instruction::Do(self.action(*action)?),
             Instruction::Fire { node, timer } => {
@@ -63,10 +64,7 @@ impl Renumbering {
 
     /// Translates the instructions of one fault or repair. A partition grows by the machines that the new setup adds:
     /// they join its larger side, so that a machine that was cut off stays cut off.
-    pub(in crate::engine) fn instructions(
-        &self,
-        instructions: &[Instruction],
-    ) -> Vec<Option<Instruction>> {
+    pub(crate) fn instructions(&self, instructions: &[Instruction]) -> Vec<Option<Instruction>> {
         let mut all: Vec<_> = instructions.iter().map(|one| self.instruction(one)).collect();
         let change = match instructions {
             [Instruction::Do(Action::Cut(..)), _, ..] => Action::Cut,
@@ -85,7 +83,7 @@ impl Renumbering {
         all
     }
 
-    pub(in crate::engine) fn trigger(&self, trigger: Trigger) -> Option<Trigger> {
+    pub(crate) fn trigger(&self, trigger: Trigger) -> Option<Trigger> {
         Some(match trigger {
             Trigger::When(anchor) => {
                 Trigger::When(Anchor { node: self.node(anchor.node)?, ..anchor })
@@ -94,7 +92,7 @@ impl Renumbering {
         })
     }
 
-    pub(in crate::engine) fn rule(&self, rule: &Rule) -> Option<Rule> {
+    pub(crate) fn rule(&self, rule: &Rule) -> Option<Rule> {
         Some(Rule {
             trigger: self.trigger(rule.trigger)?,
             instruction: self.instruction(&rule.instruction)?,
@@ -133,7 +131,7 @@ mod tests {
     use super::*;
 
     fn world(text: &str) -> Simulation {
-        crate::engine::Script::parse(text).unwrap().setup.open()
+        crate::Script::parse(text).unwrap().setup.open()
     }
 
     #[test]

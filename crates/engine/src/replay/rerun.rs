@@ -3,12 +3,13 @@
 //! A step that is left out is replaced by one that does nothing. All other steps keep their
 //! numbers, and so their random draws: the two runs are equal until the difference matters.
 
+use faultline_kernel::{Action, Span};
+use faultline_protocols::ledger::{Law, Verdict};
+
 use crate::catalog::Setup;
-use crate::engine::instruction::{Instruction, Move, Rule, Until};
-use crate::engine::script::judge;
-use crate::engine::timeline::{PlayError, Timeline};
-use crate::kernel::{Action, Span};
-use crate::ledger::{Law, Verdict};
+use crate::run::instruction::{Instruction, Move, Rule, Until};
+use crate::run::timeline::{PlayError, Timeline};
+use crate::script::judge;
 
 #[derive(Clone, Debug)]
 pub struct Recipe {
@@ -68,7 +69,7 @@ pub fn retry(recipe: &Recipe, law: Law, effort: &mut StepBudget) -> Option<Breac
 }
 
 /// Returns the run that [`retry`] judges.
-pub(in crate::engine) fn retried(recipe: &Recipe, law: Law, effort: &mut StepBudget) -> Timeline {
+pub(crate) fn retried(recipe: &Recipe, law: Law, effort: &mut StepBudget) -> Timeline {
     let steps: usize = recipe.moves.iter().map(planned).sum();
     let most = effort.allow(patience(steps));
     let mut retry = Retry { timeline: recipe.timeline(), law, most };

@@ -8,13 +8,13 @@ use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use faultline_kernel::{Refusal, Seed, Span, Step};
+use faultline_protocols::simulation::{Simulation, StepRecord};
 use litemap::LiteMap;
 
 use super::director::Director;
 use super::index::{Index, UnderWay};
 use super::instruction::Instruction;
-use crate::kernel::{Refusal, Seed, Span, Step};
-use crate::protocols::simulation::{Simulation, StepRecord};
 
 /// The number of steps between snapshots. 100,000 steps keep about 1,500 worlds, and a seek replays at most 63 steps.
 /// `make bench` prints what that costs in time and memory.
@@ -23,7 +23,7 @@ const STRIDE: usize = 64;
 const KEPT_STRETCHES: usize = 8;
 const KEPT_SINGLES: usize = 512;
 
-/// An index into [`Timeline::branches`](crate::engine::Timeline::branches).
+/// An index into [`Timeline::branches`](crate::Timeline::branches).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct BranchId(pub usize);
 

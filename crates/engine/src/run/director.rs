@@ -1,13 +1,12 @@
 //! Chooses the next step: what is due next, a slow wire's delay, or an instruction whose time has come.
 
+use faultline_kernel::{Action, NodeId, Span, Step, sorted};
+use faultline_protocols::simulation::{Event, Simulation};
 use litemap::LiteMap;
 
 use super::branch::{By, Entry};
 use super::instruction::{Instruction, Rule, Trigger};
 use super::slow::SlowWires;
-use crate::kernel::{Action, NodeId, Span, Step};
-use crate::protocols::simulation::{Event, Simulation};
-use crate::sorted;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Planned {

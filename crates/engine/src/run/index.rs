@@ -1,6 +1,10 @@
 //! The data that a timeline stores for every step, so that drawing it needs no replay: times, events, messages, and
 //! every change of claims, bookings and node health.
 
+use faultline_kernel::{Action, Fate, InFlight, NodeId, Refusal, Span};
+use faultline_protocols::ledger::{Booked, Books, Claim, Law, PaymentId, Score};
+use faultline_protocols::remark::Remark;
+use faultline_protocols::simulation::{Event, Health, Simulation, StepRecord};
 use litemap::LiteMap;
 
 use super::branch::By;
@@ -8,10 +12,6 @@ use super::director::Director;
 use super::instruction::Instruction;
 use super::news::News;
 use super::repeats::FreshSteps;
-use crate::kernel::{Action, Fate, InFlight, NodeId, Refusal, Span};
-use crate::ledger::{Booked, Books, Claim, Law, PaymentId, Score};
-use crate::protocols::remark::Remark;
-use crate::protocols::simulation::{Event, Health, Simulation, StepRecord};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MessageLine {
@@ -267,7 +267,7 @@ impl Index {
     }
 
     /// Returns the score at the last step.
-    pub(in crate::engine) fn score(&self) -> &Score {
+    pub(crate) fn score(&self) -> &Score {
         &self.score
     }
 
@@ -276,7 +276,7 @@ impl Index {
     }
 
     /// Returns the node that crashed in the middle of a step.
-    pub(in crate::engine) fn crashed_in(&self, step: usize) -> Option<NodeId> {
+    pub(crate) fn crashed_in(&self, step: usize) -> Option<NodeId> {
         Some(between(&self.mid_step_crashes, step, step, |(step, _)| *step).first()?.1)
     }
 

@@ -2,9 +2,10 @@
 //!
 //! Actions mean the same in every protocol, so scripts and links can be moved to another one.
 
+use faultline_kernel::{Action, InFlight, NodeId, Refusal, Span};
+use faultline_protocols::simulation::{Event, Simulation};
+
 use super::slow::Slow;
-use crate::kernel::{Action, InFlight, NodeId, Refusal, Span};
-use crate::protocols::simulation::{Event, Simulation};
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Instruction {
@@ -34,7 +35,7 @@ impl Instruction {
         let inverse = match *action {
             Action::Crash { node, .. } | Action::CrashSending { node, .. } => Action::Restart(node),
             Action::Pause(node) => Action::Resume(node),
-            Action::Skew(node, _) => Action::Skew(node, crate::kernel::Rate::TRUE),
+            Action::Skew(node, _) => Action::Skew(node, faultline_kernel::Rate::TRUE),
             Action::Cut(from, to) => Action::Heal(from, to),
             other => Slow { by: Span::ZERO, ..Slow::of(other)? }.action(),
         };
@@ -68,7 +69,7 @@ impl Instruction {
     /// Returns whether this is a request, a wait or the end of a fault.
     pub fn is_harmless(&self) -> bool {
         match self {
-            Instruction::Do(Action::Skew(_, rate)) => *rate == crate::kernel::Rate::TRUE,
+            Instruction::Do(Action::Skew(_, rate)) => *rate == faultline_kernel::Rate::TRUE,
             Instruction::Do(Action::Delay(at, by)) => at.is_every() && by.is_zero(),
             Instruction::Do(action) => matches!(
                 action,
@@ -83,7 +84,7 @@ impl Instruction {
     }
 
     /// Changes the message that this instruction targets. Does nothing if `message` is `None`.
-    pub(in crate::engine) fn about(self, message: Option<InFlight>) -> Instruction {
+    pub(crate) fn about(self, message: Option<InFlight>) -> Instruction {
         let (Instruction::Do(action), Some(at)) = (&self, message) else { return self };
         Instruction::Do(match *action {
             Action::Deliver(_) => Action::Deliver(at),

@@ -1,9 +1,10 @@
 //! Crashes in the middle of a step. `crash NODE sending N` and `crash NODE saving` only arm a crash, which strikes in a
 //! later step or never.
 
+use faultline_kernel::{Action, NodeId};
+
 use super::news::is_fault_or_repair;
 use super::timeline::Timeline;
-use crate::kernel::{Action, NodeId};
 
 impl Timeline {
     /// Lists the points within `step` at which a crash has a different effect than a crash before or after the step.

@@ -3,13 +3,14 @@
 //! That includes the ledger, `why`, `what_if` and the comparisons, which replay a run with `replay::played_out`.
 //! `tests/app/properties.rs` checks on seeded runs that they agree.
 
+use faultline_kernel::{Action, NodeId};
+use faultline_protocols::ledger::{Law, Settlement, Verdict};
+use faultline_protocols::simulation::Health;
+use faultline_protocols::waste::{EventLog, Waste};
+
 use super::play_out::PlayOut;
 use super::timeline::Timeline;
-use crate::engine::script::judge;
-use crate::kernel::{Action, NodeId};
-use crate::ledger::{Law, Settlement, Verdict};
-use crate::protocols::simulation::Health;
-use crate::protocols::waste::{EventLog, Waste};
+use crate::script::judge;
 
 /// The maximum number of steps to play after the last fault has ended. A longer run may be endless.
 const MOST_STEPS: usize = 5_000;
@@ -110,7 +111,7 @@ impl Timeline {
 
     /// Returns whether the run appears to have its result at the current step: all is settled, a law is broken, or
     /// nothing more happens.
-    pub(in crate::engine) fn looks_decided(&self) -> bool {
+    pub(crate) fn looks_decided(&self) -> bool {
         self.position() > 0
             && (!self.is_unsettled() || !self.broken().is_empty() || self.is_quiet())
     }

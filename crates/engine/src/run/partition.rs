@@ -5,11 +5,11 @@
 
 use std::ops::Range;
 
+use faultline_kernel::{Action, NodeId, Span, sorted};
+use faultline_protocols::card::Machine;
+
 use super::branch::{By, Entry};
 use super::instruction::Instruction;
-use crate::kernel::{Action, NodeId, Span};
-use crate::protocols::card::Machine;
-use crate::sorted;
 
 pub type Cut = (NodeId, NodeId);
 
@@ -99,14 +99,14 @@ pub(super) fn link(instruction: &Instruction) -> Option<(bool, Cut)> {
 
 /// The change that one user action makes to several links.
 #[derive(PartialEq)]
-pub(in crate::engine) enum LinkChange {
+pub(crate) enum LinkChange {
     Cut,
     Heal,
     Slow(Span),
 }
 
 impl LinkChange {
-    pub(in crate::engine) fn of(instruction: &Instruction) -> Option<LinkChange> {
+    pub(crate) fn of(instruction: &Instruction) -> Option<LinkChange> {
         match link(instruction) {
             Some((true, _)) => Some(LinkChange::Cut),
             Some((false, _)) => Some(LinkChange::Heal),

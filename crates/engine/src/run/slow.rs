@@ -4,9 +4,9 @@
 //! changes no world. Ordinary delays follow, each a step of its own. So slow wires need no variant of `Action`, and add
 //! no states to a search.
 
-use crate::kernel::world::LONGEST_ROUND;
-use crate::kernel::{Action, InFlight, NodeId, Protocol, Rng, Span};
-use crate::protocols::simulation::{Simulation, StepRecord};
+use faultline_kernel::world::LONGEST_ROUND;
+use faultline_kernel::{Action, InFlight, NodeId, Protocol, Rng, Span};
+use faultline_protocols::simulation::{Simulation, StepRecord};
 
 /// One direction of a wire, and the delay that it adds to each message. A delay of zero restores normal speed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

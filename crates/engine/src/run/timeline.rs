@@ -2,14 +2,15 @@
 
 use std::rc::Rc;
 
+use faultline_kernel::{Action, Fingerprint, Refusal, Rng, Seed, Span, Step};
+use faultline_protocols::simulation::{Simulation, StepRecord};
+
 use super::branch::{Branch, BranchId, By, Entry};
 use super::director::{Choice, Director};
 use super::index::{Index, UnderWay};
 use super::instruction::{Instruction, Move, Rule, Until};
 use super::slow::{Slow, SlowWires};
 use crate::catalog::Setup;
-use crate::kernel::{Action, Fingerprint, Refusal, Rng, Seed, Span, Step};
-use crate::protocols::simulation::{Simulation, StepRecord};
 
 /// The maximum number of steps in a branch.
 pub const MOST_STEPS: usize = 200_000;
@@ -32,7 +33,7 @@ pub struct Timeline {
     world: Simulation,
     most_steps: usize,
     /// Whether a search from here repeats the first request.
-    pub(in crate::engine) awaits_second_click: bool,
+    pub(crate) awaits_second_click: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -423,7 +424,7 @@ impl Timeline {
     }
 
     /// Returns a step's action as an instruction, which identifies a timer by name instead of by number.
-    pub(in crate::engine) fn instruction(&self, step: usize, entry: &Entry) -> Instruction {
+    pub(crate) fn instruction(&self, step: usize, entry: &Entry) -> Instruction {
         // Rebuilding a record is expensive, so do it only for a timer.
         let fired = || self.record(step)?.fired.clone();
         match entry.step.action {

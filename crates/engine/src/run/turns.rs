@@ -1,11 +1,12 @@
 //! Manual scheduling: the user chooses which node runs the next statement, in a protocol whose nodes
-//! [interleave](crate::protocols::actor::System::interleaving).
+//! [interleave](faultline_protocols::actor::System::interleaving).
+
+use faultline_kernel::{Action, NodeId, Refusal, Span};
+use faultline_protocols::simulation::{Health, Simulation};
+use faultline_protocols::wording::next_statement;
 
 use super::instruction::Instruction;
 use super::timeline::Timeline;
-use crate::kernel::{Action, NodeId, Refusal, Span};
-use crate::protocols::simulation::{Health, Simulation};
-use crate::protocols::wording::next_statement;
 
 /// The step limit of one turn. No statement and its consequences need this many steps.
 const MOST_STEPS: usize = 64;

@@ -2,11 +2,12 @@
 //!
 //! The law that every payment is settled stays broken, but “never settled” would be untrue of them.
 
+use faultline_kernel::Span;
+use faultline_kernel::text::Text;
+use faultline_protocols::ledger::{Booked, Fact, Law, Payment, PaymentId, Settlement, settled};
+
 use super::index::Posting;
 use super::timeline::Timeline;
-use crate::kernel::Span;
-use crate::ledger::{Booked, Fact, Law, Payment, PaymentId, Settlement, settled};
-use crate::text::Text;
 
 const UNANSWERED: Text = Text::new("the customer got no answer", "用户没有得到答复");
 /// The wording for a transfer of which one part was done twice, where “half done” would be untrue.

@@ -2,10 +2,10 @@
 //!
 //! Such a run has not tested the faults that the user asked for, so its verdicts do not answer the user's question.
 
+use faultline_kernel::{Action, Refusal, sorted};
+
 use super::instruction::{Instruction, Rule};
 use super::timeline::Timeline;
-use crate::kernel::{Action, Refusal};
-use crate::sorted;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Undone {

@@ -1,7 +1,7 @@
 //! Removes the parts of a script that depend on its damage. With a cure they never happen, which is not an error.
 
 use super::Script;
-use crate::engine::instruction::{Move, Until};
+use crate::run::instruction::{Move, Until};
 
 impl Script {
     /// Removes from this changed script whatever waits for the damage of the original, `written`: a lesson's last stop,

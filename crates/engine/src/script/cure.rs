@@ -1,13 +1,14 @@
 //! `cure set fencing on`: the script's rules again, with one thing changed.
 
+use faultline_kernel::{Action, Span};
+
 use super::error::{ScriptError, Want};
 use super::phrase::Phrase;
 use super::vocabulary::Vocabulary;
 use super::{Lined, Script, replay_line};
 use crate::catalog::{Setup, find};
-use crate::engine::instruction::{Instruction, Move, Rule, Until};
-use crate::engine::replay::renumber::Renumbering;
-use crate::kernel::{Action, Span};
+use crate::replay::renumber::Renumbering;
+use crate::run::instruction::{Instruction, Move, Rule, Until};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cure {

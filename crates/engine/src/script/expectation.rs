@@ -1,9 +1,10 @@
 //! Reads what a script expects of its run.
 
+use faultline_protocols::ledger::{Cents, Verdict};
+
 use super::Expectation;
 use super::error::{ScriptError, Want};
 use super::phrase::{ParseResult, Phrase};
-use crate::ledger::{Cents, Verdict};
 
 pub(super) fn expectation_line(mut phrase: Phrase<'_, '_>) -> ParseResult<Expectation> {
     phrase.words.take();

@@ -45,22 +45,23 @@ pub use perform::{Found, Halt, LawReport, Performance, Unmet, judge};
 #[doc(hidden)]
 pub use show::Show;
 pub use spelling::words;
+use std::str::FromStr;
 pub use task::{About, Choice, Part, Question, Task};
 #[doc(hidden)]
 pub use try_kind::TryKind;
 #[doc(hidden)]
 pub use variation::{Variation, VariationUse};
+
+use faultline_kernel::NodeId;
+use faultline_kernel::text::Said;
+use faultline_protocols::ledger::{Cents, Law, PaymentId, Verdict};
+
+use crate::catalog::{Entry, Setup};
+use crate::run::instruction::{Move, Rule};
+use crate::run::timeline::Timeline;
+
 pub use view::View;
 pub use vocabulary::{Vocabulary, nearest};
-
-use std::str::FromStr;
-
-use super::instruction::{Move, Rule};
-use super::timeline::Timeline;
-use crate::catalog::{Entry, Setup};
-use crate::kernel::NodeId;
-use crate::ledger::{Cents, Law, PaymentId, Verdict};
-use crate::text::Said;
 
 pub const MOST_BYTES: usize = 256 * 1024;
 

@@ -1,10 +1,11 @@
 //! Reads moves, such as `play until quiet` or `+1s crash redis`.
 
+use faultline_kernel::{Action, Span};
+
 use super::error::{ErrorKind, ScriptError, Want};
 use super::phrase::{ParsedInstructions, Phrase};
-use crate::engine::instruction::{Instruction, Move, Until};
-use crate::engine::timeline::MOST_STEPS;
-use crate::kernel::{Action, Span};
+use crate::run::instruction::{Instruction, Move, Until};
+use crate::run::timeline::MOST_STEPS;
 
 /// Parses a line into one move, or into two if it changes both directions of a link.
 pub(super) fn move_line(mut phrase: Phrase<'_, '_>) -> Result<Vec<Move>, ScriptError> {

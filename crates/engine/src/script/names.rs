@@ -97,7 +97,7 @@ impl<'t> Taken<'t> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::engine::Script;
+    use crate::Script;
 
     fn names(lines: &str) -> Result<Vec<String>, String> {
         let text = format!("run lock/none\n{lines}");

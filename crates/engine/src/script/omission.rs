@@ -1,13 +1,14 @@
 //! Finds the interferences of a script's first run that its cured run omits.
 //! With such omissions, the runs are not comparable.
 
+use faultline_kernel::Action;
+use faultline_protocols::weakness::SpotFault;
+
 use super::{Script, Vocabulary};
-use crate::engine::interference::{self, Interference, Source};
-use crate::engine::partition::Partition;
-use crate::engine::replay::renumber::Renumbering;
-use crate::engine::{By, RunFault, Timeline};
-use crate::kernel::Action;
-use crate::protocols::weakness::SpotFault;
+use crate::replay::interference::{self, Interference, Source};
+use crate::replay::renumber::Renumbering;
+use crate::run::partition::Partition;
+use crate::{By, RunFault, Timeline};
 
 /// A fault, a request or a chosen step of the first run that the cured run lacks.
 #[derive(Clone, Debug, PartialEq, Eq)]

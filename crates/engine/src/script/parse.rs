@@ -1,5 +1,9 @@
 //! Reads a script line by line, and reports every mistake instead of only the first.
 
+use faultline_kernel::text::Said;
+use faultline_protocols::ledger::Law;
+use faultline_protocols::settings::SettingError;
+
 use super::cure::cure_line;
 use super::error::{ErrorKind, Name, ScriptError, ScriptErrors, Section, Want};
 use super::expectation::expectation_line;
@@ -15,10 +19,7 @@ use super::vocabulary::{Vocabulary, find_law, unknown};
 use super::words::{Line, Words};
 use super::{Lined, MOST_BYTES, MOST_LINES, Script, replay_line};
 use crate::catalog::{self, Entry, Setup};
-use crate::engine::instruction::{Rule, Trigger};
-use crate::ledger::Law;
-use crate::protocols::settings::SettingError;
-use crate::text::Said;
+use crate::run::instruction::{Rule, Trigger};
 
 const MOST_ERRORS: usize = 100;
 

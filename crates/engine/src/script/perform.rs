@@ -2,15 +2,16 @@
 
 use std::fmt;
 
+use faultline_kernel::{Action, Fingerprint, Refusal};
+use faultline_protocols::ledger::{Cents, Law, Verdict};
+
 use super::print::verdict_word;
 use super::vocabulary::Vocabulary;
 use super::{Expectation, Script};
-use crate::engine::instruction::{Anchor, Instruction, Move, Until};
-use crate::engine::timeline::{
+use crate::run::instruction::{Anchor, Instruction, Move, Until};
+use crate::run::timeline::{
     MOST_STEPS, MOST_UNDER_WAY, MOST_UNTIL_QUIET, MoveError, PlayError, Timeline,
 };
-use crate::kernel::{Action, Fingerprint, Refusal};
-use crate::ledger::{Cents, Law, Verdict};
 
 /// The maximum number of alternatives that a [`Halt`] suggests.
 const MOST_OFFERS: usize = 8;

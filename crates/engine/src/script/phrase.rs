@@ -1,11 +1,12 @@
 //! Reads the parts of a line: nodes, times, events, instructions.
 
+use faultline_kernel::{Action, InFlight, Jump, NodeId, Rate, Span};
+
 use super::error::{ErrorKind, Name, ScriptError, Want};
 use super::vocabulary::{Vocabulary, unknown};
 use super::words::{Word, Words};
-use crate::engine::instruction::{Anchor, Instruction};
-use crate::engine::slow::Slow;
-use crate::kernel::{Action, InFlight, Jump, NodeId, Rate, Span};
+use crate::run::instruction::{Anchor, Instruction};
+use crate::run::slow::Slow;
 
 /// The first words of instructions, except commands of the protocol.
 pub(super) const INSTRUCTIONS: [&str; 15] = [

@@ -2,15 +2,16 @@
 
 use std::fmt;
 
+use faultline_kernel::text::Said;
+use faultline_kernel::{Action, InFlight, Jump, Span};
+use faultline_protocols::ledger::Verdict;
+
 use super::spelling::ENDS;
 use super::task::{self, said};
 use super::vocabulary::Vocabulary;
 use super::{Expectation, Lined, Script, replay_line};
 use crate::catalog::Setup;
-use crate::engine::instruction::{Anchor, Instruction, Move, Rule, Trigger, Until};
-use crate::kernel::{Action, InFlight, Jump, Span};
-use crate::ledger::Verdict;
-use crate::text::Said;
+use crate::run::instruction::{Anchor, Instruction, Move, Rule, Trigger, Until};
 
 impl fmt::Display for Script {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -1,11 +1,12 @@
 //! Reads the program at the end of a run: the verbatim text after the line `program`.
 
+use faultline_kernel::text::with_plain_line_ends;
+use faultline_protocols::program::Program;
+
 use super::error::{ErrorKind, ScriptError};
 use super::spelling::words;
 use super::words::is_fence;
 use crate::catalog::Setup;
-use crate::protocols::program::Program;
-use crate::text::with_plain_line_ends;
 
 pub(super) struct EmbeddedProgram<'t> {
     /// The number of the line that says `program`.

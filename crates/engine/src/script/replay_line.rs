@@ -4,13 +4,14 @@
 //! Adding a field to the public [`Cure`] would be a breaking change. So the line is stored as the cure's last change,
 //! one that adds no rules.
 
+use faultline_kernel::Action;
+
 use super::error::{Name, ScriptError};
 use super::vocabulary::unknown;
 use super::words::Words;
 use super::{Change, Cure, Lined, Performance, Script};
-use crate::engine::interference::{self, Interference, Timing};
-use crate::engine::{Instruction, Move, Timeline, Until};
-use crate::kernel::Action;
+use crate::replay::interference::{self, Interference, Timing};
+use crate::{Instruction, Move, Timeline, Until};
 
 pub(super) const LINE: &str = "replay faults";
 pub(super) const MARK: Change = Change::Rules(Vec::new());

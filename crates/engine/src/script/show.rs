@@ -53,7 +53,7 @@ impl Show {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::engine::Script;
+    use crate::Script;
 
     fn shows(lines: &str) -> Result<Vec<Option<Show>>, String> {
         let text = format!("run lock/none\n{lines}");

@@ -1,15 +1,16 @@
 //! The texts and questions that a script shows to its reader.
 
+use faultline_kernel::text::Said;
+use faultline_protocols::Role;
+use faultline_protocols::ledger::{Claimed, Law};
+use faultline_protocols::simulation::Simulation;
+
 use super::cure::Cure;
 use super::error::{ErrorKind, Name, ScriptError, Want};
 use super::phrase::Phrase;
 use super::vocabulary::{Vocabulary, unknown};
 use super::{Lined, Script, TryKind};
-use crate::engine::instruction::{Move, Until};
-use crate::ledger::{Claimed, Law};
-use crate::protocols::Role;
-use crate::protocols::simulation::Simulation;
-use crate::text::Said;
+use crate::run::instruction::{Move, Until};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Task {

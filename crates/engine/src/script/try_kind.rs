@@ -68,7 +68,7 @@ impl TryKind {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::engine::Script;
+    use crate::Script;
 
     #[test]
     fn a_kind_belongs_to_its_part_and_an_unknown_one_is_refused() {

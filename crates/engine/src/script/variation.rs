@@ -3,6 +3,9 @@
 //!
 //! Adding a field to [`Part`](super::Part) would be a breaking change, so variations are read from the script's text.
 
+use faultline_kernel::Action;
+use faultline_kernel::text::Said;
+
 use super::cure::{Change, Cure, change};
 use super::perform::make_along;
 use super::phrase::Phrase;
@@ -11,10 +14,8 @@ use super::vocabulary::unknown;
 use super::words::Words;
 use super::{Name, Script, ScriptError, Vocabulary, parse};
 use crate::catalog::Setup;
-use crate::engine::interference::{self, Interference};
-use crate::engine::{Instruction, Move, Rule, Timeline, Until};
-use crate::kernel::Action;
-use crate::text::Said;
+use crate::replay::interference::{self, Interference};
+use crate::{Instruction, Move, Rule, Timeline, Until};
 
 /// The purpose of a variation, which its first word names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

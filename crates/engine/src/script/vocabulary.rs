@@ -1,10 +1,11 @@
 //! The names that a script can use in one setup.
 
+use faultline_kernel::{Action, NodeId};
+use faultline_protocols::ledger::{Law, PaymentId};
+
 use super::error::{ErrorKind, Name};
 use super::task::{About, questions};
 use crate::catalog::Setup;
-use crate::kernel::{Action, NodeId};
-use crate::ledger::{Law, PaymentId};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Vocabulary {

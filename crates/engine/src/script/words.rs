@@ -2,10 +2,11 @@
 
 use std::ops::Range;
 
+use faultline_kernel::text::{Lang, Said};
+
 use super::error::{ErrorKind, ScriptError, Want};
 use super::names::NamedItem;
 use super::spelling::{Spelled, lines, spelled};
-use crate::text::{Lang, Said};
 
 /// A word of a line. Its columns count characters from 1; the end is exclusive.
 #[derive(Clone, Debug, PartialEq, Eq)]

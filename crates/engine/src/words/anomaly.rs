@@ -1,9 +1,10 @@
 //! Describes a non-serializable result of SQL calls.
 
-use crate::protocols::actor::World;
-use crate::protocols::wallet;
-use crate::protocols::wallet::Anomaly;
-use crate::words::text::fill;
+use faultline_kernel::text::fill;
+use faultline_protocols::actor::World;
+use faultline_protocols::wallet;
+use faultline_protocols::wallet::Anomaly;
+
 use crate::words::{Lang, Text};
 
 /// The most rows in one sentence.

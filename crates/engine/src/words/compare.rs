@@ -3,7 +3,7 @@
 use super::narrate::{headline_of_calls, spoken_names, step_sentence, without_requests};
 use super::report::stamp;
 use super::{Lang, Text, say};
-use crate::engine::compare::{Comparison, Side};
+use crate::explain::compare::{Comparison, Side};
 
 pub const PARTING: Text = Text::new("From here on they differ", "从这里开始不同");
 
@@ -66,7 +66,7 @@ pub fn remarks(lang: Lang, comparison: &Comparison) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::engine::{Script, Timeline};
+    use crate::{Script, Timeline};
 
     fn played(faults: &str) -> Timeline {
         let script = format!("run lock/none\nat 0s submit order 42\n{faults}play until quiet\n");

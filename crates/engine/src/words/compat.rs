@@ -2,13 +2,14 @@
 
 #![allow(deprecated)]
 
+use faultline_checker::Why;
+use faultline_protocols::ledger::Law;
+
 use super::explore::{fault_title, faults, quoted, reason, sep, with_commas};
 use super::narrate::{list, span};
 use super::text::fill;
 use super::{Lang, Text};
-use crate::checker::Why;
-use crate::engine::explore::{Bounds, Fault, Faults, Found, Way};
-use crate::ledger::Law;
+use crate::explore::{Bounds, Fault, Faults, Found, Way};
 
 #[deprecated(note = "read `engine::explore::Answer`, or ask `lab::Runner` for a sheet")]
 pub fn bounds(lang: Lang, bounds: &Bounds) -> String {
@@ -148,8 +149,9 @@ pub fn proved(lang: Lang, faults: u8) -> String {
 
 #[cfg(test)]
 mod tests {
+    use faultline_kernel::NodeId;
+
     use super::*;
-    use crate::kernel::NodeId;
     use crate::words::explore::{left_out, round};
     use crate::words::unspaced;
 

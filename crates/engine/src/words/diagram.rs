@@ -1,9 +1,10 @@
-pub use super::text::fill;
+use faultline_kernel::Refusal;
+use faultline_protocols::ledger::Law;
+use faultline_protocols::wording::Phrase;
 
 use super::{Lang, Text, narrate};
-use crate::kernel::Refusal;
-use crate::ledger::Law;
-use crate::protocols::wording::Phrase;
+
+pub use super::text::fill;
 
 /// The diagram's labels in one language. See [`fill`] for the `{}` placeholders.
 #[derive(Debug)]

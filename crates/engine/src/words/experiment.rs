@@ -4,9 +4,9 @@ use super::Lang;
 use super::narrate::protocol_title;
 use super::text::{Text, fill, labelled};
 use crate::catalog::{Arena, Entry};
-use crate::engine::costs::PaymentCost;
-use crate::engine::experiment::{self, Experiment, Logistic, Measured, Tally};
 use crate::figure::{Bars, Curve, Curves, Point};
+use crate::measure::costs::PaymentCost;
+use crate::measure::experiment::{self, Experiment, Logistic, Measured, Tally};
 
 pub fn figure(lang: Lang, measured: &Measured) -> Curves {
     let experiment = measured.experiment;

@@ -4,12 +4,13 @@
 
 #[allow(deprecated)]
 pub use super::compat::{bounds, broken, broken_without_time, holds, proved, states, unfinished};
+use faultline_checker::Why;
+use faultline_kernel::NodeId;
+
 use super::narrate::list;
 use super::text::fill;
 use super::{Lang, Text, say};
-use crate::checker::Why;
-use crate::engine::explore::{Bounds, Fault, Faults, Happened, LeftOut, Progress, Way};
-use crate::kernel::NodeId;
+use crate::explore::{Bounds, Fault, Faults, Happened, LeftOut, Progress, Way};
 
 pub fn fault_title(lang: Lang, fault: Fault) -> &'static str {
     match fault {

@@ -1,19 +1,19 @@
 //! Words for Fix it: the goal, the attack, and the answer about a fix.
 
+use faultline_checker::Why;
+use faultline_kernel::Action;
+use faultline_protocols::ledger::Law;
+use faultline_protocols::wallet;
+
 use super::explore::{faults, quoted, reason, sep, with_commas};
 use super::narrate::{list, setting, span, spoken_names, suggestion};
 use super::survey::counted_runs;
 use super::text::fill;
 use super::{Lang, Text, grid, say};
-use crate::checker::Why;
-use crate::engine::explore::{Bounds, Fault, Faults, Way};
-use crate::engine::fix::{Breach, Conclusion, Doubt, Ruling, allowed, fault_of};
-use crate::engine::interference;
-use crate::engine::script::fix_it::{AllowedFaults, FixIt};
-use crate::engine::script::fix_it::{Expected, Fix};
-use crate::kernel::Action;
-use crate::ledger::Law;
-use crate::protocols::wallet;
+use crate::explore::{Bounds, Fault, Faults, Way};
+use crate::fix::{Breach, Conclusion, Doubt, Ruling, allowed, fault_of};
+use crate::replay::interference;
+use crate::script::fix_it::{AllowedFaults, Expected, Fix, FixIt};
 
 pub const UNDECIDED: Text = Text::new("Not decided.", "尚无结论。");
 pub const UNREADABLE: Text = Text::new(

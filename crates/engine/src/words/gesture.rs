@@ -1,8 +1,9 @@
 //! Says how a fault is made on the stage, in the words of its menus.
 
+use faultline_kernel::{Action, Jump};
+
 use super::text::fill;
 use super::{Lang, Text, stage};
-use crate::kernel::{Action, Jump};
 
 const CARD: Text =
     Text::new("Press the card of {0}, and choose “{2}”.", "点击 {0} 的卡片，选择“{2}”。");

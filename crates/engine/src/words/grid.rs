@@ -1,11 +1,12 @@
 //! The grid of engines and isolation levels, in words.
 
-use crate::engine::grid::{Cell, CellSearch, Gap, Limit, Verdict, answered_and_not};
-use crate::ledger::Law;
-use crate::protocols::settings::Switch;
-use crate::protocols::wallet::coverage::Warning;
-use crate::protocols::wallet::{ENGINE, ISOLATION, Refusal};
-use crate::words::text::fill;
+use faultline_kernel::text::fill;
+use faultline_protocols::ledger::Law;
+use faultline_protocols::settings::Switch;
+use faultline_protocols::wallet::coverage::Warning;
+use faultline_protocols::wallet::{ENGINE, ISOLATION, Refusal};
+
+use crate::own_code::grid::{Cell, CellSearch, Gap, Limit, Verdict, answered_and_not};
 use crate::words::{Lang, Text};
 
 pub const TITLE: Text = Text::new("Every engine, every level", "每种数据库，每个隔离级别");
@@ -315,7 +316,7 @@ pub fn run_found(lang: Lang, cell: &Cell) -> String {
             "这是搜索在 {}（{}）下找到的最短运行。",
         )
     };
-    let titles = [ENGINE, ISOLATION, crate::protocols::wallet::ROW_COUNT]
+    let titles = [ENGINE, ISOLATION, faultline_protocols::wallet::ROW_COUNT]
         .map(|switch| title(lang, cell.worst(), &switch));
     fill(text.say(lang), &titles)
 }

@@ -2,16 +2,17 @@
 
 use std::ops::RangeInclusive;
 
+use faultline_kernel::{Fate, Span};
+use faultline_protocols::ledger::{Law, Verdict};
+
 use super::narrate::{
     misfire_sentence, news_of_run, outcome_in_run, protocol_title, request_name, setting,
     settlement_word, spoken_names, step_sentence, verdict_word,
 };
 use super::text::{self, fill};
 use super::{Lang, Text, say};
-use crate::engine::Timeline;
-use crate::engine::news::is_fault_or_repair;
-use crate::kernel::{Fate, Span};
-use crate::ledger::{Law, Verdict};
+use crate::Timeline;
+use crate::run::news::is_fault_or_repair;
 
 /// The most steps that a report lists. For a longer run, it lists only the first and the last steps.
 const MOST_LISTED: usize = 200;
@@ -225,10 +226,11 @@ fn identity(lang: Lang, timeline: &Timeline) -> Vec<String> {
 
 #[cfg(test)]
 mod tests {
+    use faultline_kernel::Action;
+
     use super::*;
     use crate::catalog::{self, Setup};
-    use crate::engine::{Instruction, Rule, Trigger, Until};
-    use crate::kernel::Action;
+    use crate::{Instruction, Rule, Trigger, Until};
 
     fn run() -> Timeline {
         let mut setup = Setup::of(catalog::find("lock", "none").expect("it is in the catalog"));

@@ -1,15 +1,16 @@
 //! The words of a rush hour, for the page and the command line.
 
+use faultline_kernel::Span;
+use faultline_protocols::ledger::Cents;
+
 use super::explore::with_commas;
 use super::text::{Short, fill, labelled};
 use super::{Lang, Text, Ui, narrate};
-use crate::engine::rush::{
+use crate::measure::rush::{
     AT_ONCE, Counts, DotKind, Fault, FaultEffect, LONGEST_GAP, MOST_CUSTOMERS, MOST_FAULTS,
     OptionError, RushHour, RushRow,
 };
-use crate::engine::script::{Change, changed};
-use crate::kernel::Span;
-use crate::ledger::Cents;
+use crate::script::{Change, changed};
 
 pub const TITLE: Text = Text::new("Rush hour", "高峰时段");
 const SHARED: Text = Text::new(

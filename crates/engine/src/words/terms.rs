@@ -3,9 +3,10 @@
 use std::ops::Range;
 use std::sync::OnceLock;
 
+pub use faultline_protocols::glossary::Term;
+use faultline_protocols::glossary::{self, BUILT_IN, Glossary};
+
 use super::{Lang, Text};
-pub use crate::glossary::Term;
-use crate::glossary::{self, BUILT_IN, Glossary};
 
 static GLOSSARY: OnceLock<Glossary> = OnceLock::new();
 
@@ -99,9 +100,10 @@ fn is_inside_word(text: &[u8], at: usize) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use faultline_protocols::{ARENAS, Notes};
+
     use super::*;
     use crate::catalog;
-    use crate::protocols::{ARENAS, Notes};
 
     fn notes() -> impl Iterator<Item = &'static Notes> {
         ARENAS.iter().flat_map(|arena| arena.notes).copied()

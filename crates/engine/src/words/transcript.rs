@@ -1,8 +1,9 @@
 //! The answer about SQL that goes into a code review.
 
-use crate::engine::Timeline;
-use crate::protocols::wallet;
-use crate::protocols::wallet::transcript::{Told, Transcript};
+use faultline_protocols::wallet;
+use faultline_protocols::wallet::transcript::{Told, Transcript};
+
+use crate::Timeline;
 use crate::words::{Lang, Text, anomaly};
 
 const NOT_SERIAL: Text =

@@ -1,13 +1,14 @@
 //! Trials in words: the faults, and what became of the order.
 
+use faultline_protocols::ledger::Settlement;
+use faultline_protocols::trial::Column;
+
 use super::narrate::{payment_outcome, protocol_title, setting, span};
 use super::text::{fill, labelled};
 use super::{Lang, Text};
 use crate::catalog::Arena;
-use crate::engine::costs::{Cost, LockCost};
-use crate::engine::trials::{Candidate, Ending, Fate};
-use crate::ledger::Settlement;
-use crate::protocols::trial::Column;
+use crate::measure::costs::{Cost, LockCost};
+use crate::measure::trials::{Candidate, Ending, Fate};
 
 /// Returns the protocol's title, and a list of the settings that differ from the recommended ones.
 pub fn candidate(lang: Lang, candidate: &Candidate) -> (String, String) {

@@ -1,16 +1,17 @@
 //! Describes how a run ends with other values of a setting or of a fault's duration.
 
+use faultline_kernel::{Action, Span};
+use faultline_protocols::ledger::Law;
+
 use super::narrate::{capitalised, instruction_phrase, message_phrase, news, span};
 use super::text::{fill, labelled};
 use super::{Lang, Text};
 use crate::catalog::Arena;
-use crate::engine::lost::WAYS;
-use crate::engine::map::Map;
-use crate::engine::what_if::{Dial, Ending, FOR_GOOD, Stretch, Sweep};
-use crate::engine::{Instruction, Timeline};
+use crate::explain::lost::WAYS;
+use crate::explain::map::Map;
+use crate::explain::what_if::{Dial, Ending, FOR_GOOD, Stretch, Sweep};
 use crate::figure::{self, Kind};
-use crate::kernel::{Action, Span};
-use crate::ledger::Law;
+use crate::{Instruction, Timeline};
 
 /// The remark on a run that breaks no law, but in which somebody still waits.
 #[doc(hidden)]

@@ -1,14 +1,16 @@
 //! Why a law broke, in sentences generated from the records of the steps.
 
+use faultline_kernel::Fate;
+use faultline_protocols::ledger::{Claimed, Law};
+use faultline_protocols::simulation::Health;
+
 use super::narrate::{list, spoken_names, step_sentence};
 use super::report::stamp;
 use super::text::{fill, labelled};
 use super::{Lang, Text, say};
-use crate::engine::why::{Account, Link, Part};
-use crate::engine::{By, Instruction, Timeline, news};
-use crate::kernel::Fate;
-use crate::ledger::{Claimed, Law};
-use crate::protocols::simulation::Health;
+use crate::explain::why::{Account, Link, Part};
+use crate::run::news;
+use crate::{By, Instruction, Timeline};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageWords {
@@ -232,8 +234,8 @@ fn note(lang: Lang, timeline: &Timeline, account: &Account, link: &Link) -> Stri
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::engine::Script;
-    use crate::engine::why::why;
+    use crate::Script;
+    use crate::explain::why::why;
 
     /// Plays the expired-lock scenario, with one extra fault that is irrelevant to the breach.
     fn run() -> Timeline {

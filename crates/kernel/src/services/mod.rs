@@ -6,7 +6,7 @@ pub mod memcached;
 pub mod redis;
 pub mod zookeeper;
 
-use crate::kernel::Dated;
+use crate::Dated;
 
 // A node can keep these on its disk. None of them holds a date.
 impl Dated for files::FileSystem {}

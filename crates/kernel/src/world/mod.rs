@@ -9,16 +9,16 @@ pub use quiescence::LONGEST_ROUND;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-use super::action::{Action, Refusal, Step};
-use super::fingerprint::Fingerprint;
-use super::mid_step::MidStep;
-use super::network::{Flight, InFlight, Network};
-use super::node::{Clock, Disk, Life, Node, NodeId, Process, Timers};
-use super::outcome::{Fate, Outcome, Sent};
-use super::protocol::{Context, Input, Protocol, Rule, StepEffects};
-use super::rng::Rng;
-use super::size::row;
-use super::time::{Rate, Span};
+use crate::action::{Action, Refusal, Step};
+use crate::fingerprint::Fingerprint;
+use crate::mid_step::MidStep;
+use crate::network::{Flight, InFlight, Network};
+use crate::node::{Clock, Disk, Life, Node, NodeId, Process, Timers};
+use crate::outcome::{Fate, Outcome, Sent};
+use crate::protocol::{Context, Input, Protocol, Rule, StepEffects};
+use crate::rng::Rng;
+use crate::size::row;
+use crate::time::{Rate, Span};
 
 pub type NodeOf<P> = Node<<P as Protocol>::Memory, <P as Protocol>::Disk, <P as Protocol>::Timer>;
 

@@ -1,10 +1,10 @@
 //! Checks whether an action is possible in a world, and gives the reason if it is not.
 
 use super::{NodeOf, World};
-use crate::kernel::action::{Action, Refusal};
-use crate::kernel::network::{Delivery, InFlight};
-use crate::kernel::node::{Life, NodeId};
-use crate::kernel::protocol::Protocol;
+use crate::action::{Action, Refusal};
+use crate::network::{Delivery, InFlight};
+use crate::node::{Life, NodeId};
+use crate::protocol::Protocol;
 
 impl<P: Protocol> World<P> {
     /// Checks that an action can happen. Waiting up to the horizon does not change the answer.

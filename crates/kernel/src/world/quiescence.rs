@@ -1,7 +1,7 @@
 //! Detects that a world makes no more progress.
 
 use super::World;
-use crate::kernel::{Node, Protocol, Rng, Span};
+use crate::{Node, Protocol, Rng, Span};
 
 /// The number of steps in which to look for a cycle. It is more than any protocol needs to contact every node once.
 pub const LONGEST_ROUND: usize = 256;

@@ -1,21 +1,22 @@
 //! The same faults under rival designs: two runs as pictures, one above the other, and in words.
 
+use faultline_engine::Timeline;
+use faultline_engine::catalog::Setup;
+use faultline_engine::explain::compare::{Alike, Comparison, Side};
+use faultline_engine::replay::{interference, played_out};
+use faultline_engine::script::Script;
+use faultline_engine::words::narrate::{news_of_run, setting, step_sentence, value};
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text, Ui, compare as say};
+use faultline_pictures::scene::Scale;
+use faultline_protocols::Entry;
+use faultline_protocols::settings::{Setting, Value};
+
 use super::picture::Picture;
 use crate::ask::{Ask, Shown};
-use crate::catalog::Setup;
-use crate::engine::compare::{Alike, Comparison, Side};
-use crate::engine::replay::played_out;
-use crate::engine::script::Script;
-use crate::engine::{Timeline, interference};
 use crate::filled::Filled;
-use crate::protocols::Entry;
-use crate::protocols::settings::{Setting, Value};
 use crate::runner::{Job, Working, replay};
-use crate::scene::Scale;
 use crate::sheet::{Block, Field, Item, Kind, Place, Row, Sheet, Tone};
-use crate::words::narrate::{news_of_run, setting, step_sentence, value};
-use crate::words::text::fill;
-use crate::words::{Lang, Text, Ui, compare as say};
 
 /// The number of equal rows shown before the first difference.
 const BEFORE: usize = 3;
@@ -308,9 +309,10 @@ fn finished(script: &str) -> Option<Timeline> {
 
 #[cfg(test)]
 mod tests {
+    use faultline_engine::catalog;
+    use faultline_engine::words::unspaced;
+
     use super::*;
-    use crate::catalog;
-    use crate::words::unspaced;
 
     #[test]
     fn in_chinese_what_is_offered_is_parted_from_its_value() {

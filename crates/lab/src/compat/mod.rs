@@ -13,8 +13,9 @@ pub mod why;
 
 use std::ops::Deref;
 
+use faultline_engine::catalog;
+
 use crate::ask::{Ask, Command, Goal};
-use crate::catalog;
 use crate::filled::Filled;
 use crate::runner::{self, Job, Trouble};
 use crate::sheet::{Block, Sheet};

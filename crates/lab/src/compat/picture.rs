@@ -1,14 +1,15 @@
 //! A finished run as a small picture: who held the lock, what was sent, what went wrong. It has the colours of
 //! the diagram.
 
+use faultline_engine::Timeline;
+use faultline_engine::words::Lang;
+use faultline_kernel::{Fate, NodeId, Span};
+use faultline_pictures::scene::labels::{Face, width};
+use faultline_pictures::scene::{Arrow, Bar, BarKind, Mark, Scale, Scene, Viewport, duration};
+use faultline_protocols::simulation::Health;
+
 use super::shape::{Canvas, Length, Shape};
-use crate::engine::Timeline;
-use crate::kernel::{Fate, NodeId, Span};
-use crate::protocols::simulation::Health;
-use crate::scene::labels::{Face, width};
-use crate::scene::{Arrow, Bar, BarKind, Mark, Scale, Scene, Viewport, duration};
 use crate::sheet::Place;
-use crate::words::Lang;
 
 /// The CSS class and width of each variant of the picture. The style sheet shows the variant that fits.
 const WIDTHS: [(&str, f64); 3] = [("narrow", 360.0), ("middle", 460.0), ("broad", 640.0)];

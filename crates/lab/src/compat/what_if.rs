@@ -2,18 +2,18 @@
 
 use std::cell::RefCell;
 
+use faultline_engine::Timeline;
+use faultline_engine::explain::lost::{Lost, WAYS};
+use faultline_engine::explain::what_if::{Stretch, Sweep};
+use faultline_engine::script::Script;
+use faultline_engine::words::text::labelled;
+use faultline_engine::words::{Lang, Text, Ui, narrate, what_if as say};
 use litemap::LiteMap;
 
 use crate::ask::Shown;
-use crate::engine::Timeline;
-use crate::engine::lost::{Lost, WAYS};
-use crate::engine::script::Script;
-use crate::engine::what_if::{Stretch, Sweep};
 use crate::experiment;
 use crate::runner::{Job, Working};
 use crate::sheet::{Bar, Block, Field, Item, Kind, Lane, Place, Sheet, Tone};
-use crate::words::text::labelled;
-use crate::words::{Lang, Text, Ui, narrate, what_if as say};
 
 /// The prefix of a slider's field name. The index of the slider's sweep follows.
 pub const DIAL: &str = "dial-";

@@ -1,12 +1,13 @@
 //! Why a law broke, as a sheet.
 
-use crate::engine::Timeline;
-use crate::engine::why::{self, Account};
-use crate::ledger::Law;
+use faultline_engine::Timeline;
+use faultline_engine::explain::why::{self, Account};
+use faultline_engine::words::why::{account, heading, nothing_to_say, remarks};
+use faultline_engine::words::{Lang, Text};
+use faultline_protocols::ledger::Law;
+
 use crate::runner::{Job, Working};
 use crate::sheet::{Block, Item, Place, Sheet, Tone};
-use crate::words::why::{account, heading, nothing_to_say, remarks};
-use crate::words::{Lang, Text};
 
 pub struct Why {
     run: Timeline,
@@ -45,7 +46,7 @@ impl Job for Why {
             note: said.note,
         });
         let sheet = Sheet::new(heading(lang, found)).with(Block::List(items.collect()));
-        let advice = crate::judge::advice(lang, &self.run, self.law).into_iter();
+        let advice = faultline_engine::judge::advice(lang, &self.run, self.law).into_iter();
         let sheet = advice.fold(sheet, |sheet, said| sheet.saying(Tone::Plain, said));
         remarks(lang, found).into_iter().fold(sheet, |sheet, said| sheet.saying(Tone::Quiet, said))
     }

@@ -8,6 +8,9 @@ mod tests;
 mod words;
 mod worst;
 
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text};
+use faultline_kernel::{Action, InFlight};
 use serde::{Deserialize, Serialize};
 
 use super::ask::Command;
@@ -15,10 +18,7 @@ use super::footnotes::Footnotes;
 use super::runner::{Job, Working};
 use super::sheet::{Block, Item, Line, Place, Sheet, Tone};
 use crate::json;
-use crate::kernel::{Action, InFlight};
 use crate::message::Topic;
-use crate::words::text::fill;
-use crate::words::{Lang, Text};
 pub(crate) use words::column_head;
 use worst::{Cell, CellHarm};
 

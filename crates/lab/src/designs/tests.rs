@@ -2,8 +2,9 @@
 
 use std::sync::LazyLock;
 
+use faultline_engine::run::instruction::Move;
+
 use super::*;
-use crate::engine::instruction::Move;
 use crate::runner::replay;
 
 static FILLED: LazyLock<[Designs; 7]> = LazyLock::new(|| {

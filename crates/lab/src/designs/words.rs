@@ -1,12 +1,13 @@
 //! A table's cells in words.
 
+use faultline_engine::words::narrate::{payment_outcome, span};
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Lang, Text};
+use faultline_kernel::Span;
+
 use super::worst::{Cell, CellHarm};
 use super::{Design, DesignTable, Fault, NO_FAULT};
-use crate::kernel::Span;
 use crate::sheet::{Item, Tone};
-use crate::words::narrate::{payment_outcome, span};
-use crate::words::text::{fill, labelled};
-use crate::words::{Lang, Text};
 
 pub(super) const GLOSS: Text =
     Text::new("{} Select a cell to see its run.", "{}点任意一格，查看那次运行。");

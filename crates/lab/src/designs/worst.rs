@@ -1,12 +1,13 @@
 //! Tries a fault at every step of a request, and keeps the run that ends worst.
 
+use faultline_engine::explain::weak_spots::{Baseline, Reduction, Spot, SpotFault, SpotTarget};
+use faultline_engine::run::instruction::Move;
+use faultline_engine::run::is_precursor;
+use faultline_engine::{Instruction, Script, Timeline, Until};
+use faultline_kernel::{Action, Span};
+use faultline_protocols::ledger::{Claimed, Law, Payment, Settlement};
+
 use super::{Design, DesignTable, Fault, Strike};
-use crate::engine::instruction::Move;
-use crate::engine::is_precursor;
-use crate::engine::weak_spots::{Baseline, Reduction, Spot, SpotFault, SpotTarget};
-use crate::engine::{Instruction, Script, Timeline, Until};
-use crate::kernel::{Action, Span};
-use crate::ledger::{Claimed, Law, Payment, Settlement};
 
 /// The number of steps at which a run counts as endless. Runs that end take fewer than half as many.
 const MOST_STEPS: usize = 600;

@@ -1,15 +1,15 @@
 //! The form for a search.
 
+use faultline_engine::Timeline;
+use faultline_engine::explore::{
+    Bounds, Fault, Team, can_click_twice, leaves_others, with_second_click,
+};
+use faultline_engine::words::{Lang, Text, Ui, explore as say};
+use faultline_protocols::ledger::Law;
+
 use super::super::filled::Filled;
 use super::super::runner::{Job, Working};
 use super::super::sheet::{Block, Button, Field, Kind, Sheet, Tone};
-use crate::engine::Timeline;
-use crate::engine::explore::{
-    Bounds, Fault, Team, can_click_twice, leaves_others, with_second_click,
-};
-use crate::ledger::Law;
-use crate::words::explore as say;
-use crate::words::{Lang, Text, Ui};
 use crate::{Command, Goal};
 
 const MOST_FAULTS: u32 = 4;

@@ -3,26 +3,25 @@
 mod form;
 mod random;
 
-use form::{FaultTargets, first_law, is_allowed, law_of};
-pub use form::{Form, asks_for_nothing};
-pub(super) use random::Random;
+use faultline_engine::explore::{
+    Bounds, Chosen, Fault, Faults, Finding, Found, Outcome, Progress, Question, SearchPlan, Way,
+    after_script, at_the_start, tries_any_time,
+};
+use faultline_engine::judge::Judge;
+use faultline_engine::own_code::grid::missing_logic;
+use faultline_engine::words::explore::{progress, round};
+use faultline_engine::words::survey::{self as say, LawRow, Standing};
+use faultline_engine::words::{Lang, Text, grid};
+use faultline_engine::{Script, Timeline};
+use faultline_protocols::ledger::Law;
 
 use super::ask::{Ask, Command, Goal};
 use super::filled::Filled;
 use super::runner::{Job, Working};
 use super::sheet::{Block, Button, Item, Place, Sheet, Tone};
-use crate::checker;
-use crate::engine::explore::{
-    Bounds, Chosen, Fault, Faults, Finding, Found, Outcome, Progress, Question, SearchPlan, Way,
-    after_script, at_the_start, tries_any_time,
-};
-use crate::engine::grid::missing_logic;
-use crate::engine::{Script, Timeline};
-use crate::judge::Judge;
-use crate::ledger::Law;
-use crate::words::explore::{progress, round};
-use crate::words::survey::{self as say, LawRow, Standing};
-use crate::words::{Lang, Text, grid};
+use form::{FaultTargets, first_law, is_allowed, law_of};
+pub use form::{Form, asks_for_nothing};
+pub(super) use random::Random;
 
 /// The search's memory limit, which is what browsers give a page without asking.
 const MOST_BYTES: u64 = 512 << 20;
@@ -83,7 +82,7 @@ fn why_button(lang: Lang, law: Law, run: u32) -> Button {
 }
 
 fn question(bounds: Bounds, laws: &[Law]) -> Question {
-    let limits = checker::Bounds { bytes: MOST_BYTES, ..checker::Bounds::NONE };
+    let limits = faultline_checker::Bounds { bytes: MOST_BYTES, ..faultline_checker::Bounds::NONE };
     let sleep_sets = matches!(bounds.way, Way::Asynchronous { .. });
     Question { limits, sleep_sets, ..Question::new(bounds, laws) }
 }

@@ -1,14 +1,15 @@
 //! Random runs with many faults, as a job.
 
+use faultline_engine::Timeline;
+use faultline_engine::explore::{Bounds, RandomRuns, at_the_start};
+use faultline_engine::words::{Lang, Text, survey as say};
+use faultline_protocols::ledger::Law;
+
 use super::{
     BREAKS, FoundRun, OPENED, OPTIONS, PAUSE, PAUSED, SEARCHING, STOP, question, why_button,
 };
-use crate::engine::Timeline;
-use crate::engine::explore::{Bounds, RandomRuns, at_the_start};
-use crate::ledger::Law;
 use crate::runner::{Job, Working};
 use crate::sheet::{Block, Button, Place, Sheet, Tone};
-use crate::words::{Lang, Text, survey as say};
 use crate::{Command, Goal};
 
 /// The number of runs per click. They take a few seconds.

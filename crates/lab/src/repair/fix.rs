@@ -5,21 +5,23 @@
 
 use std::collections::BTreeMap;
 
+use faultline_engine::catalog::{self, Setup};
+use faultline_engine::explain::why::why;
+use faultline_engine::fix::{Grade, Ruling, Trial, one_by_one, paid, same_run};
+use faultline_engine::own_code::program::{
+    Raised, cannot_begin_in, exception, gap, with_clock_for,
+};
+use faultline_engine::script::FixableScript;
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text, fix as words, grid};
+use faultline_engine::{Script, Timeline};
+use faultline_kernel::{Action, NodeId};
 use faultline_pictures::explanation::Explanation;
+use faultline_protocols::ledger::{Law, Settlement};
+use faultline_protocols::program::{Language, Program};
+use faultline_protocols::wallet;
 
 use super::{LineMark, RepairAsk, RepairJob, RepairReport, Translations, both, translations};
-use crate::catalog::{self, Setup};
-use crate::engine::fix::{Grade, Ruling, Trial, one_by_one, paid, same_run};
-use crate::engine::program::{Raised, cannot_begin_in, exception, gap, with_clock_for};
-use crate::engine::script::FixableScript;
-use crate::engine::why::why;
-use crate::engine::{Script, Timeline};
-use crate::kernel::{Action, NodeId};
-use crate::ledger::{Law, Settlement};
-use crate::protocols::program::{Language, Program};
-use crate::protocols::wallet;
-use crate::words::text::fill;
-use crate::words::{Lang, Text, fix as words, grid};
 
 pub(super) const CHECKS: [Text; 2] =
     [Text::new("One at a time", "逐个请求"), Text::new("Races and one fault", "并发与一次故障")];

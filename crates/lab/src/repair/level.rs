@@ -1,10 +1,10 @@
 //! Turns a level of Repair the code into a request for the worker.
 
-use faultline_lessons::lessons::{self, levels::Level};
+use faultline_engine::words::Text;
+use faultline_engine::words::repair::CHECKS;
+use faultline_lessons::levels::Level;
 
 use super::{RepairAsk, fix};
-use crate::words::Text;
-use crate::words::repair::CHECKS;
 
 impl RepairAsk {
     /// Creates the request to judge `program` as a solution to `level`.
@@ -13,7 +13,7 @@ impl RepairAsk {
         if level.is_transfer() {
             ask.calls = level.calls.into();
             ask.no_refusals = !level.has_refusals;
-        } else if let Some(lesson) = lessons::find(level.lesson) {
+        } else if let Some(lesson) = faultline_lessons::find(level.lesson) {
             ask.lesson = lesson.source.to_string();
         }
         ask

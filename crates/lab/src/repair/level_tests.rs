@@ -1,11 +1,11 @@
 //! Each level fails as it starts, passes with any right program, and cannot be passed by a trick.
 
-use faultline_lessons::lessons::levels;
+use faultline_engine::Script;
+use faultline_engine::fix::Grade;
+use faultline_lessons::levels;
+use faultline_protocols::program::transfer::EXAMPLES;
 
 use super::{RepairAsk, RepairReport, check_titles, judge};
-use crate::engine::Script;
-use crate::engine::fix::Grade;
-use crate::protocols::program::transfer::EXAMPLES;
 use crate::runner::replay;
 
 /// Replacements in a level's start, each of the first occurrence.

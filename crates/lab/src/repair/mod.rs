@@ -9,17 +9,17 @@ mod level_tests;
 mod queue;
 mod transfer;
 
+use faultline_engine::fix::Grade;
+use faultline_engine::words::text::with_plain_line_ends;
+use faultline_engine::words::{Lang, Text};
+use faultline_protocols::program::{Language, Program};
 use serde::{Deserialize, Serialize};
+
+use crate::json;
+use crate::message::Topic;
 
 pub use level::check_titles;
 pub(crate) use queue::RepairQueue;
-
-use crate::engine::fix::Grade;
-use crate::json;
-use crate::message::Topic;
-use crate::protocols::program::{Language, Program};
-use crate::words::text::with_plain_line_ends;
-use crate::words::{Lang, Text};
 
 /// A request to judge a program. It replaces only a pending request with the same number.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]

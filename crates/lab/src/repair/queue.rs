@@ -1,10 +1,11 @@
 //! The programs that wait to be judged. The newest comes first, and each has a time limit.
 
+use faultline_engine::fix::Grade;
+use faultline_engine::words::Text;
+
 use super::{RepairAsk, RepairJob, RepairReport, translations};
-use crate::engine::fix::Grade;
 use crate::json;
 use crate::message::Topic;
-use crate::words::Text;
 
 /// The most work on one program, in milliseconds. A search limits its states, but a program can make each state slow.
 const MOST_MS: f64 = 20_000.0;
@@ -75,10 +76,11 @@ impl RepairQueue {
 mod tests {
     use std::cell::Cell;
 
+    use faultline_protocols::program::Language;
+
     use super::*;
     use crate::Runner;
     use crate::message::FromWorker;
-    use crate::protocols::program::Language;
 
     const KEYED: &str =
         "def transfer(id):\n    north.debit(id)\n    south.credit(id)\n    return True\n";

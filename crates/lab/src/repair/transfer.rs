@@ -1,13 +1,14 @@
 //! Reports the four checks of a transfer.
 
+use faultline_engine::Script;
+use faultline_engine::fix::Grade;
+use faultline_engine::judge::transfer::{LineNote, TransferChecks};
+use faultline_engine::own_code::program::transfer_script;
+use faultline_engine::words::repair::CHECKS;
+use faultline_engine::words::{Lang, Text};
+use faultline_protocols::program::transfer::CALLS;
+
 use super::{LineMark, RepairAsk, RepairJob, RepairReport, both, translations};
-use crate::engine::Script;
-use crate::engine::fix::Grade;
-use crate::engine::program::transfer_script;
-use crate::judge::transfer::{LineNote, TransferChecks};
-use crate::protocols::program::transfer::CALLS;
-use crate::words::repair::CHECKS;
-use crate::words::{Lang, Text};
 
 const UNREADABLE: Text = Text::new(
     "Cannot tell: this text is too long, or is not a program.",

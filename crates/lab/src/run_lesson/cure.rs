@@ -1,17 +1,17 @@
 //! Finds a setup that prevents the damage in a lesson generated from a run. Each candidate is checked by
 //! replaying it exactly as the lesson would.
 
+use faultline_engine::catalog::{self, Setup};
+use faultline_engine::script::{Change, Cure, Lined, Part, Performance};
+use faultline_engine::words::Text;
+use faultline_engine::{Move, RunFault, Script, Timeline, Until};
 use faultline_kernel::text::fill;
+use faultline_protocols::ledger::Law;
+use faultline_protocols::settings::Value;
+use faultline_protocols::weakness::Weakness;
 
 use super::part;
-use crate::catalog::{self, Setup};
-use crate::engine::script::{Change, Cure, Lined, Part, Performance};
-use crate::engine::{Move, RunFault, Script, Timeline, Until};
-use crate::ledger::Law;
-use crate::protocols::settings::Value;
-use crate::protocols::weakness::Weakness;
 use crate::rivals::RunOutcome;
-use crate::words::Text;
 
 const SAME_FAULTS: Text = Text::new("Under the same faults: {}.", "同样的故障下：{}。");
 const SAME_REQUESTS: Text = Text::new("With the same requests: {}.", "同样的请求下：{}。");

@@ -5,17 +5,17 @@
 mod cure;
 mod stops;
 
+use faultline_engine::catalog::Setup;
+use faultline_engine::run::is_precursor;
+use faultline_engine::script::{Choice, Expectation, Lined, Part, Question};
+use faultline_engine::words::{Lang, Text, narrate};
+use faultline_engine::{Script, Timeline};
 use faultline_kernel::text::{Said, fill};
 use faultline_pictures::explanation::Explanation;
+use faultline_protocols::ledger::{Law, Verdict};
 
-use crate::catalog::Setup;
-use crate::engine::is_precursor;
-use crate::engine::script::{Choice, Expectation, Lined, Part, Question};
-use crate::engine::{Script, Timeline};
-use crate::ledger::{Law, Verdict};
 use crate::rivals::RunOutcome;
 use crate::weak_spots::words::subject;
-use crate::words::{Lang, Text, narrate};
 
 const TITLE: Text = Text::new("{}: an incident{}", "{}：故障复盘{}");
 const SYSTEM: Text = Text::new("The system: {}.", "本课的系统：{}。");
@@ -40,7 +40,7 @@ pub(crate) fn write(
     taken_titles: &[String],
 ) -> Option<String> {
     let law = run.world().as_broken(law);
-    let account = crate::engine::why::why(run, law)?;
+    let account = faultline_engine::explain::why::why(run, law)?;
     let [english, chinese] =
         [Lang::En, Lang::Zh].map(|lang| Explanation::of_account(run, &account, lang));
     let why = |lang| if lang == Lang::Zh { &chinese } else { &english };

@@ -1,6 +1,6 @@
 //! Divides a run's moves at the steps where a lesson stops.
 
-use crate::engine::{Anchor, Move, Timeline, Until};
+use faultline_engine::{Anchor, Move, Timeline, Until};
 
 /// Returns the moves of the whole run, and for each of the ascending `steps` the number of moves that lead to it.
 pub(super) fn moves_with_stops(run: &Timeline, steps: &[usize]) -> (Vec<Move>, Vec<usize>) {

@@ -8,6 +8,10 @@ mod tasks;
 #[cfg(test)]
 mod tests;
 
+use faultline_engine::script::{Performance, Script};
+use faultline_engine::words::{Lang, Text};
+use faultline_engine::{Timeline, catalog};
+
 use super::ask::{Ask, Command, Goal};
 use super::designs::Designs;
 use super::experiment;
@@ -18,10 +22,6 @@ use super::history::History;
 use super::message::ToWorker;
 use super::sheet::{Place, Sheet, Tone};
 use super::table::Table;
-use crate::catalog;
-use crate::engine::Timeline;
-use crate::engine::script::{Performance, Script};
-use crate::words::{Lang, Text};
 use tasks::Task;
 
 /// A job that shows its progress and its result on a sheet.

@@ -1,5 +1,7 @@
 //! The kinds of work that share the worker's time, and their priority.
 
+use faultline_engine::words::Lang;
+
 use super::{Job, Trouble, Working, or};
 use crate::ask::{Ask, Command, Report};
 use crate::designs::Designs;
@@ -12,7 +14,6 @@ use crate::rush::Crowd;
 use crate::table::glyphs::GlyphTable;
 use crate::tracks::TrackPainter;
 use crate::weak_spots::SpotPainter;
-use crate::words::Lang;
 
 /// The length of a time slice, short enough for Pause to respond at once.
 const SLICE_MS: f64 = 30.0;

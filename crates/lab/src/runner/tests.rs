@@ -2,10 +2,11 @@
 
 use std::cell::Cell;
 
+use faultline_engine::explain::weak_spots::SpotPlan;
+use faultline_engine::measure::rush::RushHour;
+
 use super::*;
 use crate::designs::DesignsAsk;
-use crate::engine::rush::RushHour;
-use crate::engine::weak_spots::SpotPlan;
 use crate::fix::FixAsk;
 use crate::run_text::RunTextAsk;
 use crate::rush::RushAsk;
@@ -35,7 +36,7 @@ fn settle(runner: &mut Runner) -> Answer {
 #[test]
 fn a_sheet_is_said_again_in_another_language() {
     let mut runner = Runner::default();
-    let script = crate::scripts::find("the-lock-that-expired").unwrap().text;
+    let script = faultline_lessons::scripts::find("the-lock-that-expired").unwrap().text;
     assert!(runner.ask(&ask(1, Lang::En, Command::History, script)).is_some());
     let english = settle(&mut runner);
     let again = runner.ask(&ask(2, Lang::Zh, Command::Refresh, "")).unwrap();
@@ -98,7 +99,7 @@ fn a_table_begins_under_its_topic_or_its_old_name() {
 
 #[test]
 fn the_map_goes_first_then_the_rush_hour_the_fix_and_the_sheet() {
-    let lesson = crate::scripts::find("the-lock-that-expired").unwrap().text;
+    let lesson = faultline_lessons::scripts::find("the-lock-that-expired").unwrap().text;
     let run = replay(lesson).unwrap();
     let rush = RushHour::read("lock/redis").unwrap();
     let mut runner = Runner::default();

@@ -1,14 +1,15 @@
 //! The table of an arena's protocols as the page shows it: a glyph for each run, and words where it ends unusually.
 
+use faultline_engine::catalog::ARENAS;
+use faultline_engine::measure::trials::{Candidate, Ending, Fate, candidates};
+use faultline_engine::words::text::labelled;
+use faultline_engine::words::{Lang, Text, trials as say};
+use faultline_protocols::trial::Trial;
+
 use super::{Table, head};
-use crate::catalog::ARENAS;
-use crate::engine::trials::{Candidate, Ending, Fate, candidates};
 use crate::footnotes::Footnotes;
-use crate::protocols::trial::Trial;
 use crate::runner::{Job, Working};
 use crate::sheet::{Block, Item, Line, Place, Sheet, Tone};
-use crate::words::text::labelled;
-use crate::words::{Lang, Text, trials as say};
 
 const NO_HARM: Text = Text::new("no harm", "没有损失");
 const HARM: Text = Text::new("harm", "造成损失");

@@ -2,15 +2,16 @@
 
 pub(crate) mod glyphs;
 
+use faultline_engine::Timeline;
+use faultline_engine::catalog::Arena;
+use faultline_engine::measure::costs::Cost;
+use faultline_engine::measure::trials::{Candidate, Ending, Fate, candidates, comparable};
+use faultline_engine::words::{Lang, Text, trials as say};
+
 use super::footnotes::Footnotes;
 use super::my_faults::MyFaults;
 use super::runner::{Job, Working};
 use super::sheet::{Block, Item, Line, Place, Sheet, Tone};
-use crate::catalog::Arena;
-use crate::engine::Timeline;
-use crate::engine::costs::Cost;
-use crate::engine::trials::{Candidate, Ending, Fate, candidates, comparable};
-use crate::words::{Lang, Text, trials as say};
 
 const USUAL: Text = Text::new("The usual faults", "常见故障");
 

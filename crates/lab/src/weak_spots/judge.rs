@@ -1,20 +1,22 @@
 //! Judges a fix on a map of weak spots: by its marks, then by a fault that outlasts its time-outs,
 //! and then by the search that “Fix it” uses.
 
+use faultline_engine::catalog::Setup;
+use faultline_engine::explain::weak_spots::{
+    Baseline, Spot, SpotFault, SpotFix, SpotOutcome, SpotPlan,
+};
+use faultline_engine::fix::{Grade, Ruling, Trial, patience};
+use faultline_engine::script::FixIt;
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text};
+use faultline_engine::{RunFault, Script, Timeline};
+use faultline_kernel::Span;
+use faultline_protocols::ledger::Law;
+use faultline_protocols::settings::Value;
 use serde::{Deserialize, Serialize};
 
 use super::SpotMap;
 use super::words::verdicts as words;
-use crate::catalog::Setup;
-use crate::engine::fix::{Grade, Ruling, Trial, patience};
-use crate::engine::script::FixIt;
-use crate::engine::weak_spots::{Baseline, Spot, SpotFault, SpotFix, SpotOutcome, SpotPlan};
-use crate::engine::{RunFault, Script, Timeline};
-use crate::kernel::Span;
-use crate::ledger::Law;
-use crate::protocols::settings::Value;
-use crate::words::text::fill;
-use crate::words::{Lang, Text};
 
 /// A grade for how well a fix works.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -187,7 +189,9 @@ impl FixJudge {
             return self.refuted_by(&run, breach.law, (grade, text), lang);
         }
         let (grade, text) = match (ruling.grade(), &self.doubt) {
-            (Grade::Fails, _) => (FixGrade::Open, crate::words::fix::headline(lang, ruling)),
+            (Grade::Fails, _) => {
+                (FixGrade::Open, faultline_engine::words::fix::headline(lang, ruling))
+            }
             (_, Some(doubt)) => (FixGrade::Undecided, doubt.clone()),
             _ if self.fix.caveat.is_some() => {
                 (FixGrade::Partial, words::ONLY_THIS.say(lang).into())

@@ -1,10 +1,10 @@
 //! A map of weak spots as data: its marks, and the windows that they form.
 
+use faultline_engine::explain::weak_spots::{SpotFault, SpotOutcome, SpotPlan, SpotTarget};
+use faultline_kernel::Span;
 use serde::{Deserialize, Serialize};
 
 use super::{FixVerdict, SpotMark};
-use crate::engine::weak_spots::{SpotFault, SpotOutcome, SpotPlan, SpotTarget};
-use crate::kernel::Span;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct SpotMap {

@@ -1,11 +1,13 @@
 //! The marks of a map: the outcome of a fault at a spot, and the time interval in which that outcome applies.
 
+use faultline_engine::Timeline;
+use faultline_engine::explain::weak_spots::{
+    Baseline, LONG_GAP, Spot, SpotFault, SpotOutcome, SpotTarget,
+};
+use faultline_engine::words::Lang;
 use serde::{Deserialize, Serialize};
 
 use super::words;
-use crate::engine::Timeline;
-use crate::engine::weak_spots::{Baseline, LONG_GAP, Spot, SpotFault, SpotOutcome, SpotTarget};
-use crate::words::Lang;
 
 /// The precision of a window's edge between two steps: the time between the steps, divided by this number.
 const PRECISION: u64 = 200;

@@ -6,14 +6,14 @@ mod marks;
 mod painter;
 pub mod words;
 
+use faultline_engine::Timeline;
+use faultline_engine::explain::weak_spots::{SpotFault, SpotPlan};
+use faultline_engine::script::{FixableScript, Script};
+use faultline_engine::words::Lang;
+use faultline_protocols::program::Language;
 use serde::{Deserialize, Serialize};
 
-use crate::engine::Timeline;
-use crate::engine::script::{FixableScript, Script};
-use crate::engine::weak_spots::{SpotFault, SpotPlan};
 use crate::message::Topic;
-use crate::protocols::program::Language;
-use crate::words::Lang;
 use crate::{json, runner};
 pub use judge::{FixGrade, FixVerdict};
 pub use map::{Exposure, MapRow, SpotMap, SpotWindow};

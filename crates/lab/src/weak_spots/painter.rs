@@ -2,12 +2,13 @@
 
 use std::collections::VecDeque;
 
+use faultline_engine::explain::weak_spots::{Baseline, Reduction, Spot, SpotFault, SpotPlan};
+use faultline_engine::words::Lang;
+
 use super::judge::{FixJudge, harm_before_the_fault};
 use super::{MapRow, SpotMap, SpotMark, SpotsReport};
-use crate::engine::weak_spots::{Baseline, Reduction, Spot, SpotFault, SpotPlan};
 use crate::json;
 use crate::message::Topic;
-use crate::words::Lang;
 
 /// A map that is being painted.
 pub struct SpotPainter {

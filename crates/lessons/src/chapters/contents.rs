@@ -1,8 +1,9 @@
 //! The table of contents.
 
+use faultline_engine::words::Text;
+use faultline_protocols::{agree, cache, checkout, commit, lock, queue, wallet};
+
 use super::{Chapter, Cover, Listed};
-use crate::protocols::{agree, cache, checkout, commit, lock, queue, wallet};
-use crate::words::Text;
 
 const fn core(id: &'static str, en: &'static str, zh: &'static str) -> Listed {
     Listed { id, subtitle: Text::new(en, zh), is_core: true }

@@ -2,11 +2,12 @@
 
 mod contents;
 
-pub use contents::CHAPTERS;
+use faultline_engine::words::Text;
+use faultline_protocols::Arena;
 
-use crate::protocols::Arena;
 use crate::scripts;
-use crate::words::Text;
+
+pub use contents::CHAPTERS;
 
 #[derive(Debug, PartialEq)]
 pub struct Chapter {
@@ -57,7 +58,7 @@ impl Chapter {
 
     /// Returns the id of the chapter's review.
     pub fn review(&self) -> &'static str {
-        scripts::find(&[super::REVIEW_PREFIX, self.id].concat()).map_or("", |script| script.id)
+        scripts::find(&[crate::REVIEW_PREFIX, self.id].concat()).map_or("", |script| script.id)
     }
 
     /// Lists the core lessons, or the further ones.
@@ -77,7 +78,7 @@ pub fn position(id: &str) -> Option<Position> {
 
 /// Finds the chapter that a review belongs to.
 pub fn examined_by(id: &str) -> Option<&'static Chapter> {
-    CHAPTERS.iter().find(|chapter| id.strip_prefix(super::REVIEW_PREFIX) == Some(chapter.id))
+    CHAPTERS.iter().find(|chapter| id.strip_prefix(crate::REVIEW_PREFIX) == Some(chapter.id))
 }
 
 /// Returns the chapter's review if it comes next: `id` is a core lesson, all later core lessons of its chapter are
@@ -113,9 +114,10 @@ pub fn after(id: &str, done: &[String]) -> Option<&'static str> {
 
 #[cfg(test)]
 mod tests {
+    use faultline_protocols::ARENAS;
+
     use super::*;
-    use crate::lessons::LESSONS;
-    use crate::protocols::ARENAS;
+    use crate::LESSONS;
 
     fn sorted(ids: impl Iterator<Item = &'static str>) -> Vec<&'static str> {
         let mut ids: Vec<_> = ids.collect();

@@ -5,8 +5,8 @@ pub mod walk;
 
 use std::sync::Arc;
 
-use super::{LESSONS, Lesson, LessonState, find, released};
 use crate::scripts::BUILT_IN;
+use crate::{LESSONS, Lesson, LessonState, find, released};
 
 const LINK: &str = "lesson-";
 

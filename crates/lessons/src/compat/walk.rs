@@ -1,21 +1,22 @@
 //! A recipe, shown in a few stops: the steps that lead to the broken law, then the cure on the same faults.
 //!
 //! The stops are computed.
-//! The recipe's stops are the steps that explain why its law broke ([`why`](crate::engine::why)).
+//! The recipe's stops are the steps that explain why its law broke ([`why`](faultline_engine::explain::why)).
 //! The cure's stops are the first step that differs from the recipe, later changes of the books, and the end.
 
 use std::sync::Arc;
 
-use crate::engine::compare::{Alike, Comparison, Side as Compared};
-use crate::engine::why::{Account, why};
-use crate::engine::{Timeline, Until};
-use crate::kernel::Span;
-use crate::ledger::Law;
-use crate::lessons::outcome::label;
-use crate::lessons::{AS_PUBLISHED, Lesson, Outcome, Side};
-use crate::words::narrate::{headline, step_sentence};
-use crate::words::why::account;
-use crate::words::{Lang, Text, say};
+use faultline_engine::explain::compare::{Alike, Comparison, Side as Compared};
+use faultline_engine::explain::why::{Account, why};
+use faultline_engine::words::narrate::{headline, step_sentence};
+use faultline_engine::words::why::account;
+use faultline_engine::words::{Lang, Text, say};
+use faultline_engine::{Timeline, Until};
+use faultline_kernel::Span;
+use faultline_protocols::ledger::Law;
+
+use crate::outcome::label;
+use crate::{AS_PUBLISHED, Lesson, Outcome, Side};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[deprecated(note = "a recipe is a lesson: play it with `Lecture`")]
@@ -247,8 +248,9 @@ fn cured_stops(published: &Timeline, cured: &Timeline) -> Vec<Stop> {
 
 #[cfg(test)]
 mod tests {
+    use faultline_protocols::ledger::Verdict;
+
     use super::*;
-    use crate::ledger::Verdict;
 
     fn walks() -> impl Iterator<Item = Walk> {
         AS_PUBLISHED.iter().map(|recipe| Walk::of(recipe.id).expect("it can be walked"))

@@ -3,16 +3,16 @@
 mod programs;
 mod traps;
 
+use faultline_engine::Script;
+use faultline_engine::explore::Mistake;
+use faultline_engine::fix::{Grade, Ruling, Trial, same_run_up_to};
+use faultline_engine::script::fix_it::Expected;
+use faultline_engine::script::{Fix, FixIt, FixableScript};
+use faultline_engine::words::{Lang, fix as words, unspaced};
 use faultline_tiers::sweep;
 
-use super::chapters::CHAPTERS;
-use crate::engine::Script;
-use crate::engine::explore::Mistake;
-use crate::engine::fix::{Grade, Ruling, Trial, same_run_up_to};
-use crate::engine::script::fix_it::Expected;
-use crate::engine::script::{Fix, FixIt, FixableScript};
+use crate::chapters::CHAPTERS;
 use crate::scripts::{self, BUILT_IN};
-use crate::words::{Lang, fix as words, unspaced};
 
 fn read(text: &str) -> Option<(Script, FixIt)> {
     let FixableScript { script, fix_it } = FixableScript::parse(text).unwrap();
@@ -141,6 +141,6 @@ fn fix_it_offers_a_fix_that_works_and_one_that_does_not_in_both_languages() {
             assert_ne!(text.say(Lang::En), text.say(Lang::Zh), "{id}");
             assert_eq!(unspaced(text.say(Lang::Zh)), None, "{id}");
         }
-        assert!(remains.iter().all(|remains| super::find(&remains.lesson).is_some()), "{id}");
+        assert!(remains.iter().all(|remains| crate::find(&remains.lesson).is_some()), "{id}");
     }
 }

@@ -1,9 +1,10 @@
 //! The learner's own program as a fix.
 
+use faultline_engine::catalog;
+use faultline_protocols::program::Program;
+use faultline_protocols::wallet;
+
 use super::*;
-use crate::catalog;
-use crate::protocols::program::Program;
-use crate::protocols::wallet;
 
 fn judge(id: &str, protocol: &str, program: &str) -> Ruling {
     let (script, fix_it) = lesson(id);

@@ -75,7 +75,8 @@ fn the_attacks_settings_do_not_undo_the_fix() {
 #[test]
 fn three_phase_commit_falls_to_two_cuts() {
     let (script, fix_it) = lesson("in-doubt-for-ever");
-    let setup = script.setup.under(crate::catalog::find("commit", "three-phase").unwrap());
+    let setup =
+        script.setup.under(faultline_engine::catalog::find("commit", "three-phase").unwrap());
     let ruling = Trial::new(&script, &fix_it, &setup, false).finish();
     assert_says(&ruling, &["Breaks on another run: transfer half done", "cut"]);
 }

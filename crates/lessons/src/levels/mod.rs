@@ -4,8 +4,8 @@
 
 use std::sync::OnceLock;
 
-use crate::protocols::program::Language;
-use crate::text::{Lang, Text};
+use faultline_kernel::text::{Lang, Text};
+use faultline_protocols::program::Language;
 
 const BUILT_IN: Option<&str> = if cfg!(all(target_arch = "wasm32", feature = "browser")) {
     None
@@ -147,7 +147,7 @@ mod tests {
     #[test]
     fn each_level_is_short_and_has_a_lesson_and_both_languages() {
         for level in all() {
-            assert!(crate::lessons::find(level.lesson).is_some(), "{}", level.id);
+            assert!(crate::find(level.lesson).is_some(), "{}", level.id);
             assert!((8..=13).contains(&level.start.lines().count()), "{}", level.id);
             let head = [level.title, level.goal, level.because, level.works[0]];
             for text in head.iter().chain(&level.hints).chain(&level.works) {

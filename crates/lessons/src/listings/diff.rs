@@ -1,12 +1,13 @@
 //! The difference between two setups as a reviewer would see it: changed lines, and settings that change no line.
 
+use faultline_engine::catalog::Setup;
+use faultline_engine::words::narrate::{phrase, protocol_title};
+use faultline_kernel::text::Lang;
+use faultline_protocols::Entry;
+use faultline_protocols::settings::{Setting, Value};
+use faultline_protocols::wording::Phrase;
+
 use super::{Line, Listing, Listings};
-use crate::catalog::Setup;
-use crate::protocols::Entry;
-use crate::protocols::settings::{Setting, Value};
-use crate::protocols::wording::Phrase;
-use crate::text::Lang;
-use crate::words::narrate::{phrase, protocol_title};
 
 /// The number of rows above which a change of protocol counts as a rewrite. A rewrite shows only its new lines, up to
 /// this number. Two SQL transactions are short, and are always compared in full.

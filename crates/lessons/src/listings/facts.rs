@@ -1,11 +1,11 @@
 //! Facts: a step's record and a node's glance as short lines, for cues to match.
 
-use crate::kernel::{Action, TimerChange};
-use crate::protocols::Glance;
-use crate::protocols::simulation::StepRecord;
-use crate::protocols::wording::Phrase;
-use crate::text::Lang;
-use crate::words::narrate::phrase;
+use faultline_engine::words::narrate::phrase;
+use faultline_kernel::text::Lang;
+use faultline_kernel::{Action, TimerChange};
+use faultline_protocols::Glance;
+use faultline_protocols::simulation::StepRecord;
+use faultline_protocols::wording::Phrase;
 
 fn fact(kind: &str, detail: &str) -> String {
     [kind, detail].join(" ")

@@ -19,16 +19,17 @@ mod tests;
 mod tracker;
 pub mod twin;
 
-pub use diff::diff;
-pub use tracker::{Reading, Tracker};
+use faultline_engine::catalog::Setup;
+use faultline_kernel::NodeId;
+use faultline_kernel::text::{Lang, Text};
+use faultline_protocols::settings::Setting;
+use faultline_protocols::wording::Phrase;
 
-use crate::catalog::Setup;
-use crate::kernel::NodeId;
-use crate::protocols::settings::Setting;
-use crate::protocols::wording::Phrase;
-use crate::text::{Lang, Text};
 use cue::Cue;
 use files::File;
+
+pub use diff::diff;
+pub use tracker::{Reading, Tracker};
 
 /// The listings of all roles under one setup. Empty for a protocol that has none.
 #[derive(Clone, Debug, Default, PartialEq)]

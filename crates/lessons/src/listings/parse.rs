@@ -1,12 +1,13 @@
 //! Reads a protocol's `.listing` file under its settings. `docs/listings.md` has the format.
 
+use faultline_engine::catalog::Setup;
+use faultline_kernel::NodeId;
+use faultline_kernel::text::Text;
+use faultline_protocols::settings::Value;
+
 use super::cue::{Cue, matches};
 use super::files::File;
 use super::{Line, Listing, Listings, Mark, MarkAnswer, Variable};
-use crate::catalog::Setup;
-use crate::kernel::NodeId;
-use crate::protocols::settings::Value;
-use crate::text::Text;
 
 /// The first line of a role whose handlers are safe only one at a time, as the simulation runs them.
 const SERIAL: Text = Text::new(

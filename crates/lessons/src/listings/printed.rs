@@ -1,8 +1,9 @@
 //! The words around a listing: on the page, on paper and in a terminal.
 
+use faultline_engine::words::narrate;
+use faultline_kernel::text::{Lang, Text, labelled};
+
 use super::Listing;
-use crate::text::{Lang, Text, labelled};
-use crate::words::narrate;
 
 const NOT_SHOWN: Text = Text::new("Not shown", "未列出");
 

@@ -2,16 +2,17 @@
 
 use std::rc::Rc;
 
+use faultline_engine::Timeline;
+use faultline_engine::catalog::Setup;
+use faultline_engine::run::branch::Entry;
+use faultline_kernel::{Action, NodeId};
+use faultline_protocols::actor::Cursor;
+use faultline_protocols::ledger::{Claim, Claimed};
+use faultline_protocols::simulation::{Simulation, StepRecord};
+use faultline_protocols::wallet::observer::{Lookup, Observer, Trail, committed_value};
+
 use super::cue::{capture, matches};
 use super::{Line, LineId, Listing, Listings, Mark, facts};
-use crate::catalog::Setup;
-use crate::engine::Timeline;
-use crate::engine::branch::Entry;
-use crate::kernel::{Action, NodeId};
-use crate::ledger::{Claim, Claimed};
-use crate::protocols::actor::Cursor;
-use crate::protocols::simulation::{Simulation, StepRecord};
-use crate::protocols::wallet::observer::{Lookup, Observer, Trail, committed_value};
 
 /// The history of every machine's badge (its current line) in one branch of a run.
 /// Each step is processed once, so moving the playhead is only a lookup.

@@ -3,13 +3,14 @@
 //! A recipe's SQL is its own twin.
 //! A twin in Python is a template in the format of listings, named by a `twin` statement.
 
+use faultline_engine::catalog::{self, Entry, Setup};
+use faultline_kernel::text::Lang;
+use faultline_protocols::program::{Language, Program};
+use faultline_protocols::settings::{SHORTEST_SLEEP, Value};
+use faultline_protocols::wallet;
+
 use super::files::{self, File};
 use super::{Listings, parse};
-use crate::catalog::{self, Entry, Setup};
-use crate::protocols::program::{Language, Program};
-use crate::protocols::settings::{SHORTEST_SLEEP, Value};
-use crate::protocols::wallet;
-use crate::text::Lang;
 
 impl Listings {
     /// Tells whether the protocol of these listings has a twin, even before its template is loaded.

@@ -1,12 +1,13 @@
 //! A page's question: its text, its moment, and the screen that shows it.
 
+use faultline_engine::Until;
+use faultline_engine::words::narrate::{event_sentence, span, spoken_names};
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text};
+
 use super::LessonState;
-use crate::engine::Until;
-use crate::lessons::choices::choice_text;
-use crate::lessons::rehearsal::Rehearsal;
-use crate::words::narrate::{event_sentence, span, spoken_names};
-use crate::words::text::fill;
-use crate::words::{Lang, Text};
+use crate::choices::choice_text;
+use crate::rehearsal::Rehearsal;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Asked {
@@ -41,7 +42,7 @@ impl LessonState {
     }
 
     /// Returns the run that answers a page's question.
-    pub(in crate::lessons) fn judging(&self, page: usize) -> &Rehearsal {
+    pub(crate) fn judging(&self, page: usize) -> &Rehearsal {
         &self.rehearsals[self.pages[page].judged_run]
     }
 

@@ -1,10 +1,11 @@
 //! `try[lease]`: the learner drags the lease, and the part's run is played again with each length.
 
+use faultline_engine::Timeline;
+use faultline_engine::script::TryKind;
+use faultline_kernel::Span;
+use faultline_protocols::settings::Value;
+
 use super::LessonState;
-use crate::engine::Timeline;
-use crate::engine::script::TryKind;
-use crate::kernel::Span;
-use crate::protocols::settings::Value;
 
 /// The slider of a lease.
 #[doc(hidden)]

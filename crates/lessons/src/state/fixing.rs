@@ -3,10 +3,11 @@
 //! It belongs to the same page as that text, so parts keep their numbers.
 //! While it is open, a fix's run may replace the lesson's run.
 
+use faultline_engine::Timeline;
+use faultline_engine::script::FixIt;
+
 use super::LessonState;
-use crate::engine::Timeline;
-use crate::engine::script::FixIt;
-use crate::lessons::rehearsal::Rehearsal;
+use crate::rehearsal::Rehearsal;
 
 /// The name of Fix it in addresses and bookmarks.
 pub const FIX_IT: &str = "fix";

@@ -1,10 +1,11 @@
 //! `try[hold]`: a fault that lasts while the learner holds a button. Meanwhile the lesson's run
 //! plays towards the next part. Releasing the button early ends the fault, in a separate run.
 
+use faultline_engine::Instruction;
+use faultline_engine::script::TryKind;
+use faultline_kernel::Span;
+
 use super::LessonState;
-use crate::engine::Instruction;
-use crate::engine::script::TryKind;
-use crate::kernel::Span;
 
 impl LessonState {
     /// Tells whether a fault is being held.

@@ -1,12 +1,13 @@
 //! The screens between two parts. Each belongs to a part, before its text or after it, so parts keep their numbers.
 
+use faultline_engine::Timeline;
+use faultline_engine::explain::weak_spots::{OpenFault, SpotPlan};
+use faultline_engine::script::{Variation, VariationUse};
+use faultline_engine::words::{Lang, Text};
+
 use super::LessonState;
 use super::fixing::Tryout;
 use super::goal::FaultGoal;
-use crate::engine::Timeline;
-use crate::engine::script::{Variation, VariationUse};
-use crate::engine::weak_spots::{OpenFault, SpotPlan};
-use crate::words::{Lang, Text};
 
 /// A screen before or after a part's text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,7 +27,7 @@ pub enum Interlude {
 
 impl Interlude {
     /// Returns the word that follows the part's name in an address.
-    pub(in crate::lessons) fn name(self) -> String {
+    pub(crate) fn name(self) -> String {
         match self {
             Interlude::Case(nth) => format!("case-{}", nth + 1),
             Interlude::Goal => "goal".into(),

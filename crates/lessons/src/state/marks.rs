@@ -43,7 +43,7 @@ fn released(review: &str, role: usize, line: usize) -> Option<&'static str> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lessons::find;
+    use crate::find;
 
     fn listings(review: &str) -> Listings {
         Listings::of(&find(review).unwrap().script.setup)

@@ -27,12 +27,13 @@ mod your_turn;
 
 use std::sync::{Arc, OnceLock};
 
-use super::changes::Changes;
-use super::rehearsal::Rehearsal;
-use super::terms::FirstUses;
-use super::{Lesson, Side, cover};
-use crate::engine::script::{FixIt, Halt, Omission, Part, PartNames, Show, TryKind, Variation};
-use crate::engine::{BranchId, By, Instruction, Timeline};
+use faultline_engine::script::{FixIt, Halt, Omission, Part, PartNames, Show, TryKind, Variation};
+use faultline_engine::{BranchId, By, Instruction, Timeline};
+
+use crate::changes::Changes;
+use crate::rehearsal::Rehearsal;
+use crate::terms::FirstUses;
+use crate::{Lesson, Side, cover};
 pub use asking::Asked;
 pub use dragging::LeaseSlider;
 pub use fixing::FIX_IT;

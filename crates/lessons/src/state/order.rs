@@ -1,17 +1,17 @@
 //! The order in which a question's choices are offered.
 //! The shuffle is seeded with the question's name, so the order is the same on every screen and in both languages.
 
+use faultline_kernel::{Fingerprint, sorted};
+
 use super::LessonState;
-use crate::kernel::Fingerprint;
-use crate::lessons::choices::Choice;
-use crate::sorted;
+use crate::choices::Choice;
 
 impl LessonState {
     /// Lists a page's choices in the offered order, as indices into the written or computed choices.
     ///
     /// Numbers stay sorted, ascending or descending. A user's own lesson is not shuffled: its
     /// choices may refer to each other, and its stored answers may be positions.
-    pub(in crate::lessons) fn order(&self, page: usize) -> Vec<usize> {
+    pub(crate) fn order(&self, page: usize) -> Vec<usize> {
         let Some(question) = self.part(page).and_then(|part| part.question.as_ref()) else {
             return Vec::new();
         };
@@ -40,7 +40,7 @@ impl LessonState {
     }
 
     /// Tells whether a choice is right. `choice` is its index before shuffling.
-    pub(in crate::lessons) fn is_right(&self, page: usize, choice: usize) -> bool {
+    pub(crate) fn is_right(&self, page: usize, choice: usize) -> bool {
         let question = self.part(page).and_then(|part| part.question.as_ref());
         match &self.pages[page].answer {
             Some(answer) => answer.truth == choice,
@@ -49,16 +49,17 @@ impl LessonState {
     }
 
     /// Puts the texts or names of a page's choices into the offered order.
-    pub(in crate::lessons) fn mixed(&self, page: usize, choices: Vec<String>) -> Vec<String> {
+    pub(crate) fn mixed(&self, page: usize, choices: Vec<String>) -> Vec<String> {
         self.order(page).into_iter().filter_map(|place| choices.get(place).cloned()).collect()
     }
 }
 
 #[cfg(test)]
 mod tests {
+    use faultline_engine::words::Lang;
+
     use super::*;
-    use crate::lessons::with_recipes;
-    use crate::words::Lang;
+    use crate::with_recipes;
 
     fn lectures() -> impl Iterator<Item = LessonState> {
         with_recipes().map(|lesson| LessonState::new(lesson.clone()).unwrap())

@@ -2,13 +2,15 @@
 //!
 //! The attack is played and reported separately from the verdict, which is the same for every learner.
 
+use faultline_engine::catalog::Setup;
+use faultline_engine::explain::weak_spots::MOST_PLAYED;
+use faultline_engine::replay::{self, interference};
+use faultline_engine::script::Fix;
+use faultline_engine::{RunFault, Timeline};
+use faultline_kernel::{Action, Span};
+
 use super::LessonState;
-use crate::catalog::Setup;
-use crate::engine::script::Fix;
-use crate::engine::weak_spots::MOST_PLAYED;
-use crate::engine::{RunFault, Timeline, interference, replay};
-use crate::kernel::{Action, Span};
-use crate::lessons::Side;
+use crate::Side;
 
 impl LessonState {
     /// Returns the run that has won the goal, if it has the damage that Fix it is about and none of its fixes.
@@ -45,7 +47,7 @@ impl LessonState {
     }
 
     /// Returns the run of the learner's working fix, unless that fix is the lesson's cure.
-    pub(in crate::lessons) fn own_fix_run(&self) -> Option<&Timeline> {
+    pub(crate) fn own_fix_run(&self) -> Option<&Timeline> {
         let fix = self.offered_fix(self.working_fix.as_ref()?);
         let is_cure =
             |fix: &Fix| fix.setup(&self.lesson.script.setup) == *self.rehearsed(Side::Cure).setup();

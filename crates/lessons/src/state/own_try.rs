@@ -2,16 +2,18 @@
 //! without the scripted fault, and judged by its damage. The lesson's run waits meanwhile. A task
 //! to order statements stays open until the last statement has run.
 
+use faultline_engine::run::turns;
+use faultline_engine::script::TryKind;
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text, narrate};
+use faultline_engine::{By, Timeline, Until};
+use faultline_kernel::Refusal;
+use faultline_protocols::simulation::Event;
+
 use super::LessonState;
 use super::fixing::Tryout;
 use super::goal::WON;
 use super::your_turn::does_harm;
-use crate::engine::script::TryKind;
-use crate::engine::{By, Timeline, Until, turns};
-use crate::kernel::Refusal;
-use crate::protocols::simulation::Event;
-use crate::words::text::fill;
-use crate::words::{Lang, Text, narrate};
 
 /// The number of steps by which a try may be longer than the lesson's run.
 const SPARE_STEPS: usize = 300;

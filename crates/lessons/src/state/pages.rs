@@ -1,12 +1,13 @@
 //! The stops of a lecture, and the answers that its runs give there.
 
-use crate::engine::script::{Halt, Lined, Vocabulary};
-use crate::engine::{MoveError, PlayError, Script};
-use crate::lessons::questions::Answer;
-use crate::lessons::rehearsal::Rehearsal;
+use faultline_engine::script::{Halt, Lined, Vocabulary};
+use faultline_engine::{MoveError, PlayError, Script};
+
+use crate::questions::Answer;
+use crate::rehearsal::Rehearsal;
 
 /// One stop of a lesson: a step of a run, with its part and question.
-pub(in crate::lessons) struct Page {
+pub(crate) struct Page {
     /// The number of the page's run, from 0.
     pub(crate) run: usize,
     pub(crate) step: usize,

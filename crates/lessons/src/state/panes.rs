@@ -2,10 +2,11 @@
 
 use std::ops::RangeInclusive;
 
+use faultline_engine::script::Show;
+use faultline_kernel::NodeId;
+
 use super::{Interlude, LessonState};
-use crate::engine::script::Show;
-use crate::kernel::NodeId;
-use crate::lessons::ReviewTask;
+use crate::ReviewTask;
 
 impl LessonState {
     /// Returns what the screen needs beside its sentence.
@@ -81,8 +82,8 @@ mod tests {
     use faultline_tiers::sweep;
 
     use super::*;
-    use crate::lessons::{with_cures, with_recipes};
     use crate::listings::Listings;
+    use crate::{with_cures, with_recipes};
 
     fn lecture_at(lecture: &mut LessonState, number: usize) -> &LessonState {
         lecture.turn_to(number);

@@ -3,9 +3,10 @@
 //! Its script has three parts and Fix it. In the first two parts the learner controls the run, and there are no
 //! scripted steps to return to. The third part narrates the script's run, as any lesson does.
 
+use faultline_engine::Timeline;
+
 use super::{LessonState, marks};
-use crate::engine::Timeline;
-use crate::lessons::break_it::BreakIt;
+use crate::break_it::BreakIt;
 use crate::listings::{LineId, Listings};
 
 /// The reviews whose code has been replaced since their release. Their progress is stored under new names.
@@ -56,7 +57,7 @@ impl Review {
         self.marks.iter().any(|line| self.is_right(*line))
     }
 
-    pub(in crate::lessons) fn was_replaced(&self) -> bool {
+    pub(crate) fn was_replaced(&self) -> bool {
         REPLACED.contains(&self.id)
     }
 
@@ -66,7 +67,7 @@ impl Review {
     }
 
     /// Writes the progress as a bookmark's answers.
-    pub(in crate::lessons) fn answers(&self) -> Vec<(String, String)> {
+    pub(crate) fn answers(&self) -> Vec<(String, String)> {
         let mut answers = Vec::new();
         for line in &self.marks {
             answers.push((["line", self.edition()].concat(), marks::write(&self.listings, *line)));
@@ -80,7 +81,7 @@ impl Review {
     }
 
     /// Restores one entry written by `answers`. Returns `None` if it is not valid in this release.
-    pub(in crate::lessons) fn restore(&mut self, name: &str, value: &str) -> Option<()> {
+    pub(crate) fn restore(&mut self, name: &str, value: &str) -> Option<()> {
         match name.strip_suffix(self.edition())? {
             "line" => self.mark(marks::read(&self.listings, self.id, value)?),
             "hints" => self.hints = value.parse().ok()?,

@@ -1,14 +1,15 @@
 //! The texts of the page that is open: for the learner, the projector and the speaker.
 
+use faultline_engine::script::{Change, Part, Variation, VariationUse};
+use faultline_engine::words::narrate::{event_sentence, spoken_names};
+use faultline_engine::words::terms::{self, Mention};
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text};
+
 use super::LessonState;
 use super::your_turn::does_harm;
-use crate::engine::script::{Change, Part, Variation, VariationUse};
-use crate::lessons::outcome::label;
-use crate::lessons::terms::FirstUses;
-use crate::words::narrate::{event_sentence, spoken_names};
-use crate::words::terms::{self, Mention};
-use crate::words::text::fill;
-use crate::words::{Lang, Text};
+use crate::outcome::label;
+use crate::terms::FirstUses;
 
 const AGAIN: Text =
     Text::new("The same faults again, now with the cure.", "修复后，同样的故障再来一遍。");

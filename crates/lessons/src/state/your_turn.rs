@@ -1,11 +1,12 @@
 //! A page's `try`: the step that the learner makes by hand.
 
+use faultline_engine::run::news::is_fault_or_repair;
+use faultline_engine::script::TryKind;
+use faultline_engine::words::Lang;
+use faultline_engine::{By, Entry, Instruction};
+use faultline_kernel::{Action, NodeId, Span};
+
 use super::LessonState;
-use crate::engine::news::is_fault_or_repair;
-use crate::engine::script::TryKind;
-use crate::engine::{By, Entry, Instruction};
-use crate::kernel::{Action, NodeId, Span};
-use crate::words::Lang;
 
 /// Tells whether a step begins a fault.
 pub(super) fn does_harm(entry: &Entry) -> bool {

@@ -3,10 +3,11 @@
 #[cfg(test)]
 mod tests;
 
-use super::Lesson;
-use crate::engine::script::{FixIt, Variation, VariationUse};
-use crate::words::Lang;
-use crate::words::terms::{Mention, TermSpellings};
+use faultline_engine::script::{FixIt, Variation, VariationUse};
+use faultline_engine::words::Lang;
+use faultline_engine::words::terms::{Mention, TermSpellings};
+
+use crate::Lesson;
 
 /// A lesson's first uses of terms in one language, each with its paragraph.
 pub(crate) struct FirstUses(Vec<(String, Mention)>);

@@ -2,7 +2,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::*;
-use crate::lessons::{self, LessonState, chapters};
+use crate::{LessonState, chapters};
 
 /// Lists a lesson's screens in order: the statement that begins each, and the texts that everybody reads there.
 fn screens(lesson: &Lesson, lang: Lang) -> Vec<(String, String)> {
@@ -67,7 +67,7 @@ fn out_of_order(path: &[&Lesson], lang: Lang) -> Vec<String> {
 #[test]
 fn the_core_path_explains_each_term_before_it_relies_on_it() {
     let core = chapters::all().filter(|listed| listed.is_core);
-    let path: Vec<_> = core.map(|listed| &**lessons::find(listed.id).unwrap()).collect();
+    let path: Vec<_> = core.map(|listed| &**crate::find(listed.id).unwrap()).collect();
     let [en, zh] = [Lang::En, Lang::Zh].map(|lang| out_of_order(&path, lang).join("\n"));
     assert!(en.is_empty() && zh.is_empty(), "English:\n{en}\nChinese:\n{zh}");
 }

@@ -1,6 +1,6 @@
 //! An answer is followed by the run that shows its consequence.
 
-use super::super::*;
+use crate::*;
 
 /// A lesson, an answer to one of its questions, and whether the run for that answer breaks a law.
 const CONSEQUENCES: &[(&str, &str, bool)] = &[

@@ -1,9 +1,9 @@
 //! Checks that the core lessons are short, interactive and fair, and end with a rule and a challenge.
 
+use faultline_engine::script::{Show, TryKind};
 use faultline_tiers::sweep;
 
-use super::super::*;
-use crate::engine::script::{Show, TryKind};
+use crate::*;
 
 fn core() -> impl Iterator<Item = &'static Arc<Lesson>> {
     chapters::all().filter(|listed| listed.is_core).map(|listed| find(listed.id).unwrap())
@@ -91,7 +91,7 @@ fn each_and_every_introduction_has_a_closing_challenge_that_can_be_won() {
             lesson.id
         );
         assert_ne!(text.say(Lang::Zh), text.own, "{}", lesson.id);
-        assert_eq!(crate::words::unspaced(text.say(Lang::Zh)), None);
+        assert_eq!(faultline_engine::words::unspaced(text.say(Lang::Zh)), None);
     }
 }
 

@@ -4,12 +4,12 @@ mod cases;
 mod core_path;
 mod wording;
 
+use faultline_engine::script::Part;
+use faultline_engine::{By, Instruction, Until};
+use faultline_kernel::{Action, Fingerprint, NodeId, Span};
 use faultline_tiers::sweep;
 
-use super::*;
-use crate::engine::script::Part;
-use crate::engine::{By, Instruction, Until};
-use crate::kernel::{Action, Fingerprint, NodeId, Span};
+use crate::*;
 
 fn lectures() -> impl Iterator<Item = LessonState> {
     sweep(with_recipes()).map(|lesson| match LessonState::new(Arc::clone(lesson)) {
@@ -237,7 +237,7 @@ fn each_is_told_in_both_languages() {
     let both = |en: &str, zh: &str| {
         assert!(!en.is_empty() && !chinese(en), "{en}");
         assert!(chinese(zh) && !zh.contains([',', ';', '?', '!']), "{zh}");
-        assert_eq!(crate::words::unspaced(zh), None, "{zh}");
+        assert_eq!(faultline_engine::words::unspaced(zh), None, "{zh}");
     };
     for mut lecture in lectures() {
         let lesson = Arc::clone(lecture.lesson());

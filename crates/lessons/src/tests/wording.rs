@@ -1,10 +1,10 @@
 //! The lessons' prose: each part has a sentence of its own, code is marked, and nothing explains the screen.
 
+use faultline_engine::script::{Variation, VariationUse};
+use faultline_kernel::text::Said;
 use faultline_tiers::sweep;
 
-use super::super::*;
-use crate::engine::script::{Variation, VariationUse};
-use crate::text::Said;
+use crate::*;
 
 fn all() -> Vec<Arc<Lesson>> {
     built_in(|_| true)
@@ -95,7 +95,7 @@ fn the_line_before_a_later_run_names_no_setting() {
 fn chinese_uses_the_terms_of_engineers() {
     let odd =
         ["结清", "预选", "中止", "断链", "顾客", "停机", "再次请求", "法定集合", "舞台", "对策"];
-    let (lessons, glossary) = (all(), crate::words::glossary(Lang::Zh));
+    let (lessons, glossary) = (all(), faultline_engine::words::glossary(Lang::Zh));
     let terms = glossary.iter().flat_map(|(name, meaning)| [*name, *meaning]);
     for text in lessons.iter().flat_map(|lesson| lesson.source.lines()).chain(terms) {
         assert!(!odd.iter().any(|word| text.contains(word)), "{text}");
@@ -125,7 +125,7 @@ fn every_goal_has_a_short_nudge_that_names_no_moment() {
             assert!(english != chinese && english.split(' ').count() <= 24, "{}", lesson.id);
             let moments = ["before", "after", "between"];
             assert!(!moments.iter().any(|word| english.contains(word)), "{english}");
-            assert_eq!(crate::words::unspaced(chinese), None);
+            assert_eq!(faultline_engine::words::unspaced(chinese), None);
         }
     }
 }

@@ -1,23 +1,24 @@
 //! Explains a broken law: by the first [pattern](super::patterns) that fits, or else by its faults and its damage.
 
+use faultline_engine::Timeline;
+use faultline_engine::explain::why::causes::{Causes, Tie};
+use faultline_engine::explain::why::{Account, Part};
+use faultline_engine::replay::played_within;
+use faultline_engine::replay::rerun::patience;
+use faultline_engine::words::{Lang, narrate};
+use faultline_kernel::sorted;
+use faultline_protocols::card::Machine;
+use faultline_protocols::commit::event::ACKNOWLEDGES;
+use faultline_protocols::ledger::{Claimed, Law};
+use faultline_protocols::lock::event::GRANTS;
+use faultline_protocols::wallet;
+
 use super::Explanation;
 use super::facts::RunFacts;
 use super::outline::Outline;
 use super::patterns::PATTERNS;
-use crate::engine::replay::played_within;
-use crate::engine::rerun::patience;
-use crate::engine::why::causes::{Causes, Tie};
-use crate::engine::why::{Account, Part};
-use crate::engine::{self, Timeline};
 use crate::faults::RunFault;
 use crate::key_moments::{KeyKind, KeyMoment};
-use crate::ledger::{Claimed, Law};
-use crate::protocols::card::Machine;
-use crate::protocols::commit::event::ACKNOWLEDGES;
-use crate::protocols::lock::event::GRANTS;
-use crate::protocols::wallet;
-use crate::sorted;
-use crate::words::{Lang, narrate};
 
 /// The number of sentences up to which an explanation is filled with steps that its pattern does not need.
 const ENOUGH: usize = 4;
@@ -116,9 +117,10 @@ impl<'a> Damage<'a> {
     /// Plays the run to its end without one of its faults.
     pub(super) fn without(&self, fault: &RunFault) -> Option<Timeline> {
         let run = self.facts.run;
-        let made =
-            engine::RunFault::all(run).into_iter().rfind(|made| made.strikes <= fault.step)?;
-        let list = engine::RunFault::list_without(run, &[made]);
+        let made = faultline_engine::RunFault::all(run)
+            .into_iter()
+            .rfind(|made| made.strikes <= fault.step)?;
+        let list = faultline_engine::RunFault::list_without(run, &[made]);
         Some(played_within(run, &list, run.setup().clone(), patience(self.step)).0)
     }
 

@@ -1,12 +1,13 @@
 //! Queries about a run's messages and steps. A message is identified by its index in the run.
 
-use crate::engine::{Index, MessageLine, Timeline};
+use faultline_engine::words::{Lang, narrate};
+use faultline_engine::{Index, MessageLine, Timeline};
+use faultline_kernel::{Fate, NodeId};
+use faultline_protocols::card::Machine;
+use faultline_protocols::event::Verb;
+use faultline_protocols::simulation::{Event, Sent};
+
 use crate::faults::RunFault;
-use crate::kernel::{Fate, NodeId};
-use crate::protocols::card::Machine;
-use crate::protocols::event::Verb;
-use crate::protocols::simulation::{Event, Sent};
-use crate::words::{Lang, narrate};
 
 /// A run, and the language in which it is explained.
 pub(super) struct RunFacts<'a> {

@@ -7,11 +7,12 @@ mod outline;
 mod patterns;
 mod wording;
 
-use crate::engine::Timeline;
-use crate::engine::why::why;
+use faultline_engine::Timeline;
+use faultline_engine::explain::why::why;
+use faultline_engine::words::Lang;
+use faultline_protocols::ledger::Law;
+
 use crate::key_moments::KeyKind;
-use crate::ledger::Law;
-use crate::words::Lang;
 pub use harmless::{HarmlessInquiry, HarmlessReason};
 
 /// The explanation of how a run ended, in one language.

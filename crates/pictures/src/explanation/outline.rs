@@ -1,10 +1,11 @@
 //! Collects the sentences, steps and messages of an explanation.
 
+use faultline_kernel::sorted;
+
 use super::facts::RunFacts;
 use super::{Explanation, NumberedSentence};
 use crate::faults::RunFault;
 use crate::key_moments::{KeyKind, KeyMoment};
-use crate::sorted;
 
 /// A builder for an [`Explanation`].
 pub(super) struct Outline<'a> {

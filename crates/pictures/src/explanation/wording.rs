@@ -1,15 +1,16 @@
 //! Plain words for a run's messages, faults and steps. A clause has no full stop, so that it can be joined to another.
 
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{narrate, say};
+use faultline_kernel::{Action, NodeId, Span};
+use faultline_protocols::card::Machine;
+use faultline_protocols::ledger::Account;
+use faultline_protocols::simulation::Event;
+use faultline_protocols::wording::Phrase;
+
 use super::facts::RunFacts;
 use crate::faults::RunFault;
-use crate::kernel::{Action, NodeId, Span};
 use crate::key_moments::{KeyKind, KeyMoment};
-use crate::ledger::Account;
-use crate::protocols::card::Machine;
-use crate::protocols::simulation::Event;
-use crate::protocols::wording::Phrase;
-use crate::words::text::fill;
-use crate::words::{narrate, say};
 
 impl RunFacts<'_> {
     pub(super) fn say(&self, en: &'static str, zh: &'static str, values: &[&str]) -> String {

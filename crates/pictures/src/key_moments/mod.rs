@@ -4,14 +4,14 @@
 
 mod wording;
 
-use crate::engine::{Index, Posting, Timeline};
+use faultline_engine::{Index, Posting, Timeline};
+use faultline_kernel::{NodeId, sorted};
+use faultline_protocols::event::Verb;
+use faultline_protocols::ledger::{Claim, Claimed, PaymentId};
+use faultline_protocols::simulation::Event;
+use faultline_protocols::{Role, agree, cache, commit, lock, queue, wallet};
+
 use crate::faults::RunFault;
-use crate::kernel::NodeId;
-use crate::ledger::{Claim, Claimed, PaymentId};
-use crate::protocols::event::Verb;
-use crate::protocols::simulation::Event;
-use crate::protocols::{Role, agree, cache, commit, lock, queue, wallet};
-use crate::sorted;
 
 /// The most key moments of a run.
 const MOST: usize = 8;

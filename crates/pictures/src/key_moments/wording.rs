@@ -1,11 +1,12 @@
 //! The title and the sentence of a key moment.
 
+use faultline_engine::Timeline;
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text, narrate, stage};
+use faultline_kernel::{Action, NodeId};
+
 use super::{KeyKind, KeyMoment, claimants};
-use crate::engine::Timeline;
 use crate::faults::RunFault;
-use crate::kernel::{Action, NodeId};
-use crate::words::text::fill;
-use crate::words::{Lang, Text, narrate, stage};
 
 const RESULT: Text = Text::new("The result: {}.", "结果：{}。");
 const TWO_HOLD: Text =

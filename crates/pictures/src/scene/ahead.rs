@@ -1,19 +1,20 @@
 //! What is still to come: messages in flight and running timers.
 
+use faultline_engine::words::Text;
+use faultline_engine::words::diagram::fill;
+use faultline_engine::{Instruction, Trigger};
+use faultline_kernel::{Action, InFlight, NodeId, Refusal, Span};
+use faultline_protocols::simulation::FlightView;
+
 use super::Plan;
 use super::arrows::{door, route};
 use super::labels::Label;
 use super::route::Route;
 use super::track::duration;
-use crate::engine::{Instruction, Trigger};
-use crate::kernel::{Action, InFlight, NodeId, Refusal, Span};
-use crate::protocols::simulation::FlightView;
-use crate::words::Text;
-use crate::words::diagram::fill;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Flight {
-    /// The message's index in [`Index::messages`](crate::engine::Index::messages).
+    /// The message's index in [`Index::messages`](faultline_engine::Index::messages).
     pub number: u32,
     /// The message's position in its link's queue.
     pub at: InFlight,
@@ -122,7 +123,7 @@ pub(super) fn ahead(plan: &Plan<'_>) -> (Vec<Flight>, Vec<TimerTick>) {
 fn running(plan: &Plan<'_>) -> impl Iterator<Item = TimerTick> {
     let world = &plan.world;
     plan.nodes().flat_map(move |node| {
-        let up = world.health(node) == Some(crate::protocols::simulation::Health::Up);
+        let up = world.health(node) == Some(faultline_protocols::simulation::Health::Up);
         world.timers(node).into_iter().map(move |timer| {
             let left = duration(timer.remaining);
             let title = plan.words.phrase(&timer.title);

@@ -1,17 +1,18 @@
 //! Messages that have arrived or were lost.
 
+use faultline_engine::words::Text;
+use faultline_engine::words::diagram::fill;
+use faultline_engine::{Index, MessageLine};
+use faultline_kernel::{Action, Fate, NodeId, Span};
+
 use super::Plan;
 use super::labels::Label;
 use super::lettering::Rank;
 use super::route::Route;
-use crate::engine::{Index, MessageLine};
-use crate::kernel::{Action, Fate, NodeId, Span};
-use crate::words::Text;
-use crate::words::diagram::fill;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Arrow {
-    /// The message's index in [`Index::messages`](crate::engine::Index::messages).
+    /// The message's index in [`Index::messages`](faultline_engine::Index::messages).
     pub number: u32,
     pub from: NodeId,
     pub to: NodeId,

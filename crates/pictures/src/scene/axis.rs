@@ -1,11 +1,12 @@
 //! The time axis, with the flags of broken laws.
 
+use faultline_engine::words::diagram::fill;
+use faultline_kernel::Span;
+use faultline_protocols::ledger::Law;
+
 use super::labels::{Face, LINE, Label, Placer, Rect, width};
 use super::track::{LONG, clock, duration, is_busy};
 use super::{KeyBadge, Plan};
-use crate::kernel::Span;
-use crate::ledger::Law;
-use crate::words::diagram::fill;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tick {

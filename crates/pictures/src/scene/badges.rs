@@ -1,10 +1,11 @@
 //! The row of key moments above the lanes.
 
+use faultline_kernel::sorted;
+
 use super::labels::{Face, Label, Placer, Rect, width};
 use super::{Items, Plan, Point};
 use crate::explanation::NumberedSentence;
 use crate::key_moments::{KeyKind, KeyMoment};
-use crate::sorted;
 
 /// The width reserved for a key moment's number.
 const DISC: f64 = 21.0;

@@ -1,15 +1,16 @@
 //! Bars: the claims of nodes. Who holds the lock according to its service, and who believes they hold it?
 //! Many lessons are about the difference.
 
+use faultline_engine::News;
+use faultline_engine::words::Text;
+use faultline_engine::words::diagram::fill;
+use faultline_kernel::NodeId;
+use faultline_protocols::dialect::Dialect;
+use faultline_protocols::ledger::PaymentId;
+
 use super::Plan;
 use super::claims::{ClaimStatus, Content, Contradiction, contents};
 use super::labels::{Label, Rect};
-use crate::engine::News;
-use crate::kernel::NodeId;
-use crate::ledger::PaymentId;
-use crate::protocols::dialect::Dialect;
-use crate::words::Text;
-use crate::words::diagram::fill;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum BarKind {

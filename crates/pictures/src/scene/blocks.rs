@@ -2,15 +2,16 @@
 
 use std::borrow::Cow;
 
+use faultline_engine::By;
+use faultline_engine::run::partition::Cut;
+use faultline_engine::words::Text;
+use faultline_engine::words::text::{fill, labelled};
+use faultline_kernel::{Action, Fate, NodeId, Span};
+
 use super::Plan;
 use super::labels::{Label, Rect};
 use super::repeats::Repeat;
-use crate::engine::By;
-use crate::engine::partition::Cut;
 use crate::faults::RunFault;
-use crate::kernel::{Action, Fate, NodeId, Span};
-use crate::words::Text;
-use crate::words::text::{fill, labelled};
 
 const FOR: Text = Text::new("{} for {}", "{} {}");
 const SO_FAR: Text = Text::new("{}, {} so far", "{}，已 {}");

@@ -1,9 +1,10 @@
 //! Ranks arrows by their effects: pings that change nothing are faded, and answers that cause waste stand out.
 
+use faultline_kernel::Fate;
+use faultline_protocols::waste::Waste;
+
 use super::repeats::is_smooth;
 use super::{Arrow, Plan, Rank};
-use crate::kernel::Fate;
-use crate::protocols::waste::Waste;
 
 /// Adjusts the ranks that arrows inherit from their steps. Arrows of key moments or in focus are left unchanged.
 #[inline(never)]

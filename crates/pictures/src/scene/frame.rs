@@ -1,10 +1,11 @@
 //! The dimensions of the drawing, in pixels.
 
+use faultline_engine::Timeline;
+use faultline_engine::words::Lang;
+use faultline_kernel::NodeId;
+use faultline_protocols::Role;
+
 use super::labels::{self, Face, Rect};
-use crate::engine::Timeline;
-use crate::kernel::NodeId;
-use crate::protocols::Role;
-use crate::words::Lang;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Viewport {

@@ -1,14 +1,15 @@
 //! Lanes: the nodes, their state now, and when they were down or paused.
 
+use faultline_engine::Timeline;
+use faultline_engine::words::diagram::{diagram, fill};
+use faultline_engine::words::{Lang, Text};
+use faultline_kernel::{NodeId, Rate};
+use faultline_protocols::card::Machine;
+use faultline_protocols::simulation::Health;
+
 use super::digits::decimal;
 use super::labels::{Face, Rect, shorten, width};
 use super::{BlockKind, LaneBlock, Plan};
-use crate::engine::Timeline;
-use crate::kernel::{NodeId, Rate};
-use crate::protocols::card::Machine;
-use crate::protocols::simulation::Health;
-use crate::words::diagram::{diagram, fill};
-use crate::words::{Lang, Text};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Lane {

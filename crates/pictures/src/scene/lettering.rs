@@ -1,13 +1,14 @@
 //! Places the texts among the lanes: faults and damage, then states, requests, and replies. A text without a free place
 //! is left out.
 
+use faultline_kernel::sorted;
+
 use super::labels::{Face, Rect};
 use super::space::Space;
 use super::{
     Arrow, Bar, BarKind, BlockKind, Flight, KeyBadge, LaneBlock, Mark, MarkKind, Plan, TimerTick,
 };
 use crate::key_moments::KeyKind;
-use crate::sorted;
 
 /// The lane height below which lanes count as close together.
 const CLOSE: f64 = 42.0;

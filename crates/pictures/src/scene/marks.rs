@@ -1,17 +1,18 @@
 //! Marks: what a step did at a node.
 
+use faultline_engine::By;
+use faultline_engine::run::partition::{self, Partition};
+use faultline_engine::words::diagram::fill;
+use faultline_engine::words::{Text, stage};
+use faultline_kernel::{Action, InFlight, Jump, NodeId, Span};
+use faultline_protocols::Role;
+use faultline_protocols::card::Machine;
+use faultline_protocols::simulation::{Event, StepRecord};
+
 use super::labels::Label;
 use super::lanes::factor;
 use super::track::duration;
 use super::{Arrow, Flight, Plan, Rank};
-use crate::engine::By;
-use crate::engine::partition::{self, Partition};
-use crate::kernel::{Action, InFlight, Jump, NodeId, Span};
-use crate::protocols::Role;
-use crate::protocols::card::Machine;
-use crate::protocols::simulation::{Event, StepRecord};
-use crate::words::diagram::fill;
-use crate::words::{Text, stage};
 
 const LOST: Text = Text::new("lost", "丢失");
 

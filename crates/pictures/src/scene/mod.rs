@@ -61,11 +61,12 @@ pub use track::{Ahead, Track, duration, moment};
 #[doc(hidden)]
 pub use track::{Zoom, clock};
 
-use crate::engine::Timeline;
+use faultline_engine::Timeline;
+use faultline_engine::words::diagram::fill;
+use faultline_kernel::NodeId;
+use faultline_protocols::simulation::Simulation;
+
 use crate::explanation::Explanation;
-use crate::kernel::NodeId;
-use crate::protocols::simulation::Simulation;
-use crate::words::diagram::fill;
 use frame::Rows;
 use lettering::Items;
 use plan::Plan;

@@ -1,12 +1,12 @@
 //! Chooses the lanes, their order and their heights. The order follows from the setup, so all pictures of a run share it.
 
+use faultline_engine::Timeline;
+use faultline_kernel::{NodeId, sorted};
+use faultline_protocols::Role;
+use faultline_protocols::card::Machine;
+use faultline_protocols::simulation::Simulation;
+
 use super::frame::Rows;
-use crate::engine::Timeline;
-use crate::kernel::NodeId;
-use crate::protocols::Role;
-use crate::protocols::card::Machine;
-use crate::protocols::simulation::Simulation;
-use crate::sorted;
 
 /// The number of initial messages that count as traffic. The limit keeps lane heights stable while a run grows.
 const FIRST_MESSAGES: usize = 400;

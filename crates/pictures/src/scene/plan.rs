@@ -2,18 +2,19 @@
 
 use std::rc::Rc;
 
+use faultline_engine::words::Ui;
+use faultline_engine::words::diagram::{DiagramWords, diagram};
+use faultline_engine::{Index, MessageLine, Timeline};
+use faultline_kernel::{NodeId, Span};
+use faultline_protocols::card::Machine;
+use faultline_protocols::simulation::{Simulation, StepRecord};
+use faultline_protocols::wording::Phrase;
+
 use super::causes::Causes;
 use super::labels::Rect;
 use super::{Ahead, Focus, Frame, GREY, Rank, Sight, Track, claims, clock, duration, palette};
-use crate::engine::{Index, MessageLine, Timeline};
 use crate::explanation::Explanation;
-use crate::kernel::{NodeId, Span};
 use crate::key_moments::KeyMoment;
-use crate::protocols::card::Machine;
-use crate::protocols::simulation::{Simulation, StepRecord};
-use crate::protocols::wording::Phrase;
-use crate::words::Ui;
-use crate::words::diagram::{DiagramWords, diagram};
 
 pub(super) struct Plan<'a> {
     pub(super) timeline: &'a Timeline,

@@ -1,15 +1,16 @@
 //! The bars for what nodes have booked: a charge, a transfer, a deposit in the log.
 //! Between two changes, a lane has one cell, which shows the payments that were booked too often, or else all payments.
 
+use faultline_engine::Posting;
+use faultline_engine::words::Text;
+use faultline_engine::words::diagram::fill;
+use faultline_engine::words::narrate::request_name;
+use faultline_kernel::NodeId;
+use faultline_protocols::Role;
+use faultline_protocols::ledger::{Claim, Claimed};
+
 use super::Plan;
 use super::bars::{Bar, BarKind};
-use crate::engine::Posting;
-use crate::kernel::NodeId;
-use crate::ledger::{Claim, Claimed};
-use crate::protocols::Role;
-use crate::words::Text;
-use crate::words::diagram::fill;
-use crate::words::narrate::request_name;
 
 /// The gap between two cells.
 const GAP: f64 = 2.0;

@@ -4,8 +4,8 @@
 //! is a repeat if it changes nothing, and each of its messages matches an earlier message since the
 //! last fault. A heartbeat that arrives and changes nothing is a repeat even the first time.
 
-use crate::engine::{Index, News};
-use crate::kernel::{Fate, NodeId, Span};
+use faultline_engine::{Index, News};
+use faultline_kernel::{Fate, NodeId, Span};
 
 /// The number of steps above which repeats are not detected, and a run is folded by its news alone.
 pub(super) const LONG_RUN: usize = 2_000;

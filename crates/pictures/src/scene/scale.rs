@@ -1,11 +1,11 @@
 //! One time axis for several runs: the same moment has the same place in each.
 
+use faultline_engine::{Index, Timeline};
+use faultline_kernel::{Span, sorted};
+
 use super::frame::Frame;
 use super::story::{Focus, Story};
 use super::track::{LONG, Track, Zoom};
-use crate::engine::{Index, Timeline};
-use crate::kernel::Span;
-use crate::sorted;
 
 /// A step's time, and the number of earlier steps at that time.
 type Instant = (Span, usize);
@@ -89,14 +89,16 @@ fn instant(index: &Index, step: usize) -> Instant {
 
 #[cfg(test)]
 mod tests {
+    use faultline_engine::Script;
+
     use super::*;
-    use crate::engine::Script;
 
     fn run(fencing: &str) -> Timeline {
-        let script = crate::scripts::find("the-lock-that-expired").expect("a script").text;
+        let script =
+            faultline_lessons::scripts::find("the-lock-that-expired").expect("a script").text;
         let script = script.replace("set fencing off", &format!("set fencing {fencing}"));
         let mut run = Script::parse(&script).expect("it can be read").play().timeline;
-        let _ = run.play(crate::engine::Until::Quiet);
+        let _ = run.play(faultline_engine::Until::Quiet);
         run
     }
 

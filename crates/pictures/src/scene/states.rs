@@ -1,17 +1,18 @@
 //! State that the index lacks, read from the worlds of the drawn steps: row locks and their
 //! waiters, the phases of a bank in doubt, the bars that cards declare, and changes of balances.
 
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Text, narrate, stage};
+use faultline_kernel::NodeId;
+use faultline_protocols::card::{Card, Item, LockState, Machine, Stamp, StateBar};
+use faultline_protocols::ledger::{Account, Cents, Claimed};
+use faultline_protocols::simulation::Simulation;
+use faultline_protocols::waste::Waste;
+use faultline_protocols::wording::Phrase;
+
 use super::Plan;
 use super::bars::{Bar, BarKind};
 use super::repeats::LONG_RUN;
-use crate::kernel::NodeId;
-use crate::ledger::{Account, Cents, Claimed};
-use crate::protocols::card::{Card, Item, LockState, Machine, Stamp, StateBar};
-use crate::protocols::simulation::Simulation;
-use crate::protocols::waste::Waste;
-use crate::protocols::wording::Phrase;
-use crate::words::text::fill;
-use crate::words::{Text, narrate, stage};
 
 const LOCKS: [Text; 3] = [
     Text::new("holds the lock on {}", "持有 {} 的锁"),

@@ -4,16 +4,17 @@
 //! The choice does not depend on the playhead, so nothing moves while the user scrubs.
 //!
 //! Repeats are always folded, and other steps only when there is no room. The steps of a lesson's
-//! part or of “Why?” are chosen first, then news (`engine::news`): steps that change the score,
+//! part or of “Why?” are chosen first, then news (`run::news`): steps that change the score,
 //! break a law, are a fault, or refuse a request.
 
 use std::ops::Range;
 
+use faultline_engine::{Index, News, Timeline};
+use faultline_kernel::sorted;
+
 use super::repeats::{LONG_RUN, Repeats};
-use crate::engine::{Index, News, Timeline};
 use crate::faults::RunFault;
 use crate::key_moments::KeyMoment;
-use crate::sorted;
 
 /// The steps that the page is talking about. They get room and labels first.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -1,14 +1,14 @@
 //! The strip: a low timeline without lanes. Faults and damage stand on one rail, with their names above and below it.
 
+use faultline_engine::News;
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Text, stage};
+use faultline_kernel::{Action, sorted};
+
 use super::labels::{Face, LINE, Label, Rect, width};
 use super::track::duration;
 use super::{Flag, Mark, MarkKind, Plan};
-use crate::engine::News;
 use crate::faults::RunFault;
-use crate::kernel::Action;
-use crate::sorted;
-use crate::words::text::{fill, labelled};
-use crate::words::{Text, stage};
 
 const LOST: Text = Text::new("message lost", "消息丢失");
 const DELAYED: Text = Text::new("delay {}", "延迟 {}");

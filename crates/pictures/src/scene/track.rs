@@ -3,12 +3,13 @@
 //! Time is not to scale. Up to the last step that is drawn, each step has the width that it needs, and zooming stretches
 //! all alike. Beyond it the axis is logarithmic: the next ten milliseconds matter as much as the next ten seconds.
 
+use faultline_engine::Index;
+use faultline_engine::words::{Lang, Ui, narrate};
+use faultline_kernel::Span;
+
 use super::digits::decimal;
 use super::repeats::Repeats;
 use super::story::{Focus, Story};
-use crate::engine::Index;
-use crate::kernel::Span;
-use crate::words::{Lang, Ui, narrate};
 
 /// The shortest wait that is drawn with a break.
 pub(super) const LONG: Span = Span::ms(500);

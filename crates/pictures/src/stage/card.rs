@@ -1,21 +1,22 @@
 //! Draws a machine's card: head, memory and disk.
 //! A paused card looks frozen; a crashed card is dark except for its disk.
 
+use faultline_engine::words::narrate::phrase;
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text, stage as words};
+use faultline_kernel::{NodeId, Rate, Span};
+use faultline_protocols::card::{Item, Machine};
+use faultline_protocols::simulation::Health;
+
 use super::content::Piece;
 use super::items::{self, Column};
 use super::layout::{CardAreas, Layout};
 use super::pen::{FAULT, Figure, INHERITED, Pen, Shape, WRONG, bold, countdown, plain};
 use super::state::NodeState;
 use super::{Icon, StageNeeds, StageState, damage};
-use crate::kernel::{NodeId, Rate, Span};
-use crate::protocols::card::{Item, Machine};
-use crate::protocols::simulation::Health;
 use crate::scene::digits::decimal;
 use crate::scene::labels::Rect;
 use crate::scene::{GREY, duration};
-use crate::words::narrate::phrase;
-use crate::words::text::fill;
-use crate::words::{Lang, Text, stage as words};
 
 const EMPTY_DISK: Text = Text::new("empty disk", "磁盘为空");
 const CORNER: f64 = 13.0;

@@ -2,6 +2,13 @@
 
 use std::cmp::Reverse;
 
+use faultline_engine::Timeline;
+use faultline_engine::words::Lang;
+use faultline_engine::words::narrate::phrase;
+use faultline_kernel::{NodeId, Span, sorted};
+use faultline_protocols::card::Item;
+use faultline_protocols::simulation::Health;
+
 use super::content::Piece;
 use super::damage::OVERHANG;
 use super::items::Column;
@@ -10,13 +17,6 @@ use super::pen::Pen;
 use super::{
     CardDrawing, Delivery, Figure, Icon, Layout, Point, Shape, StageNeeds, StageState, Wire,
 };
-use crate::engine::Timeline;
-use crate::kernel::{NodeId, Span};
-use crate::protocols::card::Item;
-use crate::protocols::simulation::Health;
-use crate::sorted;
-use crate::words::Lang;
-use crate::words::narrate::phrase;
 
 /// The number of characters in one line of a damage label.
 const ONE_LINE: usize = 18;

@@ -1,13 +1,13 @@
 //! The content of a card: the protocol's items, and what is derived by comparing all cards and claims.
 
+use faultline_engine::words::{Text, stage as words};
+use faultline_kernel::NodeId;
+use faultline_protocols::card::{Backing, Card, Item, LockRecord, LockState};
+use faultline_protocols::ledger::{Cents, PaymentId};
+use faultline_protocols::wording::Phrase;
+
 use super::{Icon, StageNeeds};
-use crate::kernel::NodeId;
-use crate::ledger::{Cents, PaymentId};
-use crate::protocols::card::{Backing, Card, Item, LockRecord, LockState};
-use crate::protocols::wording::Phrase;
 use crate::scene::claims::{ClaimStatus, Content, Contradiction};
-use crate::words::Text;
-use crate::words::stage as words;
 
 /// The most items shown in a memory or on a disk. One line gives the number of hidden items.
 const MOST_ITEMS: usize = 8;

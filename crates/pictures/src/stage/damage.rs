@@ -2,15 +2,16 @@
 //!
 //! A label uses free space on its card, or hangs below the card.
 
+use faultline_engine::Timeline;
+use faultline_engine::words::Text;
+use faultline_kernel::NodeId;
+use faultline_protocols::card::Machine;
+use faultline_protocols::ledger::Claimed;
+use faultline_protocols::wording::Phrase;
+
 use super::Icon;
 use super::pen::{Pen, bold};
-use crate::engine::Timeline;
-use crate::kernel::NodeId;
-use crate::ledger::Claimed;
-use crate::protocols::card::Machine;
-use crate::protocols::wording::Phrase;
 use crate::scene::labels::Rect;
-use crate::words::Text;
 
 const OLD_LEADER: Text = Text::new("answered as old leader", "旧领导者曾应答");
 

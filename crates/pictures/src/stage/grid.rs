@@ -1,18 +1,19 @@
 //! The replicas' logs in one grid: a row for each replica, and a column for each index. Long logs show their ends.
 
+use faultline_engine::Timeline;
+use faultline_engine::words::narrate::phrase;
+use faultline_engine::words::{Text, stage as words};
+use faultline_kernel::{Action, NodeId};
+use faultline_protocols::card::{Cell, Item};
+use faultline_protocols::wording::Phrase;
+
 use super::content::Piece;
 use super::items::Column;
 use super::needs::Cast;
 use super::pen::{FAULT, INHERITED, Pen, Point, Shape, WRONG, around, bold, plain};
 use super::{Icon, Layout, StageNeeds, StageState, log};
-use crate::engine::Timeline;
-use crate::kernel::{Action, NodeId};
-use crate::protocols::card::{Cell, Item};
-use crate::protocols::wording::Phrase;
 use crate::scene::GREY;
 use crate::scene::labels::Rect;
-use crate::words::narrate::phrase;
-use crate::words::{Text, stage as words};
 
 const TITLE: Text = Text::new("Logs", "日志");
 const LEGEND: Text = Text::new("filled: known committed", "实心：已知提交");

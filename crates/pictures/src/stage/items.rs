@@ -1,16 +1,17 @@
 //! Draws the pieces of a memory or a disk, one below the other. `StageNeeds` measures the pieces by drawing them.
 
+use faultline_engine::words::narrate::phrase;
+use faultline_engine::words::stage as words;
+use faultline_kernel::{NodeId, Span};
+use faultline_protocols::card::{Item, Slip, Stamp, Tally};
+use faultline_protocols::damage::Subject;
+use faultline_protocols::wording::Phrase;
+
 use super::content::Piece;
 use super::pen::{FAULT, Font, INHERITED, Pen, Point, WRONG, bold, countdown, plain};
 use super::{Icon, StageNeeds};
-use crate::kernel::{NodeId, Span};
-use crate::protocols::card::{Item, Slip, Stamp, Tally};
-use crate::protocols::damage::Subject;
-use crate::protocols::wording::Phrase;
 use crate::scene::GREY;
 use crate::scene::labels::Rect;
-use crate::words::narrate::phrase;
-use crate::words::stage as words;
 
 /// The height of a text's first line. Each further line adds `NEXT_LINE`.
 pub(super) const LINE: f64 = 21.0;

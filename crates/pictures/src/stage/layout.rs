@@ -4,11 +4,12 @@
 //! The tiers and their direction are chosen once for a width of the stage, and stay the same across questions, faults
 //! and cures: see [`Layout::rearranged`]. A cluster has a [ring](super::ring) instead of tiers.
 
+use faultline_kernel::NodeId;
+
 use super::needs::{Cast, WIDTHS};
 use super::pen::Point;
 use super::tiers::Tiers;
 use super::wire::Wire;
-use crate::kernel::NodeId;
 use crate::scene::labels::Rect;
 
 /// Indices into [`WIDTHS`].

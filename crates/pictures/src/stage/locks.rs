@@ -1,13 +1,14 @@
 //! Draws a lock: its holder, the ring of its lease, and who waits for it.
 
+use faultline_engine::words::{Text, stage as words};
+use faultline_protocols::card::{LockRecord, LockState, RecordKind};
+use faultline_protocols::wording::Phrase;
+
 use super::Icon;
 use super::items::{Column, GAP, LINE};
 use super::pen::{Point, bold, countdown, plain};
-use crate::protocols::card::{LockRecord, LockState, RecordKind};
-use crate::protocols::wording::Phrase;
 use crate::scene::GREY;
 use crate::scene::labels::Rect;
-use crate::words::{Text, stage as words};
 
 impl Column<'_> {
     /// Draws a lock, and returns its height.

@@ -1,11 +1,12 @@
 //! Draws a log: a cell for each entry, in the colour of its term. A cell is hollow until the node knows that the entry
 //! is committed. A single server has its log on its card; replicas' logs are in the [grid](super::grid).
 
+use faultline_engine::words::stage as words;
+use faultline_protocols::card::Cell;
+
 use super::items::{Column, GAP, LINE};
 use super::pen::{WRONG, bold, plain};
-use crate::protocols::card::Cell;
 use crate::scene::labels::Rect;
-use crate::words::stage as words;
 
 /// The most cells on a card. A longer log shows only its last entries.
 pub(super) const MOST_CELLS: usize = 5;

@@ -2,18 +2,19 @@
 //!
 //! An envelope's position depends on its state, not on time: no scale fits both a millisecond and a minute on one wire.
 
+use faultline_engine::Timeline;
+use faultline_engine::words::narrate::phrase;
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, stage as words};
+use faultline_kernel::{Fate, InFlight, Span};
+use faultline_protocols::card::Machine;
+use faultline_protocols::simulation::Health;
+use faultline_protocols::wording::Phrase;
+
 use super::pen::{FAULT, Font, Pen, Point, Shape, around, bold, countdown, plain, shared};
 use super::{Icon, Layout, StageNeeds, StageState};
-use crate::engine::Timeline;
-use crate::kernel::{Fate, InFlight, Span};
-use crate::protocols::card::Machine;
-use crate::protocols::simulation::Health;
-use crate::protocols::wording::Phrase;
 use crate::scene::GREY;
 use crate::scene::labels::Rect;
-use crate::words::narrate::phrase;
-use crate::words::text::fill;
-use crate::words::{Lang, stage as words};
 
 const HEIGHT: f64 = 25.0;
 const SMALL: f64 = 19.0;
@@ -44,7 +45,7 @@ pub enum Delivery {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Envelope {
-    /// The message's index in [`Index::messages`](crate::engine::Index::messages).
+    /// The message's index in [`Index::messages`](faultline_engine::Index::messages).
     pub number: u32,
     pub at: InFlight,
     pub delivery: Delivery,

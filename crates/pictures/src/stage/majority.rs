@@ -1,18 +1,18 @@
 //! Majorities: an outline around the voters that back the same thing, once they are more than half.
 
-use super::content;
+use faultline_engine::Timeline;
+use faultline_engine::words::Text;
+use faultline_engine::words::narrate::phrase;
+use faultline_kernel::NodeId;
+use faultline_protocols::card::{Backing, Card, Machine};
+use faultline_protocols::descriptor::Formation;
+use faultline_protocols::ledger::Claimed;
+use faultline_protocols::quorum::Count;
+use faultline_protocols::wording::Phrase;
+
 use super::pen::{Pen, Point, Shape, around, bold};
-use super::{Layout, StageNeeds};
-use crate::engine::Timeline;
-use crate::kernel::NodeId;
-use crate::ledger::Claimed;
-use crate::protocols::card::{Backing, Card, Machine};
-use crate::protocols::descriptor::Formation;
-use crate::protocols::quorum::Count;
-use crate::protocols::wording::Phrase;
+use super::{Layout, StageNeeds, content};
 use crate::scene::labels::Rect;
-use crate::words::Text;
-use crate::words::narrate::phrase;
 
 const LABEL: Text = Text::new("majority {}/{}: {}", "多数派 {}/{}：{}");
 const UNHEARD: Text = Text::new("{} ({} on the way)", "{}（{} 个答复在途）");
@@ -94,7 +94,7 @@ impl Majority {
         survey: &StageNeeds,
     ) -> Majority {
         // Sort the winner last, since the label goes next to the last member that has room.
-        crate::sorted::sort_by_key(&mut members, |member| *member == winner);
+        faultline_kernel::sorted::sort_by_key(&mut members, |member| *member == winner);
         Majority { members, label: phrase(survey.lang, label), colour: survey.colour(winner) }
     }
 }

@@ -1,10 +1,11 @@
 //! Draws money as numbers and coins: an amount in a line, a cached copy, and a large wallet.
 
+use faultline_engine::words::stage as words;
+use faultline_protocols::ledger::Cents;
+use faultline_protocols::wording::Phrase;
+
 use super::items::{Column, LINE};
 use super::pen::{WRONG, around, bold, plain};
-use crate::ledger::Cents;
-use crate::protocols::wording::Phrase;
-use crate::words::stage as words;
 
 /// The most coins beside an amount. `MOST_IN_WALLET` is the limit for a wallet's row of coins.
 const MOST_COINS: i64 = 10;

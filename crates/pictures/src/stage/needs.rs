@@ -3,23 +3,24 @@
 //! The measured sizes never shrink, so cards keep their positions while a run plays or rewinds.
 //! Only a new fault, or a run beyond [`MOST_STEPS`], can make a card grow.
 
+use faultline_engine::words::Lang;
+use faultline_engine::{By, Index, Timeline, Until};
+use faultline_kernel::{Action, NodeId, Span};
+use faultline_lessons::listings::Tracker;
+use faultline_protocols::card::{Card, Item, Machine};
+use faultline_protocols::descriptor::Formation;
+use faultline_protocols::ledger::Cents;
+use faultline_protocols::simulation::{Health, Simulation};
+use faultline_protocols::wording::Phrase;
+
 use super::content::{self, Piece};
 use super::grid::Row;
 use super::items::Column;
 use super::log::MOST_CELLS;
 use super::pen::Pen;
 use super::special_items::SHARDS;
-use crate::engine::{By, Index, Timeline, Until};
-use crate::kernel::{Action, NodeId, Span};
-use crate::ledger::Cents;
-use crate::listings::Tracker;
-use crate::protocols::card::{Card, Item, Machine};
-use crate::protocols::descriptor::Formation;
-use crate::protocols::simulation::{Health, Simulation};
-use crate::protocols::wording::Phrase;
 use crate::scene::claims::{Content, contents, is_served};
 use crate::scene::palette;
-use crate::words::Lang;
 
 /// The widths that a card's content can have. The survey measures it at each.
 pub(super) const WIDTHS: [f64; 8] = [70.0, 88.0, 118.0, 150.0, 182.0, 226.0, 300.0, 430.0];

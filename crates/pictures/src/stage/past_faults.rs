@@ -1,14 +1,15 @@
 //! Faults that are over. Worlds do not remember them, so they are read from the run.
 
+use faultline_engine::Timeline;
+use faultline_engine::run::partition::{Cut, Partition};
+use faultline_engine::words::{Text, stage as words};
+use faultline_kernel::{Action, NodeId};
+use faultline_protocols::card::{Item, Machine};
+use faultline_protocols::simulation::Health;
+use faultline_protocols::wording::Phrase;
+
 use super::pen::{FAULT, Pen, Shape};
 use super::{Icon, Layout, Wall};
-use crate::engine::Timeline;
-use crate::engine::partition::{Cut, Partition};
-use crate::kernel::{Action, NodeId};
-use crate::protocols::card::{Item, Machine};
-use crate::protocols::simulation::Health;
-use crate::protocols::wording::Phrase;
-use crate::words::{Text, stage as words};
 
 const FORGOT: Text = Text::new("forgot: {} {}", "忘了：{} {}");
 /// The number of steps for which a card tells what a crash made it forget.

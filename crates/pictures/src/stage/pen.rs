@@ -1,7 +1,8 @@
 //! Shapes, and a pen that collects them. static/stage.css paints them by their classes.
 
+use faultline_kernel::Span;
+
 use super::Icon;
-use crate::kernel::Span;
 pub use crate::scene::Point;
 use crate::scene::digits::{decimal, tenths};
 use crate::scene::duration;

@@ -1,10 +1,11 @@
 //! Keeps a node's latest remarks on its card, so that a cause is still there when the damage shows.
 
+use faultline_engine::Index;
+use faultline_kernel::NodeId;
+use faultline_protocols::card::Slip;
+use faultline_protocols::simulation::Health;
+
 use super::content::Piece;
-use crate::engine::Index;
-use crate::kernel::NodeId;
-use crate::protocols::card::Slip;
-use crate::protocols::simulation::Health;
 
 /// The most remarks on a card.
 const MOST: usize = 2;

@@ -3,16 +3,16 @@
 
 use std::f64::consts::TAU;
 
+use faultline_kernel::{NodeId, sorted};
+use faultline_protocols::card::Machine;
+use faultline_protocols::descriptor::Formation;
+
 use super::grid;
 use super::layout::{AMPLE_ZOOM, CardAreas, Layout, most, turned, zoom_within};
 use super::needs::Cast;
 use super::pen::Point;
 use super::wire::Wire;
-use crate::kernel::NodeId;
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::Formation;
 use crate::scene::labels::Rect;
-use crate::sorted;
 
 /// The number of ways to put the parts together: see [`arranged`].
 const SHAPES: usize = 4;

@@ -2,15 +2,16 @@
 
 use std::f64::consts::TAU;
 
+use faultline_engine::words::Text;
+use faultline_protocols::HashRing;
+use faultline_protocols::card::{PlanStep, Slip, Stamp};
+use faultline_protocols::wording::Phrase;
+
 use super::Icon;
 use super::items::{Column, GAP, LINE, initial};
 use super::pen::{FAULT, Figure, INHERITED, Point, around, bold, coordinates, plain};
-use crate::protocols::HashRing;
-use crate::protocols::card::{PlanStep, Slip, Stamp};
-use crate::protocols::wording::Phrase;
 use crate::scene::GREY;
 use crate::scene::labels::Rect;
-use crate::words::Text;
 
 /// The colours of a hash ring's nodes. The two application servers use `of-1` and `of-2`.
 pub(super) const SHARDS: [&str; 3] = ["of-3", "of-4", "of-5"];

@@ -1,5 +1,14 @@
 //! Everything that the stage shows after one step, without positions.
 
+use faultline_engine::Timeline;
+use faultline_engine::run::partition::{Cut, Partition};
+use faultline_engine::run::slow::Slow;
+use faultline_kernel::{Action, Jump, NodeId, Rate, Span};
+use faultline_protocols::card::{Card, Item, Machine};
+use faultline_protocols::damage::Mark;
+use faultline_protocols::simulation::{Health, TimerView};
+use faultline_protocols::wording::Phrase;
+
 use super::content::{self, Locking, Piece, Wait};
 use super::grid::Row;
 use super::mail::{self, Envelope};
@@ -8,14 +17,6 @@ use super::needs::{StageNeeds, cards, claims};
 use super::past_faults::Past;
 use super::pen::{DANGER, WRONG};
 use super::{Layout, Wall, damage};
-use crate::engine::Timeline;
-use crate::engine::partition::{Cut, Partition};
-use crate::engine::slow::Slow;
-use crate::kernel::{Action, Jump, NodeId, Rate, Span};
-use crate::protocols::card::{Card, Item, Machine};
-use crate::protocols::damage::Mark;
-use crate::protocols::simulation::{Health, TimerView};
-use crate::protocols::wording::Phrase;
 use crate::scene::claims::ClaimStatus;
 use crate::scene::labels::Rect;
 

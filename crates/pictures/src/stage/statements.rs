@@ -1,18 +1,19 @@
 //! A server that runs SQL: what it believes, the statement that it is at, and the button that runs it.
 
+use faultline_engine::Timeline;
+use faultline_engine::words::narrate::phrase;
+use faultline_engine::words::{Text, stage as words};
+use faultline_kernel::NodeId;
+use faultline_lessons::listings::{Reading, Tracker};
+use faultline_protocols::card::{Card, Code, Item, Progress};
+use faultline_protocols::simulation::Health;
+
 use super::content::Piece;
 use super::items::{Column, GAP};
 use super::layout::{CardAreas, Layout};
 use super::pen::{Font, Pen, Shape, bold, plain};
 use super::{Icon, StageNeeds, StageState};
-use crate::engine::Timeline;
-use crate::kernel::NodeId;
-use crate::listings::{Reading, Tracker};
-use crate::protocols::card::{Card, Code, Item, Progress};
-use crate::protocols::simulation::Health;
 use crate::scene::labels::Rect;
-use crate::words::narrate::phrase;
-use crate::words::{Text, stage as words};
 
 /// The height of a statement, and of its button.
 const HEIGHT: f64 = 32.0;

@@ -1,11 +1,12 @@
 //! Draws a table with what each transaction has written or sees.
 
+use faultline_engine::words::stage as words;
+use faultline_protocols::card::{Table, TableRow};
+
 use super::Icon;
 use super::items::Column;
 use super::pen::{Font, INHERITED, bold, plain};
-use crate::protocols::card::{Table, TableRow};
 use crate::scene::labels::Rect;
-use crate::words::stage as words;
 
 const ROW: f64 = 17.0;
 const MOST_ROWS: usize = 8;

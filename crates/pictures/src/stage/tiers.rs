@@ -1,9 +1,10 @@
 //! Sorts machines into tiers by their distance from the customer, so that wires only join neighbouring tiers.
 
+use faultline_kernel::NodeId;
+use faultline_protocols::card::Machine;
+use faultline_protocols::descriptor::Formation;
+
 use super::needs::Cast;
-use crate::kernel::NodeId;
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::Formation;
 
 pub(super) type Tiers = Vec<Vec<NodeId>>;
 

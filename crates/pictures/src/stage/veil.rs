@@ -1,10 +1,11 @@
 //! A moment as one machine knows it.
 
+use faultline_engine::Timeline;
+use faultline_kernel::{Fate, NodeId, Span};
+
 use super::content::Piece;
 use super::past_faults::Past;
 use super::{Delivery, StageState};
-use crate::engine::Timeline;
-use crate::kernel::{Fate, NodeId, Span};
 
 impl StageState {
     /// Removes what the node `own` cannot know: faults, damage, and the messages that have not reached it.

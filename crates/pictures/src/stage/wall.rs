@@ -1,13 +1,13 @@
 //! Walls: a partition is one line between its two groups, in place of scissors on every wire.
 
+use faultline_engine::run::partition::Partition;
+use faultline_kernel::{NodeId, sorted};
+use faultline_protocols::card::Machine;
+
 use super::layout::Layout;
 use super::pen::{FAULT, Figure, Pen, Point, Shape, coordinates};
 use super::wire::Wire;
-use crate::engine::partition::Partition;
-use crate::kernel::NodeId;
-use crate::protocols::card::Machine;
 use crate::scene::labels::Rect;
-use crate::sorted;
 
 /// The distance by which a wall extends beyond cards and wires.
 const MARGIN: f64 = 12.0;

@@ -1,12 +1,13 @@
 //! Wires: the curves between cards, and their cuts.
 
+use faultline_kernel::NodeId;
+use faultline_protocols::card::Machine;
+use faultline_protocols::descriptor::Formation;
+
 use super::Icon;
 use super::layout::{CardAreas, Layout, turned};
 use super::needs::Cast;
 use super::pen::{FAULT, Figure, Pen, Point, Shape, around, coordinates};
-use crate::kernel::NodeId;
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::Formation;
 use crate::scene::GREY;
 
 /// The number of line segments that approximate a curve in hit tests.

@@ -2,12 +2,13 @@
 
 use std::marker::PhantomData;
 
+use faultline_kernel::{Context, Dated, NodeId, Span};
+
 use super::opaque::{Message, Stored, Timer};
 use super::{Actor, Data, System};
-use crate::kernel::{Context, Dated, NodeId, Span};
-use crate::protocols::Role;
-use crate::protocols::event::Happening;
-use crate::protocols::wording::Worded;
+use crate::Role;
+use crate::event::Happening;
+use crate::wording::Worded;
 
 /// An actor's access to the network, its timers and its disk during one step.
 pub struct Cx<'a, 'w, A> {

@@ -1,13 +1,14 @@
 //! Type-erased actors.
 
+use faultline_kernel::{Clock, Context, Input, NodeId, NodeOf, Rule};
+
 use super::opaque::{Memory, Message, Stored, Timer};
 use super::{Actor, Cursor, Cx, Seen, Source, System};
-use crate::kernel::{Clock, Context, Input, NodeId, NodeOf, Rule};
+use crate::Glance;
+use crate::card::{Card, Machine};
 use crate::ledger::Score;
-use crate::protocols::Glance;
-use crate::protocols::card::{Card, Machine};
-use crate::protocols::remark::Remark;
-use crate::protocols::simulation::StepRecord;
+use crate::remark::Remark;
+use crate::simulation::StepRecord;
 
 /// The type-erased form of [`Actor`].
 pub trait AnyActor: Send + Sync {

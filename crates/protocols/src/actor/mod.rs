@@ -23,13 +23,14 @@ use std::cell::Cell;
 use std::fmt::Debug;
 use std::hash::Hash;
 
-use crate::kernel::{Clock, Dated, NodeId, Rule, Span};
+use faultline_kernel::{Clock, Dated, NodeId, Rule, Span};
+
+use crate::Glance;
+use crate::card::{Card, Machine};
 use crate::ledger::Score;
-use crate::protocols::Glance;
-use crate::protocols::card::{Card, Machine};
-use crate::protocols::remark::Remark;
-use crate::protocols::simulation::StepRecord;
-use crate::protocols::wording::Timed;
+use crate::remark::Remark;
+use crate::simulation::StepRecord;
+use crate::wording::Timed;
 
 pub use context::Cx;
 pub use erased::AnyActor;
@@ -38,7 +39,7 @@ pub use source::{Cursor, Source};
 pub use system::{Member, System, score};
 
 /// The state of all actors and of the network at one moment.
-pub type World = crate::kernel::World<System>;
+pub type World = faultline_kernel::World<System>;
 
 /// A value that a node can keep or send. The search compares and hashes it.
 pub trait Data: Clone + Debug + Eq + Hash + Send + Sync + 'static {}

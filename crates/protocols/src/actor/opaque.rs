@@ -6,9 +6,10 @@ use std::fmt::{self, Debug};
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
+use faultline_kernel::{Countdown, Dated, Jump, Rate, Shared, Span};
+
 use super::Data;
-use crate::kernel::{Countdown, Dated, Jump, Rate, Shared, Span};
-use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded};
+use crate::wording::{MessageWords, Phrase, Timed, TimerWords, Worded};
 
 /// A shared, type-erased value. `T` is a trait object of one of this module's traits.
 pub struct Opaque<T: ?Sized>(Arc<T>);
@@ -207,7 +208,8 @@ impl<T: ?Sized + Value> PartialEq for Opaque<T> {
     /// Compares fingerprints, as the search does with whole states, so that the page needs no `eq` code for each type.
     #[cfg(small)]
     fn eq(&self, other: &Self) -> bool {
-        let key = |value: &Self| (value.0.any().type_id(), crate::kernel::Fingerprint::of(value));
+        let key =
+            |value: &Self| (value.0.any().type_id(), faultline_kernel::Fingerprint::of(value));
         Arc::ptr_eq(&self.0, &other.0) || key(self) == key(other)
     }
 }

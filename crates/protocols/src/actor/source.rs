@@ -1,6 +1,6 @@
 //! The text of a program that an actor interprets, and the actor's place in it.
 
-use crate::protocols::wording::Phrase;
+use crate::wording::Phrase;
 
 /// The SQL or Python that a node runs.
 #[derive(Clone, Debug)]

@@ -3,17 +3,18 @@
 use std::fmt;
 use std::sync::Arc;
 
+use faultline_kernel::{Clock, Context, Input, Link, NodeId, NodeOf, Protocol, Rule};
+
 use super::World;
 use super::erased::AnyActor;
 use super::opaque::{Memory, Message, Stored, Timer};
-use crate::kernel::{Clock, Context, Input, Link, NodeId, NodeOf, Protocol, Rule};
+use crate::dialect::Dialect;
+use crate::event::Happening;
+use crate::gateway::Submit;
 use crate::ledger::{Cents, Law, Score};
-use crate::protocols::dialect::Dialect;
-use crate::protocols::event::Happening;
-use crate::protocols::gateway::Submit;
-use crate::protocols::settings::Settings;
-use crate::protocols::wording::{MessageWords, Phrase, Worded};
-use crate::protocols::{Glance, Role};
+use crate::settings::Settings;
+use crate::wording::{MessageWords, Phrase, Worded};
+use crate::{Glance, Role};
 
 /// A node: its name in scripts, its role, and the actor that runs on it.
 #[derive(Clone)]

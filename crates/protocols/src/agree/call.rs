@@ -1,7 +1,8 @@
 //! What is asked of the ledger.
 
-use crate::protocols::call::{Call, Effect, Like, Object};
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::call::{Call, Effect, Like, Object};
 
 static LEDGER: Object =
     Object { title: Text::new("The ledger", "对账本的操作"), like: &[Like::Account] };

@@ -1,8 +1,9 @@
 //! The cards of a run show what it is about.
 
+use faultline_kernel::Action;
+
 use super::raft;
-use crate::kernel::Action;
-use crate::protocols::commit::card_tests::Story;
+use crate::commit::card_tests::Story;
 
 #[test]
 fn a_raft_replica_shows_its_tally_then_its_vote_and_what_it_knows_to_be_committed() {

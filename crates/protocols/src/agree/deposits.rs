@@ -1,7 +1,8 @@
 //! Lists of deposits, as the replicas report them after every step. They may have hundreds.
 
+use faultline_kernel::NodeId;
+
 use super::AMOUNT;
-use crate::kernel::NodeId;
 use crate::ledger::{Booked, Booking, Cents, PaymentId, Score};
 
 /// Deposits in their order, each once. Adding takes constant time while their numbers rise.

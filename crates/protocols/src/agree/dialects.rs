@@ -1,9 +1,10 @@
 //! The other protocols' names for Raft's term: view, ballot and epoch.
 
+use faultline_kernel::text::Text;
+
+use crate::dialect::Dialect;
+use crate::event::{Verb, verbs};
 use crate::ledger::Law;
-use crate::protocols::dialect::Dialect;
-use crate::protocols::event::{Verb, verbs};
-use crate::text::Text;
 
 pub(super) static VIEWS: Dialect = Dialect {
     term: Text::new("view", "视图"),

@@ -1,12 +1,13 @@
 //! Items and words that the cards of several protocols share.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, phrase};
+
 use super::wire::Request;
 use super::words::DEPOSIT;
-use crate::kernel::NodeId;
-use crate::protocols::card::{Cell, Item, Tally};
-pub(super) use crate::protocols::wording::HEARTBEAT;
-use crate::protocols::wording::{Phrase, phrase};
-use crate::text::Text;
+use crate::card::{Cell, Item, Tally};
+pub(super) use crate::wording::HEARTBEAT;
+use crate::wording::Phrase;
 
 pub(super) const FOLLOWER: Text = Text::new("follower", "跟随者");
 pub(super) const PROMISES: Text = Text::new("promises", "承诺");

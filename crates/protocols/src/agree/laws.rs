@@ -1,10 +1,10 @@
 //! What must hold of a ledger that several replicas keep.
 
+use faultline_kernel::NodeId;
+use faultline_kernel::text::Text;
 use litemap::LiteMap;
 
-use crate::kernel::NodeId;
 use crate::ledger::{Claim, Claimed, Fact, Law, Payment, Score, Settlement, settled};
-use crate::text::Text;
 
 pub const LAWS: [Law; 6] = [
     Law::REPLICAS_NEVER_DISAGREE,

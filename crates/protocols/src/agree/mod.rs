@@ -31,16 +31,16 @@ pub mod wire;
 mod words;
 pub mod zab;
 
-use crate::kernel::{Delivery, Link, NodeId, Span};
-use crate::ledger::{Booked, Cents, Payment, PaymentId, Settlement};
-use crate::protocols::actor::{Actor, Member, Message, System};
-use crate::protocols::entry::protocols;
-use crate::protocols::gateway::{Gateway, Submit};
-use crate::protocols::settings::Settings;
-use crate::protocols::simulation::Simulation;
-use crate::protocols::{Arena, Outcome, Role};
-use crate::text::Text;
+use faultline_kernel::text::Text;
+use faultline_kernel::{Delivery, Link, NodeId, Span};
 
+use crate::actor::{Actor, Member, Message, System};
+use crate::entry::protocols;
+use crate::gateway::{Gateway, Submit};
+use crate::ledger::{Booked, Cents, Payment, PaymentId, Settlement};
+use crate::settings::Settings;
+use crate::simulation::Simulation;
+use crate::{Arena, Outcome, Role};
 pub use laws::LAWS;
 use phone::Phone;
 use shared_gateway::{SharedGateway, SubmitAt};

@@ -1,13 +1,14 @@
 //! A ledger with room for one entry, for protocols that agree on one value.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId};
+
 use super::AMOUNT;
 use super::wire::Answer;
 use super::words::DEPOSIT;
-use crate::kernel::{Dated, NodeId};
+use crate::Row;
+use crate::actor::{Actor, Cx};
 use crate::ledger::{Booked, Booking, Cents, PaymentId, Score};
-use crate::protocols::Row;
-use crate::protocols::actor::{Actor, Cx};
-use crate::text::Text;
 
 /// The deposit that was chosen, as far as a replica knows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]

@@ -3,16 +3,16 @@
 //! It remembers the largest balance that it was told. A balance that it reads afterwards must not be smaller:
 //! nobody takes money from the account.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, phrase, rule};
+
 use super::wire::{Answer, Request};
 use super::{FIRST_REPLICA, Workload, call::READ, event};
-use crate::kernel::{Dated, NodeId, Rule};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Machine};
 use crate::ledger::{Account, Cents, Read, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Machine};
-use crate::protocols::wording::{self, TimerWords, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::wording::{self, TimerWords};
+use crate::{Glance, Row};
 
 /// After so many requests alice puts the phone away.
 const MOST_ASKS: u8 = 12;

@@ -1,15 +1,14 @@
 //! Free play with a replicated ledger.
 
+use faultline_kernel::NodeId;
+use faultline_kernel::text::Text;
+
 use super::words;
-use crate::kernel::NodeId;
+use crate::Role;
 use crate::ledger::Claimed;
-use crate::protocols::Role;
-use crate::protocols::playground::{
-    Deed, Further, Playground, Request, Try, claiming, waiting_customers,
-};
-use crate::protocols::settings::Settings;
-use crate::protocols::simulation::Simulation;
-use crate::text::Text;
+use crate::playground::{Deed, Further, Playground, Request, Try, claiming, waiting_customers};
+use crate::settings::Settings;
+use crate::simulation::Simulation;
 
 pub(crate) static PLAYGROUND: Playground = Playground {
     arena: &super::ARENA,

@@ -5,20 +5,20 @@
 //!
 //! This is the smallest protocol of the arena, and shows what the others are for.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, Span, rule};
+
 use super::one_entry::Ledger;
 use super::wire::Request;
 use super::{ARENA, NEAR, QUANTITIES, Workload, event, items, open, remedies};
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Machine, Slip, Stamp};
+use crate::descriptor::{Descriptor, Guarantee};
 use crate::ledger::{PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Machine, Slip, Stamp};
-use crate::protocols::descriptor::{Descriptor, Guarantee};
-use crate::protocols::settings::Knobs;
-use crate::protocols::weakness::{SpotFault, weakness};
-use crate::protocols::wording::{MessageWords, Phrase, Worded, says};
-use crate::protocols::{Entry, Glance, Never, Notes};
-use crate::rule;
-use crate::text::Text;
+use crate::settings::Knobs;
+use crate::weakness::{SpotFault, weakness};
+use crate::wording::{MessageWords, Phrase, Worded, says};
+use crate::{Entry, Glance, Never, Notes};
 
 pub static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,

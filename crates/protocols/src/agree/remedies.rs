@@ -1,6 +1,6 @@
 //! The remedies that several protocols of the arena share.
 
-use crate::protocols::weakness::Remedy;
+use crate::weakness::Remedy;
 
 /// The protocols that keep replicas in agreement when proposals compete.
 pub(super) const CONSENSUS: &[Remedy] = &[

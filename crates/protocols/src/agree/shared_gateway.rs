@@ -2,16 +2,16 @@
 
 use std::hash::{Hash, Hasher};
 
+use faultline_kernel::{Dated, NodeId, Rule, phrase, rule};
+
 use super::wire::{Answer, ERRAND};
 use super::{AMOUNT, FIRST_REPLICA, letter};
-use crate::kernel::{Dated, NodeId, Rule};
+use crate::Glance;
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::Card;
+use crate::gateway::{AskAgain, Gateway, Host, MOST_ASKS, Submit};
 use crate::ledger::{PaymentId, Score, Settlement};
-use crate::protocols::Glance;
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::Card;
-use crate::protocols::gateway::{AskAgain, Gateway, Host, MOST_ASKS, Submit};
-use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase};
-use crate::rule;
+use crate::wording::{MessageWords, Phrase, Worded};
 
 pub(super) struct SharedGateway {
     /// The deposits of the workload. Never empty.

@@ -1,8 +1,9 @@
 //! The faults that every replicated ledger is put to. The first replica leads when the deposit is asked for.
 
+use faultline_kernel::text::Text;
+
 use crate::ledger::Law;
-use crate::protocols::trial::{Trial, Trials};
-use crate::text::Text;
+use crate::trial::{Trial, Trials};
 
 pub(super) static TRIALS: Trials = Trials {
     title: Text::new("Every ledger, the same faults", "每一种账本，同样的故障"),

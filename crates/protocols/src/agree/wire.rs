@@ -1,12 +1,13 @@
 //! What customers and replicas say to each other, whatever the protocol.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, phrase};
+
 use super::{event, items};
-use crate::kernel::Dated;
+use crate::actor::Message;
+use crate::gateway::Errand;
 use crate::ledger::{Cents, PaymentId, Settlement};
-use crate::protocols::actor::Message;
-use crate::protocols::gateway::Errand;
-use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
-use crate::text::Text;
+use crate::wording::{MessageWords, Phrase, Worded, says};
 
 /// What the gateways ask the replicas for.
 pub(super) static ERRAND: Errand = Errand {

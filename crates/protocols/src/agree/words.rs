@@ -1,10 +1,11 @@
+use faultline_kernel::Span;
+use faultline_kernel::text::Text;
+
 use super::wire::Request;
-use crate::kernel::Span;
-use crate::protocols::Notes;
-use crate::protocols::entry::notes;
-use crate::protocols::settings::{Quantity, Range};
-use crate::protocols::wording::{MessageWords, TimerWords, Worded, says};
-use crate::text::Text;
+use crate::Notes;
+use crate::entry::notes;
+use crate::settings::{Quantity, Range};
+use crate::wording::{MessageWords, TimerWords, Worded, says};
 
 pub const WORKLOAD: [Quantity; 3] = [REPLICAS, DEPOSITS, ASK_AGAIN];
 /// The workload of the built-in protocols.

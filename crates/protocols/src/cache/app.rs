@@ -3,20 +3,19 @@
 use std::fmt;
 use std::sync::Arc;
 
+use faultline_kernel::services::memcached::Reply;
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule};
 use litemap::LiteMap;
 
 use super::wire::{Answer, Change, Customer, For, Query};
 use super::words::PAYMENT;
 use super::{Caching, Found, Habits, PRICE, Workload, event};
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Slip, Stamp};
 use crate::ledger::{Cents, PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Slip, Stamp};
-use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::services::memcached::Reply;
-use crate::text::Text;
+use crate::wording::{MessageWords, Phrase, Timed, TimerWords, Worded};
+use crate::{Glance, Row};
 
 /// Before a reader that was told to wait looks into the cache again.
 const A_SHORT_WHILE: Span = Span::ms(50);

@@ -1,14 +1,14 @@
 //! The database: alice's account, and the payments that were taken from it.
 
+use faultline_kernel::{Dated, NodeId, Rule, phrase};
+
 use super::wire::{Answer, For, Query};
 use super::words::PAYMENT;
 use super::{ALICE, PRICE, Workload, event};
-use crate::kernel::{Dated, NodeId, Rule};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Machine, Slip, Stamp};
 use crate::ledger::{Account, Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Machine, Slip, Stamp};
-use crate::protocols::wording::phrase;
-use crate::protocols::{Glance, Never, Row};
+use crate::{Glance, Never, Row};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Bank {

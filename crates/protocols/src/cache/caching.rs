@@ -2,12 +2,13 @@
 
 use std::fmt;
 
+use faultline_kernel::Span;
+use faultline_kernel::services::memcached::{Key, Reply, Request};
+
 use super::words::{DECIDE_ON, DELETE_AGAIN, ON_RETRY, ON_WRITE, ORDER};
-use crate::kernel::Span;
 use crate::ledger::Cents;
-use crate::protocols::settings::Settings;
-use crate::protocols::{HashRing, Row};
-use crate::services::memcached::{Key, Reply, Request};
+use crate::settings::Settings;
+use crate::{HashRing, Row};
 
 /// A caching strategy: the requests that application servers send to memcached.
 pub trait Caching: fmt::Debug + Send + Sync {

@@ -1,8 +1,9 @@
 //! The cards of a run show what it is about.
 
+use faultline_kernel::Action;
+
 use super::lease;
-use crate::kernel::Action;
-use crate::protocols::commit::card_tests::Story;
+use crate::commit::card_tests::Story;
 
 #[test]
 fn a_payment_voids_the_lease_that_a_paused_reader_still_has() {

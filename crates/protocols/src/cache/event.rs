@@ -1,8 +1,9 @@
 //! What the nodes of the arena tell the people who watch.
 
+use faultline_kernel::text::Text;
+
+use crate::event::{Event, Verb};
 use crate::ledger::Cents;
-use crate::protocols::event::{Event, Verb};
-use crate::text::Text;
 
 pub static VERBS: [&Verb; 15] = [
     &SUBMITS,

@@ -1,7 +1,8 @@
 //! What must hold while balances are read through a cache.
 
+use faultline_kernel::text::Text;
+
 use crate::ledger::{Booked, Claim, Claimed, Fact, Law, Payment, Settlement, settled};
-use crate::text::Text;
 
 pub const LAWS: [Law; 5] = [
     Law::NO_ACCOUNT_IS_OVERDRAWN,

@@ -1,17 +1,19 @@
 //! The cache as a node. A crash empties it.
 
+use faultline_kernel::services::memcached::{
+    self, Bytes, Cache, Deadlines, Key, Mark, Reply, Request,
+};
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Rule, Span, phrase, rule};
+
 use super::wire::{Change, For};
 use super::words::CACHED;
 use super::{ALICE, APPS, Workload, event};
-use crate::kernel::{NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Machine, Slip, Stamp};
 use crate::ledger::{Cents, Claim, Claimed, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Machine, Slip, Stamp};
-use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::services::memcached::{self, Bytes, Cache, Deadlines, Key, Mark, Reply, Request};
-use crate::text::Text;
+use crate::wording::{MessageWords, Phrase, Timed, TimerWords, Worded};
+use crate::{Glance, Row};
 
 /// Under which the balance of this owner is cached.
 pub fn key(owner: &str) -> Key {

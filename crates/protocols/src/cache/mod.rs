@@ -31,18 +31,18 @@ pub use words::EXPTIME;
 
 use std::sync::Arc;
 
-use crate::kernel::{Delivery, Link, NodeId, Span};
-use crate::ledger::{Booked, Cents, Law, Payment, PaymentId, Settlement};
-use crate::protocols::actor::{Member, Message, System};
-use crate::protocols::assumption::Assumption;
-use crate::protocols::entry::protocols;
-use crate::protocols::gateway::{Gateway, Submit};
-use crate::protocols::settings::Settings;
-use crate::protocols::simulation::Simulation;
-use crate::protocols::{Arena, Outcome, Role};
-use crate::services::memcached::Key;
-use crate::text::Text;
+use faultline_kernel::services::memcached::Key;
+use faultline_kernel::text::Text;
+use faultline_kernel::{Delivery, Link, NodeId, Span};
 
+use crate::actor::{Member, Message, System};
+use crate::assumption::Assumption;
+use crate::entry::protocols;
+use crate::gateway::{Gateway, Submit};
+use crate::ledger::{Booked, Cents, Law, Payment, PaymentId, Settlement};
+use crate::settings::Settings;
+use crate::simulation::Simulation;
+use crate::{Arena, Outcome, Role};
 use app::{App, Job, Show};
 use bank::Bank;
 use caching::Habits;

@@ -1,11 +1,12 @@
 //! Free play with a cached balance.
 
+use faultline_kernel::text::Text;
+
 use super::words;
-use crate::protocols::Role;
-use crate::protocols::playground::{
+use crate::Role;
+use crate::playground::{
     Deed, Further, Playground, REQUESTS, Request, Try, busy_workers, waiting_customers,
 };
-use crate::text::Text;
 
 pub(crate) static PLAYGROUND: Playground = Playground {
     arena: &super::ARENA,

@@ -1,8 +1,9 @@
 //! The faults that every way to use a cache is put to. There is enough money for two payments, and three are asked for.
 
+use faultline_kernel::text::Text;
+
 use crate::ledger::Law;
-use crate::protocols::trial::{Column, Costs, Measure, Trial, Trials};
-use crate::text::Text;
+use crate::trial::{Column, Costs, Measure, Trial, Trials};
 
 pub(super) static TRIALS: Trials = Trials {
     title: Text::new("Every cache, the same faults", "每一种缓存用法，同样的故障"),

@@ -1,11 +1,11 @@
 //! The dialects of protocols whose mistakes cost only reads.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Span, phrase};
+
 use super::{event, words};
-use crate::kernel::Span;
-use crate::protocols::dialect::Dialect;
-use crate::protocols::waste::{EventLog, Waste};
-use crate::protocols::wording::phrase;
-use crate::text::Text;
+use crate::dialect::Dialect;
+use crate::waste::{EventLog, Waste};
 
 /// The time within which reads count as one burst.
 const BURST: Span = Span::ms(20);

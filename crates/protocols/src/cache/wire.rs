@@ -1,13 +1,14 @@
 //! What customers, application servers and the database say to each other. The cache speaks memcached's protocol.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, phrase};
+
 use super::app::Job;
 use super::{ALICE, PRICE, event};
-use crate::kernel::Dated;
+use crate::actor::Message;
+use crate::gateway::Errand;
 use crate::ledger::{Cents, PaymentId, Settlement};
-use crate::protocols::actor::Message;
-use crate::protocols::gateway::Errand;
-use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
-use crate::text::Text;
+use crate::wording::{MessageWords, Phrase, Worded, says};
 
 /// What the gateways ask the application servers for.
 pub(super) static ERRAND: Errand = Errand {

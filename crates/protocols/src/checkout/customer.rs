@@ -2,19 +2,19 @@
 //!
 //! A second click is a second request, with an answer of its own. If that leads to another payment, there are two pages.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Rare, Rule, Span, phrase, rule};
+
 use super::database::ORDER_42;
 use super::order::TradeNo;
 use super::wire::Http;
 use super::{ORDER, PRICE, PROVIDER, SHOPS, event};
-use crate::kernel::{NodeId, Rare, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Machine, Slip, Stamp};
+use crate::gateway::Submit;
 use crate::ledger::{Score, Settlement};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Machine, Slip, Stamp};
-use crate::protocols::gateway::Submit;
-use crate::protocols::wording::{Timed, TimerWords, ask_again, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::wording::{Timed, TimerWords, ask_again};
+use crate::{Glance, Row};
 
 const PATIENCE: Span = Span::s(10);
 /// How often the customer tries to order, and then how often to pay.

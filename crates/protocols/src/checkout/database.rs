@@ -4,23 +4,22 @@
 
 use std::hash::{Hash, Hasher};
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule};
+use faultline_sql::{
+    Database, Isolation, Replies, Reply, Session, SqlError, Statement, Table, Value, Waits,
+};
 use litemap::LiteMap;
 
 use super::order::Status;
 use super::wire::{Query, Response, Transaction, Unread};
 use super::{ORDER, PRICE, SHOPS, event, laws};
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Machine, Slip, Stamp};
+use crate::connection::{self, Ticket};
 use crate::ledger::{Booked, Booking, Cents, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Machine, Slip, Stamp};
-use crate::protocols::connection::{self, Ticket};
-use crate::protocols::wording::{Phrase, Timed, TimerWords, idle_in_transaction, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::sql::{
-    Database, Isolation, Replies, Reply, Session, SqlError, Statement, Table, Value, Waits,
-};
-use crate::text::Text;
+use crate::wording::{Phrase, Timed, TimerWords, idle_in_transaction};
+use crate::{Glance, Row};
 
 /// `idle_in_transaction_session_timeout`
 const IDLE: Span = Span::s(10);

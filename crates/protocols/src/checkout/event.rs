@@ -1,7 +1,8 @@
 //! What the nodes of the arena tell the people who watch.
 
-use crate::protocols::event::{Verb, verbs};
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::event::{Verb, verbs};
 
 verbs! {
     SUBMITS "submits" "orders" "下单" []

@@ -2,12 +2,13 @@
 //!
 //! The database is PostgreSQL at read committed. A transaction begins with its first write, or its first locking read.
 
+use faultline_kernel::Rare;
+use faultline_sql::{Change, Condition, Locking, Statement};
+
 use super::ORDER;
 use super::notification::{Attempt, Notification};
 use super::order::{Status, Trade, TradeNo};
 use super::wire::Api;
-use crate::kernel::Rare;
-use crate::sql::{Change, Condition, Locking, Statement};
 
 /// A shop's choices between mistakes and cures.
 #[derive(Clone, Copy, Debug)]

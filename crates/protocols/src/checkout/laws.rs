@@ -1,8 +1,9 @@
 //! What must hold between the provider's money and the shop's parcels. Both are bookings of the order, each at its node.
 
+use faultline_kernel::text::Text;
+
 use super::{DATABASE, PROVIDER};
 use crate::ledger::{Booked, Claim, Claimed, Fact, Law, Payment, Score, Verdict};
-use crate::text::Text;
 
 pub const LAWS: [Law; 4] = [
     Law::AN_ORDER_IS_SHIPPED_ONCE,

@@ -24,16 +24,16 @@ mod trials;
 mod wire;
 mod words;
 
-use crate::kernel::{Delivery, Link, NodeId, Span};
-use crate::ledger::{Booked, Cents, Payment, PaymentId};
-use crate::protocols::actor::{Member, Message, System};
-use crate::protocols::entry::protocols;
-use crate::protocols::gateway::Submit;
-use crate::protocols::settings::Settings;
-use crate::protocols::simulation::Simulation;
-use crate::protocols::{Arena, Outcome, Role};
-use crate::text::Text;
+use faultline_kernel::text::Text;
+use faultline_kernel::{Delivery, Link, NodeId, Span};
 
+use crate::actor::{Member, Message, System};
+use crate::entry::protocols;
+use crate::gateway::Submit;
+use crate::ledger::{Booked, Cents, Payment, PaymentId};
+use crate::settings::Settings;
+use crate::simulation::Simulation;
+use crate::{Arena, Outcome, Role};
 use customer::Customer;
 use database::ShopDatabase;
 use handler::{Attempts, Shop, Task};

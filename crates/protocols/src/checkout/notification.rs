@@ -1,8 +1,10 @@
 //! The provider's notification of a change, and the attempts to deliver it.
 
+use faultline_kernel::phrase;
+use faultline_sql::Value;
+
 use super::order::{Trade, TradeNo};
-use crate::protocols::wording::{Phrase, phrase};
-use crate::sql::Value;
+use crate::wording::Phrase;
 
 /// The news that a payment has a new state. Stripe calls it an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

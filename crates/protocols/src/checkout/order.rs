@@ -3,10 +3,11 @@
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
-use crate::kernel::Rare;
-use crate::protocols::card::Stamp;
-use crate::sql::Value;
-use crate::text::Text;
+use faultline_kernel::Rare;
+use faultline_kernel::text::Text;
+use faultline_sql::Value;
+
+use crate::card::Stamp;
 
 /// The column `orders.status`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -1,12 +1,13 @@
 //! Free play with a shop and its provider.
 
+use faultline_kernel::NodeId;
+use faultline_kernel::text::Text;
+
 use super::SHOPS;
 use super::order::Trade;
 use super::wire::Http;
-use crate::kernel::NodeId;
-use crate::protocols::playground::{Deed, Further, Playground, REQUESTS, Request, Try};
-use crate::protocols::simulation::Simulation;
-use crate::text::Text;
+use crate::playground::{Deed, Further, Playground, REQUESTS, Request, Try};
+use crate::simulation::Simulation;
 
 pub(crate) static PLAYGROUND: Playground = Playground {
     arena: &super::ARENA,

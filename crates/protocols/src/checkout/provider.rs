@@ -16,19 +16,19 @@
 //! WeChat Pay's `out_trade_no` and `out_refund_no`. These shops always send the same. With a new one, a partial refund would be
 //! paid again, and a second full refund refused. Unlike both, this provider refunds at once, and sends no notification of it.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rare, Rule, Span, phrase, rule};
+
 use super::notification::{Attempt, Notification};
 use super::order::{Trade, TradeNo};
 use super::wire::{Api, Http, Response};
 use super::{CUSTOMER, ORDER, PRICE, SHOPS, event};
-use crate::kernel::{Dated, NodeId, Rare, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Slip, Stamp};
+use crate::connection::{self, Ticket};
 use crate::ledger::{Account, Booked, Booking, Cents, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Slip, Stamp};
-use crate::protocols::connection::{self, Ticket};
-use crate::protocols::wording::{Timed, TimerWords, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::wording::{Timed, TimerWords};
+use crate::{Glance, Row};
 
 /// The seconds after each attempt: 24 hours and 4 minutes until the last, which has 5 s to be answered.
 const WAITS: [u16; 16] =

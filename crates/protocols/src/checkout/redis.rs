@@ -1,15 +1,14 @@
 //! Redis as a node, for a shop that keeps the ids of notifications there. The keys never expire, but a crash empties it.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Rule, phrase, rule};
+
 use super::notification::Notification;
 use super::wire::{Response, SetId};
-use crate::kernel::{NodeId, Rule};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Machine};
-use crate::protocols::connection::{self, Ticket};
-use crate::protocols::wording::phrase;
-use crate::protocols::{Glance, Never, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Machine};
+use crate::connection::{self, Ticket};
+use crate::{Glance, Never, Row};
 
 pub(super) struct Redis;
 

@@ -1,20 +1,20 @@
 //! A process that runs the shop's code, one task at a time: a shop server for requests, or the job for its rounds.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Rule, Span, phrase, rule};
+use faultline_sql::{Locking, Reply, SqlError};
+
 use super::handler::{Heard, Shop, Step, Task, Work};
 use super::notification::{Attempt, Notification};
 use super::order::{Status, Trade};
 use super::wire::{Api, Http, Query, Response, SetId, Transaction, Unread};
 use super::{CUSTOMER, DATABASE, PROVIDER, REDIS, event};
-use crate::kernel::{NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Machine};
+use crate::connection::{self, Connection, Numbering, Starts};
 use crate::ledger::Score;
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Machine};
-use crate::protocols::connection::{self, Connection, Numbering, Starts};
-use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase, reply_timeout};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::sql::{Locking, Reply, SqlError};
-use crate::text::Text;
+use crate::wording::{Phrase, Timed, TimerWords, reply_timeout};
+use crate::{Glance, Row};
 
 /// The time for which it waits for the database, Redis or the provider.
 const PATIENCE: Span = Span::s(4);

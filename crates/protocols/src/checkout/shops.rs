@@ -1,6 +1,9 @@
 //! Two shops with the same code. The first has nothing but notifications, so each of its mistakes does damage at once. In the
 //! second, one cure often covers for the lack of another.
 
+use faultline_kernel::Span;
+use faultline_kernel::text::Text;
+
 use super::handler::{Attempts, Completion, Early, Older, Shop};
 use super::notification::Notification;
 use super::words::{
@@ -8,15 +11,13 @@ use super::words::{
     OLDER, ONE_EVENT_A_PAYMENT, PAID_ORDER, PAYMENT, PAYS_AFTER, RECOVERY, TWO_PAGES,
 };
 use super::{ARENA, open};
-use crate::kernel::Span;
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee, shows};
+use crate::fault::Fault;
 use crate::ledger::Law;
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
-use crate::protocols::fault::Fault;
-use crate::protocols::settings::{Knobs, Settings};
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
-use crate::protocols::{Entry, Notes};
-use crate::text::Text;
+use crate::settings::{Knobs, Settings};
+use crate::weakness::{Remedy, SpotFault, weakness};
+use crate::{Entry, Notes};
 
 pub(super) const NOTES: Notes = Notes::NONE;
 

@@ -1,8 +1,9 @@
 //! The faults that every shop is put to.
 
+use faultline_kernel::text::Text;
+
 use super::ALL_LAWS;
-use crate::protocols::trial::{Trial, Trials};
-use crate::text::Text;
+use crate::trial::{Trial, Trials};
 
 pub(super) static TRIALS: Trials = Trials {
     title: Text::new("Every shop, the same faults", "每一种商户实现，同样的故障"),

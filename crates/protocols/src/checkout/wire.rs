@@ -1,11 +1,12 @@
 //! What customer, shop, provider and database say to each other.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, phrase};
+use faultline_sql::{Change, Reply, SqlError, Statement};
+
 use super::notification::{Attempt, Notification};
 use super::order::{Status, Trade, TradeNo};
-use crate::kernel::Dated;
-use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
-use crate::sql::{Change, Reply, SqlError, Statement};
-use crate::text::Text;
+use crate::wording::{MessageWords, Phrase, Worded, says};
 
 /// A message of the customer's browser, a notification, or the answer to one of them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -1,11 +1,12 @@
 //! The settings of the arena, what is not modelled, and its terms.
 
-use crate::kernel::Span;
-use crate::protocols::Notes;
-use crate::protocols::assumption::Assumption;
-use crate::protocols::entry::notes;
-use crate::protocols::settings::{Quantity, Range, Switch, choice, mistake};
-use crate::text::Text;
+use faultline_kernel::Span;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::assumption::Assumption;
+use crate::entry::notes;
+use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const DUPLICATES: Switch = Switch {
     name: "duplicates",

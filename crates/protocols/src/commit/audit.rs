@@ -4,18 +4,17 @@
 //! This is the read-only case of two-phase commit in R*. When asked to prepare (`AUDITED`), a bank releases its lock
 //! and votes (`KEPT`). It logs nothing, and there is no second phase.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule};
 use litemap::LiteMap;
 
 use super::wire::Audit;
 use super::{Workload, call::AUDIT, event, items};
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Machine};
 use crate::ledger::{Cents, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Machine};
-use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::wording::{MessageWords, Phrase, Timed, TimerWords, Worded};
+use crate::{Glance, Row};
 
 /// The time after which the auditor gives up, and tells the banks to release their locks.
 const PATIENCE: Span = Span::s(10);

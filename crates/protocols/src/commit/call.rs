@@ -1,13 +1,14 @@
 //! The calls on the accounts of all banks, which are treated as one shared object.
 
+use faultline_kernel::phrase;
+use faultline_kernel::text::Text;
+
 use super::{FIRST_BANK, items};
+use crate::actor::{Actor, Cx};
+use crate::call::{Call, Effect, Like, Object, What};
 use crate::ledger::{Cents, PaymentId};
-use crate::protocols::actor::{Actor, Cx};
-use crate::protocols::call::{Call, Effect, Like, Object, What};
-use crate::protocols::remark::Remark;
-use crate::protocols::simulation::StepRecord;
-use crate::protocols::wording::phrase;
-use crate::text::Text;
+use crate::remark::Remark;
+use crate::simulation::StepRecord;
 
 static ACCOUNTS: Object =
     Object { title: Text::new("The accounts", "对账户的操作"), like: &[Like::Accounts] };

@@ -1,12 +1,13 @@
 //! Tests that the nodes' cards show the important state of a run.
 
+use faultline_kernel::{Action, NodeId, Seed, Step};
+
 use super::{outbox, seata_at, tcc, two_phase};
-use crate::kernel::{Action, NodeId, Seed, Step};
-use crate::protocols::Entry;
-use crate::protocols::card::{Item, Tally};
-use crate::protocols::settings::Settings;
-use crate::protocols::simulation::Simulation;
-use crate::protocols::wording::Phrase;
+use crate::Entry;
+use crate::card::{Item, Tally};
+use crate::settings::Settings;
+use crate::simulation::Simulation;
+use crate::wording::Phrase;
 
 /// A run that a test steps through while it checks the cards.
 pub(crate) struct Story(Simulation);

@@ -5,18 +5,18 @@
 
 use std::fmt;
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, Span, rule};
+
 use super::wire::{Audit, Request};
 use super::{AMOUNT, Workload, event, items};
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Message};
+use crate::card::{Card, Item, LockState, Slip, Stamp};
+use crate::commit::words::LOG;
+use crate::event::Event;
 use crate::ledger::{Account, Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Message};
-use crate::protocols::card::{Card, Item, LockState, Slip, Stamp};
-use crate::protocols::commit::words::LOG;
-use crate::protocols::event::Event;
-use crate::protocols::wording::{Phrase, Timed, TimerWords};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::wording::{Phrase, Timed, TimerWords};
+use crate::{Glance, Row};
 
 /// An attempt at a transfer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -1,13 +1,14 @@
 //! The words that depend on the node: whom a bank debits or credits, and what sentences call the node `transfers`.
 
+use faultline_kernel::NodeId;
+use faultline_kernel::text::Text;
+
 use super::{FIRST_BANK, SERVICE, Workload, items};
-use crate::kernel::NodeId;
+use crate::actor::System;
+use crate::dialect::Dialect;
+use crate::event::Verb;
 use crate::ledger::PaymentId;
-use crate::protocols::actor::System;
-use crate::protocols::dialect::Dialect;
-use crate::protocols::event::Verb;
-use crate::protocols::simulation::{Event, Simulation};
-use crate::text::Text;
+use crate::simulation::{Event, Simulation};
 
 pub(super) static DIALECT: Dialect = Dialect { exact_verb, spoken_name, ..Dialect::PLAIN };
 

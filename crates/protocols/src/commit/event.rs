@@ -1,8 +1,9 @@
 //! The events that the nodes of the Commit arena emit. In a run, `dialect.rs` says whom a bank debits or credits.
 
-use crate::protocols::event::Verb;
-use crate::protocols::lock::event::{MEETS_GAP, RAISES, SLEEPS};
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::event::Verb;
+use crate::lock::event::{MEETS_GAP, RAISES, SLEEPS};
 
 pub static VERBS: [&Verb; 21] = [
     &SUBMITS,

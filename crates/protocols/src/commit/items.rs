@@ -1,11 +1,12 @@
 //! Items and words that the cards of several protocols share.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, phrase};
+
 use super::{CUSTOMERS, FIRST_BANK, Workload};
-use crate::kernel::NodeId;
+use crate::card::{Item, Slip, Stamp, Tally};
 use crate::ledger::{Booked, Cents, PaymentId};
-use crate::protocols::card::{Item, Slip, Stamp, Tally};
-use crate::protocols::wording::{Phrase, phrase};
-use crate::text::Text;
+use crate::wording::Phrase;
 
 pub(super) const COORDINATOR: Text = Text::new("coordinator", "协调者");
 pub(super) const ORCHESTRATOR: Text = Text::new("orchestrator", "编排者");

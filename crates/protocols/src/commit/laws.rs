@@ -1,7 +1,8 @@
 //! The laws for a transfer between banks.
 
+use faultline_kernel::text::Text;
+
 use crate::ledger::{Booked, Claimed, Fact, Law, Payment, Settlement, Verdict, settled};
-use crate::text::Text;
 
 pub const LAWS: [Law; 7] = [
     Law::A_TRANSFER_IS_ATOMIC,

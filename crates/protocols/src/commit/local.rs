@@ -2,19 +2,18 @@
 
 use std::fmt;
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, phrase, rule};
+
 use super::wire::Audit;
-use super::{AMOUNT, FIRST_BANK, event};
-use super::{call, items};
-use crate::kernel::{Dated, NodeId, Rule};
+use super::{AMOUNT, FIRST_BANK, call, event, items};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Slip, Stamp};
 use crate::ledger::{Account, Booked, Booking, Cents, PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Slip, Stamp};
-use crate::protocols::remark::Remark;
-use crate::protocols::simulation::StepRecord;
-use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
-use crate::protocols::{Glance, Never, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::remark::Remark;
+use crate::simulation::StepRecord;
+use crate::wording::{MessageWords, Phrase, Worded, says};
+use crate::{Glance, Never, Row};
 
 /// An idempotency key, which ensures that a repeated request is booked only once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

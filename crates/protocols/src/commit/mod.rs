@@ -41,16 +41,16 @@ pub mod wire;
 mod words;
 mod xa;
 
-use crate::kernel::{Delivery, Link, NodeId, Span};
-use crate::ledger::{Account, Booked, Cents, Law, Payment, PaymentId, Settlement};
-use crate::protocols::actor::{Actor, Member, Message, System};
-use crate::protocols::entry::protocols;
-use crate::protocols::gateway::{Gateway, Submit};
-use crate::protocols::settings::Settings;
-use crate::protocols::simulation::Simulation;
-use crate::protocols::{Arena, Outcome, Role};
-use crate::text::Text;
+use faultline_kernel::text::Text;
+use faultline_kernel::{Delivery, Link, NodeId, Span};
 
+use crate::actor::{Actor, Member, Message, System};
+use crate::entry::protocols;
+use crate::gateway::{Gateway, Submit};
+use crate::ledger::{Account, Booked, Cents, Law, Payment, PaymentId, Settlement};
+use crate::settings::Settings;
+use crate::simulation::Simulation;
+use crate::{Arena, Outcome, Role};
 use audit::Auditor;
 pub use laws::{ALL_LAWS, ISOLATED, LAWS};
 #[doc(hidden)]

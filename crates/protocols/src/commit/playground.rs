@@ -1,12 +1,11 @@
 //! The playground of the Commit arena.
 
+use faultline_kernel::text::Text;
+
 use super::{GATEWAY, SERVICE, words};
+use crate::Role;
 use crate::ledger::Settlement;
-use crate::protocols::Role;
-use crate::protocols::playground::{
-    Deed, Further, Playground, REQUESTS, Request, Try, waiting_customers,
-};
-use crate::text::Text;
+use crate::playground::{Deed, Further, Playground, REQUESTS, Request, Try, waiting_customers};
 
 pub(crate) static PLAYGROUND: Playground = Playground {
     arena: &super::ARENA,

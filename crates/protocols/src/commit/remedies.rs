@@ -1,6 +1,6 @@
 //! The remedies that several protocols of the arena share.
 
-use crate::protocols::weakness::Remedy;
+use crate::weakness::Remedy;
 
 /// The protocols in which one dead coordinator does not block the banks.
 pub(super) const NON_BLOCKING: &[Remedy] = &[

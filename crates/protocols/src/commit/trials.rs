@@ -1,9 +1,10 @@
 //! The faults with which every commit protocol is tested. At 9 ms the first bank has answered, and the second bank's
 //! answer has not arrived. At 11 ms both banks have voted, and the coordinator's next message is under way.
 
+use faultline_kernel::text::Text;
+
 use crate::ledger::Law;
-use crate::protocols::trial::{Column, Costs, Measure, Trial, Trials};
-use crate::text::Text;
+use crate::trial::{Column, Costs, Measure, Trial, Trials};
 
 pub(super) static TRIALS: Trials = Trials {
     title: Text::new("Every protocol, the same faults", "每一种协议，同样的故障"),

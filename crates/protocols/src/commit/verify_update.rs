@@ -6,19 +6,19 @@
 //!
 //! Here the initiator is the transfer service, and bank-north is its own database. It asks the banks one at a time.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Rule, rule};
+
 use super::local::{Key, LocalBank, Request};
 use super::wire::Request as Customer;
 use super::{AMOUNT, ARENA, LAWS, Nodes, WORKLOAD, Workload, items};
-use crate::kernel::{NodeId, Rule};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Machine};
+use crate::descriptor::{Descriptor, Guarantee};
 use crate::ledger::{Booked, Booking, Cents, PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Machine};
-use crate::protocols::descriptor::{Descriptor, Guarantee};
-use crate::protocols::settings::Knobs;
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
-use crate::protocols::{Entry, Never, Notes};
-use crate::rule;
-use crate::text::Text;
+use crate::settings::Knobs;
+use crate::weakness::{Remedy, SpotFault, weakness};
+use crate::{Entry, Never, Notes};
 
 pub static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,

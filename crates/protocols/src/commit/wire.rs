@@ -1,12 +1,13 @@
 //! The messages of the gateway and the auditor, which the commit protocols share.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, phrase};
+
 use super::event;
-use crate::kernel::Dated;
+use crate::actor::Message;
+use crate::gateway::Errand;
 use crate::ledger::{Cents, PaymentId, Settlement};
-use crate::protocols::actor::Message;
-use crate::protocols::gateway::Errand;
-use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
-use crate::text::Text;
+use crate::wording::{MessageWords, Phrase, Worded, says};
 
 /// The messages, events and texts with which the gateway requests a transfer.
 pub(super) static ERRAND: Errand = Errand {

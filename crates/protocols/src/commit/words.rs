@@ -1,9 +1,10 @@
-use crate::kernel::Span;
-use crate::protocols::Notes;
-use crate::protocols::entry::notes;
-use crate::protocols::settings::{Quantity, Range, Switch, choice};
-use crate::protocols::wording::TimerWords;
-use crate::text::Text;
+use faultline_kernel::Span;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::entry::notes;
+use crate::settings::{Quantity, Range, Switch, choice};
+use crate::wording::TimerWords;
 
 pub const WORKLOAD: [Quantity; 4] = [BANKS, TRANSFERS, FUNDS, ASK_AGAIN];
 

@@ -5,11 +5,12 @@
 
 mod rules;
 
-use super::card::{Cell, Item};
-use super::simulation::Simulation;
-use super::wording::Phrase;
-use crate::kernel::NodeId;
+use faultline_kernel::NodeId;
+
+use crate::card::{Cell, Item};
 use crate::ledger::{Fact, Law, Payment, PaymentId, Score};
+use crate::simulation::Simulation;
+use crate::wording::Phrase;
 
 /// The damage at one node.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,12 +1,13 @@
 //! The rule for each law that turns a violating fact into marks. A card shows the text of its node's first mark.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, phrase};
+
 use super::{Case, Subject};
-use crate::kernel::NodeId;
+use crate::Role;
+use crate::card::Machine;
 use crate::ledger::{Booked, Cents, Claimed, Fact, Law, Payment, Score, Settlement};
-use crate::protocols::Role;
-use crate::protocols::card::Machine;
-use crate::protocols::wording::{Phrase, phrase};
-use crate::text::Text;
+use crate::wording::Phrase;
 
 type Marker<'a> = &'a mut dyn FnMut(NodeId, Subject, Phrase);
 type Rule = fn(&Case, Marker);
@@ -333,7 +334,7 @@ fn claimed_breach(case: &Case, mark: Marker) {
 mod tests {
     #[test]
     fn every_law_has_a_rule() {
-        for law in crate::protocols::ARENAS.iter().flat_map(|arena| arena.laws) {
+        for law in crate::ARENAS.iter().flat_map(|arena| arena.laws) {
             assert!(super::of(*law).is_some(), "{law:?}");
         }
     }

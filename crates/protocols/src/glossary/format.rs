@@ -1,6 +1,6 @@
 //! Reads a `.terms` file; see `docs/glossary.md`. `build.rs` uses this reader too.
 
-use crate::text::Text;
+use faultline_kernel::text::Text;
 
 /// One sense of a word.
 #[derive(Clone, Copy, Debug, PartialEq)]

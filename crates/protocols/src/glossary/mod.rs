@@ -2,9 +2,9 @@
 
 mod format;
 
-pub use format::{Glossary, Term, read};
+use faultline_kernel::text::{Lang, Text, labelled};
 
-use crate::text::{Lang, Text, labelled};
+pub use format::{Glossary, Term, read};
 
 /// The concatenated `.terms` files. Empty in the page's program, which loads them later.
 pub const BUILT_IN: &str = include_str!(concat!(env!("OUT_DIR"), "/glossary.terms"));

@@ -1,12 +1,13 @@
 //! Laws: the properties that must hold. Each is checked on a single state, so a run and an exhaustive search agree.
 //!
-//! A law yields a list of facts, and is broken if any fact violates it (is *guilty*). `engine::why` starts from the
+//! A law yields a list of facts, and is broken if any fact violates it (is *guilty*). `explain::why` starts from the
 //! steps that changed a fact.
 
 use std::fmt;
 
+use faultline_kernel::text::Text;
+
 use super::{Account, Cents, Score, Settlement};
-use crate::text::Text;
 
 /// A safety or liveness property. The general laws about money are defined here, and arenas add their own.
 #[derive(Clone, Copy)]

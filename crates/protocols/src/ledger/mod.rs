@@ -5,11 +5,11 @@
 
 mod law;
 
-pub use law::{Fact, Law, Verdict, settled};
-
 use std::fmt;
 
-use crate::kernel::NodeId;
+use faultline_kernel::NodeId;
+
+pub use law::{Fact, Law, Verdict, settled};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Cents(pub i64);
 

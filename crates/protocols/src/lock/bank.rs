@@ -1,16 +1,16 @@
 //! The bank as a node: it executes workers' requests against its books, and replies.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Rule, rule};
+
 use super::wire::{Reply, Request};
 use super::{FUNDS, JobId, ORDER, PRICE, cards, event};
-use crate::kernel::{NodeId, Rule};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::Card;
 use crate::ledger::{Account, Booked, Booking, PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::Card;
-use crate::protocols::lock::ledger::{Answer, Charge, Fence, Ledger};
-use crate::protocols::wording::Phrase;
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::lock::ledger::{Answer, Charge, Fence, Ledger};
+use crate::wording::Phrase;
+use crate::{Glance, Row};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Bank {
@@ -23,7 +23,7 @@ type Context<'a, 'w> = Cx<'a, 'w, Bank>;
 impl Actor for Bank {
     type Memory = ();
     type Disk = Ledger;
-    type Timer = crate::protocols::Never;
+    type Timer = crate::Never;
 
     fn new_disk(&self) -> Ledger {
         Ledger::new("alice", FUNDS, "shop")

@@ -1,7 +1,8 @@
 //! The operations on the lock and on the bank that a run's history records.
 
-use crate::protocols::call::{Call, Effect, Like, Object};
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::call::{Call, Effect, Like, Object};
 
 static LOCK: Object = Object {
     title: Text::new("The lock", "对锁的操作"),

@@ -1,12 +1,13 @@
 //! Parts of cards that several nodes of the arena share.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Span, phrase};
+
 use super::ORDER;
 use super::ledger::{Charge, Ledger};
-use crate::kernel::{NodeId, Span};
+use crate::card::{Card, Item, LockRecord, LockState, RecordKind, Slip, Stamp};
 use crate::ledger::Cents;
-use crate::protocols::card::{Card, Item, LockRecord, LockState, RecordKind, Slip, Stamp};
-use crate::protocols::wording::{Phrase, phrase};
-use crate::text::Text;
+use crate::wording::Phrase;
 
 pub(super) const NO_LOCK: Text = Text::new("no lock", "没有锁");
 pub(super) const LAST_GIVEN: Text = Text::new("last given", "已发的最新令牌");

@@ -2,16 +2,17 @@
 
 use std::fmt::{Debug, Display};
 
+use faultline_kernel::{Dated, Delivery, Link, NodeId, Rule, Span};
+
 use super::call::RELEASE;
 use super::ledger::Fence;
 use super::worker::Worker;
 use super::worker_letter;
-use crate::kernel::{Dated, Delivery, Link, NodeId, Rule, Span};
+use crate::Row;
+use crate::actor::{self, Data, Message};
+use crate::card::Item;
 use crate::ledger::PaymentId;
-use crate::protocols::Row;
-use crate::protocols::actor::{self, Data, Message};
-use crate::protocols::card::Item;
-use crate::protocols::wording::Timed;
+use crate::wording::Timed;
 
 /// The context of a worker that uses the lock `L`.
 pub type Cx<'a, 'w, L> = actor::Cx<'a, 'w, Worker<L>>;
@@ -25,7 +26,7 @@ pub trait Lock: Clone + Debug + Send + Sync + 'static {
     type Client: Data + Default;
     /// The lock's state on a worker's disk.
     type Disk: Data + Dated + Default;
-    /// The client's timers, or [`Never`](crate::protocols::Never).
+    /// The client's timers, or [`Never`](crate::Never).
     type Timer: Data + Ord + Timed;
 
     /// Returns the link between a worker and a server, or between two workers. The default is a

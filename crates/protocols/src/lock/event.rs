@@ -1,7 +1,8 @@
 //! The events of the lock arena, with their labels and sentences.
 
-use crate::protocols::event::Verb;
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::event::Verb;
 
 pub static VERBS: [&Verb; 24] = [
     &SUBMITS,

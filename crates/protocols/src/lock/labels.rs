@@ -1,8 +1,10 @@
 //! Envelope labels that several locks share, so that the same step reads the same in each.
 
+use faultline_kernel::phrase;
+use faultline_kernel::text::Text;
+
 use super::ledger::{Answer, Fence};
-use crate::protocols::wording::{Phrase, phrase};
-use crate::text::Text;
+use crate::wording::Phrase;
 
 pub(super) const LOCK: Text = Text::new("lock?", "申请锁");
 pub(super) const UNLOCK: Text = Text::new("unlock", "释放锁");

@@ -3,8 +3,9 @@
 //! A worker counts as a holder only if its lease was granted, has not run out since it was *requested*, and was not
 //! released. Believing that it holds the lock is not enough. The timeline's bars show both the fact and the belief.
 
+use faultline_kernel::text::Text;
+
 use crate::ledger::{Claimed, Fact, Law, Payment, Score, Settlement, settled};
-use crate::text::Text;
 
 /// The laws of the lock arena, in the order in which the page shows them.
 pub const LAWS: [Law; 6] = [

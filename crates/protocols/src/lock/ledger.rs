@@ -7,9 +7,9 @@
 //! locking"). It checks the token on *reads* too: otherwise the old holder's charge could slip in
 //! between the new holder's read and its charge.
 
+use faultline_kernel::Dated;
 use litemap::LiteMap;
 
-use crate::kernel::Dated;
 use crate::ledger::{Account, Cents, PaymentId};
 
 /// A fencing token: it grows with every grant of a lock, and the bank refuses older ones.

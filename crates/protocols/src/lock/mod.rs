@@ -45,16 +45,16 @@ pub mod zookeeper;
 
 use std::sync::Arc;
 
-use crate::kernel::{Delivery, Link, NodeId, Span};
-use crate::ledger::{Cents, Payment, PaymentId, Settlement};
-use crate::protocols::actor::{AnyActor, Member, Message, System};
-use crate::protocols::entry::protocols;
-use crate::protocols::gateway::{Gateway, Submit};
-use crate::protocols::settings::Settings;
-use crate::protocols::simulation::Simulation;
-use crate::protocols::{Arena, Outcome, Role};
-use crate::text::Text;
+use faultline_kernel::text::Text;
+use faultline_kernel::{Delivery, Link, NodeId, Span};
 
+use crate::actor::{AnyActor, Member, Message, System};
+use crate::entry::protocols;
+use crate::gateway::{Gateway, Submit};
+use crate::ledger::{Cents, Payment, PaymentId, Settlement};
+use crate::settings::Settings;
+use crate::simulation::Simulation;
+use crate::{Arena, Outcome, Role};
 use bank::Bank;
 pub use client::{Cx, IGNORED, Job, JobId, Lock, Progress, released};
 pub use laws::LAWS;
@@ -100,7 +100,7 @@ pub static ARENA: Arena = Arena {
     ),
     outcome: charged,
     trials: &trials::TRIALS,
-    sources: &["worker.rs", "../gateway.rs", "bank.rs"],
+    sources: &["worker/mod.rs", "../gateway.rs", "bank.rs"],
     names: NAMES,
     protocols: PROTOCOLS,
     notes: NOTES,
@@ -142,7 +142,7 @@ const FUNDS: Cents = Cents::whole(500);
 
 /// Builds a simulation of the gateway, workers that use `lock`, its `servers`, and the bank.
 ///
-/// Call it from [`Entry::open`](super::Entry::open). Give each server [`Role::Server`].
+/// Call it from [`Entry::open`](crate::Entry::open). Give each server [`Role::Server`].
 pub fn open(
     settings: &Settings,
     lock: impl Lock,

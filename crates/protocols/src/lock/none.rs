@@ -3,17 +3,18 @@
 //! This is the smallest lock, and shows what the others are for. Two workers read "unpaid" before either
 //! has charged, and both charge.
 
+use faultline_kernel::Rule;
+use faultline_kernel::text::Text;
+
 use super::{Cx, Job, Lock, ORDER, Progress, WORKLOAD, open};
-use crate::kernel::Rule;
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee};
+use crate::dialect::Dialect;
+use crate::event::{Verb, verbs};
 use crate::ledger::Law;
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee};
-use crate::protocols::dialect::Dialect;
-use crate::protocols::event::{Verb, verbs};
-use crate::protocols::settings::Knobs;
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
-use crate::protocols::{Arena, Entry, Never, Notes};
-use crate::text::Text;
+use crate::settings::Knobs;
+use crate::weakness::{Remedy, SpotFault, weakness};
+use crate::{Arena, Entry, Never, Notes};
 
 pub static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,

@@ -1,11 +1,12 @@
 //! The lock arena's playground: its requests and suggested faults.
 
+use faultline_kernel::text::Text;
+
+use crate::Role;
 use crate::ledger::Claimed;
-use crate::protocols::Role;
-use crate::protocols::playground::{
+use crate::playground::{
     Deed, Further, Playground, REQUESTS, Request, Try, busy_workers, claiming, waiting_customers,
 };
-use crate::text::Text;
 
 pub(crate) static PLAYGROUND: Playground = Playground {
     arena: &super::ARENA,

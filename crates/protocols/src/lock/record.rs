@@ -1,9 +1,10 @@
 //! Reports who holds the lock according to its server, and emits events when the holder changes.
 
+use faultline_kernel::NodeId;
+
 use super::{ORDER, call, event};
-use crate::kernel::NodeId;
+use crate::actor::{Actor, Cx};
 use crate::ledger::{Claim, Claimed, Score};
-use crate::protocols::actor::{Actor, Cx};
 
 /// Adds the holder that `server` has on record to the score, for the laws and the timeline's bars.
 pub(super) fn report(server: NodeId, holder: Option<NodeId>, score: &mut Score) {

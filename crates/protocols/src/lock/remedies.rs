@@ -1,7 +1,7 @@
 //! The remedies for a paused holder that several locks share.
 
 use super::{FENCING, KEY, WATCHDOG};
-use crate::protocols::weakness::Remedy;
+use crate::weakness::Remedy;
 
 pub(super) const RENEW: Remedy =
     Remedy::set(&WATCHDOG, "off", "on").called("Renew the lease", "自动续租");

@@ -1,7 +1,8 @@
 //! The timers that the clients of most locks share.
 
-use crate::protocols::wording::{Timed, TimerWords, reply_timeout};
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::wording::{Timed, TimerWords, reply_timeout};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {

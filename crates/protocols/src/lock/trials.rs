@@ -1,8 +1,9 @@
 //! The faults that every lock is tested with. `worker-a` asks for the lock first, and so gets it.
 
+use faultline_kernel::text::Text;
+
 use crate::ledger::Law;
-use crate::protocols::trial::{Column, Costs, Measure, Trial, Trials};
-use crate::text::Text;
+use crate::trial::{Column, Costs, Measure, Trial, Trials};
 
 pub(super) static TRIALS: Trials = Trials {
     title: Text::new("Every lock, the same faults", "每一种锁，同样的故障"),

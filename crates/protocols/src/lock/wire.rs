@@ -1,13 +1,14 @@
 //! The messages between the gateway, the workers and the bank.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, phrase};
+
 use super::{JobId, PRICE, event, labels};
-use crate::kernel::Dated;
+use crate::actor::Message;
+use crate::gateway::Errand;
 use crate::ledger::{PaymentId, Settlement};
-use crate::protocols::actor::Message;
-use crate::protocols::gateway::Errand;
-use crate::protocols::lock::ledger::{Answer, Fence};
-use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase};
-use crate::text::Text;
+use crate::lock::ledger::{Answer, Fence};
+use crate::wording::{MessageWords, Phrase, Worded};
 
 /// The gateway's request to pay an order, with its answer, events and texts.
 pub(super) static ERRAND: Errand = Errand {

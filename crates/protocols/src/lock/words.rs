@@ -1,4 +1,4 @@
-use crate::protocols::Notes;
-use crate::protocols::entry::notes;
+use crate::Notes;
+use crate::entry::notes;
 
 pub(super) const NOTES: Notes = notes!("lock");

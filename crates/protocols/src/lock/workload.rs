@@ -1,8 +1,9 @@
 //! The workload's settings, and those that several locks share.
 
-use crate::kernel::Span;
-use crate::protocols::settings::{Quantity, Range, Settings, Switch, choice, mistake};
-use crate::text::Text;
+use faultline_kernel::Span;
+use faultline_kernel::text::Text;
+
+use crate::settings::{Quantity, Range, Settings, Switch, choice, mistake};
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Workload {

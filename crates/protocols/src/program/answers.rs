@@ -1,8 +1,9 @@
 //! The bank's answers, in the form in which a program expects them.
 
+use faultline_python::Data;
+
 use super::call::{Api, Event};
-use crate::protocols::lock::ledger::Answer;
-use crate::python::Data;
+use crate::lock::ledger::Answer;
 
 pub(crate) fn error(status: u16, kind: &str, why: &str) -> Event<'static> {
     let word = if status == 402 { "declined" } else { "error" };

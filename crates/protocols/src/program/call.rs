@@ -6,12 +6,13 @@
 
 #[allow(deprecated)]
 pub use super::compat::{Call, exception, from_redis, nothing, text};
+use faultline_kernel::Span;
+use faultline_kernel::services::redis;
+use faultline_python::{Data, Reply};
+
 use super::http;
 use super::transfer::TransferCall;
-use crate::kernel::Span;
 use crate::ledger::PaymentId;
-use crate::python::{Data, Reply};
-use crate::services::redis;
 
 /// The index of one of a worker's connections or concurrent sleeps. A channel has at most one request and one timer.
 pub(crate) type Channel = u8;

@@ -6,14 +6,15 @@
 
 use std::sync::{Arc, Mutex};
 
+use faultline_kernel::Span;
+use faultline_kernel::services::redis;
+use faultline_python::{Data, Reply};
+
 use super::answers::from_bank;
 use super::call::{Api, BankRequest, Event, Need, Order, Start, data};
 use super::{Ending, Next, Place, Program, lock};
-use crate::kernel::Span;
 use crate::ledger::PaymentId;
-use crate::protocols::lock::ledger::{Answer, Fence};
-use crate::python::{Data, Reply};
-use crate::services::redis;
+use crate::lock::ledger::{Answer, Fence};
 
 /// The maximum number of consecutive calls that `Program::after` answers by itself.
 const MOST_SKIPPED: usize = 200;

@@ -3,12 +3,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use faultline_python::Data;
 use litemap::LiteMap;
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::call::{Api, Need, Start};
 use super::{Ending, Next};
-use crate::python::Data;
 
 #[derive(Clone, Debug, Default)]
 pub struct Coverage {

@@ -3,12 +3,13 @@
 use std::collections::BTreeMap;
 use std::sync::Mutex;
 
+use faultline_kernel::Rule;
+use faultline_kernel::text::Text;
+
 use super::call::Need;
 use super::{Place, Program, lock};
-use crate::kernel::Rule;
-use crate::protocols::actor::{Cursor, Source};
-use crate::protocols::{Glance, Row};
-use crate::text::Text;
+use crate::actor::{Cursor, Source};
+use crate::{Glance, Row};
 
 impl Program {
     pub(crate) fn listing(&self, title: Text) -> Source {

@@ -2,9 +2,10 @@
 //! catch it. It breaks `every_line_is_simulated`, which every search adds to its laws, so no search
 //! calls such a program safe.
 
-use crate::kernel::NodeId;
+use faultline_kernel::NodeId;
+use faultline_kernel::text::Text;
+
 use crate::ledger::{Claim, Claimed, Fact, Law};
-use crate::text::Text;
 
 const GAP: Claimed = Claimed::Breaks(0);
 

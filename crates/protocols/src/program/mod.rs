@@ -27,8 +27,9 @@ use std::hash::{Hash, Hasher};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
-use crate::python::{self, Data, Paused, Reply};
-use crate::services::redis::lua;
+use faultline_kernel::services::redis::lua;
+use faultline_python::{Data, Paused, Reply};
+
 use call::{Channel, Need, Start};
 #[allow(deprecated)]
 pub use compat::{Call, is_awaited};
@@ -58,7 +59,7 @@ impl Language {
     pub fn is_loaded(self) -> bool {
         match self {
             Language::Python => can_run(),
-            Language::Sql => super::wallet::source::can_read(),
+            Language::Sql => crate::wallet::source::can_read(),
         }
     }
 }
@@ -87,7 +88,8 @@ pub fn can_run() -> bool {
 
 fn run(text: &str, replies: &[Reply]) -> Option<Paused> {
     #[cfg(not(target_arch = "wasm32"))]
-    let interpreter = INTERPRETER.get_or_init(|| |text, replies| Some(python::run(text, replies)));
+    let interpreter =
+        INTERPRETER.get_or_init(|| |text, replies| Some(faultline_python::run(text, replies)));
     #[cfg(target_arch = "wasm32")]
     let interpreter = INTERPRETER.get()?;
     interpreter(text, replies)
@@ -141,7 +143,7 @@ pub struct Place {
     state: u128,
     /// The pending call. It is valid only in places that [`Program::after`] takes and returns.
     #[allow(deprecated)]
-    #[deprecated(note = "use `python::Paused::call`")]
+    #[deprecated(note = "use `faultline_python::Paused::call`")]
     pub call: Call,
     pub(crate) need: Need,
     /// The requests and timers that the program begins before it waits.
@@ -297,13 +299,13 @@ impl Program {
     #[doc(hidden)]
     pub fn trouble_as(&self, is_transfer: bool) -> Option<(u32, String)> {
         let request = if is_transfer {
-            transfer::request(super::commit::TRANSFER.0)
+            transfer::request(crate::commit::TRANSFER.0)
         } else {
             Data::Int(FIRST_ORDER)
         };
         let Paused { call, ended, .. } = self.paused(&[Reply::Value(request)])?;
         match ended? {
-            python::Ending::Raised { error, line } if call.is_none() || line == 0 => {
+            faultline_python::Ending::Raised { error, line } if call.is_none() || line == 0 => {
                 Some((line, error))
             }
             _ => None,
@@ -357,7 +359,7 @@ impl Program {
     fn run(&self, replies: Vec<Reply>) -> Option<(Next, Lines)> {
         let Paused { call, line, state, ended, variables, .. } = self.paused(&replies)?;
         let ended = ended.map(ending);
-        let Some(python::Call { name, mut arguments }) = call else {
+        let Some(faultline_python::Call { name, mut arguments }) = call else {
             return Some((Next { place: self.start(), ended }, Lines::default()));
         };
         let lines = Lines::take_from(&mut arguments);
@@ -384,10 +386,10 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-fn ending(ending: python::Ending) -> Ending {
+fn ending(ending: faultline_python::Ending) -> Ending {
     match ending {
-        python::Ending::Returned(Data::Bool(false)) => Ending::NotPaid,
-        python::Ending::Returned(_) => Ending::Paid,
-        python::Ending::Raised { error, line } => Ending::Raised { error, line },
+        faultline_python::Ending::Returned(Data::Bool(false)) => Ending::NotPaid,
+        faultline_python::Ending::Returned(_) => Ending::Paid,
+        faultline_python::Ending::Raised { error, line } => Ending::Raised { error, line },
     }
 }

@@ -1,7 +1,8 @@
 //! The settings that make a program's environment hostile, beyond the usual faults. A search tries them automatically.
 
-use crate::protocols::settings::{Choice, Quantity, Range, Settings, Switch, choice};
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::settings::{Choice, Quantity, Range, Settings, Switch, choice};
 
 pub const ORDERS: Quantity = Quantity {
     name: "orders",

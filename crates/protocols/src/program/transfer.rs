@@ -1,12 +1,13 @@
 //! A program that defines `transfer(id)`: how to recognise it, its settings, and the calls of its module `banks`.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Rule, Span};
+use faultline_python::Data;
+
 use super::call::Need;
 use super::recipes::{Recipe, recipe};
-use crate::kernel::{Rule, Span};
-use crate::protocols::gateway;
-use crate::protocols::settings::{Quantity, Range, Switch, choice};
-use crate::python::Data;
-use crate::text::Text;
+use crate::gateway;
+use crate::settings::{Quantity, Range, Switch, choice};
 
 /// The time after which a call to a bank raises `TimeoutError`.
 pub const TIMEOUT: Span = Span::s(3);

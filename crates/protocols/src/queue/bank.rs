@@ -1,14 +1,13 @@
 //! The bank: moves each top-up from the clearing account, where the cards' money has arrived, to its customer.
 
+use faultline_kernel::{Dated, NodeId, Rule, phrase, rule};
+
 use super::wire::Credit;
 use super::{AMOUNT, GATEWAY, Workload, event, short};
-use crate::kernel::{Dated, NodeId, Rule};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Slip, Stamp};
 use crate::ledger::{Account, Booked, Booking, Cents, PaymentId, Score, Settlement};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Slip, Stamp};
-use crate::protocols::wording::phrase;
-use crate::protocols::{Glance, Never, Row};
-use crate::rule;
+use crate::{Glance, Never, Row};
 
 const CUSTOMERS: [&str; 9] =
     ["alice", "bob", "carol", "dave", "erin", "frank", "grace", "heidi", "ivan"];

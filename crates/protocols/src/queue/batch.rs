@@ -2,17 +2,15 @@
 //!
 //! If only the answer was lost, the tasks are queued twice. So it takes a keyed effect, too.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule};
+
 use super::{AMOUNT, GATEWAY, QUEUE, Workload, event, short};
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Slip, Stamp};
 use crate::ledger::{Booked, Booking, Cents, PaymentId, Score, Settlement};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Slip, Stamp};
-use crate::protocols::wording::{
-    MessageWords, Phrase, Timed, TimerWords, Worded, ask_again, phrase,
-};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, ask_again};
+use crate::{Glance, Row};
 
 const PATIENCE: Span = Span::s(10);
 

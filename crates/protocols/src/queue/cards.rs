@@ -1,11 +1,12 @@
 //! Parts of cards that several queues share.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Span, phrase};
+
 use super::short;
-use crate::kernel::{NodeId, Span};
+use crate::card::{Item, Slip, Stamp};
 use crate::ledger::PaymentId;
-use crate::protocols::card::{Item, Slip, Stamp};
-use crate::protocols::wording::{Phrase, phrase};
-use crate::text::Text;
+use crate::wording::Phrase;
 
 pub(super) const WAITING: Text = Text::new("waiting", "等待中");
 

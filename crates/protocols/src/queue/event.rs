@@ -1,7 +1,8 @@
 //! What the nodes of the arena tell the people who watch.
 
-use crate::protocols::event::Verb;
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::event::Verb;
 
 pub static VERBS: [&Verb; 9] =
     [&SUBMITS, &QUEUES, &TAKES, &CREDITS, &RECOGNISES, &FINISHES, &RETURNS, &GIVES_UP, &SPARES];

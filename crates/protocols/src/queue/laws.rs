@@ -1,7 +1,8 @@
 //! What must hold of a batch of top-ups.
 
+use faultline_kernel::text::Text;
+
 use crate::ledger::{Booked, Fact, Law, Payment, Settlement, settled};
-use crate::text::Text;
 
 pub const LAWS: [Law; 3] =
     [Law::A_TOP_UP_IS_CREDITED_ONCE, Law::NO_TOP_UP_IS_LOST, Law::EVERY_TOP_UP_IS_SETTLED];

@@ -29,15 +29,15 @@ pub mod worker;
 
 use std::sync::Arc;
 
-use crate::kernel::{Delivery, Link, NodeId, Span};
-use crate::ledger::{Booked, Cents, Payment, PaymentId, Settlement};
-use crate::protocols::actor::{Member, Message, System};
-use crate::protocols::entry::protocols;
-use crate::protocols::settings::Settings;
-use crate::protocols::simulation::Simulation;
-use crate::protocols::{Arena, Outcome, Role};
-use crate::text::Text;
+use faultline_kernel::text::Text;
+use faultline_kernel::{Delivery, Link, NodeId, Span};
 
+use crate::actor::{Member, Message, System};
+use crate::entry::protocols;
+use crate::ledger::{Booked, Cents, Payment, PaymentId, Settlement};
+use crate::settings::Settings;
+use crate::simulation::Simulation;
+use crate::{Arena, Outcome, Role};
 use bank::Bank;
 use batch::{Batch, Submit};
 pub use batch::{Errand, in_hand};

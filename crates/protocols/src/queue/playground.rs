@@ -1,11 +1,12 @@
 //! Free play with a queue.
 
+use faultline_kernel::NodeId;
+use faultline_kernel::text::Text;
+
 use super::QUEUE;
-use crate::kernel::NodeId;
 use crate::ledger::Claimed;
-use crate::protocols::playground::{Deed, Further, Playground, REQUESTS, Request, Try, claiming};
-use crate::protocols::simulation::Simulation;
-use crate::text::Text;
+use crate::playground::{Deed, Further, Playground, REQUESTS, Request, Try, claiming};
+use crate::simulation::Simulation;
 
 pub(crate) static PLAYGROUND: Playground = Playground {
     arena: &super::ARENA,

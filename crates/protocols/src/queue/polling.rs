@@ -1,8 +1,9 @@
 //! Asking a database for jobs: again after a while if there are none, and anew if no answer comes.
 
-use crate::kernel::Span;
-use crate::protocols::wording::{Timed, TimerWords, reply_timeout};
-use crate::text::Text;
+use faultline_kernel::Span;
+use faultline_kernel::text::Text;
+
+use crate::wording::{Timed, TimerWords, reply_timeout};
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Wait {

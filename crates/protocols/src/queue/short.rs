@@ -1,8 +1,10 @@
 //! Envelope labels that several queues share, so that the same step reads the same in each.
 
+use faultline_kernel::phrase;
+use faultline_kernel::text::Text;
+
 use crate::ledger::PaymentId;
-use crate::protocols::wording::{Phrase, phrase};
-use crate::text::Text;
+use crate::wording::Phrase;
 
 pub(super) const TASKS: Text = Text::new("tasks", "一批任务");
 pub(super) const QUEUED: Text = Text::new("queued", "已入队");

@@ -1,8 +1,9 @@
 //! The faults that every queue is put to.
 
+use faultline_kernel::text::Text;
+
 use crate::ledger::Law;
-use crate::protocols::trial::{Column, Costs, Measure, Trial, Trials};
-use crate::text::Text;
+use crate::trial::{Column, Costs, Measure, Trial, Trials};
 
 pub(super) static TRIALS: Trials = Trials {
     title: Text::new("Every queue, the same faults", "每一种队列，同样的故障"),

@@ -1,9 +1,10 @@
 //! What workers and the bank say to each other, whatever the queue.
 
+use faultline_kernel::Dated;
+
 use super::{AMOUNT, short};
-use crate::kernel::Dated;
 use crate::ledger::PaymentId;
-use crate::protocols::wording::{MessageWords, Phrase, Worded, says};
+use crate::wording::{MessageWords, Phrase, Worded, says};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Credit {

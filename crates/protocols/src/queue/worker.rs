@@ -2,17 +2,17 @@
 
 use std::fmt::{self, Debug};
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Clock, Dated, Jump, NodeId, Rate, Rule, Span, rule};
+
 use super::batch::in_hand;
 use super::wire::Credit;
 use super::{AMOUNT, FIRST_WORKER, Workload, event, short};
-use crate::kernel::{Clock, Dated, Jump, NodeId, Rate, Rule, Span};
+use crate::actor::{Actor, Cx, Data, Message, Seen};
+use crate::card::{Card, Item};
 use crate::ledger::{Claim, Claimed, PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Data, Message, Seen};
-use crate::protocols::card::{Card, Item};
-use crate::protocols::wording::{Timed, TimerWords, bank_timeout};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::wording::{Timed, TimerWords, bank_timeout};
+use crate::{Glance, Row};
 
 /// How long a worker waits for the bank before it asks again.
 const BANK_TIMEOUT: Span = Span::s(10);

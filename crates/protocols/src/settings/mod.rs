@@ -5,10 +5,11 @@ mod read;
 use std::fmt;
 use std::sync::Arc;
 
-use super::descriptor;
-use super::program::{Language, Program, transfer};
-use crate::kernel::Span;
-use crate::text::{Short, Text};
+use faultline_kernel::Span;
+use faultline_kernel::text::{Short, Text};
+
+use crate::descriptor;
+use crate::program::{Language, Program, transfer};
 
 /// A choice between named values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

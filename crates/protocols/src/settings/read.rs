@@ -1,7 +1,8 @@
 //! The methods with which a protocol reads its settings.
 
+use faultline_kernel::Span;
+
 use super::{Quantity, Settings, Switch, Value};
-use crate::kernel::Span;
 
 /// Getters that take the setting's constant, so the compiler finds a mistyped name.
 ///
@@ -105,8 +106,8 @@ mod tests {
     use std::panic::{AssertUnwindSafe, catch_unwind};
 
     use super::*;
-    use crate::protocols::lock::{FENCING, KEY, LEASE};
-    use crate::protocols::settings::{Knobs, SHORTEST_SLEEP};
+    use crate::lock::{FENCING, KEY, LEASE};
+    use crate::settings::{Knobs, SHORTEST_SLEEP};
 
     fn settings() -> Settings {
         let mut settings = Settings::defaults(Knobs { switches: &[FENCING], quantities: &[LEASE] });

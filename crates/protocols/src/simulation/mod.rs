@@ -2,18 +2,19 @@
 
 mod step_record;
 
-use super::actor::{self, Cursor, Message, System, World};
-use super::card::{Card, Machine};
-use super::dialect::Dialect;
-use super::gateway::Submit;
-use super::wording::{MessageWords, Phrase, Timed, Worded};
-use super::{Glance, Role};
-use crate::kernel::{
+use faultline_kernel::text::Text;
+use faultline_kernel::{
     Action, Delivery, Fingerprint, InFlight, Life, NodeId, NodeOf, Protocol, Rate, Refusal, Rng,
     Span, Step,
 };
+
+use crate::actor::{self, Cursor, Message, System, World};
+use crate::card::{Card, Machine};
+use crate::dialect::Dialect;
+use crate::gateway::Submit;
 use crate::ledger::{Books, Law, PaymentId, Score, Verdict};
-use crate::text::Text;
+use crate::wording::{MessageWords, Phrase, Timed, Worded};
+use crate::{Glance, Role};
 pub use step_record::{Arrival, Change, Event, Sent, StepRecord, Unsent};
 use step_record::{differences, record};
 
@@ -175,7 +176,7 @@ impl Simulation {
     }
 
     pub fn flights(&self) -> Vec<FlightView> {
-        let view = |(at, flight): (InFlight, &crate::kernel::Flight<Message>)| {
+        let view = |(at, flight): (InFlight, &faultline_kernel::Flight<Message>)| {
             let MessageWords { wire, gloss, .. } =
                 (self.0.protocol().message_words)(&flight.message);
             FlightView {

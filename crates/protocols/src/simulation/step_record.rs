@@ -1,13 +1,14 @@
 //! The record of one step, as text: its messages, events and changes.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Action, Fate, InFlight, NodeId, Outcome, Span, Step, TimerChange};
+
 use super::label;
-use crate::kernel::{Action, Fate, InFlight, NodeId, Outcome, Span, Step, TimerChange};
-use crate::protocols::actor::{System, World};
-use crate::protocols::call::Passing;
-use crate::protocols::event::{self, Happening, Verb};
-use crate::protocols::wording::{MessageWords, Phrase, SIGNS_OF_LIFE, Timed, TimerWords, Worded};
-use crate::protocols::{Glance, Role, Row};
-use crate::text::Text;
+use crate::actor::{System, World};
+use crate::call::Passing;
+use crate::event::{self, Happening, Verb};
+use crate::wording::{MessageWords, Phrase, SIGNS_OF_LIFE, Timed, TimerWords, Worded};
+use crate::{Glance, Role, Row};
 
 /// A domain event that a node has emitted, such as acquiring a lock.
 #[derive(Clone, Debug, PartialEq, Eq)]

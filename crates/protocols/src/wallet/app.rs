@@ -2,20 +2,20 @@
 
 use std::sync::Arc;
 
+use faultline_kernel::services::redis::{self, Script};
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule};
+use faultline_sql::{Answer, Call, Ending, Level, Next, Recipe, Refusal, Sql};
+
 use super::laws::not_simulated;
 use super::wire::{Locking, Query, Reply, error_name};
 use super::{Cast, app_name, event, payment_of};
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::actor::{Actor, Cursor, Cx, Message, Seen, Source};
+use crate::card::{Card, Code, Item, LockState, Progress};
+use crate::gateway::Submit;
 use crate::ledger::{Booked, Booking, Cents, Score, Settlement};
-use crate::protocols::actor::{Actor, Cursor, Cx, Message, Seen, Source};
-use crate::protocols::card::{Card, Code, Item, LockState, Progress};
-use crate::protocols::gateway::Submit;
-use crate::protocols::wording::{Phrase, Timed, TimerWords, next_statement, phrase, reply_timeout};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::services::redis::{self, Script};
-use crate::sql::{Answer, Call, Ending, Level, Next, Recipe, Refusal, Sql};
-use crate::text::Text;
+use crate::wording::{Phrase, Timed, TimerWords, next_statement, reply_timeout};
+use crate::{Glance, Row};
 
 /// The time before a statement is this, and up to half as much again. So two servers take turns.
 const THINKING: Span = Span::ms(400);

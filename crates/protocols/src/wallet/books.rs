@@ -1,13 +1,13 @@
 //! The money in a built-in recipe's tables: for the score, and for the database's card.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, phrase};
+use faultline_sql::{Datum, RowView, Server, TableView};
+
 use super::database::app_of;
 use super::view::{NOT_COMMITTED, Snapshot, name_of};
-use crate::kernel::NodeId;
+use crate::card::{Item, Slip, Stamp, StateBar};
 use crate::ledger::{Account, Cents, Claim, Claimed, Score};
-use crate::protocols::card::{Item, Slip, Stamp, StateBar};
-use crate::protocols::wording::phrase;
-use crate::sql::{Datum, RowView, Server, TableView};
-use crate::text::Text;
 
 const SNAPSHOT: Text = Text::new("snapshot", "快照");
 

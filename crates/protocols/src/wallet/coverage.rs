@@ -5,14 +5,15 @@
 
 use std::sync::Arc;
 
+use faultline_kernel::NodeId;
+use faultline_kernel::services::redis;
+use faultline_sql::{Answer, Call, Check, Recipe, spelling};
+
 use super::app::{Request, Running};
 use super::database::{Memory, Stored, app_of};
 use super::wire::{Locking, Query, Reply};
 use super::{disks, writers};
-use crate::kernel::NodeId;
-use crate::protocols::actor::World;
-use crate::services::redis;
-use crate::sql::{Answer, Call, Check, Recipe, spelling};
+use crate::actor::World;
 
 /// A fact about some SQL that its verdict does not show. Calls count from 1.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -2,22 +2,21 @@
 
 use std::sync::Arc;
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, Span, rule};
+use faultline_sql::{
+    Abort, Answer, Engine, Level, Recipe, Refusal, SerialOrders, Server, Session, Unhashed,
+};
 use litemap::LiteMap;
 
 use super::books::Books;
 use super::wire::{Query, Reply};
 use super::{app_name, event, laws, payment_of, view};
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::Glance;
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Machine};
 use crate::ledger::{Booked, Booking, Cents, Law, Score};
-use crate::protocols::Glance;
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Machine};
-use crate::protocols::wording::{Timed, TimerWords};
-use crate::rule;
-use crate::sql::{
-    Abort, Answer, Engine, Level, Recipe, Refusal, SerialOrders, Server, Session, Unhashed,
-};
-use crate::text::Text;
+use crate::wording::{Timed, TimerWords};
 
 /// PostgreSQL's `deadlock_timeout`. InnoDB looks for a deadlock at once.
 const DEADLOCK_TIMEOUT: Span = Span::s(1);

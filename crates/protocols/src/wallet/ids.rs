@@ -2,12 +2,13 @@
 //!
 //! Only a search uses them. The runs that it shows are played again, with the ids of a real server.
 
+use faultline_kernel::Life;
+use faultline_sql::Recipe;
+pub use faultline_sql::UnobservedIds;
+
 use super::coverage::memories;
 use super::database::Memory;
-use crate::kernel::Life;
-use crate::protocols::actor::World;
-use crate::sql::Recipe;
-pub use crate::sql::UnobservedIds;
+use crate::actor::World;
 
 /// Lists the ids that a recipe does not observe, given its first world.
 pub fn unobserved(start: &World, recipe: &Recipe) -> Vec<UnobservedIds> {

@@ -2,9 +2,10 @@
 //!
 //! A statement that is not simulated breaks `every_statement_is_simulated`, so no search can call it safe.
 
-use crate::kernel::NodeId;
+use faultline_kernel::NodeId;
+use faultline_kernel::text::Text;
+
 use crate::ledger::{Booked, Claim, Claimed, Fact, Law, Payment, Score};
-use crate::text::Text;
 
 pub const LAWS: [Law; 5] = [
     Law::NO_WALLET_IS_OVERDRAWN,

@@ -8,7 +8,7 @@
 //! in every order.
 //!
 //! The database waits too, where a real one could wake or end any of several sessions. All these waits are timers, so
-//! the learner's buttons, `engine::grid` and the search with faults choose who runs next in the same way.
+//! the learner's buttons, `own_code::grid` and the search with faults choose who runs next in the same way.
 //!
 //! # What is not modelled
 //! A call that the database refuses, such as after a deadlock, is not repeated. There is no pool of connections, and a
@@ -44,19 +44,20 @@ mod words;
 
 use std::sync::Arc;
 
-use crate::kernel::{Delivery, Link, NodeId, Span};
+use faultline_kernel::text::Text;
+use faultline_kernel::{Delivery, Link, NodeId, Span};
+use faultline_sql::{Engine, Level, Recipe, SerialOrders};
+
+use crate::actor::{Member, Message, System, World};
+use crate::entry::protocols;
+use crate::gateway::Submit;
 use crate::ledger::{Booked, Cents, Law, Payment, PaymentId, Settlement};
-use crate::protocols::actor::{Member, Message, System, World};
-use crate::protocols::entry::protocols;
-use crate::protocols::gateway::Submit;
-use crate::protocols::settings::Settings;
-use crate::protocols::simulation::Simulation;
-use crate::protocols::{Arena, Outcome, Role};
-use crate::sql::{Engine, Level, Recipe, SerialOrders};
-use crate::text::Text;
+use crate::settings::Settings;
+use crate::simulation::Simulation;
+use crate::{Arena, Outcome, Role};
 
 #[doc(hidden)]
-pub use crate::sql::{Anomaly, Marked, Refusal};
+pub use faultline_sql::{Anomaly, Marked, Refusal};
 pub use laws::LAWS;
 #[doc(hidden)]
 pub use own::begins_call;

@@ -2,17 +2,18 @@
 
 use std::sync::Arc;
 
+use faultline_kernel::NodeId;
+use faultline_sql::{Call, Recipe};
+pub use faultline_sql::{Lookup, Trail};
+
 use super::app::{Request, Running};
 use super::database::{Memory, Stored, session};
 use super::wire::{Locking, Reply};
 use super::{disks, recipe_of};
-use crate::kernel::NodeId;
-use crate::protocols::Entry;
-use crate::protocols::actor::World;
-use crate::protocols::settings::Settings;
-use crate::protocols::simulation::StepRecord;
-use crate::sql::{Call, Recipe};
-pub use crate::sql::{Lookup, Trail};
+use crate::Entry;
+use crate::actor::World;
+use crate::settings::Settings;
+use crate::simulation::StepRecord;
 
 /// The reader of one recipe's runs.
 pub struct Observer(Arc<Recipe>);

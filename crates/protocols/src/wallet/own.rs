@@ -4,14 +4,15 @@
 
 use std::sync::{Mutex, PoisonError};
 
+use faultline_kernel::text::{Short, Text, fill};
+use faultline_sql::Recipe;
+
+use crate::Arena;
+use crate::actor::World;
+use crate::dialect::Dialect;
+use crate::event::{Verb, verbs};
 use crate::ledger::Law;
-use crate::protocols::Arena;
-use crate::protocols::actor::World;
-use crate::protocols::dialect::Dialect;
-use crate::protocols::event::{Verb, verbs};
-use crate::protocols::simulation::StepRecord;
-use crate::sql::Recipe;
-use crate::text::{Short, Text, fill};
+use crate::simulation::StepRecord;
 
 pub(super) static ARENA: Arena = Arena {
     payment: Text::new("Call {id}", "调用 {id}"),

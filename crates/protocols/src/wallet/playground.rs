@@ -1,8 +1,9 @@
 //! Free play with a wallet. The payments begin together, and the learner schedules their statements.
 
-use crate::protocols::Role;
-use crate::protocols::playground::{Deed, Playground, REQUESTS, Try, busy_workers};
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::Role;
+use crate::playground::{Deed, Playground, REQUESTS, Try, busy_workers};
 
 pub(crate) static PLAYGROUND: Playground = Playground {
     arena: &super::ARENA,

@@ -2,16 +2,16 @@
 //!
 //! Whoever finds a lock taken is told when it is free, as a client of Redisson is by its subscription.
 
+use faultline_kernel::services::redis::{Deadlines, Key, Keyspace, Reply, Request};
+use faultline_kernel::text::Text;
+use faultline_kernel::{Clock, NodeId, Rule, Span, phrase, rule};
+
 use super::event;
 use super::wire::Locking;
-use crate::kernel::{Clock, NodeId, Rule, Span};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, LockState, Stamp};
-use crate::protocols::wording::{Timed, TimerWords, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::services::redis::{Deadlines, Key, Keyspace, Reply, Request};
-use crate::text::Text;
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, LockState, Stamp};
+use crate::wording::{Timed, TimerWords};
+use crate::{Glance, Row};
 
 pub(super) struct Redis;
 

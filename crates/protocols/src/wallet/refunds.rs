@@ -1,9 +1,10 @@
 //! The words of the recipe whose calls are refunds.
 
-use crate::protocols::Arena;
-use crate::protocols::dialect::Dialect;
-use crate::protocols::event::{Verb, verbs};
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::Arena;
+use crate::dialect::Dialect;
+use crate::event::{Verb, verbs};
 
 pub(super) static ARENA: Arena =
     Arena { payment: Text::new("Refund {id}", "退款 #{id}"), ..super::ARENA };

@@ -1,12 +1,13 @@
 //! The serial check as a law of somebody's own SQL: when it applies, and what it finds in a world.
 
+use faultline_kernel::text::Text;
+use faultline_sql::{Anomaly, Recipe, Refusal};
+
 use super::database::Stored;
 use super::{disks, laws};
+use crate::actor::{World, score};
 use crate::ledger::{Law, Score, Settlement};
-use crate::protocols::actor::{World, score};
-use crate::protocols::settings::{Settings, Switch, choice};
-use crate::sql::{Anomaly, Recipe, Refusal};
-use crate::text::Text;
+use crate::settings::{Settings, Switch, choice};
 
 pub const SERIAL_CHECK: Switch = Switch {
     name: "serial-check",

@@ -3,8 +3,9 @@
 
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
-use crate::protocols::program::{Language, note_awaited};
-use crate::sql::{Engine, Recipe, Refusal};
+use faultline_sql::{Engine, Recipe, Refusal};
+
+use crate::program::{Language, note_awaited};
 
 /// A file of `recipes/`.
 pub struct File {
@@ -41,7 +42,7 @@ fn in_dialect(text: &str, engine: Engine) -> String {
 
 fn parse(text: &str, engine: Engine) -> Option<Result<Recipe, Refusal>> {
     if cfg!(not(target_arch = "wasm32")) {
-        return Some(crate::sql::read(&in_dialect(text, engine), engine));
+        return Some(faultline_sql::read(&in_dialect(text, engine), engine));
     }
     match FILES.iter().find(|file| file.text == text) {
         Some(file) => Recipe::from_bytes(file.read[engine as usize]),
@@ -96,7 +97,7 @@ mod tests {
                 let [postgres, mysql] = parsed(file).map(|bytes| bytes.escape_ascii().to_string());
                 format!("{} [b\"{postgres}\", b\"{mysql}\"]\n", file.name)
             });
-            let path = "src/protocols/wallet/recipes/parsed.txt";
+            let path = "src/wallet/recipes/parsed.txt";
             return fs::write(path, lines.collect::<String>()).unwrap();
         }
         for file in FILES {

@@ -1,8 +1,9 @@
 //! The faults that every recipe is put to, while its two calls take turns.
 
+use faultline_kernel::text::Text;
+
 use crate::ledger::Law;
-use crate::protocols::trial::{Trial, Trials};
-use crate::text::Text;
+use crate::trial::{Trial, Trials};
 
 pub(super) static TRIALS: Trials = Trials {
     title: Text::new("Every recipe, the same faults", "每一种写法，同样的故障"),

@@ -1,11 +1,12 @@
 //! The nodes of SQL that was refused, or whose parser has not been loaded. They do nothing, and break a law that says so.
 
+use faultline_kernel::{Dated, NodeId, Rule};
+
 use super::laws::not_simulated;
 use super::{MOST_CALLS, Refusal, app_name};
-use crate::kernel::{Dated, NodeId, Rule};
+use crate::actor::{Actor, Cx, Member, Message, Seen};
 use crate::ledger::Score;
-use crate::protocols::actor::{Actor, Cx, Member, Message, Seen};
-use crate::protocols::{Never, Role};
+use crate::{Never, Role};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Unread(pub(super) Option<Refusal>);

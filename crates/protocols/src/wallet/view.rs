@@ -1,13 +1,14 @@
 //! The database as people see it: its rows, what each transaction sees of them, and its locks.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, phrase};
+use faultline_sql::{Datum, Engine, Level, RowView, Server, Session, TableView};
+
 use super::app_name;
 use super::database::{Database, Memory, Stored, app_of, session};
-use crate::kernel::NodeId;
-use crate::protocols::card::{Card, Item, LockState, Slip, Stamp, StateBar, Table, TableRow};
-use crate::protocols::wording::{Phrase, phrase};
-use crate::protocols::{Glance, Row};
-use crate::sql::{Datum, Engine, Level, RowView, Server, Session, TableView};
-use crate::text::Text;
+use crate::card::{Card, Item, LockState, Slip, Stamp, StateBar, Table, TableRow};
+use crate::wording::Phrase;
+use crate::{Glance, Row};
 
 /// Lists the committed rows, each with its table's name.
 pub(super) fn committed(server: &Server) -> Vec<(String, Vec<Datum>)> {

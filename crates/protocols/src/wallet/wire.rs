@@ -1,13 +1,14 @@
 //! What application servers say to the database and to Redis. A message has the number of its attempt, which stands for a
 //! connection.
 
+use faultline_kernel::services::redis::{Reply as RedisReply, Request};
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeOf, phrase};
+use faultline_sql::{Answer, Recipe, Sql};
+
 use super::app::{Request as AppRequest, Running};
-use crate::kernel::{Dated, NodeOf};
-use crate::protocols::actor::{Message, System};
-use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
-use crate::services::redis::{Reply as RedisReply, Request};
-use crate::sql::{Answer, Recipe, Sql};
-use crate::text::Text;
+use crate::actor::{Message, System};
+use crate::wording::{MessageWords, Phrase, Worded, says};
 
 /// A statement, with the `BEGIN` or `SET` before it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

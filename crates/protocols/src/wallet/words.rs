@@ -1,10 +1,11 @@
 //! The settings of the arena, and what is not modelled.
 
-use crate::kernel::Span;
-use crate::protocols::Notes;
-use crate::protocols::entry::notes;
-use crate::protocols::settings::{Knobs, Quantity, Range, Switch, choice};
-use crate::text::Text;
+use faultline_kernel::Span;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::entry::notes;
+use crate::settings::{Knobs, Quantity, Range, Switch, choice};
 
 pub(super) const KNOBS: Knobs =
     Knobs { switches: &[ENGINE, ISOLATION, NO_REPLY], quantities: &[IDLE_TIMEOUT, REPLY_TIMEOUT] };

@@ -19,7 +19,7 @@ pub(super) const BUILTINS: u8 = 1;
 /// The names and texts of modules.
 macro_rules! texts {
     ($($name:literal)+) => {
-        &[$(($name, include_str!(concat!("modules/", $name, ".py"))),)+]
+        &[$(($name, include_str!(concat!($name, ".py"))),)+]
     };
 }
 

@@ -45,8 +45,8 @@ fn list(name: &str, numbers: &[i64]) -> Data {
 #[test]
 fn it_prints_what_cpython_prints() {
     for (program, printed) in [
-        (include_str!("tests/lock_helpers.py"), include_str!("tests/lock_helpers.out")),
-        (include_str!("tests/modules.py"), include_str!("tests/modules.out")),
+        (include_str!("lock_helpers.py"), include_str!("lock_helpers.out")),
+        (include_str!("modules.py"), include_str!("modules.out")),
     ] {
         let paused = after(program, &[]);
         assert_eq!(paused.printed, printed);

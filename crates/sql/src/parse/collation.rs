@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use faultline_kernel::text::Lang;
+
 use super::lexer::{self, Class, Lexeme, Section};
 use super::tree::{Collation, Datum, Engine, Expr, Recipe, Refusal, Step};
 use super::{Read, spellings};
-use crate::text::Lang;
 
 /// MySQL's character sets. The name of each of its collations begins with one.
 const CHARACTER_SETS: &str = "armscii8 ascii big5 cp1250 cp1251 cp1256 cp1257 cp850 cp852 cp866 cp932 dec8 eucjpms euckr \

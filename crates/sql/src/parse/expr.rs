@@ -1,5 +1,6 @@
 //! Expressions: names are resolved and types checked.
 
+use faultline_kernel::text::Short;
 use sqlparser::ast::{self, BinaryOperator as Binary, UnaryOperator as Unary};
 
 use super::formula::OperandShape;
@@ -7,7 +8,6 @@ use super::kind::{Kind, Typed, assigned, coerced, comparable, unified};
 use super::lower::{Lower, line_of, lowercase};
 use super::tree::{Datum, Decimal, Engine, Expr, Op, ROW_COUNT, Refusal, Shape, Type};
 use super::{Read, column, refuse, typo, unmodelled};
-use crate::text::Short;
 
 fn negated(is_negated: bool, expr: Expr) -> Expr {
     if is_negated { Expr::Apply(Op::Not, vec![expr]) } else { expr }

@@ -1,9 +1,10 @@
 //! Collects the refusals of a file, so that all are told at once.
 
+use faultline_kernel::text::Lang;
+
 use super::Read;
 use super::lexer::{Lexeme, word};
 use super::tree::{Cause, Refusal};
-use crate::text::Lang;
 
 #[derive(Default)]
 pub(super) struct Findings {

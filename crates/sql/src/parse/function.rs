@@ -1,5 +1,6 @@
 //! Functions, aggregates, and the calls on advisory locks.
 
+use faultline_kernel::text::Short;
 use sqlparser::ast;
 
 use super::expr::choice;
@@ -7,7 +8,6 @@ use super::kind::{Kind, Typed, comparable, unified};
 use super::lower::{Lower, line_of, lowercase, simple};
 use super::tree::{Action, Advisory, Datum, Decimal, Engine, Expr, Op};
 use super::{Read, forbid, refuse, unmodelled};
-use crate::text::Short;
 
 /// A call that has nothing but a name and plain arguments.
 struct Plain<'f> {

@@ -311,7 +311,7 @@ pub(super) fn unreadable<T>(near: &str) -> Read<T> {
     refuse(
         "The SQL cannot be read at `{}`. Check the spelling, and the comma or semicolon before it.",
         "SQL 在 `{}` 处无法解析。请检查拼写，以及前面是否漏了逗号或分号。",
-        &[&crate::text::Short(near).to_string()],
+        &[&faultline_kernel::text::Short(near).to_string()],
     )
 }
 

@@ -3,6 +3,7 @@
 use std::cell::Cell;
 use std::collections::BTreeSet;
 
+use faultline_kernel::text::Short;
 use sqlparser::ast;
 
 use super::formula::Operand;
@@ -12,7 +13,6 @@ use super::stores::{ColumnLine, StandIn};
 use super::tree::{Action, Cause, Command, Datum, Engine, Expr, Refusal, Schema, Timing};
 use super::write::with_index_parts;
 use super::{Read, control, only_in, refuse, table_lock, tokens, typo, unmodelled};
-use crate::text::Short;
 
 /// The most parts in a statement's tree. `BETWEEN`, `CASE` and aliases copy their operands.
 const MAX_PARTS: usize = 20_000;

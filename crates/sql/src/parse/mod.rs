@@ -39,17 +39,17 @@ mod typo;
 mod uncomputed;
 mod write;
 
+use faultline_kernel::text::Short;
+use tree::{
+    Action, Datum, Engine, MAX_CALLS, MAX_SQL_BYTES, Never, Recipe, Refusal, Schema, Shared, Sql,
+};
+
+use super::tree;
 use findings::Findings;
 use lexer::{Class, Lexeme, Section};
 use lower::Names;
 pub use markers::Marked;
 use routine::Routines;
-
-use super::tree;
-use crate::text::Short;
-use tree::{
-    Action, Datum, Engine, MAX_CALLS, MAX_SQL_BYTES, Never, Recipe, Refusal, Schema, Shared, Sql,
-};
 
 type Read<T> = Result<T, Refusal>;
 

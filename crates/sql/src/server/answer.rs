@@ -2,7 +2,8 @@
 
 use std::fmt;
 
-use crate::text::{Lang, fill};
+use faultline_kernel::text::{Lang, fill};
+
 use crate::tree::{Datum, Engine, Refusal};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -1,5 +1,6 @@
 //! Transactions: their beginning and end, their savepoints, and what an error does to them.
 
+use faultline_kernel::Rare;
 use litemap::LiteMap;
 
 use super::answer::{Answer, Fault};
@@ -12,7 +13,6 @@ use super::writers::Writers;
 use super::{Server, Unhashed};
 use crate::Session;
 use crate::tree::{Action, Engine, Level, Refusal, Sql, Strength, TableLock};
-use faultline_kernel::kernel::Rare;
 
 /// The state of a session that outlasts its transactions.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -1,10 +1,11 @@
 //! Stops a statement whose result would rest on a comparison that is not known, and names the column.
 
+use faultline_kernel::text::Short;
+
 use super::plan::as_test;
 use super::rows::overlaid;
 use super::run::{Attempt, Run, Stop};
 use super::select::Scan;
-use crate::text::Short;
 use crate::tree::{Comparer, Datum, Likeness, Op, Refusal};
 
 /// A fact that a statement needs, and that the model lacks.

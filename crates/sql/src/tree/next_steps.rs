@@ -1,6 +1,6 @@
 //! What to write in place of SQL that is not modelled.
 
-use crate::text::Text;
+use faultline_kernel::text::Text;
 
 /// The beginnings of some SQL, or after a space an operator within it, and the step for it.
 const STEPS: [(&str, Text); 14] = [

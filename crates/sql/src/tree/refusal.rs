@@ -2,10 +2,10 @@
 
 use std::hash::{Hash, Hasher};
 
+use faultline_kernel::text::{Lang, Short, fill};
 use serde::{Deserialize, Serialize};
 
 use super::next_steps::next_step;
-use crate::text::{Lang, Short, fill};
 
 /// The cause of a refusal, and the remedy if there is one.
 ///

@@ -28,8 +28,7 @@ fn file(path: &str) -> Vec<u8> {
 }
 
 fn recipe_text(name: &str) -> String {
-    String::from_utf8(file(&format!("crates/protocols/src/protocols/wallet/recipes/{name}.sql")))
-        .unwrap()
+    String::from_utf8(file(&format!("crates/protocols/src/wallet/recipes/{name}.sql"))).unwrap()
 }
 
 /// A server to type statements into.

@@ -3,17 +3,17 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use faultline_engine::explain::weak_spots::MOST_PLAYED;
+use faultline_engine::run::turns::has_turn;
+use faultline_engine::script::{Variation, VariationUse};
+use faultline_engine::words::Text;
+use faultline_engine::words::text::fill;
+use faultline_lessons::{FaultGoal, GoalTry, Lesson};
 use serde::{Deserialize, Serialize};
 
-use crate::engine::script::{Variation, VariationUse};
-use crate::engine::turns::has_turn;
-use crate::engine::weak_spots::MOST_PLAYED;
-use crate::lessons::{self, FaultGoal, GoalTry, Lesson};
-use crate::page::class::{Bilingual, Shown};
-use crate::page::teach::goal::{GoalCounts, GoalMove, GoalSlide, take_turns};
-use crate::page::teach::results::{GROUP, Tally};
-use crate::words::Text;
-use crate::words::text::fill;
+use crate::page::places::teach::class::{Bilingual, Shown};
+use crate::page::places::teach::goal::{GoalCounts, GoalMove, GoalSlide, take_turns};
+use crate::page::places::teach::results::{GROUP, Tally};
 
 /// The maximum number of misses recorded per device. A later win is still recorded.
 const MOST_MISSES: usize = 20;
@@ -41,7 +41,7 @@ pub(super) struct JudgedTry {
 /// Finds the lesson of a goal's id, such as `in-doubt-for-ever/votes/goal`.
 pub(super) fn lesson_of_goal(id: &str) -> Option<&'static Lesson> {
     let (lesson, _) = id.strip_suffix("/goal")?.split_once('/')?;
-    Some(lessons::find(lesson)?)
+    Some(faultline_lessons::find(lesson)?)
 }
 
 /// Replays a [`GoalMove`] in JSON. `None`: the goal does not allow it.

@@ -3,18 +3,17 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use faultline_engine::words::Text;
+use faultline_lessons::exercise::{Exercise, ExerciseKind};
 use serde::{Deserialize, Serialize};
 
 use super::goal::{ClassTries, JudgedTry, lesson_of_goal};
 use crate::cli::page::room::MOST_PHONES;
-use crate::lessons;
-use crate::lessons::exercise::{Exercise, ExerciseKind};
-use crate::page::class::{Bilingual, Shown};
-use crate::page::teach::exercise::{SolutionCounts, Work};
-use crate::page::teach::goal::GoalSlide;
-use crate::page::teach::judge::{Solution, is_known_to_work};
-use crate::page::teach::results::Tally;
-use crate::words::Text;
+use crate::page::places::teach::class::{Bilingual, Shown};
+use crate::page::places::teach::exercise::{SolutionCounts, Work};
+use crate::page::places::teach::goal::GoalSlide;
+use crate::page::places::teach::judge::{Solution, is_known_to_work};
+use crate::page::places::teach::results::Tally;
 
 /// The number of solution groups that fit on a slide. The remaining groups are counted together.
 const MOST_GROUPS: usize = 5;
@@ -169,7 +168,7 @@ impl Gradebook {
             });
         }
         let exercise = Exercise::with_id(id)?;
-        let review = lessons::find(exercise.review)?;
+        let review = faultline_lessons::find(exercise.review)?;
         let both = |text: Text| Bilingual::of(|lang| text.say(lang).into());
         let count = |group| devices.values().filter(|own| **own == group).count() as u32;
         let mut named: Vec<_> = groups.iter().zip((0..).map(|at| count(Some(at)))).collect();

@@ -15,13 +15,13 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use axum::Json;
 use axum::extract::State;
 use axum::http::StatusCode;
+use faultline_engine::fix::Trial;
+use faultline_lessons::exercise::Exercise;
 use serde::Deserialize;
 
 use super::class::{ClassServer, is_device};
-use crate::engine::fix::Trial;
-use crate::lessons::{self, exercise::Exercise};
-use crate::page::teach::exercise::Work;
-use crate::page::teach::judge::{MOST_BYTES, Solution, judge};
+use crate::page::places::teach::exercise::Work;
+use crate::page::places::teach::judge::{MOST_BYTES, Solution, judge};
 use goal::{judge_try, lesson_of_goal};
 pub(super) use gradebook::{DeviceProgress, Gradebook};
 
@@ -48,7 +48,8 @@ impl Judge {
     }
 
     fn judge(&mut self, exercise: Exercise, text: &str) -> Option<Solution> {
-        let (review, fix_it) = (&lessons::find(exercise.review)?.script, exercise.fix_it()?);
+        let (review, fix_it) =
+            (&faultline_lessons::find(exercise.review)?.script, exercise.fix_it()?);
         judge(exercise, text, |fix| {
             let search = || Trial::new(review, fix_it, &fix.setup(&review.setup), false).finish();
             *self

@@ -1,27 +1,30 @@
 //! Solutions as students send them: true, false, oversized and malformed.
 
+use faultline_engine::explain::weak_spots::{Spot, SpotTarget};
+use faultline_engine::words::Lang;
+use faultline_kernel::Span;
+use faultline_lessons::LessonState;
+use faultline_lessons::chapters::CHAPTERS;
+use faultline_lessons::exercise::Exercise;
 use serde_json::json;
 
 use super::goal::judge_try;
 use super::{Judge, MOST_BYTES};
 use crate::cli::page::tests::{Served, status};
-use crate::engine::weak_spots::{Spot, SpotTarget};
-use crate::kernel::Span;
-use crate::lessons::chapters::CHAPTERS;
-use crate::lessons::exercise::Exercise;
-use crate::lessons::{self, LessonState};
-use crate::page::class::{Class, ClassReport, Shown};
+use crate::page::places::teach::class::{Class, ClassReport, Shown};
+use crate::page::places::teach::exercise::{SolutionCounts, Work};
+use crate::page::places::teach::goal::{GoalMove, GoalSlide};
 use crate::page::state::{Act, State};
-use crate::page::teach::exercise::{SolutionCounts, Work};
-use crate::page::teach::goal::{GoalMove, GoalSlide};
-use crate::words::Lang;
 
 const BREAK: &str = "review-locks/break";
 
 /// Follows a review's hints, and returns what the page hands in.
 fn hinted(review: &str) -> String {
-    let task =
-        LessonState::new(lessons::find(review).unwrap().clone()).unwrap().review.unwrap().break_it;
+    let task = LessonState::new(faultline_lessons::find(review).unwrap().clone())
+        .unwrap()
+        .review
+        .unwrap()
+        .break_it;
     let (mut run, gesture) = (task.moment.clone(), task.gesture.as_ref().unwrap());
     for instruction in &gesture.instructions {
         run.give(Span::ZERO, instruction, gesture.lasts).unwrap();
@@ -155,7 +158,7 @@ fn first_picks_and_hints_are_counted_beside_the_solutions() {
 /// Presents a lesson's goal up to its winning run, and returns what a student's page would hand in for that run.
 fn winning_work(lesson: &str) -> Work {
     let mut page = State::new(Lang::En, true);
-    let part = lessons::find(lesson).unwrap().part_name(1);
+    let part = faultline_lessons::find(lesson).unwrap().part_name(1);
     page.act(Act::Follow(format!("teach/{lesson}/{part}/goal")));
     page.class = Some(Class::default());
     page.show_goal_slide(GoalSlide::WinningRun, false);
@@ -165,7 +168,9 @@ fn winning_work(lesson: &str) -> Work {
 
 #[test]
 fn a_win_on_the_page_is_a_win_on_the_server_at_every_goal() {
-    for lesson in lessons::with_recipes().filter(|lesson| lesson.source.contains("\ntry[goal]")) {
+    for lesson in
+        faultline_lessons::with_recipes().filter(|lesson| lesson.source.contains("\ntry[goal]"))
+    {
         let Work { exercise, solution, .. } = winning_work(lesson.id);
         assert!(
             judge_try(&exercise, &solution).is_some_and(|tried| tried.is_won),
@@ -177,7 +182,7 @@ fn a_win_on_the_page_is_a_win_on_the_server_at_every_goal() {
 #[test]
 fn a_try_counts_once_while_its_goal_is_open_and_an_impossible_one_never() {
     let Work { exercise: goal, solution: win, .. } = winning_work("in-doubt-for-ever");
-    let Some(GoalMove::Fault(spot)) = crate::json::read(&win) else { panic!("{win}") };
+    let Some(GoalMove::Fault(spot)) = faultline_lab::json::read(&win) else { panic!("{win}") };
     let at =
         |after, node| json!(GoalMove::Fault(Spot::new(after, node, SpotTarget::Lane))).to_string();
     let (class, miss) = (Classroom::with(&goal), at(8, spot.node));
@@ -202,7 +207,9 @@ fn a_try_counts_once_while_its_goal_is_open_and_an_impossible_one_never() {
 #[test]
 fn an_order_that_is_unfinished_or_impossible_is_no_try() {
     let Work { exercise, solution, .. } = winning_work("double-spend");
-    let Some(GoalMove::Order(won)) = crate::json::read(&solution) else { panic!("{solution}") };
+    let Some(GoalMove::Order(won)) = faultline_lab::json::read(&solution) else {
+        panic!("{solution}")
+    };
     for bad in [Vec::new(), vec![200], won[..1].into(), won.repeat(2)] {
         assert_eq!(judge_try(&exercise, &json!(GoalMove::Order(bad)).to_string()), None);
     }

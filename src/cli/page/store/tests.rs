@@ -2,7 +2,7 @@ use std::time::SystemTime;
 
 use super::*;
 use crate::cli::page::class::ClassServer;
-use crate::page::class::{Bilingual, Phase, Shown};
+use crate::page::places::teach::class::{Bilingual, Phase, Shown};
 
 /// A temporary folder for classes.
 struct TempFolder(PathBuf);

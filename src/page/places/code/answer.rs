@@ -1,16 +1,17 @@
 //! Runs an editor's text, and keeps the answer.
 
+use faultline_engine::script::Unmet;
+use faultline_engine::words::Lang;
+use faultline_protocols::program::Language;
+use faultline_protocols::settings::Setting;
+
 use super::{Editors, own};
-use crate::engine::script::Unmet;
-use crate::page::notice::Notice;
-use crate::page::place::{Editor, Place};
-use crate::page::repair::Checks;
-use crate::page::run::Run;
-use crate::page::scripts::{self, Trouble};
+use crate::page::places::learn::repair::Checks;
+use crate::page::player::run::Run;
+use crate::page::shell::place::{Editor, Place};
+use crate::page::shell::scripts::{self, Trouble};
+use crate::page::state::notice::Notice;
 use crate::page::state::{Lab, State};
-use crate::protocols::program::Language;
-use crate::protocols::settings::Setting;
-use crate::words::Lang;
 
 /// An editor's text that has no mistake, with its run.
 #[derive(Clone, PartialEq)]

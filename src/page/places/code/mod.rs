@@ -13,12 +13,13 @@ mod texts;
 mod twin;
 pub(crate) mod view;
 
-use super::place::{Editor, Place, Screen};
-use super::run::Run;
-use super::state::{Act, Dialog, State};
-use crate::lab::Command;
-use crate::protocols::program::Language;
-use crate::protocols::settings::Setting;
+use faultline_lab::Command;
+use faultline_protocols::program::Language;
+use faultline_protocols::settings::Setting;
+
+use crate::page::player::run::Run;
+use crate::page::shell::place::{Editor, Place, Screen};
+use crate::page::state::{Act, Dialog, State};
 use answer::EditorAnswer;
 pub(crate) use answer::{Opened, is_changed_by_hand};
 

@@ -1,20 +1,21 @@
 //! Checks that the user's Python worker or SQL can run, and finds the lines that ran.
 
-use crate::engine::Timeline;
-use crate::engine::grid::{all_at_once, is_foreign, refusals};
-pub use crate::engine::program::line_of;
-use crate::engine::program::{
+use faultline_engine::Timeline;
+use faultline_engine::judge::cannot_tell;
+use faultline_engine::own_code::grid::{all_at_once, is_foreign, refusals};
+pub use faultline_engine::own_code::program::line_of;
+use faultline_engine::own_code::program::{
     self, Failure, Raised, failure_in, script_of_sql, script_that_fits, script_with,
 };
-use crate::judge::cannot_tell;
-use crate::ledger::Law;
-use crate::page::run::Run;
-use crate::page::scripts::{self, Trouble};
-use crate::protocols::program::transfer::is_transfer;
-use crate::protocols::settings::Setting;
-use crate::protocols::wallet;
-use crate::words::text::fill;
-use crate::words::{Lang, Text, grid};
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text, grid};
+use faultline_protocols::ledger::Law;
+use faultline_protocols::program::transfer::is_transfer;
+use faultline_protocols::settings::Setting;
+use faultline_protocols::wallet;
+
+use crate::page::player::run::Run;
+use crate::page::shell::scripts::{self, Trouble};
 
 const FAILS: Text = Text::new(
     "Even without a fault, this breaks “{}”. Does pay(order) charge the order?",
@@ -120,7 +121,7 @@ mod tests {
 
     #[test]
     fn a_program_gets_the_bank_that_it_was_written_for() {
-        let program = include_str!("../../../tests/data/workers/judged/unpaid-is-no-error.py");
+        let program = include_str!("../../../../tests/data/workers/judged/unpaid-is-no-error.py");
         let run = open(Lang::En, program).map_err(|trouble| trouble.what).unwrap();
         let changed = run.look().setup().settings.changed();
         assert_eq!(changed.iter().map(ToString::to_string).collect::<Vec<_>>(), ["unpaid 200"]);

@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 
 use super::EditorAnswer;
 use super::twin::read_settings;
-use crate::page::place::Editor;
-use crate::page::run::Run;
+use crate::page::player::run::Run;
+use crate::page::shell::place::Editor;
 use crate::page::state::{Dialog, Lab, State};
 
 /// The editors' saved state. Each array has one item per editor, and the numbers are run indices.

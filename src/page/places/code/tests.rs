@@ -1,16 +1,19 @@
+use faultline_engine::Script;
+use faultline_engine::link::End;
+use faultline_engine::words::Lang;
+use faultline_lab::runner::Runner;
+use faultline_lab::sheet;
+
 use super::examples::examples;
 use super::*;
-use crate::engine::Script;
-use crate::engine::link::End;
-use crate::lab::runner::Runner;
-use crate::lab::sheet;
-use crate::page::message::Message;
-use crate::page::route::Route;
-use crate::page::saved::{restore, save};
+use crate::page::player::untested;
+use crate::page::shell::route::Route;
+use crate::page::shell::saved::{restore, save};
+use crate::page::shell::scripts;
+use crate::page::shell::view::app::{App, AppProps};
+use crate::page::state::message::Message;
 use crate::page::state::{LabAct, OpenRun};
-use crate::page::view::app::{App, AppProps};
-use crate::page::{scripts, untested, view::written};
-use crate::words::Lang;
+use crate::page::widgets::written;
 
 const GRID: &str = "lab-table";
 const OLDER: &str = "about an earlier text";
@@ -310,7 +313,7 @@ fn a_cure_may_prevent_a_fault_that_follows_the_damage_but_not_dodge_an_earlier_o
 #[test]
 fn sql_whose_race_was_not_tested_is_not_green_in_either_search() {
     let mut page = CodePage::at(Editor::Sql);
-    page.act(Act::Sql(include_str!("../../../tests/data/sql/pasted/django.sql").into()));
+    page.act(Act::Sql(include_str!("../../../../tests/data/sql/pasted/django.sql").into()));
     page.press(CodeMessage::Ask);
     assert!(page.shows("Not tested: the SQL lacks") && !page.shows("class=\"good"));
     page.press(CodeMessage::Watch);

@@ -1,14 +1,14 @@
 //! The editors' texts. When typed text is replaced, it is kept as a spare text, which its editor offers to restore.
 
+use faultline_engine::Script;
+use faultline_protocols::program::{Language, recipes, transfer};
+use faultline_protocols::wallet;
+
 use super::Opened;
 use super::examples::{examples, is_built_in};
-use crate::engine::Script;
-use crate::lessons;
-use crate::page::place::{Editor, Place};
-use crate::page::scripts;
+use crate::page::shell::place::{Editor, Place};
+use crate::page::shell::scripts;
 use crate::page::state::{Dialog, State};
-use crate::protocols::program::{Language, recipes, transfer};
-use crate::protocols::wallet;
 
 /// A spare text as its editor offers it.
 #[derive(Clone, PartialEq)]
@@ -84,7 +84,7 @@ impl State {
             _ => &mut self.draft,
         };
         let Some(old) = std::mem::replace(typed, text) else { return };
-        let mut kept = self.teach.own.iter().filter_map(|id| lessons::find(id));
+        let mut kept = self.teach.own.iter().filter_map(|id| faultline_lessons::find(id));
         let is_elsewhere = is_built_in(&old)
             || kept.any(|lesson| lesson.source == old)
             || self.spare.contains(&(editor, old.clone()));

@@ -1,11 +1,12 @@
 //! Opens a built-in protocol's twin, its runnable Python or SQL, in an editor with the settings of the current run.
 
-use crate::catalog::{self, Setup};
-use crate::listings::twin::twin;
-use crate::page::place::{Editor, Place};
+use faultline_engine::catalog::{self, Setup};
+use faultline_lessons::listings::twin::twin;
+use faultline_protocols::program::Language;
+use faultline_protocols::settings::Setting;
+
+use crate::page::shell::place::{Editor, Place};
 use crate::page::state::State;
-use crate::protocols::program::Language;
-use crate::protocols::settings::Setting;
 
 impl Editor {
     pub(crate) fn of_twin(twin: &Setup) -> Editor {

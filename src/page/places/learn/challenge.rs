@@ -1,14 +1,14 @@
-use crate::lab::Command;
-use crate::lessons;
-use crate::page::challenge::Challenge;
-use crate::page::place::Place;
+use faultline_lab::Command;
+
+use crate::page::player::challenge::Challenge;
+use crate::page::shell::place::Place;
 use crate::page::state::State;
 
 impl State {
     /// Opens a lesson's closing challenge if it has one, or else the challenge of its `challenge` line.
     #[inline(never)]
     pub(crate) fn take_challenge(&mut self, id: &'static str) {
-        if lessons::find(id).is_some_and(|lesson| lesson.closing().is_some()) {
+        if faultline_lessons::find(id).is_some_and(|lesson| lesson.closing().is_some()) {
             self.open_closing(Some(id.into()));
         } else {
             self.set_challenge(Some(id));
@@ -18,7 +18,7 @@ impl State {
     /// Starts the challenge of `lesson`, reusing the run if that challenge is already open. `None` ends the challenge.
     pub(crate) fn set_challenge(&mut self, lesson: Option<&'static str>) {
         let old = self.challenge.take();
-        let lesson = lesson.and_then(lessons::find);
+        let lesson = lesson.and_then(faultline_lessons::find);
         let Some(taken) = lesson.and_then(|lesson| Challenge::begin(lesson)) else { return };
         self.enter_place(Place::Learn);
         let same = old.filter(|old| old.lesson == taken.lesson);

@@ -1,7 +1,7 @@
 //! A course that a learner takes alone: where it resumes, and the score.
 
-use crate::page::place::Place;
-use crate::page::route::Route;
+use crate::page::shell::place::Place;
+use crate::page::shell::route::Route;
 use crate::page::state::{DisplayMode, State};
 
 /// A lesson's id, the number of right answers, and the number of questions.

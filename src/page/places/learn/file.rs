@@ -1,15 +1,15 @@
 //! Progress as a file, to take to another browser.
 
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text};
+use faultline_lab::json;
 use serde::{Deserialize, Serialize};
 
 use super::progress::Stops;
 use crate::encoding::as_utf8;
-use crate::page::place::Place;
-use crate::page::repair::Repairs;
+use crate::page::places::learn::repair::Repairs;
+use crate::page::shell::place::Place;
 use crate::page::state::State;
-use crate::words::text::fill;
-use crate::words::{Lang, Text};
-use crate::{json, lessons};
 
 pub(super) const NAME: &str = "faultline-progress.json";
 /// The maximum file size: room for a draft of the largest size in every level.
@@ -92,7 +92,7 @@ impl State {
         self.learn.stops.add(progress.stops);
         let levels = self.learn.repairs.merge(&Repairs::default(), &progress.repairs);
         let mut added = Added { levels, ..Added::default() };
-        let mut count = |id: &str, is_done| match lessons::find(id) {
+        let mut count = |id: &str, is_done| match faultline_lessons::find(id) {
             None => added.unknown += 1,
             Some(_) if is_done => added.done += 1,
             Some(_) => added.begun += 1,

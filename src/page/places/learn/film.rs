@@ -1,29 +1,30 @@
 //! The films of the first screen: a lesson's cover plays to its damage, with a few words for each beat.
 
-use super::opening::FIRST_LESSON;
-use super::state::{DisplayMode, State};
-use crate::words::{Lang, Text};
+use faultline_engine::words::{Lang, Text};
 
-pub(super) struct Film {
-    pub(super) lesson: &'static str,
+use crate::page::shell::opening::FIRST_LESSON;
+use crate::page::state::{DisplayMode, State};
+
+pub(crate) struct Film {
+    pub(crate) lesson: &'static str,
     /// The text of the film's button.
-    pub(super) label: Text,
+    pub(crate) label: Text,
     beats: &'static [Beat],
 }
 
-pub(super) struct Beat {
+pub(crate) struct Beat {
     /// The step after which the beat begins. A beat lasts until the next beat, and the last beat until the damage.
     from: usize,
     /// The beat's duration. Showing a lease expire can take additional time.
     ms: u16,
-    pub(super) words: Text,
+    pub(crate) words: Text,
 }
 
 const fn beat(from: usize, ms: u16, en: &'static str, zh: &'static str) -> Beat {
     Beat { from, ms, words: Text::new(en, zh) }
 }
 
-pub(super) static FILMS: [Film; 3] = [
+pub(crate) static FILMS: [Film; 3] = [
     Film {
         lesson: FIRST_LESSON,
         label: Text::new("Lock expiry", "锁过期"),
@@ -63,19 +64,19 @@ pub(super) static FILMS: [Film; 3] = [
 ];
 
 impl Film {
-    pub(super) fn of(lesson: &str) -> Option<&'static Film> {
+    pub(crate) fn of(lesson: &str) -> Option<&'static Film> {
         FILMS.iter().find(|film| film.lesson == lesson)
     }
 
     /// Lists the film's captions, each with the step after which it appears.
-    pub(super) fn captions(&self, lang: Lang) -> impl Iterator<Item = (usize, String)> {
+    pub(crate) fn captions(&self, lang: Lang) -> impl Iterator<Item = (usize, String)> {
         self.beats.iter().map(move |beat| (beat.from, beat.words.say(lang).into()))
     }
 }
 
 impl State {
     /// Returns the film of the lesson cover that is shown. A presentation has no film, because the trainer narrates.
-    pub(super) fn film(&self) -> Option<&'static Film> {
+    pub(crate) fn film(&self) -> Option<&'static Film> {
         if self.guise == DisplayMode::Presented || self.screen.is_home {
             return None;
         }
@@ -83,7 +84,7 @@ impl State {
     }
 
     /// Returns the film's current beat, its number of steps and its duration in milliseconds.
-    pub(super) fn beat(&self) -> Option<(&'static Beat, usize, f64)> {
+    pub(crate) fn beat(&self) -> Option<(&'static Beat, usize, f64)> {
         let (beats, lecture) = (self.film()?.beats, self.run().lecture()?);
         let next = beats.partition_point(|beat| beat.from <= lecture.position());
         let (beat, end) =
@@ -93,12 +94,12 @@ impl State {
     }
 
     /// Returns whether a film has reached the damage at which it stops.
-    pub(super) fn has_film_ended(&self) -> bool {
+    pub(crate) fn has_film_ended(&self) -> bool {
         self.film().is_some() && !self.is_short_of_its_beat()
     }
 
     /// Plays the run from its start. In a lesson, playback stops at the current part.
-    pub(super) fn play_film(&mut self) {
+    pub(crate) fn play_film(&mut self) {
         self.change(|run| run.seek(0));
         let is_lesson = self.run().lecture().is_some();
         self.playing = true;

@@ -1,9 +1,10 @@
 //! Next and Previous among a part's interludes, and from an attempt at a goal.
 
-use crate::lessons::{Interlude, LessonState};
+use faultline_lessons::{Interlude, LessonState};
+
+use crate::page::places::teach::class::Stage;
+use crate::page::places::teach::turning::SlidePosition;
 use crate::page::state::State;
-use crate::page::teach::class::Stage;
-use crate::page::teach::turning::SlidePosition;
 
 impl State {
     /// Handles Next or Previous at a run that the learner has made in an interlude. Returns whether

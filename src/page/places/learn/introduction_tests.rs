@@ -2,17 +2,17 @@
 
 use std::sync::Arc;
 
+use faultline_engine::link::End;
+use faultline_engine::replay::interference::{self, Interference};
+use faultline_engine::script::judge;
+use faultline_engine::words::Lang;
+use faultline_engine::{Script, Timeline};
+use faultline_lessons::{LESSONS, Lesson, LessonState, Side};
+use faultline_protocols::ledger::Verdict;
 use faultline_tiers::sweep;
 
-use crate::engine::interference::{self, Interference};
-use crate::engine::link::End;
-use crate::engine::script::judge;
-use crate::engine::{Script, Timeline};
-use crate::ledger::Verdict;
-use crate::lessons::{LESSONS, Lesson, LessonState, Side};
+use crate::page::shell::{saved, scripts};
 use crate::page::state::{Act, PlayAct, State};
-use crate::page::{saved, scripts};
-use crate::words::Lang;
 
 const THREE_RUNS: &str = "teaser Three runs.\nrun lock/none\nat 0s submit order 42\nplay 1 step\nsay One.\nask charges\n\
     then run commit/saga\nat 0s submit transfer 7\nplay 2 steps\nsay Two.\n\

@@ -2,19 +2,20 @@
 
 use std::sync::Arc;
 
-use crate::lessons::{self, Bookmark, LessonState};
-use crate::page::film::Film;
-use crate::page::notice::Notice;
-use crate::page::place::Place;
-use crate::page::run::Run;
+use faultline_lessons::{Bookmark, LessonState};
+
+use crate::page::places::learn::film::Film;
+use crate::page::places::teach::class::{Phase, Stage};
+use crate::page::places::teach::turning::SlidePosition;
+use crate::page::player::run::Run;
+use crate::page::shell::place::Place;
 use crate::page::state::State;
-use crate::page::teach::class::{Phase, Stage};
-use crate::page::teach::turning::SlidePosition;
+use crate::page::state::notice::Notice;
 
 /// Creates a lesson's run at its cover, or at its first part if it has no cover. With `still`, the
 /// run jumps to that screen's step.
 pub(crate) fn begin(id: &str, still: bool) -> Option<Run> {
-    let mut lecture = LessonState::new(Arc::clone(lessons::find(id)?)).ok()?;
+    let mut lecture = LessonState::new(Arc::clone(faultline_lessons::find(id)?)).ok()?;
     lecture.turn_to(usize::from(!lecture.lesson().has_cover()));
     if still {
         lecture.arrive();
@@ -234,7 +235,7 @@ impl State {
 
     /// Opens a recipe at its cover, or at the first part of its cure.
     pub(crate) fn open_recipe(&mut self, id: &str, cured: bool) {
-        let Some(recipe) = lessons::find(id) else { return };
+        let Some(recipe) = faultline_lessons::find(id) else { return };
         match recipe.script.task.parts.iter().position(|part| part.cured) {
             Some(at) if cured => self.open_part(id, at + 1),
             _ => self.open_lesson(id),

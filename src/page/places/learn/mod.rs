@@ -3,6 +3,8 @@
 mod challenge;
 pub(crate) mod course;
 pub(crate) mod file;
+pub(crate) mod film;
+pub mod find;
 pub(crate) mod fix;
 mod interlude;
 #[cfg(test)]
@@ -10,24 +12,27 @@ mod introduction_tests;
 pub(crate) mod lesson;
 #[cfg(test)]
 mod move_tests;
+pub(crate) mod plain;
 pub(crate) mod progress;
 #[cfg(test)]
 mod recipe_tests;
+pub(crate) mod repair;
 pub(crate) mod review;
+pub(crate) mod table;
 #[cfg(test)]
 mod tests;
 pub(crate) mod view;
 pub(crate) mod your_turn;
 
+use faultline_engine::explain::weak_spots::Spot;
+use faultline_kernel::Span;
+use faultline_lessons::Bookmark;
+use faultline_lessons::levels::Level;
+use repair::Repairs;
 use serde::{Deserialize, Serialize};
 
-use super::repair::Repairs;
-use super::state::State;
 use super::teach::homework::Homework;
-use crate::engine::weak_spots::Spot;
-use crate::kernel::Span;
-use crate::lessons::Bookmark;
-use crate::lessons::levels::Level;
+use crate::page::state::State;
 
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct Learn {
@@ -76,7 +81,7 @@ pub(crate) enum LearnMessage {
 
 impl State {
     #[inline(never)]
-    pub(super) fn update_learn(&mut self, message: LearnMessage) {
+    pub(crate) fn update_learn(&mut self, message: LearnMessage) {
         let map = &mut self.learn.map;
         match message {
             LearnMessage::Find(query) => {

@@ -1,18 +1,18 @@
 //! The learner's own moves: a held fault, an order of statements, a fault that no task asks for, and the challenge.
 
+use faultline_engine::Instruction;
+use faultline_engine::run::turns::has_turn;
+use faultline_engine::words::Lang;
+use faultline_kernel::{Action, NodeId, Span};
+use faultline_lessons::{LESSONS, TryReport};
 use faultline_tiers::sweep;
 
 use super::LearnMessage::{self, TakeClosing};
 use super::your_turn::Grip;
-use crate::engine::Instruction;
-use crate::engine::turns::has_turn;
-use crate::kernel::{Action, NodeId, Span};
-use crate::lessons::{LESSONS, TryReport};
-use crate::page::message::Message;
-use crate::page::place::Place;
-use crate::page::saved::{restore, save};
+use crate::page::shell::place::Place;
+use crate::page::shell::saved::{restore, save};
+use crate::page::state::message::Message;
 use crate::page::state::{Act, PlayAct, State};
-use crate::words::Lang;
 
 struct Learner(State);
 
@@ -198,7 +198,9 @@ fn the_last_screen_shows_the_same_two_machines_before_the_cure_and_after() {
     let learner = Learner::at("the-lock-that-expired/advice", true);
     let stills = learner.0.run().lecture().unwrap().ending_stills();
     for (close_up, balance) in
-        crate::stage::CloseUp::before_and_after(&stills, Lang::En).iter().zip(["300.00", "400.00"])
+        faultline_pictures::stage::CloseUp::before_and_after(&stills, Lang::En)
+            .iter()
+            .zip(["300.00", "400.00"])
     {
         let [worker, bank] = [0, 1].map(|nth| &close_up.cards[nth].spoken);
         assert!(worker.starts_with("worker-a") && worker.contains("I hold the lock"), "{worker}");

@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
+use faultline_lessons::{AS_PUBLISHED, Lesson, chapters};
 use serde::{Deserialize, Serialize};
 
-use crate::lessons::{self, AS_PUBLISHED, Lesson, chapters};
-use crate::page::opening::FIRST_LESSON;
-use crate::page::place::{Place, Screen};
-use crate::page::route::Route;
+use crate::page::shell::opening::FIRST_LESSON;
+use crate::page::shell::place::{Place, Screen};
+use crate::page::shell::route::Route;
 use crate::page::state::{Act, State};
 
 /// The part at which a learner left a lesson. It is stored as its route.
@@ -26,7 +26,7 @@ impl Stop {
 
     /// Returns the number of the part, if this release has it.
     pub(super) fn number(&self) -> Option<usize> {
-        lessons::find(&self.id)?.part_named(&self.part)
+        faultline_lessons::find(&self.id)?.part_named(&self.part)
     }
 }
 
@@ -124,7 +124,10 @@ impl State {
             return None;
         }
         if let Some(chapter) = chapters::examined_by(lesson.id) {
-            return lessons::find(chapters::after(chapter.level(true).last()?.id, &self.done)?);
+            return faultline_lessons::find(chapters::after(
+                chapter.level(true).last()?.id,
+                &self.done,
+            )?);
         }
         if chapters::position(lesson.id).is_none() {
             return AS_PUBLISHED.iter().skip_while(|recipe| recipe.id != lesson.id).nth(1);
@@ -133,17 +136,17 @@ impl State {
         // continues at the map's start.
         let mut earlier = chapters::all().take_while(|listed| listed.id != lesson.id);
         if lesson.id == FIRST_LESSON && !earlier.any(|listed| self.has_done(listed.id)) {
-            return lessons::find(chapters::all().next()?.id);
+            return faultline_lessons::find(chapters::all().next()?.id);
         }
         let review = chapters::review_after(lesson.id, &self.done);
-        lessons::find(review.or_else(|| chapters::after(lesson.id, &self.done))?)
+        faultline_lessons::find(review.or_else(|| chapters::after(lesson.id, &self.done))?)
     }
 
     /// Chooses the lesson that Continue leads to. There is none when all are done.
     pub(super) fn lesson_to_continue(&self) -> Option<&'static Arc<Lesson>> {
         let stops = &self.learn.stops;
         let visited = self.done.iter().chain(stops.0.iter().map(|stop| &stop.id));
-        let last = visited.rev().find_map(|id| lessons::find(id));
+        let last = visited.rev().find_map(|id| faultline_lessons::find(id));
         if last.is_some_and(|last| stops.within(last.id).is_some()) {
             return last;
         }
@@ -151,7 +154,7 @@ impl State {
         let core = chapters::all().filter(|listed| listed.is_core);
         let map = core.chain(chapters::all()).map(|listed| listed.id);
         let mut candidates = self.plan.lessons.iter().copied().chain(next).chain(map);
-        lessons::find(candidates.find(|id| !self.has_done(id))?)
+        faultline_lessons::find(candidates.find(|id| !self.has_done(id))?)
     }
 
     /// Tells whether no lesson was begun yet.
@@ -166,7 +169,9 @@ impl State {
         let challenged = self.challenge_shown().map(|challenge| challenge.lesson);
         match challenged.or(self.run().guide.lesson.as_deref()) {
             Some(id) if Some(id) == open_id => Some(Act::LessonHere),
-            Some(id) => Some(Act::Follow(self.way_into(lessons::find(id)?.id).to_string())),
+            Some(id) => {
+                Some(Act::Follow(self.way_into(faultline_lessons::find(id)?.id).to_string()))
+            }
             None if self.table_of_run().is_some() || self.back_to_level().is_some() => None,
             // A run found by a lesson's tools belongs to the same place as the lesson.
             None => (open?.place == self.run().place).then_some(Act::LessonHere),

@@ -1,13 +1,13 @@
 //! Recipes are lessons, also in sessions that were saved before they were.
 
+use faultline_engine::Instruction;
+use faultline_engine::words::Lang;
+use faultline_kernel::{Action, NodeId, Span};
+use faultline_lessons::{AS_PUBLISHED, LESSONS, Side};
 use faultline_tiers::sweep;
 
-use crate::engine::Instruction;
-use crate::kernel::{Action, NodeId, Span};
-use crate::lessons::{self, AS_PUBLISHED, LESSONS, Side};
+use crate::page::shell::{saved, scripts};
 use crate::page::state::{Act, State};
-use crate::page::{saved, scripts};
-use crate::words::Lang;
 
 const RECIPE: &str = "the-reply-nobody-read";
 const NEXT: Act = Act::Lesson { onward: true };
@@ -47,8 +47,8 @@ fn every_recipe_leads_from_its_cover_to_the_damage_and_then_to_the_cure() {
 
 /// Writes a released session: a lesson, the recipe at step 12, and its cure after a crash at step 5.
 fn released_session(shown: usize) -> String {
-    let script = &lessons::find(RECIPE).unwrap().script;
-    let first = lessons::find("the-herd").unwrap().script.play().timeline;
+    let script = &faultline_lessons::find(RECIPE).unwrap().script;
+    let first = faultline_lessons::find("the-herd").unwrap().script.play().timeline;
     let mut cured = script.cured().unwrap().play().timeline;
     cured.seek(4);
     cured

@@ -1,3 +1,5 @@
+use faultline_engine::words::Lang;
+use faultline_lessons::{AS_PUBLISHED, chapters};
 use faultline_tiers::by_tier;
 use rand::RngExt;
 use rand_pcg::Pcg32;
@@ -5,14 +7,12 @@ use rand_pcg::Pcg32;
 use super::LearnMessage;
 use super::file::{Added, FileError, MOST_BYTES};
 use super::progress::Stop;
-use crate::lessons::{self, AS_PUBLISHED, chapters};
-use crate::page::message::Message;
-use crate::page::opening::FIRST_LESSON;
-use crate::page::place::Place;
-use crate::page::route::Route;
-use crate::page::saved;
+use crate::page::shell::opening::FIRST_LESSON;
+use crate::page::shell::place::Place;
+use crate::page::shell::route::Route;
+use crate::page::shell::saved;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, CourseAct, PlayAct, State};
-use crate::words::Lang;
 
 fn newcomer() -> State {
     State::new(Lang::En, true)
@@ -21,11 +21,11 @@ fn newcomer() -> State {
 /// Ticks a lesson, and returns the one that "Next lesson" offers.
 fn finish(state: &mut State, id: &str) -> Option<&'static str> {
     state.done.push(id.into());
-    state.lesson_after(lessons::find(id).unwrap()).map(|next| next.id)
+    state.lesson_after(faultline_lessons::find(id).unwrap()).map(|next| next.id)
 }
 
 fn part(id: &str, number: usize) -> Route {
-    Stop { id: id.into(), part: lessons::find(id).unwrap().part_name(number) }.route()
+    Stop { id: id.into(), part: faultline_lessons::find(id).unwrap().part_name(number) }.route()
 }
 
 fn stop_at(state: &mut State, id: &str, number: usize) {

@@ -1,10 +1,12 @@
 //! "Your turn": the scripted gesture advances the lesson, and any other gesture is played and
 //! judged. Some faults last while a button is held.
 
-use crate::engine::{Instruction, turns};
-use crate::kernel::{Action, Span};
-use crate::lessons::LessonState;
-use crate::page::run::Run;
+use faultline_engine::Instruction;
+use faultline_engine::run::turns;
+use faultline_kernel::{Action, Span};
+use faultline_lessons::LessonState;
+
+use crate::page::player::run::Run;
 use crate::page::state::{Act, PlayAct, State};
 
 /// The shortest press that counts as a hold. After a shorter press, the fault lasts as long as in the lesson.

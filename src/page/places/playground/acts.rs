@@ -1,18 +1,21 @@
 //! Free play: opening a protocol, its customers' requests, and changes to the list of faults.
 
+use faultline_engine::catalog::Entry;
+use faultline_engine::explain::cures;
+use faultline_engine::replay::interference::{self, Interference};
+use faultline_engine::run::turns;
+use faultline_engine::{Instruction, Lapse, Timeline, replay};
+use faultline_kernel::{Action, NodeId, Span};
+use faultline_protocols::ledger::Settlement;
+use faultline_protocols::settings::Setting;
+
 use super::{Guide, RequestAction, RequestButton, Task};
-use crate::catalog::Entry;
-use crate::engine::interference::{self, Interference};
-use crate::engine::{Instruction, Lapse, Timeline, cures, replay, turns};
-use crate::kernel::{Action, NodeId, Span};
-use crate::ledger::Settlement;
-use crate::page::notice::Notice;
-use crate::page::place::Place;
-use crate::page::route::Route;
-use crate::page::run;
-use crate::page::run::Run;
+use crate::page::player::run;
+use crate::page::player::run::Run;
+use crate::page::shell::place::Place;
+use crate::page::shell::route::Route;
+use crate::page::state::notice::Notice;
 use crate::page::state::{Act, State};
-use crate::protocols::settings::Setting;
 
 /// The minimum time between two steady deposits, and the maximum number of unanswered deposits.
 const BETWEEN_DEPOSITS: Span = Span::ms(60);

@@ -1,11 +1,12 @@
 //! The state of the Playground's home: choosing a protocol, or resuming an open run.
 
-use crate::catalog::{self, Entry};
-use crate::page::find::Found;
-use crate::page::place::Place;
-use crate::page::run::Run;
+use faultline_engine::catalog::{self, Entry};
+use faultline_protocols::descriptor::Guarantee;
+
+use crate::page::places::learn::find::Found;
+use crate::page::player::run::Run;
+use crate::page::shell::place::Place;
 use crate::page::state::State;
-use crate::protocols::descriptor::Guarantee;
 
 pub(super) fn guarantee(entry: &Entry) -> Option<&'static Guarantee> {
     entry.descriptor().guarantee.as_ref()
@@ -50,11 +51,12 @@ impl State {
 
 #[cfg(test)]
 mod tests {
+    use faultline_engine::words::Lang;
+    use faultline_protocols::settings::Value;
+
     use super::*;
-    use crate::page::message::Message;
+    use crate::page::state::message::Message;
     use crate::page::state::{Act, PlayAct};
-    use crate::protocols::settings::Value;
-    use crate::words::Lang;
 
     #[test]
     fn every_protocol_has_one_line_on_its_guarantee() {
@@ -91,7 +93,7 @@ mod tests {
     #[test]
     fn a_shop_opens_with_every_cure_on() {
         for entry in catalog::all().filter(|entry| entry.arena.id == "checkout") {
-            let settings = crate::page::playground::defaults(entry).settings;
+            let settings = crate::page::places::playground::defaults(entry).settings;
             for switch in entry.knobs.switches {
                 let Some(Value::Choice(value)) = settings.get(switch.name) else { continue };
                 assert!(!value.is_mistake, "{}: {}", entry.id, switch.name);

@@ -1,16 +1,16 @@
 //! A cluster in free play: its size, whether a majority is connected, and its one-click faults.
 
-use crate::catalog::{Entry, Setup};
-use crate::engine::partition::Partition;
-use crate::engine::{By, Instruction, Timeline};
-use crate::kernel::{Action, NodeId, Rng, Span, Step};
-use crate::ledger::Claimed;
-use crate::protocols::agree::event::OVERWRITES;
-use crate::protocols::card::Machine;
-use crate::protocols::settings::{Quantity, Range};
-use crate::protocols::simulation::{Health, Simulation};
-use crate::protocols::wording::Phrase;
-use crate::words::Text;
+use faultline_engine::catalog::{Entry, Setup};
+use faultline_engine::run::partition::Partition;
+use faultline_engine::words::Text;
+use faultline_engine::{By, Instruction, Timeline};
+use faultline_kernel::{Action, NodeId, Rng, Span, Step};
+use faultline_protocols::agree::event::OVERWRITES;
+use faultline_protocols::card::Machine;
+use faultline_protocols::ledger::Claimed;
+use faultline_protocols::settings::{Quantity, Range};
+use faultline_protocols::simulation::{Health, Simulation};
+use faultline_protocols::wording::Phrase;
 
 const CAN_TALK: Text = Text::new("{} of {} can talk: a majority", "{}/{} 互通：过半");
 const TOO_FEW: Text = Text::new("{} of {} can talk: no majority", "{}/{} 互通：未过半");

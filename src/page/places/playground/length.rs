@@ -3,19 +3,20 @@
 
 use std::rc::Rc;
 
+use faultline_engine::catalog::Setup;
+use faultline_engine::replay::interference::{self, Interference};
+use faultline_engine::words::Lang;
+use faultline_engine::{RunFault, Timeline, replay};
+use faultline_kernel::Span;
+use faultline_lab::tracks::{LengthRange, Track, TrackReport, TracksAsk};
+
 use super::acts::seek_result;
-use crate::catalog::Setup;
-use crate::engine::interference::{self, Interference};
-use crate::engine::{RunFault, Timeline, replay};
-use crate::kernel::Span;
-use crate::lab::tracks::{LengthRange, Track, TrackReport, TracksAsk};
-use crate::page::layer::Layer;
-use crate::page::menu::lengths::Timers;
-use crate::page::place::Place;
-use crate::page::run::Run;
-use crate::page::scripts;
+use crate::page::player::menu::lengths::Timers;
+use crate::page::player::run::Run;
+use crate::page::shell::layer::Layer;
+use crate::page::shell::place::Place;
+use crate::page::shell::scripts;
 use crate::page::state::{Dialog, State};
-use crate::words::Lang;
 
 /// The minimum length. Slowing a wire by zero would count as a repair.
 const SHORTEST: Span = Span::ms(1);

@@ -5,7 +5,8 @@ pub(crate) mod choice;
 pub(crate) mod cluster;
 pub(crate) mod length;
 mod requests;
-pub(super) mod stories;
+pub(crate) mod rush;
+pub(crate) mod stories;
 pub(crate) mod summary;
 mod tasks;
 #[cfg(test)]
@@ -13,14 +14,15 @@ mod tests;
 mod tries;
 pub(crate) mod view;
 
-use crate::catalog::{self, Entry, Setup};
-use crate::engine::grid::all_at_once;
-use crate::engine::interference::{self, Interference};
-use crate::engine::{Instruction, News, Rule, Timeline, Trigger, Until};
-use crate::kernel::{Action, Span};
-use crate::lessons::{self, Closing, Lesson};
-use crate::protocols::playground::Playground;
-use crate::protocols::settings::Value;
+use faultline_engine::catalog::{self, Entry, Setup};
+use faultline_engine::own_code::grid::all_at_once;
+use faultline_engine::replay::interference::{self, Interference};
+use faultline_engine::{Instruction, News, Rule, Timeline, Trigger, Until};
+use faultline_kernel::{Action, Span};
+use faultline_lessons::{Closing, Lesson};
+use faultline_protocols::playground::Playground;
+use faultline_protocols::settings::Value;
+
 pub(crate) use requests::{RequestAction, RequestButton};
 pub(crate) use tasks::{Attack, Task, tasks};
 
@@ -56,12 +58,15 @@ impl Guide {
         if !self.is_challenged {
             return None;
         }
-        lessons::find(self.lesson.as_ref()?)?.closing()
+        faultline_lessons::find(self.lesson.as_ref()?)?.closing()
     }
 
     /// Returns the lesson that free play was opened from, unless it is an introduction, which has no mistake.
     pub(crate) fn lesson(&self) -> Option<&'static Lesson> {
-        Some(lessons::find(self.lesson.as_ref()?).filter(|lesson| !lesson.is_introduction())?)
+        Some(
+            faultline_lessons::find(self.lesson.as_ref()?)
+                .filter(|lesson| !lesson.is_introduction())?,
+        )
     }
 }
 

@@ -1,15 +1,16 @@
 //! The customers' buttons. If the workload has no unused request of a kind, a press enlarges the workload.
 
+use faultline_engine::catalog::Setup;
+use faultline_engine::words::Text;
+use faultline_engine::{Instruction, Timeline};
+use faultline_kernel::{Action, NodeId, Protocol};
+use faultline_protocols::Role;
+use faultline_protocols::playground::{Further, Request};
+use faultline_protocols::settings::{Range, Settings};
+use faultline_protocols::simulation::{CommandView, Health};
+use faultline_protocols::wording::Phrase;
+
 use super::cluster;
-use crate::catalog::Setup;
-use crate::engine::{Instruction, Timeline};
-use crate::kernel::{Action, NodeId, Protocol};
-use crate::protocols::Role;
-use crate::protocols::playground::{Further, Request};
-use crate::protocols::settings::{Range, Settings};
-use crate::protocols::simulation::{CommandView, Health};
-use crate::protocols::wording::Phrase;
-use crate::words::Text;
 
 const USED: Text = Text::new("{} sent, limit {} per run", "已发起 {} 次，上限 {} 次");
 const SENT: Text = Text::new("{} sent", "已发起 {} 次");

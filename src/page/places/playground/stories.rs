@@ -2,8 +2,8 @@
 //!
 //! Each paragraph of a `.story` file is a whole script. A test checks that a suggestion meets its `expect` lines.
 
-use crate::catalog::Entry;
-use crate::engine::Script;
+use faultline_engine::Script;
+use faultline_engine::catalog::Entry;
 
 /// Lists the texts of the story's scripts, starting with the opening run.
 fn scripts(entry: &Entry) -> impl Iterator<Item = &'static str> + use<> {
@@ -29,8 +29,9 @@ pub(super) fn mistakes(entry: &Entry) -> Vec<&'static str> {
 
 #[cfg(test)]
 mod tests {
+    use faultline_engine::catalog;
+
     use super::*;
-    use crate::catalog;
 
     #[test]
     fn every_script_of_a_story_parses_and_runs_its_own_protocol() {

@@ -1,10 +1,11 @@
 //! The last caption of a run, which sums it up.
 
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text, narrate};
+use faultline_kernel::Action;
+
 use super::cluster;
-use crate::kernel::Action;
-use crate::page::run::Run;
-use crate::words::text::fill;
-use crate::words::{Lang, Text, narrate};
+use crate::page::player::run::Run;
 
 const OVER: Text = Text::new("The run is over after {}. {}.", "运行结束，历时 {}。{}。");
 
@@ -41,7 +42,7 @@ mod tests {
     #[test]
     fn only_the_last_caption_sums_up_a_double_charge() {
         let script = "run lock/none\nat 0s submit order 42\nplay 4 steps\npause worker-a 40s\nplay until quiet\n";
-        let mut run = Run::new(crate::lab::runner::replay(script).unwrap());
+        let mut run = Run::new(faultline_lab::runner::replay(script).unwrap());
         assert!(summary(Lang::En, &run).unwrap().ends_with(". Order 42 charged twice."));
         run.change(|timeline| timeline.seek(timeline.len() - 1));
         assert_eq!(summary(Lang::En, &run), None);

@@ -4,17 +4,18 @@
 //! A task from a script begins as that script without its faults. The script's rules say when each
 //! fault is due. The fault is then injected as a manual action, so that the learner can move it.
 
+use faultline_engine::catalog::Setup;
+use faultline_engine::replay::interference::{self, Interference, Source};
+use faultline_engine::script::Expectation;
+use faultline_engine::words::text::Said;
+use faultline_engine::{By, Instruction, RunFault, Script, Timeline, Trigger};
+use faultline_kernel::Span;
+use faultline_lessons::Closing;
+use faultline_protocols::ledger::{Law, Verdict};
+use faultline_protocols::playground::{Deed, Try};
+
 use super::{Guide, stories, tries};
-use crate::catalog::Setup;
-use crate::engine::interference::{self, Interference, Source};
-use crate::engine::script::Expectation;
-use crate::engine::{By, Instruction, RunFault, Script, Timeline, Trigger};
-use crate::kernel::Span;
-use crate::ledger::{Law, Verdict};
-use crate::lessons::Closing;
-use crate::page::run::go_to;
-use crate::protocols::playground::{Deed, Try};
-use crate::words::text::Said;
+use crate::page::player::run::go_to;
 
 /// The maximum number of an arena's things to try, and of all tasks after a lesson.
 const OFFERED: usize = 3;

@@ -1,12 +1,13 @@
 //! An arena's suggested actions (`Try`): performing them, and detecting from a run that they are done.
 
+use faultline_engine::replay::interference::{self, Interference, Source};
+use faultline_engine::run::partition::Partition;
+use faultline_engine::{By, Instruction, Timeline, Trigger};
+use faultline_kernel::{Action, InFlight, NodeId, Span};
+use faultline_protocols::playground::{Deed, Try};
+use faultline_protocols::simulation::{Health, Simulation};
+
 use super::{RequestAction, RequestButton, tasks};
-use crate::engine::interference::{self, Interference, Source};
-use crate::engine::partition::Partition;
-use crate::engine::{By, Instruction, Timeline, Trigger};
-use crate::kernel::{Action, InFlight, NodeId, Span};
-use crate::protocols::playground::{Deed, Try};
-use crate::protocols::simulation::{Health, Simulation};
 
 /// The number of most recent manual steps that `is_done` checks.
 const MOST_BY_HAND: usize = 64;

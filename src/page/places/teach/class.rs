@@ -2,11 +2,11 @@
 //!
 //! Page and server share these types. `view::connection` carries them as JSON.
 
+use faultline_engine::words::Lang;
 use serde::{Deserialize, Serialize};
 
 use super::exercise::SolutionCounts;
 use super::goal::GoalSlide;
-use crate::words::Lang;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Class {

@@ -1,9 +1,9 @@
 //! The countdown of an exercise, a break or the work in pairs.
 
+use faultline_lessons::exercise::ExerciseKind;
+use faultline_lessons::plan::Slide;
 use serde::{Deserialize, Serialize};
 
-use crate::lessons::exercise::ExerciseKind;
-use crate::lessons::plan::Slide;
 use crate::page::state::State;
 
 const MINUTE_MS: u64 = 60_000;

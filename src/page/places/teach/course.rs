@@ -3,21 +3,22 @@
 use std::ops::{Range, RangeInclusive};
 use std::sync::Arc;
 
-use super::Teach;
+use faultline_engine::link::{self, End, LinkError};
+use faultline_engine::words::{Lang, Text, narrate};
+use faultline_lessons::plan::{AS_NEEDED, BUILT_IN, Plan, Slide};
+use faultline_lessons::{Lesson, own, text};
+
 use super::homework::{HomeworkMessage, has_code};
 use super::results::{ROWS_PER_SLIDE, hardest_first};
-use super::titles;
 use super::turning::{Item, SlidePosition};
-use crate::engine::link::{self, End, LinkError};
-use crate::lessons::plan::{AS_NEEDED, BUILT_IN, Plan, Slide};
-use crate::lessons::{self, Lesson, own, text};
-use crate::page::learn::file::is_progress;
-use crate::page::notice::Notice;
-use crate::page::place::Place;
-use crate::page::route::Route;
+use super::{Teach, titles};
+use crate::page::places::learn::file::is_progress;
+use crate::page::player::say;
+use crate::page::shell::place::Place;
+use crate::page::shell::route::Route;
+use crate::page::shell::scripts;
+use crate::page::state::notice::Notice;
 use crate::page::state::{Dialog, DisplayMode, State};
-use crate::page::{say, scripts};
-use crate::words::{Lang, Text, narrate};
 
 /// The separator before the title and before each of the trainer's own lessons in a course's link.
 const WITH: char = '~';
@@ -115,7 +116,7 @@ impl State {
             CourseAct::Keep(text) => self.keep(text),
             CourseAct::Remove(id) => self.replace_lesson(id, None),
             CourseAct::Edit(id) => {
-                let text = lessons::find(id).map(|it| it.source.to_string());
+                let text = faultline_lessons::find(id).map(|it| it.source.to_string());
                 self.swap_text(Dialog::Script, text.unwrap_or_default());
                 self.open_dialog(Dialog::Script);
             }
@@ -203,7 +204,7 @@ impl State {
         };
         let is_older = |id: &&str| {
             *id != lesson.id
-                && lessons::find(id)
+                && faultline_lessons::find(id)
                     .is_some_and(|it| it.script.title.own == lesson.script.title.own)
         };
         if let Some(older) = self.teach.own.iter().copied().find(is_older) {
@@ -229,9 +230,10 @@ impl State {
 
     /// Opens the trainer's copy of a lesson in the editor, or else the lesson itself. Only Keep makes a copy.
     pub(super) fn copy_lesson(&mut self, id: &str) {
-        let Some(lesson) = lessons::find(id) else { return };
+        let Some(lesson) = faultline_lessons::find(id) else { return };
         let has_title = |own: &&str| {
-            lessons::find(own).is_some_and(|own| own.script.title.own == lesson.script.title.own)
+            faultline_lessons::find(own)
+                .is_some_and(|own| own.script.title.own == lesson.script.title.own)
         };
         let copy = self.teach.own.iter().copied().find(has_title);
         self.in_course(CourseAct::Edit(copy.unwrap_or(lesson.id)));
@@ -251,7 +253,8 @@ impl State {
             let new = new.filter(|new| !ids.contains(new));
             *ids = ids.iter().filter_map(|id| if *id == old { new } else { Some(*id) }).collect();
         }
-        self.spare.extend(lessons::find(old).map(|it| (Dialog::Script, it.source.to_string())));
+        self.spare
+            .extend(faultline_lessons::find(old).map(|it| (Dialog::Script, it.source.to_string())));
     }
 
     /// Opens a course's link, and keeps the lessons that it carries. Returns `false` if `fragment` is not such a link.

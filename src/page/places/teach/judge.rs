@@ -3,19 +3,20 @@
 //!
 //! Both the class's server and the page that collects homework use this module.
 
+use faultline_engine::fix::same_run;
+use faultline_engine::replay::interference;
+use faultline_engine::run::news::is_fault_or_repair;
+use faultline_engine::script::Fix;
+use faultline_engine::script::fix_it::Expected;
+use faultline_engine::words::{Lang, Text, narrate};
+use faultline_engine::{Move, Script, Timeline, Until};
+use faultline_lessons::exercise::{Exercise, ExerciseKind};
+use faultline_lessons::{Lesson, break_it};
+use faultline_protocols::ledger::Law;
 use serde::{Deserialize, Serialize};
 
 use super::class::Bilingual;
 use super::exercise::Work;
-use crate::engine::fix::same_run;
-use crate::engine::news::is_fault_or_repair;
-use crate::engine::script::Fix;
-use crate::engine::script::fix_it::Expected;
-use crate::engine::{Move, Script, Timeline, Until, interference};
-use crate::ledger::Law;
-use crate::lessons::exercise::{Exercise, ExerciseKind};
-use crate::lessons::{self, Lesson, break_it};
-use crate::words::{Lang, Text, narrate};
 
 pub(crate) const MOST_BYTES: usize = 4 << 10;
 /// The step limit of a replay: several times the length of any review's run.
@@ -45,7 +46,7 @@ pub(crate) fn judge(
     if text.is_empty() || text.len() > MOST_BYTES {
         return None;
     }
-    let review = lessons::find(exercise.review)?;
+    let review = faultline_lessons::find(exercise.review)?;
     if exercise.kind == ExerciseKind::Break {
         return judge_run(review, exercise.fix_it()?.goal.law, text);
     }

@@ -16,12 +16,13 @@ pub(crate) mod turning;
 pub(crate) mod view;
 mod voting;
 
-use super::route::Route;
-use super::state::{Dialog, State};
-use crate::lessons::Responses;
-use crate::lessons::exercise::ExerciseKind;
-use crate::lessons::plan::Plan;
-use crate::words::Text;
+use faultline_engine::words::Text;
+use faultline_lessons::Responses;
+use faultline_lessons::exercise::ExerciseKind;
+use faultline_lessons::plan::Plan;
+
+use crate::page::shell::route::Route;
+use crate::page::state::{Dialog, State};
 use results::{Cohort, Tally};
 
 /// The script that a new lesson begins as.

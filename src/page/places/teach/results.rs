@@ -1,12 +1,12 @@
 //! The answers of each class, question by question.
 
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text};
+use faultline_kernel::sorted;
+use faultline_lessons::exercise::Exercise;
 use serde::{Deserialize, Serialize};
 
 use super::class::Bilingual;
-use crate::lessons::exercise::Exercise;
-use crate::sorted;
-use crate::words::text::fill;
-use crate::words::{Lang, Text};
 
 /// One class on one day. Votes stored by earlier releases belong to the default cohort.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,14 +1,15 @@
 //! The notes that the speaker reads on a separate screen while the class looks at the projector.
 
-use crate::lessons::LessonState;
-use crate::lessons::plan::Slide;
-use crate::page::learn::fix::FixSlide;
-use crate::page::learn::fix::view::TITLE as FIX_IT;
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Text, Ui, fix as words};
+use faultline_lessons::LessonState;
+use faultline_lessons::plan::Slide;
+
+use crate::page::places::learn::fix::FixSlide;
+use crate::page::places::learn::fix::view::TITLE as FIX_IT;
+use crate::page::places::teach::class::Phase;
+use crate::page::places::teach::goal::GoalSlide;
 use crate::page::state::State;
-use crate::page::teach::class::Phase;
-use crate::page::teach::goal::GoalSlide;
-use crate::words::text::{fill, labelled};
-use crate::words::{Text, Ui, fix as words};
 
 const OPENING: Text = Text::new("The opening", "开场");
 const PART: Text = Text::new("Part {} of {}", "第 {} 部分，共 {} 部分");
@@ -204,9 +205,10 @@ fn next(state: &State, lecture: &LessonState) -> String {
 
 #[cfg(test)]
 mod tests {
+    use faultline_engine::words::Lang;
+
     use super::*;
     use crate::page::state::Act;
-    use crate::words::Lang;
 
     #[test]
     fn the_speaker_knows_the_answer_before_the_class() {

@@ -1,21 +1,20 @@
 //! A trainer's course, from own lessons to the results.
 
+use faultline_engine::link;
+use faultline_engine::words::Lang;
+use faultline_lessons::exercise::Exercise;
+use faultline_lessons::plan::{BUILT_IN, Plan, Slide};
+
 use super::TeachMessage;
 use super::class::Stage;
 use super::course::{built_in, course_link};
 use super::results::hardest_first;
 use super::speaker::prompt;
-use crate::engine::link;
-use crate::lessons;
-use crate::lessons::exercise::Exercise;
-use crate::lessons::plan::Plan;
-use crate::lessons::plan::{BUILT_IN, Slide};
-use crate::page::message::Message;
-use crate::page::notice::Notice;
-use crate::page::place::Place;
-use crate::page::saved;
+use crate::page::shell::place::Place;
+use crate::page::shell::saved;
+use crate::page::state::message::Message;
+use crate::page::state::notice::Notice;
 use crate::page::state::*;
-use crate::words::Lang;
 
 const MINE: &str = "title Mine\nrun lock/none\nat 0s submit order 42\nplay 2 steps\nsay One.\n\
     ask charges How often is Alice charged?\ngiven Nothing fails.\njudged at the end\nbecause Only one worker is asked.\n\
@@ -38,7 +37,7 @@ fn a_course_has_its_break_its_exercise_and_its_results() {
     page.act(Act::CountHands);
     let mut slides = Vec::new();
     while page.notice != Some(Notice::LastLesson) {
-        if page.phase() == Some(crate::page::teach::class::Phase::Open) {
+        if page.phase() == Some(crate::page::places::teach::class::Phase::Open) {
             page.act(Act::Vote { choice: 0, count: 2 });
             page.act(Act::Vote { choice: 1, count: 1 });
         }
@@ -250,7 +249,7 @@ fn the_first_draft_is_a_lesson_that_arrives_in_teach() {
         page.update(Message::Teach(TeachMessage::Write));
         page.act(Act::Course(CourseAct::Keep(page.draft.clone().unwrap())));
         assert_eq!((page.notice, page.screen.place, page.teach.own.len()), (None, Place::Teach, 1));
-        assert!(crate::lessons::find(page.teach.own[0]).unwrap().fix_it().is_some());
+        assert!(faultline_lessons::find(page.teach.own[0]).unwrap().fix_it().is_some());
     }
 }
 
@@ -270,7 +269,9 @@ fn rehearsing_in_a_break_does_not_move_the_presentation() {
 #[ignore = "thorough"]
 fn each_variation_ends_as_its_sentence_says_and_the_clicker_returns_to_its_part() {
     let mut ends = String::new();
-    for lesson in lessons::LESSONS.iter().filter(|lesson| lesson.source.contains("\nvary")) {
+    for lesson in
+        faultline_lessons::LESSONS.iter().filter(|lesson| lesson.source.contains("\nvary"))
+    {
         let mut page = State::new(Lang::En, true);
         page.update(Message::Teach(TeachMessage::Present(Plan::default().toggle(lesson.id))));
         for number in 1..=lesson.script.task.parts.len() {
@@ -280,7 +281,7 @@ fn each_variation_ends_as_its_sentence_says_and_the_clicker_returns_to_its_part(
                 page.update(Message::Teach(TeachMessage::Vary(None)));
                 let run = page.run().look().clone();
                 let laws = run.broken().into_iter().map(|(law, _)| law);
-                let (end, _) = crate::words::narrate::news_of_run(Lang::En, &run, laws);
+                let (end, _) = faultline_engine::words::narrate::news_of_run(Lang::En, &run, laws);
                 assert!(
                     run.index().misfires().is_empty() && page.run().untested(Lang::En).is_empty(),
                     "{end}"
@@ -300,7 +301,7 @@ fn each_variation_ends_as_its_sentence_says_and_the_clicker_returns_to_its_part(
 
 #[test]
 fn no_note_sends_the_trainer_to_a_tool() {
-    for lesson in lessons::LESSONS.iter() {
+    for lesson in faultline_lessons::LESSONS.iter() {
         for note in lesson.script.task.parts.iter().flat_map(|part| &part.notes) {
             assert!(
                 !note.own.contains("Tools") && !note.own.contains("Try:"),
@@ -348,7 +349,7 @@ fn a_courses_title_and_slides_of_text_go_with_its_link_and_are_presented() {
         titles.push((prompt(&page)[3].clone(), page.is_at_opening()));
         page.act(Act::Clicker { onward });
     }
-    let herd = lessons::find("the-herd").unwrap().title(Lang::En);
+    let herd = faultline_lessons::find("the-herd").unwrap().title(Lang::En);
     let (title, slide) =
         (("支付 ~ day #1".to_owned(), true), ("Why we are here".to_owned(), false));
     assert_eq!(titles, [title.clone(), slide.clone(), (herd.into(), true), slide, title]);
@@ -357,10 +358,10 @@ fn a_courses_title_and_slides_of_text_go_with_its_link_and_are_presented() {
 #[test]
 fn every_built_in_lesson_can_be_copied_and_a_second_press_keeps_the_changed_copy() {
     let mut page = State::new(Lang::En, true);
-    for lesson in lessons::LESSONS.iter() {
+    for lesson in faultline_lessons::LESSONS.iter() {
         page.update(Message::Teach(TeachMessage::Copy(lesson.id)));
         assert_eq!(page.draft.as_deref(), Some(&*lesson.source));
-        assert!(lessons::own::adopt(&lesson.source).is_ok(), "{}", lesson.id);
+        assert!(faultline_lessons::own::adopt(&lesson.source).is_ok(), "{}", lesson.id);
     }
     page.update(Message::Teach(TeachMessage::Copy("double-spend")));
     let changed = page.draft.clone().unwrap().replace("Alice", "Our customer");
@@ -373,9 +374,12 @@ fn every_built_in_lesson_can_be_copied_and_a_second_press_keeps_the_changed_copy
 fn the_outline_tells_what_the_run_does_and_names_the_cures_that_keep_it_whole() {
     let text = "run checkout/webhooks\nat 0s submit order 42\nwhen shop-b answers drop shop-b -> provider\n\
         play until quiet\nsay Two parcels.\n";
-    let lecture =
-        |text: &str| lessons::LessonState::new(lessons::own::adopt(text).unwrap().clone()).unwrap();
-    let (cured, broken) = (lecture(text), lecture(&lessons::find("shipped-twice").unwrap().source));
+    let lecture = |text: &str| {
+        faultline_lessons::LessonState::new(faultline_lessons::own::adopt(text).unwrap().clone())
+            .unwrap()
+    };
+    let (cured, broken) =
+        (lecture(text), lecture(&faultline_lessons::find("shipped-twice").unwrap().source));
     assert_eq!(cured.headlines(Lang::En), [("Order 42 paid and shipped".into(), false)]);
     assert!(cured.cures_in_the_way().unwrap().iter().any(|cure| cure.name == "duplicates"));
     assert_eq!(broken.cures_in_the_way(), None);

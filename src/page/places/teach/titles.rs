@@ -2,10 +2,10 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use faultline_lessons::plan::Plan;
 use serde::{Deserialize, Serialize};
 
 use super::Teach;
-use crate::lessons::plan::Plan;
 
 pub(super) const LONGEST_TITLE: usize = 80;
 /// The maximum number of remembered titles, besides the planned course's.

@@ -1,19 +1,20 @@
 //! Voting in a class. Successive presses open the vote, show the votes, and play the answer.
 
+use faultline_engine::link;
+use faultline_engine::words::Lang;
+use faultline_lab::json;
+use faultline_lessons::LessonState;
+use faultline_lessons::exercise::Exercise;
+use faultline_lessons::listings::Listings;
+use faultline_lessons::plan::Slide;
+
 use super::class::{Bilingual, Class, ClassReport, Phase, Shown, Stage, VoteCounts};
 use super::course::course_link;
 use super::results::{Cohort, Tally};
-use crate::engine::link;
-use crate::json;
-use crate::lessons::exercise::Exercise;
-use crate::lessons::plan::Slide;
-use crate::lessons::{self, LessonState};
-use crate::listings::Listings;
-use crate::page::notice::Notice;
-use crate::page::place::Place;
-use crate::page::route::Route;
+use crate::page::shell::place::Place;
+use crate::page::shell::route::Route;
+use crate::page::state::notice::Notice;
 use crate::page::state::{Dialog, State};
-use crate::words::Lang;
 
 /// The size limit of a course link for the phones. A longer link omits the trainer's own lessons,
 /// since the server accepts 64 KiB in all.
@@ -40,8 +41,8 @@ fn tally(lecture: &LessonState, page: usize, cohort: &Cohort) -> Option<Tally> {
 
 /// Returns an exercise's code, indented because the phones format indented lines as code.
 fn indented_code(exercise: Exercise, lang: Lang) -> String {
-    let roles =
-        lessons::find(exercise.review).map(|review| Listings::of(&review.script.setup).roles);
+    let roles = faultline_lessons::find(exercise.review)
+        .map(|review| Listings::of(&review.script.setup).roles);
     let lines = roles.into_iter().flatten().flat_map(|role| role.lines);
     lines.map(|line| format!("    {}", line.text(lang))).collect::<Vec<_>>().join("\n")
 }

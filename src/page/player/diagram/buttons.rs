@@ -2,16 +2,16 @@
 
 use std::rc::Rc;
 
+use faultline_engine::words::{Text, Ui};
+use faultline_pictures::scene::Zoom;
 use gloo::events::EventListener;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use super::gestures::Gestures;
-use crate::page::message::Message;
-use crate::page::view::context::{use_lang, use_send};
-use crate::page::view::keyboard::is_shortcut;
-use crate::scene::Zoom;
-use crate::words::{Text, Ui};
+use crate::page::shell::view::keyboard::is_shortcut;
+use crate::page::state::message::Message;
+use crate::page::widgets::context::{use_lang, use_send};
 
 const PREVIOUS: Text = Text::new("Previous key moment", "上一个关键时刻");
 const NEXT: Text = Text::new("Next key moment", "下一个关键时刻");

@@ -2,21 +2,21 @@
 
 use std::rc::Rc;
 
+use faultline_engine::words::Lang;
+use faultline_engine::words::diagram::{diagram, fill};
+use faultline_kernel::Fate;
+use faultline_pictures::key_moments::KeyKind;
+use faultline_pictures::scene::labels::Rect;
+use faultline_pictures::scene::{
+    Arrow, Bar, BarKind, BlockKind, KeyBadge, LaneBlock, Mark, MarkKind, Rank, Scene,
+};
 use yew::prelude::*;
 
 use super::shapes::{
     curve, disc, number, path, plate, rectangle, shift, text, tip, tone, unread, way,
 };
 use super::target::TimelineTarget;
-use crate::kernel::Fate;
-use crate::key_moments::KeyKind;
-use crate::page::hand::FaultSource;
-use crate::scene::labels::Rect;
-use crate::scene::{
-    Arrow, Bar, BarKind, BlockKind, KeyBadge, LaneBlock, Mark, MarkKind, Rank, Scene,
-};
-use crate::words::Lang;
-use crate::words::diagram::{diagram, fill};
+use crate::page::player::hand::FaultSource;
 
 /// A layer of the drawing, listed bottom to top. After the playhead, lines are dimmed strongly,
 /// texts slightly, and margins not at all.

@@ -7,6 +7,9 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use faultline_engine::Instruction;
+use faultline_kernel::{Action, Span};
+use faultline_pictures::scene::{Ahead, Scene, Zoom};
 use gloo::events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -15,13 +18,10 @@ use yew::prelude::*;
 use super::TimelineProps;
 use super::layout::TimelineLayout;
 use super::target::TimelineTarget;
-use crate::engine::Instruction;
-use crate::kernel::{Action, Span};
-use crate::page::menu::flight_of;
-use crate::page::menu::popover::MenuAnchor;
-use crate::page::selection::Selection;
+use crate::page::player::menu::flight_of;
+use crate::page::player::menu::popover::MenuAnchor;
+use crate::page::player::selection::Selection;
 use crate::page::state::Act;
-use crate::scene::{Ahead, Scene, Zoom};
 
 /// The distance that a pointer must move before a click becomes a drag.
 const SLACK: f64 = 5.0;

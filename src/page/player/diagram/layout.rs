@@ -2,17 +2,17 @@
 
 use std::rc::Rc;
 
+use faultline_engine::catalog::Setup;
+use faultline_engine::{BranchId, Timeline};
+use faultline_kernel::NodeId;
+use faultline_pictures::key_moments::first_difference;
+use faultline_pictures::scene::{Focus, Frame, Scene, Sight, Viewport, Zoom};
 use yew::Html;
 
 use super::playhead::heading;
 use super::{ExplainedSteps, TimelineProps, spoken};
-use crate::catalog::Setup;
-use crate::engine::{BranchId, Timeline};
-use crate::kernel::NodeId;
-use crate::key_moments::first_difference;
-use crate::page::comparison::RunComparison;
-use crate::page::run::Run;
-use crate::scene::{Focus, Frame, Scene, Sight, Viewport, Zoom};
+use crate::page::player::run::Run;
+use crate::page::questions::comparison::RunComparison;
 
 /// The maximum number of steps that a forecast adds to the run.
 const FORESEEN: usize = 120;

@@ -1,4 +1,4 @@
-//! The timeline: draws a [`Scene`](crate::scene::Scene) as SVG, and lets people press, drag and zoom it.
+//! The timeline: draws a [`Scene`](faultline_pictures::scene::Scene) as SVG, and lets people press, drag and zoom it.
 //!
 //! `layout` keeps the scene while only the playhead moves, and `figure` is drawn again only for a new scene. `playhead`
 //! draws the few things that follow each step.
@@ -8,7 +8,7 @@ mod figure;
 mod gestures;
 mod layout;
 mod playhead;
-pub(super) mod shapes;
+pub(crate) mod shapes;
 mod size;
 mod spoken;
 mod target;
@@ -18,18 +18,18 @@ mod tests;
 use std::cell::Cell;
 use std::rc::Rc;
 
+use faultline_engine::words::Lang;
+use faultline_engine::words::diagram::diagram;
+use faultline_pictures::explanation::Explanation;
+use faultline_pictures::scene::Scene;
 use yew::prelude::*;
 
-use super::comparison::RunComparison;
 use super::menu::content::MenuSubject;
 use super::menu::view::MenuView;
 use super::run::Run;
 use super::selection::Selection;
-use super::state::Act;
-use crate::explanation::Explanation;
-use crate::scene::Scene;
-use crate::words::Lang;
-use crate::words::diagram::diagram;
+use crate::page::questions::comparison::RunComparison;
+use crate::page::state::Act;
 use buttons::TimelineButtons;
 use figure::{Figure, Layer};
 use gestures::{Gestures, use_gestures};
@@ -98,7 +98,7 @@ pub(crate) struct ExplainedSteps {
 }
 
 /// Draws a scene without a playhead as two layers, lines and texts, so that the caller can draw between them.
-pub(super) fn under_and_over(scene: &Rc<Scene>, lang: Lang) -> [Html; 2] {
+pub(crate) fn under_and_over(scene: &Rc<Scene>, lang: Lang) -> [Html; 2] {
     let layer = |layer| html! { <Figure scene={Rc::clone(scene)} {layer} {lang} causes={None} is_own=false /> };
     [
         layer(Layer::Lines),

@@ -1,6 +1,12 @@
 //! Draws the parts that depend on the playhead: its line and handle, the overlay that dims later
 //! steps, each lane's name and state, and a drag handle on each message in flight.
 
+use faultline_engine::words::diagram::{diagram, fill};
+use faultline_engine::words::{Lang, Text};
+use faultline_lab::rivals::RunOutcome;
+use faultline_pictures::scene::labels::{Face, Label, Rect, width};
+use faultline_pictures::scene::{Frame, Lane, Scene, clock, duration};
+use faultline_protocols::simulation::Health;
 use yew::prelude::*;
 
 use super::TimelineProps;
@@ -8,13 +14,7 @@ use super::figure::each;
 use super::gestures::DraggedMessage;
 use super::shapes::{curve, disc, path, plate, px, rectangle, shift, text, way};
 use super::target::TimelineTarget;
-use crate::lab::rivals::RunOutcome;
-use crate::page::selection::Selection;
-use crate::protocols::simulation::Health;
-use crate::scene::labels::{Face, Label, Rect, width};
-use crate::scene::{Frame, Lane, Scene, clock, duration};
-use crate::words::diagram::{diagram, fill};
-use crate::words::{Lang, Text};
+use crate::page::player::selection::Selection;
 
 const FOLD: Text = Text::new("Fold the lane of {}", "折叠 {} 这一行");
 const UNFOLD: Text = Text::new("Open the lane of {}", "展开 {} 这一行");
@@ -172,7 +172,7 @@ fn grips(scene: &Scene, props: &TimelineProps, pull: Option<DraggedMessage>) -> 
         let [from, to] = [arrow.from, arrow.to].map(|node| &scene.lanes[node.index()].name);
         let left =
             fill(words.arrives_in, &[duration(run.index().time(arrow.step).minus(run.now()))]);
-        let name = if arrow.fate == crate::kernel::Fate::Handled {
+        let name = if arrow.fate == faultline_kernel::Fate::Handled {
             format!("{} · {left}", fill(words.message, &[from, to, &arrow.text]))
         } else {
             arrow.name.clone()

@@ -1,11 +1,10 @@
 //! The timeline's plain shapes.
 
+use faultline_pictures::key_moments::KeyKind;
+use faultline_pictures::scene::Route;
+pub(crate) use faultline_pictures::scene::digits::tenths as px;
+use faultline_pictures::scene::labels::{Label, Rect};
 use yew::prelude::*;
-
-use crate::key_moments::KeyKind;
-use crate::scene::Route;
-pub(crate) use crate::scene::digits::tenths as px;
-use crate::scene::labels::{Label, Rect};
 
 type Point = (f64, f64);
 

@@ -5,7 +5,7 @@ use wasm_bindgen::prelude::Closure;
 use web_sys::{Element, ResizeObserver};
 use yew::prelude::*;
 
-use crate::page::view::busy;
+use crate::page::widgets::busy;
 
 /// Returns an element's width and height in CSS pixels, or `first` until they are measured. The
 /// element must be sized by the page's layout, not by its content.

@@ -2,14 +2,13 @@
 
 use std::rc::Rc;
 
+use faultline_engine::Timeline;
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text, narrate};
+use faultline_kernel::sorted;
+use faultline_pictures::key_moments::KeyMoment;
+use faultline_pictures::scene::Scene;
 use yew::prelude::*;
-
-use crate::engine::Timeline;
-use crate::key_moments::KeyMoment;
-use crate::scene::Scene;
-use crate::sorted;
-use crate::words::text::fill;
-use crate::words::{Lang, Text, narrate};
 
 const STEPS: Text = Text::new("Steps in the timeline", "时间线上的步骤");
 const DIFFERENCE: Text = Text::new(

@@ -1,10 +1,9 @@
 //! The timeline's click targets. They share one listener, so each target identifies itself in the
 //! attribute `data-press`.
 
+use faultline_kernel::NodeId;
 use web_sys::Element;
 use yew::prelude::*;
-
-use crate::kernel::NodeId;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum TimelineTarget {

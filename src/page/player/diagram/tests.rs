@@ -1,14 +1,15 @@
 //! Tests of the timeline with the properties that the page passes to it.
 
+use faultline_engine::Script;
+use faultline_kernel::NodeId;
+use faultline_lessons::LessonState;
+
 use super::layout::TimelineLayout;
 use super::*;
-use crate::engine::Script;
-use crate::kernel::NodeId;
-use crate::lessons::{self, LessonState};
-use crate::page::view::written;
+use crate::page::widgets::written;
 
 fn part(lesson: &str, number: usize) -> Run {
-    let mut lecture = LessonState::new(lessons::find(lesson).unwrap().clone()).unwrap();
+    let mut lecture = LessonState::new(faultline_lessons::find(lesson).unwrap().clone()).unwrap();
     lecture.turn_to(number);
     lecture.arrive();
     Run::of_lesson(lecture)
@@ -32,7 +33,7 @@ fn a_growing_run_keeps_its_places_and_stepping_back_lays_out_nothing() {
     let script = Script::parse("run commit/two-phase\nat 0s submit transfer 7").unwrap();
     let (mut run, mut layout) = (Run::new(script.timeline()), TimelineLayout::default());
     let first = laid_out(&mut layout, &run);
-    run.change(crate::page::run::to_end);
+    run.change(crate::page::player::run::to_end);
     let last = laid_out(&mut layout, &run);
     assert!(first.arrows.is_empty() && last.arrows.len() == 10);
     for step in (0..last.position).rev() {

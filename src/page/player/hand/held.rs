@@ -5,18 +5,20 @@ use std::cell::RefCell;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-use super::places::{self, order};
-use super::tray::{TRAY, with_length};
-use crate::engine::weak_spots::{
+use faultline_engine::explain::weak_spots::{
     Baseline, MOST_MAPPED, MOST_PLAYED, PlayOut, Reduction, Spot, SpotFault, SpotTarget,
 };
-use crate::engine::{Lapse, RunFault, Timeline, interference};
-use crate::kernel::NodeId;
-use crate::lab::weak_spots::SpotMark;
-use crate::page::playground::last_decisive_step;
-use crate::page::run::Run;
+use faultline_engine::replay::interference;
+use faultline_engine::words::Lang;
+use faultline_engine::{Lapse, RunFault, Timeline};
+use faultline_kernel::NodeId;
+use faultline_lab::weak_spots::SpotMark;
+
+use super::places::{self, order};
+use super::tray::{TRAY, with_length};
+use crate::page::places::playground::last_decisive_step;
+use crate::page::player::run::Run;
 use crate::page::state::State;
-use crate::words::Lang;
 
 /// The number of steps played at a time. They fit into one frame, and cover most runs of a lock or a commit.
 const SLICE: usize = 48;

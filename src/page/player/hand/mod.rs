@@ -3,7 +3,7 @@
 //! The user's run does not change until the drop. Meanwhile the page previews each spot by playing
 //! a few steps at a time, so that a long run does not block pointer events.
 
-pub(super) mod goal;
+pub(crate) mod goal;
 mod held;
 mod near_miss;
 mod place_name;
@@ -11,17 +11,18 @@ mod places;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 mod tray;
-pub(super) mod view;
+pub(crate) mod view;
 
 use std::rc::Rc;
 
-use super::layer::Layer;
-use super::notice::Notice;
-use super::playground::acts::seek_result;
-use super::state::{DisplayMode, State};
-use crate::engine::{By, Lapse, Timeline};
-use crate::protocols::program::{self, Language};
-use crate::words::Text;
+use faultline_engine::words::Text;
+use faultline_engine::{By, Lapse, Timeline};
+use faultline_protocols::program::{self, Language};
+
+use crate::page::places::playground::acts::seek_result;
+use crate::page::shell::layer::Layer;
+use crate::page::state::notice::Notice;
+use crate::page::state::{DisplayMode, State};
 pub(crate) use held::{FaultAim, FaultSource, HeldFault};
 
 const NO_PLACE: Text = Text::new(
@@ -75,14 +76,14 @@ impl State {
     }
 
     /// Requests the Python interpreter as soon as a run opens, because the tray plays that run ahead.
-    pub(super) fn ask_for_interpreter(&self) {
+    pub(crate) fn ask_for_interpreter(&self) {
         if self.lacks_interpreter() && self.top_screen() == Layer::Player && self.is_free() {
             program::note_awaited(Language::Python, true);
         }
     }
 
     #[inline(never)]
-    pub(super) fn in_hand(&mut self, message: HandMessage) {
+    pub(crate) fn in_hand(&mut self, message: HandMessage) {
         match (message, self.hand.as_mut().map(Rc::make_mut)) {
             (HandMessage::Take(source, room), _) => self.take_fault(source, room),
             (HandMessage::Aim(aim), Some(held)) => held.aim_at(aim),
@@ -113,7 +114,7 @@ impl State {
     }
 
     /// Cancels the drag, and resumes playback if the run was playing before.
-    pub(super) fn put_fault_back(&mut self) {
+    pub(crate) fn put_fault_back(&mut self) {
         if let Some(held) = self.hand.take() {
             self.playing = held.was_playing;
         }
@@ -136,7 +137,7 @@ impl State {
 
     /// Replaces the shown run with `run` and plays it from `step`. With reduced motion, jumps to
     /// the result instead.
-    pub(super) fn watch_from(&mut self, mut run: Timeline, step: usize, lapses: Vec<Lapse>) {
+    pub(crate) fn watch_from(&mut self, mut run: Timeline, step: usize, lapses: Vec<Lapse>) {
         if self.still {
             seek_result(&mut run);
         } else {
@@ -151,7 +152,7 @@ impl State {
     }
 
     /// Discards the held fault if its run has changed or is no longer visible.
-    pub(super) fn end_stale_hand(&mut self) {
+    pub(crate) fn end_stale_hand(&mut self) {
         let Some(held) = &self.hand else { return };
         if held.run != *self.run()
             || held.lang != self.lang

@@ -1,12 +1,13 @@
 //! Finds the harm that a harmless fault would do one step away.
 
+use faultline_engine::explain::weak_spots::{Baseline, Spot, SpotOutcome, SpotTarget};
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text};
+use faultline_kernel::sorted;
+use faultline_lab::weak_spots::SpotMark;
+
 use super::place_name::place_name;
 use super::places::{self, order};
-use crate::engine::weak_spots::{Baseline, Spot, SpotOutcome, SpotTarget};
-use crate::lab::weak_spots::SpotMark;
-use crate::sorted;
-use crate::words::text::fill;
-use crate::words::{Lang, Text};
 
 const EARLIER: Text = Text::new("One step earlier ({}): {}.", "再早一步（{}）：{}。");
 const LATER: Text = Text::new("One step later ({}): {}.", "再晚一步（{}）：{}。");

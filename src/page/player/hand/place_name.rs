@@ -1,13 +1,14 @@
 //! Names a fault's place by the steps around it: `after both votes, before the decision`.
 
-use crate::engine::Timeline;
-use crate::engine::weak_spots::{Spot, SpotTarget};
-use crate::kernel::{Action, Fate, NodeId, Span};
-use crate::key_moments::{KeyKind, KeyMoment};
-use crate::ledger::Claimed;
-use crate::page::playground::cluster;
-use crate::words::narrate::{phrase, span, spoken_names, subject};
-use crate::words::{Lang, say};
+use faultline_engine::Timeline;
+use faultline_engine::explain::weak_spots::{Spot, SpotTarget};
+use faultline_engine::words::narrate::{phrase, span, spoken_names, subject};
+use faultline_engine::words::{Lang, say};
+use faultline_kernel::{Action, Fate, NodeId, Span};
+use faultline_pictures::key_moments::{KeyKind, KeyMoment};
+use faultline_protocols::ledger::Claimed;
+
+use crate::page::places::playground::cluster;
 
 /// Describes a spot of `run`, the run without the fault. In the text, “it” is the node that the fault hits.
 pub(super) fn place_name(lang: Lang, run: &Timeline, spot: Spot) -> String {

@@ -1,6 +1,6 @@
 //! The order of the places that a held fault snaps to.
 
-use crate::engine::weak_spots::{Spot, SpotTarget};
+use faultline_engine::explain::weak_spots::{Spot, SpotTarget};
 
 /// Returns a key that sorts the places of one row by time.
 pub(super) fn order(spot: &Spot) -> (usize, u32, u64) {

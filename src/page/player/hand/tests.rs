@@ -1,3 +1,11 @@
+use faultline_engine::explain::weak_spots::{
+    MOST_MAPPED, MOST_PLAYED, Spot, SpotFault, SpotPlan, SpotTarget,
+};
+use faultline_engine::words::Lang;
+use faultline_engine::{RunFault, Script, catalog};
+use faultline_kernel::Span;
+use faultline_lab::weak_spots::SpotPainter;
+use faultline_protocols::ARENAS;
 use faultline_tiers::by_tier;
 use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};
@@ -7,16 +15,10 @@ use super::near_miss::NearMiss;
 use super::place_name::place_name;
 use super::tray::TRAY;
 use super::*;
-use crate::catalog;
-use crate::engine::weak_spots::{MOST_MAPPED, MOST_PLAYED, Spot, SpotFault, SpotPlan, SpotTarget};
-use crate::engine::{RunFault, Script};
-use crate::kernel::Span;
-use crate::lab::weak_spots::SpotPainter;
-use crate::page::message::Message;
+use crate::page::places::playground;
+use crate::page::shell::scripts;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, PlayAct};
-use crate::page::{playground, scripts};
-use crate::protocols::ARENAS;
-use crate::words::Lang;
 
 const PAUSE: FaultSource = FaultSource::Tray(0);
 const CRASH: FaultSource = FaultSource::Tray(1);

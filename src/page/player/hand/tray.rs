@@ -1,12 +1,13 @@
 //! The faults of the tray, and the lengths that they have in a protocol.
 
-use crate::engine::Timeline;
-use crate::engine::interference;
-use crate::engine::weak_spots::SpotFault;
-use crate::kernel::{Action, Span};
-use crate::page::menu::lengths::{Timers, outlasting};
-use crate::page::playground::stories;
-use crate::words::Text;
+use faultline_engine::Timeline;
+use faultline_engine::explain::weak_spots::SpotFault;
+use faultline_engine::replay::interference;
+use faultline_engine::words::Text;
+use faultline_kernel::{Action, Span};
+
+use crate::page::places::playground::stories;
+use crate::page::player::menu::lengths::{Timers, outlasting};
 
 /// One fault of each kind. [`with_length`] gives it its length.
 pub(super) const TRAY: [SpotFault; 6] = [

@@ -2,19 +2,19 @@
 //!
 //! The tab has its own worker, so that it neither waits for a running search nor cancels it.
 
+use faultline_engine::words::{Text, Ui};
+use faultline_lab::message::FromWorker;
+use faultline_lab::sheet::{Bar, Block, Lane, Sheet, Tone};
+use faultline_lab::{Ask, Command, Shown};
 use yew::prelude::*;
 
-use crate::lab::message::FromWorker;
-use crate::lab::sheet::{Bar, Block, Lane, Sheet, Tone};
-use crate::lab::{Ask, Command, Shown};
-use crate::page::run::Run;
-use crate::page::scripts;
+use crate::page::player::run::Run;
+use crate::page::questions::sheet::SheetBlock;
+use crate::page::shell::scripts;
+use crate::page::shell::view::worker::post;
 use crate::page::state::{Act, LabAct};
-use crate::page::view::context::{use_act, use_lang};
-use crate::page::view::on_click;
-use crate::page::view::sheet::SheetBlock;
-use crate::page::view::worker::post;
-use crate::words::{Text, Ui};
+use crate::page::widgets::context::{use_act, use_lang};
+use crate::page::widgets::on_click;
 
 const PLAYING: Text =
     Text::new("The history is checked when the run stands still.", "运行停下后会检查操作历史。");

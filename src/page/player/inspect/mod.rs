@@ -1,14 +1,19 @@
 //! Inspect: one drawer beside the run, with a tab for each kind of detail.
 
 mod history;
-pub(super) mod view;
+pub mod node;
+pub(crate) mod ring;
+pub mod rule;
+pub mod sources;
+pub mod tokens;
+pub(crate) mod view;
 
+use faultline_engine::words::{Lang, Text, Ui};
 use serde::{Deserialize, Serialize};
 
-use super::state::{State, Tab};
-use crate::words::{Lang, Text, Ui};
+use crate::page::state::{State, Tab};
 
-pub(super) const INSPECT: Text = Text::new("Inspect", "查看详情");
+pub(crate) const INSPECT: Text = Text::new("Inspect", "查看详情");
 
 /// A tab of Inspect. [`Tab`] is released, so `History` and `Script` cannot be added to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -58,14 +63,14 @@ impl State {
     }
 
     /// Opens Inspect at a tab, or closes it.
-    pub(super) fn inspect(&mut self, tab: Option<InspectTab>) {
+    pub(crate) fn inspect(&mut self, tab: Option<InspectTab>) {
         self.shows_tools = tab.is_some() && (self.shows_tools || self.run().lecture().is_some());
         self.inspect_tab = tab;
         self.tabs.clear();
     }
 
     /// Opens or closes a `Tab` of the released API. Inspect shows the tab that was opened last.
-    pub(super) fn toggle_tab(&mut self, tab: Tab) {
+    pub(crate) fn toggle_tab(&mut self, tab: Tab) {
         let is_lesson = self.run().lecture().is_some();
         let was_open = self.tabs.contains(&tab) && (self.shows_tools || !is_lesson);
         self.shows_tools |= is_lesson;

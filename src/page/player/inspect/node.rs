@@ -1,20 +1,21 @@
 //! The inspector: a node's state, and what the last step changed.
 
+use faultline_engine::Instruction;
+use faultline_engine::words::text::labelled;
+use faultline_engine::words::{Lang, Ui, narrate};
+use faultline_kernel::{NodeId, Rate};
+use faultline_pictures::scene::digits::decimal;
+use faultline_protocols::Row;
+use faultline_protocols::simulation::{Change, Health, NodeView, TimerView};
+use faultline_protocols::wording::Phrase;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use super::on_click;
 use super::rule::{Shelf, rule_that_ran};
-use crate::engine::Instruction;
-use crate::kernel::{NodeId, Rate};
-use crate::page::run::Run;
-use crate::page::selection::Selection;
+use crate::page::player::run::Run;
+use crate::page::player::selection::Selection;
 use crate::page::state::Act;
-use crate::protocols::Row;
-use crate::protocols::simulation::{Change, Health, NodeView, TimerView};
-use crate::protocols::wording::Phrase;
-use crate::scene::digits::decimal;
-use crate::words::{Lang, Ui, narrate, text::labelled};
+use crate::page::widgets::on_click;
 
 pub struct InspectorProps {
     pub run: Run,

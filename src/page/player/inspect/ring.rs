@@ -1,10 +1,10 @@
 //! Draws keys on a hash ring and, for comparison, the same keys placed by modulo hashing.
 
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text};
+use faultline_pictures::scene::colours;
+use faultline_protocols::{HashRing, HashedKey};
 use yew::prelude::*;
-
-use crate::protocols::{HashRing, HashedKey};
-use crate::scene::colours;
-use crate::words::{Lang, Text, text::fill};
 
 /// The sentence above a ring. Its arguments are the node, the number of keys that move, and the
 /// total number of keys.
@@ -16,7 +16,7 @@ const DOT: Text = Text::new(
 );
 
 /// Draws the rings. The inspector's rows give the same placement as text. `lanes` are the names of all nodes.
-pub(super) fn pictures(lang: Lang, rings: &[HashRing], lanes: &[String]) -> Html {
+pub(crate) fn pictures(lang: Lang, rings: &[HashRing], lanes: &[String]) -> Html {
     html! {
         <>
             { for rings.iter().map(|ring| picture(lang, ring, lanes)) }

@@ -2,16 +2,16 @@
 
 use std::rc::Rc;
 
+use faultline_engine::Timeline;
+use faultline_engine::catalog::Entry;
+use faultline_engine::words::{Lang, Ui};
 use yew::prelude::*;
 
-use super::busy;
-use super::texts::fetch;
-use crate::catalog::Entry;
-use crate::engine::Timeline;
-use crate::page::code::own;
-use crate::page::sources::Sources;
-use crate::page::tokens::{self, Kind};
-use crate::words::{Lang, Ui};
+use crate::page::places::code::own;
+use crate::page::player::inspect::sources::Sources;
+use crate::page::player::inspect::tokens::{self, Kind};
+use crate::page::shell::view::texts::fetch;
+use crate::page::widgets::busy;
 
 /// The state of loading a protocol's sources.
 #[derive(Clone, PartialEq)]

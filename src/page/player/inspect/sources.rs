@@ -1,8 +1,9 @@
 //! The source code of the rules. `tools/hooks/sources` joins an arena's files into `source/ARENA.txt`, which is
 //! loaded when somebody asks to see a rule.
 
+use faultline_engine::catalog::Entry;
+
 use super::tokens::{self, Excerpt};
-use crate::catalog::Entry;
 
 /// Lists the source files of a protocol and its arena, relative to the arena's folder. The protocol's files come first,
 /// so that a lookup finds the protocol's `acquire` rather than the worker's.
@@ -54,11 +55,11 @@ pub(crate) mod tests {
     use std::sync::LazyLock;
     use std::{env, fs};
 
+    use faultline_engine::catalog;
+    use faultline_engine::script::Script;
     use faultline_tiers::sweep;
 
     use super::*;
-    use crate::catalog;
-    use crate::engine::script::Script;
 
     fn none() -> &'static Entry {
         catalog::find("lock", "none").expect("it is in the catalog")
@@ -116,9 +117,9 @@ pub(crate) mod tests {
 
     #[test]
     fn every_rule_that_runs_stands_in_its_file() {
-        let mut run = crate::page::opening::first();
-        run.play(crate::engine::Until::Quiet).unwrap();
-        let runs = crate::scripts::BUILT_IN.iter();
+        let mut run = crate::page::shell::opening::first();
+        run.play(faultline_engine::Until::Quiet).unwrap();
+        let runs = faultline_lessons::scripts::BUILT_IN.iter();
         let runs = runs.map(|script| Script::parse(script.text).unwrap().play().timeline);
         for run in sweep(runs.chain([run])) {
             let entry = run.setup().entry;

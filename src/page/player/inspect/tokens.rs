@@ -177,11 +177,11 @@ fn char_length(text: &str) -> Option<usize> {
 
 #[cfg(test)]
 mod tests {
+    use faultline_engine::catalog;
     use faultline_tiers::sweep;
 
     use super::*;
-    use crate::catalog;
-    use crate::page::sources;
+    use crate::page::player::inspect::sources;
 
     const SOURCE: &str = "impl A {\n    /// Says \"go\".\n    pub fn go(&self) -> u8 {\n        if self.x { 1 } else { b('}') }\n    }\n\n    fn other(&self) {}\n}\n";
 

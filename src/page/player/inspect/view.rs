@@ -1,26 +1,26 @@
 //! The drawer of Inspect. In a lesson it also has the buttons that free play has on its screen.
 
+use faultline_engine::Script;
+use faultline_engine::words::{Text, Ui};
+use faultline_kernel::NodeId;
 use yew::prelude::*;
 
 use super::history::HistoryTab;
 use super::{INSPECT, InspectTab};
-use crate::engine::Script;
-use crate::kernel::NodeId;
-use crate::page::message::Message;
-use crate::page::scripts;
+use crate::page::player::inspect::node::{InspectorProps, inspector};
+use crate::page::player::inspect::rule::Shelf;
+use crate::page::player::view::board::BoardProps;
+use crate::page::player::view::laws::laws;
+use crate::page::player::view::steps::{List, steps};
+use crate::page::questions::row::{questions, to_search, to_settings};
+use crate::page::shell::scripts;
+use crate::page::shell::view::share::Copied;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, Dialog, State};
-use crate::page::view::board::BoardProps;
-use crate::page::view::context::{use_lang, use_send};
-use crate::page::view::focus::focus_without_scrolling;
-use crate::page::view::icons::{Icon, icon};
-use crate::page::view::laws::laws;
-use crate::page::view::node::{InspectorProps, inspector};
-use crate::page::view::on_click;
-use crate::page::view::questions::{questions, to_search, to_settings};
-use crate::page::view::rule::Shelf;
-use crate::page::view::share::Copied;
-use crate::page::view::steps::{List, steps};
-use crate::words::{Text, Ui};
+use crate::page::widgets::context::{use_lang, use_send};
+use crate::page::widgets::focus::focus_without_scrolling;
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::on_click;
 
 const COPY: Text = Text::new("Copy the script", "复制脚本");
 const CLOSE: Text = Text::new("Close Inspect", "关闭详情");

@@ -2,7 +2,7 @@
 
 use std::ops::{Range, RangeInclusive};
 
-use crate::listings::{Line, LineId, Listings};
+use faultline_lessons::listings::{Line, LineId, Listings};
 
 const MOST_LINES: usize = 8;
 
@@ -62,8 +62,9 @@ fn function_with(lines: &[Line], line: usize) -> Range<usize> {
 
 #[cfg(test)]
 mod tests {
+    use faultline_lessons::with_cures;
+
     use super::*;
-    use crate::lessons::with_cures;
 
     #[test]
     fn the_line_to_blame_comes_with_at_most_seven_others_of_its_function() {

@@ -1,15 +1,15 @@
 //! One line of a listing: badges, code, and notes.
 
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text};
+use faultline_lessons::listings::{LineId, Reading};
+use faultline_protocols::simulation::Health;
 use yew::prelude::*;
 
 use super::rows::{Badge, Change, Row};
-use crate::listings::{LineId, Reading};
-use crate::page::tokens::{Syntax, tokens_in};
-use crate::page::view::context::use_lang;
-use crate::page::view::rule::token;
-use crate::protocols::simulation::Health;
-use crate::words::text::fill;
-use crate::words::{Lang, Text};
+use crate::page::player::inspect::rule::token;
+use crate::page::player::inspect::tokens::{Syntax, tokens_in};
+use crate::page::widgets::context::use_lang;
 
 const PAUSED: Text = Text::new("paused here", "暂停在这一行");
 const CRASHED: Text = Text::new("crashed here", "崩溃在这一行");

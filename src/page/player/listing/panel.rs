@@ -1,5 +1,16 @@
 //! The panel of listings, and the menu of a selected line.
 
+use faultline_engine::words::narrate::phrase;
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Lang, Text, stage as words};
+use faultline_engine::{By, Instruction, Timeline};
+use faultline_kernel::{Action, NodeId, Span};
+use faultline_lessons::ReviewTask;
+use faultline_lessons::listings::{LineId, Listing, Listings};
+use faultline_pictures::scene::duration;
+use faultline_protocols::program::Language;
+use faultline_protocols::settings::{Setting, Value};
+use faultline_protocols::simulation::Health;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -7,30 +18,18 @@ use super::excerpt;
 use super::line::CodeLine;
 use super::rows::{ListingTracker, Row, Rows};
 use super::scroll::{move_focus, scroll_to};
-use crate::engine::{By, Instruction, Timeline};
-use crate::kernel::{Action, NodeId, Span};
-use crate::lessons::ReviewTask;
-use crate::listings::{LineId, Listing, Listings};
-use crate::page::code::CodeMessage;
-use crate::page::diagram::use_size;
-use crate::page::learn::review::ReviewMessage;
-use crate::page::message::Message;
-use crate::page::run::Run;
+use crate::page::places::code::CodeMessage;
+use crate::page::places::learn::review::ReviewMessage;
+use crate::page::player::diagram::use_size;
+use crate::page::player::inspect::rule::{rule_that_ran, use_sources};
+use crate::page::player::inspect::tokens::Syntax;
+use crate::page::player::run::Run;
 use crate::page::state::Act;
-use crate::page::tokens::Syntax;
-use crate::page::view::busy;
-use crate::page::view::context::{use_act, use_lang, use_send};
-use crate::page::view::modal::Modal;
-use crate::page::view::named::coloured;
-use crate::page::view::on_click;
-use crate::page::view::rule::{rule_that_ran, use_sources};
-use crate::protocols::program::Language;
-use crate::protocols::settings::{Setting, Value};
-use crate::protocols::simulation::Health;
-use crate::scene::duration;
-use crate::words::narrate::phrase;
-use crate::words::text::{fill, labelled};
-use crate::words::{Lang, Text, stage as words};
+use crate::page::state::message::Message;
+use crate::page::widgets::context::{use_act, use_lang, use_send};
+use crate::page::widgets::modal::Modal;
+use crate::page::widgets::named::coloured;
+use crate::page::widgets::{busy, on_click};
 
 const CODE: Text = Text::new("The code", "代码");
 const SOURCE: Text = Text::new("Source", "源码");

@@ -2,16 +2,17 @@
 
 use std::rc::Rc;
 
-use crate::catalog::Setup;
-use crate::engine::Timeline;
-use crate::engine::explore::Mistake;
-use crate::kernel::NodeId;
-use crate::ledger::Claimed;
-use crate::lessons::{ReviewTask, Side};
-use crate::listings::{LineId, Listings, Reading, Tracker};
-use crate::page::run::Run;
-use crate::protocols::simulation::Health;
-use crate::scene::palette;
+use faultline_engine::Timeline;
+use faultline_engine::catalog::Setup;
+use faultline_engine::explore::Mistake;
+use faultline_kernel::NodeId;
+use faultline_lessons::listings::{LineId, Listings, Reading, Tracker};
+use faultline_lessons::{ReviewTask, Side};
+use faultline_pictures::scene::palette;
+use faultline_protocols::ledger::Claimed;
+use faultline_protocols::simulation::Health;
+
+use crate::page::player::run::Run;
 
 /// The maximum number of new steps that the tracker reads per frame.
 const STEPS_A_FRAME: usize = 400;

@@ -1,10 +1,9 @@
 //! Scrolls the listings to the lines that matter, and moves the keyboard's focus among them.
 
+use faultline_lessons::listings::LineId;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
-
-use crate::listings::LineId;
 
 /// Scrolls to as many of the `wanted` lines as fit, preferring earlier entries. The page itself
 /// does not scroll.

@@ -1,9 +1,10 @@
+use faultline_engine::Timeline;
+use faultline_lessons::LessonState;
+use faultline_lessons::listings::LineId;
+use faultline_protocols::simulation::Health;
+
 use super::rows::{Change, ListingTracker, Row};
-use crate::engine::Timeline;
-use crate::lessons::{self, LessonState};
-use crate::listings::LineId;
-use crate::page::run::Run;
-use crate::protocols::simulation::Health;
+use crate::page::player::run::Run;
 
 struct LessonWithCode {
     run: Run,
@@ -12,7 +13,9 @@ struct LessonWithCode {
 
 impl LessonWithCode {
     fn of(lesson: &str) -> LessonWithCode {
-        let run = Run::of_lesson(LessonState::new(lessons::find(lesson).unwrap().clone()).unwrap());
+        let run = Run::of_lesson(
+            LessonState::new(faultline_lessons::find(lesson).unwrap().clone()).unwrap(),
+        );
         LessonWithCode { follower: ListingTracker::new(&run), run }
     }
 
@@ -80,7 +83,7 @@ fn a_cure_opens_and_closes_with_its_changed_line_in_sight() {
     let id = "did-the-charge-go-through";
     let mut reader = LessonWithCode::of(id);
     let last = reader.run.lecture().unwrap().count();
-    for part in [lessons::find(id).unwrap().part_named("cure").unwrap(), last] {
+    for part in [faultline_lessons::find(id).unwrap().part_named("cure").unwrap(), last] {
         reader.turn_to(part);
         let rows = reader.follower.rows(&reader.run, &[]);
         assert_eq!(rows.wanted[0], reader.line("key = order.id"));
@@ -94,7 +97,7 @@ fn a_line_leads_to_each_step_that_runs_it_and_then_to_the_first_again() {
     let charge = reader.line("charge");
     let steps = [(); 3].map(|()| {
         let step = reader.follower.next_step_of(charge, &reader.run.look()).unwrap();
-        reader.run.change(|run| crate::page::run::go_to(run, step));
+        reader.run.change(|run| crate::page::player::run::go_to(run, step));
         step
     });
     assert_eq!(steps, [17, 26, 17]);

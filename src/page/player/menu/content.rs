@@ -1,14 +1,15 @@
 //! Decides what the menu offers for the thing that was pressed.
 
+use faultline_engine::run::partition::Partition;
+use faultline_engine::words::diagram::{diagram, fill};
+use faultline_engine::words::{Text, narrate, stage as words};
+use faultline_kernel::{Action, InFlight, NodeId, Span};
+use faultline_pictures::stage::Icon;
+use faultline_protocols::simulation::Health;
+
 use super::{FaultMenu, MenuChoice, flight_of};
-use crate::engine::partition::Partition;
-use crate::kernel::{Action, InFlight, NodeId, Span};
-use crate::page::hand::goal::how_to_place;
-use crate::page::selection::Selection;
-use crate::protocols::simulation::Health;
-use crate::stage::Icon;
-use crate::words::diagram::{diagram, fill};
-use crate::words::{Text, narrate, stage as words};
+use crate::page::player::hand::goal::how_to_place;
+use crate::page::player::selection::Selection;
 
 /// The thing whose faults a menu offers.
 #[derive(Clone, PartialEq)]

@@ -1,16 +1,14 @@
 //! The choice of how long a delay or a pause lasts, and the leases and time-outs that it outlasts.
 
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text, narrate, stage};
+use faultline_engine::{Timeline, Until};
+use faultline_kernel::{NodeId, Span, TimerChange, sorted};
+use faultline_pictures::scene::duration;
+use faultline_protocols::Role;
+use faultline_protocols::settings::Value;
+use faultline_protocols::wording::Phrase;
 use yew::prelude::*;
-
-use crate::engine::{Timeline, Until};
-use crate::kernel::{NodeId, Span, TimerChange};
-use crate::protocols::Role;
-use crate::protocols::settings::Value;
-use crate::protocols::wording::Phrase;
-use crate::scene::duration;
-use crate::sorted;
-use crate::words::text::fill;
-use crate::words::{Lang, Text, narrate, stage};
 
 const OUTLASTS: Text = Text::new("Outlasts {}.", "会触发{}。");
 const SHORTER: Text = Text::new("Does not outlast {}.", "不会触发{}。");
@@ -162,7 +160,7 @@ mod tests {
 
     #[test]
     fn a_row_locks_lease_is_named_once_and_as_the_databases_time_out() {
-        let mut run = crate::lessons::find("review-locks").unwrap().script.play().timeline;
+        let mut run = faultline_lessons::find("review-locks").unwrap().script.play().timeline;
         run.seek(2);
         let workers = run.world().nodes_as(Role::Worker);
         let said = Timers::of(&run, &workers).compared(Lang::Zh, Span::s(40));

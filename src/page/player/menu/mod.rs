@@ -1,25 +1,26 @@
 //! The menu of faults, which the stage and the timeline share.
 
-pub(super) mod content;
-pub(super) mod lengths;
-pub(super) mod popover;
+pub(crate) mod content;
+pub(crate) mod lengths;
+pub(crate) mod popover;
 #[cfg(test)]
 mod tests;
-pub(super) mod view;
+pub(crate) mod view;
 
-use super::playground::cluster;
+use faultline_engine::run::partition::{Cut, Partition};
+use faultline_engine::run::slow::Slow;
+use faultline_engine::words::diagram::diagram;
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Lang, Text, gesture, narrate, stage as words};
+use faultline_engine::{Instruction, Timeline};
+use faultline_kernel::{Action, InFlight, Jump, NodeId, Rate, Span};
+use faultline_pictures::scene::duration;
+use faultline_pictures::stage::Icon;
+use faultline_protocols::simulation::{FlightView, Health};
+
 use super::run::Run;
-use super::state::Act;
-use crate::engine::partition::{Cut, Partition};
-use crate::engine::slow::Slow;
-use crate::engine::{Instruction, Timeline};
-use crate::kernel::{Action, InFlight, Jump, NodeId, Rate, Span};
-use crate::protocols::simulation::{FlightView, Health};
-use crate::scene::duration;
-use crate::stage::Icon;
-use crate::words::diagram::diagram;
-use crate::words::text::{fill, labelled};
-use crate::words::{Lang, Text, gesture, narrate, stage as words};
+use crate::page::places::playground::cluster;
+use crate::page::state::Act;
 
 const TIME_OUT: Text = Text::new("Time out now", "立即超时");
 const RESTART: Text = Text::new("Restart {}", "重启 {}");
@@ -28,10 +29,10 @@ const FORESEEN: usize = 40;
 const JUMP: Span = Span::s(10);
 
 #[derive(Clone, PartialEq)]
-pub(super) struct MenuChoice {
-    pub(super) icon: Icon,
-    pub(super) text: String,
-    pub(super) act: Act,
+pub(crate) struct MenuChoice {
+    pub(crate) icon: Icon,
+    pub(crate) text: String,
+    pub(crate) act: Act,
     /// The step after which the choice applies, or `None` for the playhead.
     step: Option<usize>,
     /// Whether the fault uses the duration that is chosen in the menu.
@@ -39,12 +40,12 @@ pub(super) struct MenuChoice {
 }
 
 impl MenuChoice {
-    pub(super) fn new(icon: Icon, text: impl Into<String>, actions: &[Action]) -> MenuChoice {
+    pub(crate) fn new(icon: Icon, text: impl Into<String>, actions: &[Action]) -> MenuChoice {
         let act = Act::Give(actions.iter().copied().map(Instruction::Do).collect(), None);
         MenuChoice::of_act(icon, text.into(), act)
     }
 
-    pub(super) fn of_act(icon: Icon, text: String, act: Act) -> MenuChoice {
+    pub(crate) fn of_act(icon: Icon, text: String, act: Act) -> MenuChoice {
         MenuChoice { icon, text, act, step: None, is_timed: false }
     }
 
@@ -62,15 +63,15 @@ impl MenuChoice {
 }
 
 /// Finds a message that is under way at the playhead, by its number in the index.
-pub(super) fn flight_of(run: &Timeline, number: u32) -> Option<FlightView> {
+pub(crate) fn flight_of(run: &Timeline, number: u32) -> Option<FlightView> {
     let under_way = run.under_way(run.position());
     run.world().flights().into_iter().find(|flight| under_way.number(flight.at) == Some(number))
 }
 
 /// The faults that a run offers at its playhead.
-pub(super) struct FaultMenu<'a> {
-    pub(super) run: &'a Run,
-    pub(super) lang: Lang,
+pub(crate) struct FaultMenu<'a> {
+    pub(crate) run: &'a Run,
+    pub(crate) lang: Lang,
 }
 
 impl FaultMenu<'_> {
@@ -88,7 +89,7 @@ impl FaultMenu<'_> {
     }
 
     /// Returns the default duration of a fault.
-    pub(super) fn a_while(&self, longest_timer: Span) -> Span {
+    pub(crate) fn a_while(&self, longest_timer: Span) -> Span {
         match self.wanted() {
             Some(Action::Delay(_, by)) => by,
             _ => lengths::outlasting(longest_timer),
@@ -96,7 +97,7 @@ impl FaultMenu<'_> {
     }
 
     /// Returns the act that cuts these links, unless all are cut.
-    pub(super) fn cut(&self, links: impl Iterator<Item = Cut>) -> Option<Act> {
+    pub(crate) fn cut(&self, links: impl Iterator<Item = Cut>) -> Option<Act> {
         let cut = self.run.look().world().cuts();
         let whole = links.filter(|link| !cut.contains(link));
         let cuts: Vec<_> = whole.map(|(from, to)| Instruction::Do(Action::Cut(from, to))).collect();
@@ -108,7 +109,7 @@ impl FaultMenu<'_> {
         self.choice(Icon::TICK, words::RECONNECT, "", &heals)
     }
 
-    pub(super) fn for_node(&self, node: NodeId, lasts: Span) -> Vec<MenuChoice> {
+    pub(crate) fn for_node(&self, node: NodeId, lasts: Span) -> Vec<MenuChoice> {
         let run = self.run.look();
         let (world, one) =
             (run.world(), |icon, text, action| self.choice(icon, text, "", &[action]));
@@ -224,7 +225,7 @@ impl FaultMenu<'_> {
     }
 
     /// Offers to restart the nodes that are down, once the run is stuck without them.
-    pub(super) fn restarts(&self) -> Vec<MenuChoice> {
+    pub(crate) fn restarts(&self) -> Vec<MenuChoice> {
         let run = self.run.look();
         let down = run
             .world()
@@ -259,7 +260,7 @@ impl FaultMenu<'_> {
         choices.collect()
     }
 
-    pub(super) fn for_message(&self, at: InFlight, by: Span) -> [MenuChoice; 3] {
+    pub(crate) fn for_message(&self, at: InFlight, by: Span) -> [MenuChoice; 3] {
         [
             MenuChoice {
                 is_timed: true,
@@ -277,7 +278,7 @@ impl FaultMenu<'_> {
         }
     }
 
-    pub(super) fn for_wire(&self, directions: [Cut; 2], by: Span) -> Vec<MenuChoice> {
+    pub(crate) fn for_wire(&self, directions: [Cut; 2], by: Span) -> Vec<MenuChoice> {
         let slow = |(from, to): Cut| {
             let action = |by| Slow { from, to, by }.action();
             match self.run.look().slow_wires().iter().any(|slow| (slow.from, slow.to) == (from, to))

@@ -1,12 +1,12 @@
 //! The box around a menu: its place in the window, its focus, and the ways to dismiss it.
 
+use faultline_pictures::scene::digits::tenths;
 use gloo::events::EventListener;
 use gloo::utils::{document, document_element};
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use crate::page::view::focus::focus_without_scrolling;
-use crate::scene::digits::tenths;
+use crate::page::widgets::focus::focus_without_scrolling;
 
 /// The gap between a menu and its anchor, and the minimum margin to the window's edge, in pixels.
 const GAP: f64 = 20.0;

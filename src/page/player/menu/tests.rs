@@ -2,7 +2,7 @@
 
 use super::content::MenuSubject;
 use super::*;
-use crate::page::selection::Selection;
+use crate::page::player::selection::Selection;
 use crate::page::state::State;
 
 /// The step in which the coordinator of two-phase commit decides.

@@ -3,16 +3,16 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
+use faultline_engine::words::{Lang, stage as words};
+use faultline_kernel::Span;
 use yew::prelude::*;
 
 use super::content::{MenuContent, MenuSubject};
 use super::lengths::Timers;
 use super::popover::{MenuAnchor, Popover};
 use super::{FaultMenu, MenuChoice};
-use crate::kernel::Span;
-use crate::page::run::Run;
+use crate::page::player::run::Run;
 use crate::page::state::Act;
-use crate::words::{Lang, stage as words};
 
 #[derive(Properties, PartialEq)]
 pub(in crate::page) struct MenuViewProps {

@@ -2,23 +2,23 @@
 
 use std::rc::Rc;
 
+use faultline_engine::Timeline;
+use faultline_engine::explain::weak_spots::SpotPlan;
+use faultline_engine::words::Lang;
+use faultline_lab::weak_spots::SpotMap;
+use faultline_pictures::explanation::Explanation;
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 
 use super::{inline, poster};
-use crate::engine::Timeline;
-use crate::engine::weak_spots::SpotPlan;
-use crate::explanation::Explanation;
-use crate::lab::weak_spots::SpotMap;
-use crate::page::diagram::{Diagram, DiagramProps};
-use crate::page::run::Run;
-use crate::page::view::written;
-use crate::page::weak_spots;
-use crate::words::Lang;
+use crate::page::player::diagram::{Diagram, DiagramProps};
+use crate::page::player::run::Run;
+use crate::page::questions::weak_spots;
+use crate::page::widgets::written;
 
 /// The picture's width in pixels. The height follows from the number of lanes.
 const WIDTH: i32 = 1280;
-const STYLE: &str = include_str!("../../../static/diagram.css");
+const STYLE: &str = include_str!("../../../../static/diagram.css");
 
 pub fn of(timeline: Timeline, lang: Lang) -> String {
     file(&written::<Diagram>(DiagramProps {

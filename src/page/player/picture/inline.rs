@@ -4,10 +4,10 @@
 
 use std::collections::BTreeMap;
 
+use faultline_engine::words::text::escaped;
 use roxmltree::{Document, Node};
 
 use super::selector::{specificity, split};
-use crate::words::text::escaped;
 
 /// The name prefixes of the CSS properties that SVG also accepts as attributes.
 const ATTRIBUTES: [&str; 8] = [

@@ -2,15 +2,15 @@
 
 use std::rc::Rc;
 
+use faultline_engine::Timeline;
+use faultline_engine::words::Lang;
+use faultline_pictures::explanation::Explanation;
+use faultline_pictures::scene::Scene;
+use faultline_pictures::scene::labels::{Face, LINE, Label, TEXT, width};
 use yew::prelude::*;
 
-use crate::engine::Timeline;
-use crate::explanation::Explanation;
-use crate::page::diagram::shapes::{number, px, shift, text, tone};
-use crate::page::diagram::under_and_over;
-use crate::scene::Scene;
-use crate::scene::labels::{Face, LINE, Label, TEXT, width};
-use crate::words::Lang;
+use crate::page::player::diagram::shapes::{number, px, shift, text, tone};
+use crate::page::player::diagram::under_and_over;
 
 /// The width in pixels. The other measures are in the figure's units.
 const WIDTH: f64 = 1_280.0;

@@ -1,31 +1,30 @@
 //! Protocol and settings: a change reruns the same faults.
 
+use faultline_engine::words::{Text, Ui};
+use faultline_protocols::ARENAS;
+use faultline_protocols::settings::{Choice, Settings, Switch, Value};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use super::board::BoardProps;
-use super::context::{Shell, use_act, use_lang};
-use super::on_click;
-use crate::kernel;
-use crate::page::playground::view::faults::UNDO;
-use crate::page::settings::NumberSlider;
-use crate::page::settings::numbers::numbers;
+use crate::page::places::playground::view::faults::UNDO;
+use crate::page::player::settings::NumberSlider;
+use crate::page::player::settings::numbers::numbers;
+use crate::page::player::view::board::BoardProps;
 use crate::page::state::{Act, Dialog, PlayAct};
-use crate::protocols::ARENAS;
-use crate::protocols::settings::{Choice, Settings, Switch, Value};
-use crate::words::{Text, Ui};
+use crate::page::widgets::context::{Shell, use_act, use_lang};
+use crate::page::widgets::on_click;
 
 const HOW: Text = Text::new(
     "Drag a slider, and the run follows. Its colours show how each value ends under the same faults.",
     "拖动滑块，运行随之改变。颜色表示同样的故障下，各个取值会得到什么结果。",
 );
 
-/// Draws the settings outside [`App`](super::app::App), without sliders.
+/// Draws the settings outside [`App`](crate::page::shell::view::app::App), without sliders.
 pub fn settings_panel(props: &BoardProps) -> Html {
     Shell::of_acts(props.lang, &props.act).around(settings(props, &[]))
 }
 
-pub(super) fn settings(props: &BoardProps, sliders: &[NumberSlider]) -> Html {
+pub(crate) fn settings(props: &BoardProps, sliders: &[NumberSlider]) -> Html {
     let ui = Ui::of(props.lang);
     let run = props.run.look();
     let setup = run.setup();
@@ -106,7 +105,7 @@ fn choice(props: &BoardProps, settings: &Settings, switch: &'static Switch) -> H
 
 #[derive(Properties, PartialEq)]
 struct SeedProps {
-    seed: kernel::Seed,
+    seed: faultline_kernel::Seed,
 }
 
 #[component]

@@ -1,22 +1,25 @@
 //! The sliders of Settings. The page replays the run as a slider moves, and the worker computes the
 //! tracks' colours.
 
+pub mod form;
 pub(crate) mod numbers;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
 use std::rc::Rc;
 
+use faultline_engine::catalog::Setup;
+use faultline_engine::explain::what_if::{Dial, Sweep};
+use faultline_engine::replay::interference::Interference;
+use faultline_engine::words::Lang;
+use faultline_engine::{Instruction, RunFault, Timeline};
+use faultline_kernel::Action;
+use faultline_lab::tracks::{SweptRun, Track, TrackReport, TracksAsk};
+
 use super::run::Run;
-use super::state::{Dialog, State};
-use super::{playground, scripts};
-use crate::catalog::Setup;
-use crate::engine::interference::Interference;
-use crate::engine::what_if::{Dial, Sweep};
-use crate::engine::{Instruction, RunFault, Timeline};
-use crate::kernel::Action;
-use crate::lab::tracks::{SweptRun, Track, TrackReport, TracksAsk};
-use crate::words::Lang;
+use crate::page::places::playground;
+use crate::page::shell::scripts;
+use crate::page::state::{Dialog, State};
 
 /// The sliders, which exist while Settings is open.
 #[derive(Clone, Default, PartialEq)]
@@ -89,14 +92,14 @@ impl Sliders {
     }
 
     /// Sends the request of a slider outside Settings, and returns its number.
-    pub(super) fn ask(&mut self, write: impl FnOnce(u32) -> String) -> u32 {
+    pub(crate) fn ask(&mut self, write: impl FnOnce(u32) -> String) -> u32 {
         self.number += 1;
         self.request = Some(write(self.number).into());
         self.number
     }
 
     /// Cancels the request with `number`, unless a newer request has replaced it.
-    pub(super) fn cancel(&mut self, number: u32) {
+    pub(crate) fn cancel(&mut self, number: u32) {
         if number == self.number {
             self.ask(|_| TracksAsk::nothing());
         }
@@ -221,7 +224,7 @@ impl State {
 
     /// Shows the run that a slider produced. If `goes_on` is true, the move continues a slide and
     /// adds no undo step.
-    pub(super) fn show_turned(&mut self, turned: Timeline, goes_on: bool) {
+    pub(crate) fn show_turned(&mut self, turned: Timeline, goes_on: bool) {
         let before = self.run().clone();
         let guide = self.guide();
         if goes_on {

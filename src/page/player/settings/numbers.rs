@@ -1,19 +1,19 @@
 //! The numbers in Settings: each has a field, a slider, and the outcomes of its values in words.
 
+use faultline_engine::explain::what_if::Dial;
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text, Ui, narrate, what_if};
+use faultline_kernel::Span;
+use faultline_lab::tracks::TrackStretch;
+use faultline_protocols::settings::{Quantity, Settings};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::{NumberSlider, SliderMove};
-use crate::engine::what_if::Dial;
-use crate::kernel::Span;
-use crate::lab::tracks::TrackStretch;
-use crate::page::message::Message;
 use crate::page::state::Act;
-use crate::page::view::context::{use_lang, use_send};
-use crate::page::view::track_slider::{TrackSlider, stretch_at};
-use crate::protocols::settings::{Quantity, Settings};
-use crate::words::text::fill;
-use crate::words::{Lang, Text, Ui, narrate, what_if};
+use crate::page::state::message::Message;
+use crate::page::widgets::context::{use_lang, use_send};
+use crate::page::widgets::track_slider::{TrackSlider, stretch_at};
 
 const FAULTS: Text = Text::new("My faults", "我制造的故障");
 const PENDING: Text = Text::new("Trying other values …", "正在尝试其他取值……");

@@ -1,10 +1,11 @@
+use faultline_engine::words::Lang;
+use faultline_lab::Runner;
+use faultline_lab::sheet::Tone;
+
 use super::SliderMove;
-use crate::lab::Runner;
-use crate::lab::sheet::Tone;
-use crate::page::message::Message;
-use crate::page::scripts;
+use crate::page::shell::scripts;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, Dialog, LabAct, OpenRun, PlayAct, State};
-use crate::words::Lang;
 
 const PAUSED: &str = "run lock/redis\nset fencing off\nat 0s submit order 42\nplay 6 steps\n\
                       pause worker-a 40s\nplay until quiet\n";

@@ -1,12 +1,12 @@
 //! The running clock in the stage's corner, with its speed.
 
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text};
+use faultline_kernel::Span;
+use faultline_pictures::scene;
 use yew::prelude::*;
 
-use crate::kernel::Span;
-use crate::page::flow::Leg;
-use crate::scene;
-use crate::words::text::fill;
-use crate::words::{Lang, Text};
+use crate::page::player::flow::Leg;
 
 const FASTER: Text = Text::new("{}× faster", "快进 {} 倍");
 const SLOWER: Text = Text::new("{}× slower", "慢放 {} 倍");

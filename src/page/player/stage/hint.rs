@@ -1,16 +1,16 @@
 //! Hints on the stage: the target of a lesson's "Your turn", and that envelopes can be touched.
 
+use faultline_engine::run::turns::has_turn;
+use faultline_engine::words::{Lang, Text};
+use faultline_kernel::Action;
+use faultline_pictures::scene::digits::tenths;
+use faultline_pictures::scene::labels::{Face, Rect, width};
+use faultline_pictures::stage::Layout;
 use yew::prelude::*;
 
 use super::motion::{Frame, Picture};
 use super::touch::Target;
-use crate::engine::turns::has_turn;
-use crate::kernel::Action;
-use crate::page::run::Run;
-use crate::scene::digits::tenths;
-use crate::scene::labels::{Face, Rect, width};
-use crate::stage::Layout;
-use crate::words::{Lang, Text};
+use crate::page::player::run::Run;
 
 const TAP_OR_DRAG: Text = Text::new("tap or drag", "可点击或拖动");
 

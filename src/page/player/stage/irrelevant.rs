@@ -1,9 +1,10 @@
 //! The machines that do not matter to a lesson's part.
 
-use crate::kernel::NodeId;
-use crate::page::names::{Part, parts, with_spoken};
-use crate::page::run::Run;
-use crate::stage::{StageNeeds, StageState};
+use faultline_kernel::NodeId;
+use faultline_pictures::stage::{StageNeeds, StageState};
+
+use crate::page::player::run::Run;
+use crate::page::widgets::names::{Part, parts, with_spoken};
 
 /// Lists the machines that the part does not name, and that do nothing in it.
 pub(super) fn machines(run: &Run, needs: &StageNeeds, moment: &StageState) -> Vec<NodeId> {
@@ -33,9 +34,10 @@ pub(super) fn machines(run: &Run, needs: &StageNeeds, moment: &StageState) -> Ve
 
 #[cfg(test)]
 mod tests {
+    use faultline_engine::words::Lang;
+
     use super::*;
     use crate::page::state::State;
-    use crate::words::Lang;
 
     #[test]
     fn the_other_worker_is_quiet_while_the_lock_is_taken_and_nobody_is_on_the_cover() {

@@ -3,24 +3,24 @@
 
 use std::rc::Rc;
 
+use faultline_engine::Timeline;
+use faultline_engine::script::TryKind;
+use faultline_engine::words::Text;
+use faultline_engine::words::diagram::diagram;
+use faultline_kernel::{Action, NodeId, Span};
+use faultline_pictures::stage::{Envelope, Icon, Point, around};
 use yew::prelude::*;
 
 use super::hint;
 use super::motion::Motion;
 use super::touch::{Target, Touch};
-use crate::engine::Timeline;
-use crate::engine::script::TryKind;
-use crate::kernel::{Action, NodeId, Span};
-use crate::page::menu::content::MenuSubject;
-use crate::page::menu::view::MenuView;
-use crate::page::menu::{FaultMenu, MenuChoice};
-use crate::page::message::Message;
-use crate::page::playground::{RequestButton, cluster};
-use crate::page::selection::Selection;
+use crate::page::places::playground::{RequestButton, cluster};
+use crate::page::player::menu::content::MenuSubject;
+use crate::page::player::menu::view::MenuView;
+use crate::page::player::menu::{FaultMenu, MenuChoice};
+use crate::page::player::selection::Selection;
 use crate::page::state::Act;
-use crate::stage::{Envelope, Icon, Point, around};
-use crate::words::Text;
-use crate::words::diagram::diagram;
+use crate::page::state::message::Message;
 
 /// The distance from its wire at which dropping an envelope loses the message.
 const OFF_THE_WIRE: f64 = 40.0;

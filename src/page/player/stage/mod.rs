@@ -1,4 +1,4 @@
-//! Draws the [stage](crate::stage) as SVG, moves it from step to step, and lets people touch it.
+//! Draws the [stage](faultline_pictures::stage) as SVG, moves it from step to step, and lets people touch it.
 
 mod clock;
 mod hint;
@@ -6,7 +6,7 @@ mod irrelevant;
 mod menu;
 mod motion;
 mod plan;
-pub(super) mod shapes;
+pub(crate) mod shapes;
 #[cfg(test)]
 mod tests;
 mod touch;
@@ -16,20 +16,20 @@ mod your_turn_tests;
 
 use std::rc::Rc;
 
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Lang, narrate, stage as words};
+use faultline_pictures::scene::digits::{decimal, tenths};
+use faultline_pictures::stage::{
+    CardDrawing, Delivery, Envelope, GridDrawing, StageNeeds, Wire, deadlock, turns,
+};
 use yew::prelude::*;
 
 use super::flow::Leg;
-use super::message::Message;
 use super::run::Run;
-use super::state::Act;
-use super::view::context::use_send;
-use super::view::focus;
-use crate::scene::digits::{decimal, tenths};
-use crate::stage::{
-    CardDrawing, Delivery, Envelope, GridDrawing, StageNeeds, Wire, deadlock, turns,
-};
-use crate::words::text::{fill, labelled};
-use crate::words::{Lang, narrate, stage as words};
+use crate::page::state::Act;
+use crate::page::state::message::Message;
+use crate::page::widgets::context::use_send;
+use crate::page::widgets::focus;
 pub(crate) use motion::END as MOVE_END;
 use motion::{Frame, Motion, MovingEnvelope};
 use shapes::{layer, shapes};
@@ -237,7 +237,7 @@ struct WireButtonProps {
     wire: Wire,
     class: String,
     label: String,
-    tips: Vec<crate::stage::Shape>,
+    tips: Vec<faultline_pictures::stage::Shape>,
     is_next: bool,
 }
 

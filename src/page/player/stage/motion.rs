@@ -6,18 +6,18 @@
 
 use std::rc::Rc;
 
+use faultline_engine::catalog::Setup;
+use faultline_kernel::Span;
+use faultline_pictures::stage::{
+    Cast, Delivery, Envelope, GridDrawing, Layout, MajorityDrawing, Point, StageNeeds, StageState,
+    Wall,
+};
 use gloo::render::{AnimationFrame, request_animation_frame};
 use yew::UseForceUpdateHandle;
 
 use super::{StageViewProps, plan, veil};
-use crate::catalog::Setup;
-use crate::kernel::Span;
-use crate::page::flow::{Leg, NOTICED};
-use crate::page::run::Run;
-use crate::stage::{
-    Cast, Delivery, Envelope, GridDrawing, Layout, MajorityDrawing, Point, StageNeeds, StageState,
-    Wall,
-};
+use crate::page::player::flow::{Leg, NOTICED};
+use crate::page::player::run::Run;
 
 /// The fractions of a `Move` at which its first and second phase end. The rest is a pause for reading.
 const TURN: f64 = 0.5;

@@ -1,8 +1,9 @@
 //! Decides what the stage keeps from one run to the next, so that machines keep their places.
 
-use crate::page::run::Run;
-use crate::stage::StageNeeds;
-use crate::words::Lang;
+use faultline_engine::words::Lang;
+use faultline_pictures::stage::StageNeeds;
+
+use crate::page::player::run::Run;
 
 /// Computes the space that the stage needs for a run, and for the other runs of its lesson.
 pub(super) fn survey(run: &Run, lang: Lang) -> StageNeeds {

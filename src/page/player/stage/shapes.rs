@@ -1,9 +1,8 @@
 //! Turns the stage's shapes into SVG elements.
 
+use faultline_pictures::scene::digits::{decimal, tenths};
+use faultline_pictures::stage::{Figure, Shape};
 use yew::prelude::*;
-
-use crate::scene::digits::{decimal, tenths};
-use crate::stage::{Figure, Shape};
 
 pub(crate) fn shapes(shapes: &[Shape]) -> Html {
     shapes.iter().map(shape).collect()

@@ -1,13 +1,13 @@
 //! Tests that machines keep their positions on the stage.
 
+use faultline_engine::Instruction;
+use faultline_kernel::{Action, NodeId};
+use faultline_lessons::{LessonState, with_recipes};
+use faultline_pictures::scene::labels::Rect;
 use faultline_tiers::sweep;
 
 use super::*;
-use crate::engine::Instruction;
-use crate::kernel::{Action, NodeId};
-use crate::lessons::{LessonState, with_recipes};
 use crate::page::state::{PlayAct, State};
-use crate::scene::labels::Rect;
 
 pub(super) const DESKTOP: (i32, i32) = (1069, 489);
 /// The stage's sizes on a phone: at a lesson's cover, and above a question.

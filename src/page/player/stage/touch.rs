@@ -8,17 +8,17 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use faultline_engine::run::partition::Partition;
+use faultline_kernel::NodeId;
+use faultline_pictures::stage::Point;
 use web_sys::Element;
 use yew::prelude::*;
 
 use super::menu;
 use super::motion::{Frame, Motion};
-use crate::engine::partition::Partition;
-use crate::kernel::NodeId;
-use crate::page::flow::Hold;
-use crate::page::menu::popover::MenuAnchor;
+use crate::page::player::flow::Hold;
+use crate::page::player::menu::popover::MenuAnchor;
 use crate::page::state::{Act, PlayAct};
-use crate::stage::Point;
 
 /// The distance that a pointer must move before a tap becomes a drag.
 const SLACK: f64 = 12.0;

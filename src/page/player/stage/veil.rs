@@ -1,12 +1,12 @@
 //! The stage as one machine knows it, while the learner answers for that machine.
 
+use faultline_engine::words::Text;
+use faultline_kernel::NodeId;
+use faultline_pictures::stage::{Layout, StageNeeds, StageState};
 use yew::prelude::*;
 
-use crate::kernel::NodeId;
-use crate::page::diagram::shapes::{px, rectangle};
-use crate::page::run::Run;
-use crate::stage::{Layout, StageNeeds, StageState};
-use crate::words::Text;
+use crate::page::player::diagram::shapes::{px, rectangle};
+use crate::page::player::run::Run;
 
 const UNKNOWN: Text = Text::new("unknown", "状态未知");
 

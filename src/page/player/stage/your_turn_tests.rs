@@ -1,23 +1,23 @@
 //! "Your turn": each task can be solved on the stage, and any other gesture is played and judged.
 
+use faultline_engine::Instruction;
+use faultline_engine::run::news::is_fault_or_repair;
+use faultline_engine::words::gesture;
+use faultline_kernel::{Action, NodeId, Span};
+use faultline_lessons::{LessonState, Side, TryReport, chapters};
 use faultline_tiers::sweep;
 
 use super::tests::{DESKTOP, PHONE, props};
 use super::*;
-use crate::engine::Instruction;
-use crate::engine::news::is_fault_or_repair;
-use crate::kernel::{Action, NodeId, Span};
-use crate::lessons::{self, LessonState, Side, TryReport, chapters};
-use crate::page::saved::{restore, save};
+use crate::page::shell::saved::{restore, save};
 use crate::page::state::{PlayAct, State};
-use crate::words::gesture;
 
 const LOCK: &str = "the-lock-that-expired";
 const NEXT: Act = Act::Lesson { onward: true };
 
 /// Lists the numbers of a lesson's parts that have a task.
 fn tasks(id: &str) -> Vec<usize> {
-    let parts = (1..).zip(&lessons::find(id).unwrap().script.task.parts);
+    let parts = (1..).zip(&faultline_lessons::find(id).unwrap().script.task.parts);
     parts.filter(|(_, part)| !part.exercise.is_empty()).map(|(number, _)| number).collect()
 }
 
@@ -80,7 +80,7 @@ fn scripted_gesture(page: &State, size: (i32, i32)) -> Option<Act> {
         }
         Target::Wall(_) => return None,
     };
-    let names = crate::words::narrate::spoken_names(Lang::En, page.run().look().world());
+    let names = faultline_engine::words::narrate::spoken_names(Lang::En, page.run().look().world());
     let how = gesture::how(Lang::En, &names, page.run().lecture()?.solution()?);
     let button = how.as_ref().map_or(Some("Res"), |how| how.split(['“', '”']).nth(1))?;
     Some(choices.into_iter().find(|choice| choice.text.starts_with(button))?.act)
@@ -89,9 +89,9 @@ fn scripted_gesture(page: &State, size: (i32, i32)) -> Option<Act> {
 #[test]
 fn the_learner_makes_the_fault_in_every_lesson_whose_damage_needs_one() {
     let lacks_task = |id: &&str| {
-        let lecture = LessonState::new(lessons::find(id).unwrap().clone()).unwrap();
+        let lecture = LessonState::new(faultline_lessons::find(id).unwrap().clone()).unwrap();
         let run = lecture.rehearsed(Side::Mistake);
-        let mut faultless = crate::page::playground::begun_again(run);
+        let mut faultless = crate::page::places::playground::begun_again(run);
         lecture.lesson().script.task.cure.is_some()
             && tasks(id).is_empty()
             && run.branch().log().iter().any(|entry| is_fault_or_repair(entry.step.action))
@@ -125,7 +125,8 @@ fn each_task_is_solved_through_the_menus_of_the_stage() {
 #[test]
 fn the_stage_offers_the_gesture_that_the_hints_of_each_review_name() {
     for chapter in chapters::CHAPTERS {
-        let lecture = LessonState::new(lessons::find(chapter.review()).unwrap().clone()).unwrap();
+        let lecture =
+            LessonState::new(faultline_lessons::find(chapter.review()).unwrap().clone()).unwrap();
         let task = lecture.review.unwrap().break_it;
         let (gesture, run) = (task.gesture.unwrap(), Run::new(task.moment));
         let motion = Motion::new(&props(&run, PHONE[1]));
@@ -166,7 +167,8 @@ fn every_kind_of_scripted_fault_has_a_gesture() {
             "run commit/tcc\nat 0s submit transfer 7\nwhen bank-north reserves {fault}\n\
              play until bank-north reserves\nsay Before.\ntry Do it.\nplay until quiet\nsay After."
         );
-        let lecture = LessonState::new(lessons::Lesson::new("", script).unwrap().into()).unwrap();
+        let lecture =
+            LessonState::new(faultline_lessons::Lesson::new("", script).unwrap().into()).unwrap();
         let mut page = State::new(Lang::En, true);
         page.runs[0] = Run::of_lesson(lecture);
         page.act(scripted_gesture(&page, PHONE[1]).expect(fault));

@@ -1,21 +1,22 @@
 //! The verdict at the top of the stage: what happened to the money.
 
+use faultline_engine::Timeline;
+use faultline_engine::own_code::grid;
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Lang, Text, Ui, narrate};
+use faultline_lab::Command;
+use faultline_protocols::Arena;
+use faultline_protocols::ledger::{Books, Law, Settlement};
+use faultline_protocols::playground::{Playground, REQUESTS};
 use yew::prelude::*;
 
-use super::icons::{Icon, icon};
 use super::laws::ask;
-use super::on_click;
-use crate::engine::{Timeline, grid};
-use crate::lab::Command;
-use crate::ledger::{Books, Law, Settlement};
-use crate::page::playground::cluster::Quorum;
-use crate::page::run::Run;
-use crate::page::say;
+use crate::page::places::playground::cluster::Quorum;
+use crate::page::player::run::Run;
+use crate::page::player::say;
 use crate::page::state::Act;
-use crate::protocols::Arena;
-use crate::protocols::playground::{Playground, REQUESTS};
-use crate::words::text::{fill, labelled};
-use crate::words::{Lang, Text, Ui, narrate};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::on_click;
 
 #[derive(Properties, PartialEq)]
 pub struct BoardProps {
@@ -89,7 +90,7 @@ pub fn board(props: &BoardProps) -> Html {
 }
 
 /// Draws the verdict, with its own Why? button if `has_why` is true.
-pub(super) fn verdict(props: &BoardProps, has_why: bool) -> Html {
+pub(crate) fn verdict(props: &BoardProps, has_why: bool) -> Html {
     let ui = Ui::of(props.lang);
     let run = props.run.look();
     let mut books = run.world().books();

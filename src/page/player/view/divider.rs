@@ -1,11 +1,11 @@
 //! The divider between stage and timeline, which is dragged, or moved with the arrow keys.
 
+use faultline_engine::words::Text;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use super::context::use_lang;
-use crate::words::Text;
+use crate::page::widgets::context::use_lang;
 
 const NAME: Text = Text::new("Height of the timeline", "时间线的高度");
 
@@ -17,7 +17,7 @@ const USUAL: i32 = 36;
 const STEP: i32 = 5;
 
 #[component]
-pub(super) fn Divider() -> Html {
+pub(crate) fn Divider() -> Html {
     let (lang, percent) = (use_lang(), use_state_eq(|| USUAL));
     let now = *percent;
     let set = Callback::from(move |(pictures, wanted): (Element, i32)| {

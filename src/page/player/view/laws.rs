@@ -1,15 +1,16 @@
 //! The laws, and whether this run keeps them.
 
+use faultline_engine::script::{LawReport, judge};
+use faultline_engine::words::text::labelled;
+use faultline_engine::words::{Lang, Ui};
+use faultline_lab::Command;
+use faultline_protocols::ledger::{Law, Verdict};
 use yew::prelude::*;
 
 use super::board::BoardProps;
-use super::icons::{Icon, icon};
-use super::on_click;
-use crate::engine::script::{LawReport, judge};
-use crate::lab::Command;
-use crate::ledger::{Law, Verdict};
 use crate::page::state::{Act, LabAct};
-use crate::words::{Lang, Ui, text::labelled};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::on_click;
 
 pub fn laws(props: &BoardProps) -> Html {
     let ui = Ui::of(props.lang);

@@ -2,19 +2,19 @@
 //!
 //! The user's choice has priority and is remembered. Otherwise, a lesson's part opens the panes that it needs.
 
+use faultline_engine::script::{Show, View};
+use faultline_engine::words::{Text, stage as words};
+use faultline_lessons::ReviewTask;
+use faultline_protocols::program::Language;
 use yew::prelude::*;
 
-use super::context::{use_lang, use_send};
-use super::icons;
-use crate::engine::script::{Show, View};
-use crate::lessons::ReviewTask;
-use crate::page::comparison;
-use crate::page::inspect::{INSPECT, InspectTab};
-use crate::page::message::Message;
-use crate::page::place::Place;
+use crate::page::player::inspect::{INSPECT, InspectTab};
+use crate::page::questions::comparison;
+use crate::page::shell::place::Place;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, DisplayMode, State};
-use crate::protocols::program::Language;
-use crate::words::{Text, stage as words};
+use crate::page::widgets::context::{use_lang, use_send};
+use crate::page::widgets::icons;
 
 const CODE: Text = Text::new("Code", "代码");
 
@@ -27,28 +27,28 @@ fn is_phone() -> bool {
 
 /// The amount of code that is shown.
 #[derive(Clone, PartialEq)]
-pub(super) enum CodeExtent {
+pub(crate) enum CodeExtent {
     Hidden,
     /// A few lines: see [`Show::Code`].
     Excerpt(String),
     Whole,
 }
 
-pub(super) struct Panes {
+pub(crate) struct Panes {
     /// The pictures to show. `None` leaves the timeline's height to the style sheet.
-    pub(super) view: Option<View>,
+    pub(crate) view: Option<View>,
     /// Whether the lesson, rather than the user, has opened the timeline.
-    pub(super) is_called: bool,
+    pub(crate) is_called: bool,
     /// Whether a lesson's before-and-after comparison replaces the stage.
-    pub(super) is_ending: bool,
-    pub(super) code: CodeExtent,
+    pub(crate) is_ending: bool,
+    pub(crate) code: CodeExtent,
     /// Whether the story is a band below the picture, and not a column beside it.
-    pub(super) has_band: bool,
+    pub(crate) has_band: bool,
     hide_timeline: Callback<MouseEvent>,
 }
 
 #[hook]
-pub(super) fn use_panes(state: &State) -> Panes {
+pub(crate) fn use_panes(state: &State) -> Panes {
     let (run, send) = (state.run(), use_send());
     let lecture = run.lecture();
     let lesson = lecture.as_ref().map(|lecture| lecture.lesson().clone()).or_else(|| run.script());
@@ -125,13 +125,13 @@ pub(super) fn use_panes(state: &State) -> Panes {
 
 impl State {
     /// Returns whether the run's story is visible, and not replaced by a sheet or by Why?.
-    pub(super) fn shows_story(&self) -> bool {
+    pub(crate) fn shows_story(&self) -> bool {
         !self.lab.is_open() && self.asked_why().is_none()
     }
 
     /// Returns whether a goal's lanes replace the timeline. After an attempt, the user can switch
     /// to that attempt's timeline.
-    pub(super) fn shows_goal_lanes(&self) -> bool {
+    pub(crate) fn shows_goal_lanes(&self) -> bool {
         let has_tried = || self.run().lecture().is_some_and(|lecture| lecture.shows_own_try());
         self.hands_out_fault() && !(self.view == Some(View::Timeline) && has_tried())
     }
@@ -151,7 +151,7 @@ impl State {
 }
 
 impl Panes {
-    pub(super) fn buttons(&self, state: &State, has_timeline: bool) -> Html {
+    pub(crate) fn buttons(&self, state: &State, has_timeline: bool) -> Html {
         let can_inspect = state.guise == DisplayMode::Whole && state.run().review_task().is_none();
         // Lessons offer Compare inside Inspect. A presentation has no Inspect, so it needs the button here.
         let offers_compare = !can_inspect

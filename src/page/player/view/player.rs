@@ -2,52 +2,52 @@
 
 use std::rc::Rc;
 
+use faultline_engine::script::View;
+use faultline_engine::words::Ui;
+use faultline_lessons::ReviewTask;
+use faultline_pictures::scene::Frame;
+use faultline_protocols::program::Language;
 use yew::prelude::*;
 
 use super::board::{BoardProps, board};
-use super::context::use_act;
 use super::divider::Divider;
-use super::lab::lab_sheet;
-use super::named::point_out;
 use super::panes::{CodeExtent, use_panes};
-use super::questions::run_head;
-use super::rule::use_sources;
 use super::stage::{stage_place, timeline_place, use_sight_of_lane};
 use super::steps::{under_stage, use_steps};
 use super::transport::transport;
-use crate::engine::script::View;
-use crate::lessons::ReviewTask;
-use crate::page::code::view::listing::program_story;
-use crate::page::diagram::use_size;
-use crate::page::hand::HeldFault;
-use crate::page::hand::view::tray;
-use crate::page::inspect::view::{drawer, use_sight_of_drawer};
-use crate::page::learn::fix::view::run_label;
-use crate::page::learn::view::challenge::challenge;
-use crate::page::learn::view::ending::use_before_and_after;
-use crate::page::learn::view::lesson::lesson;
-use crate::page::listing::CodePanel;
-use crate::page::playground::view::cluster::ClusterBar;
-use crate::page::playground::view::story::free_play;
+use crate::page::places::code::view::listing::program_story;
+use crate::page::places::learn::fix::view::run_label;
+use crate::page::places::learn::view::challenge::challenge;
+use crate::page::places::learn::view::ending::use_before_and_after;
+use crate::page::places::learn::view::lesson::lesson;
+use crate::page::places::playground::view::cluster::ClusterBar;
+use crate::page::places::playground::view::story::free_play;
+use crate::page::places::teach::view::agenda::opening;
+use crate::page::places::teach::view::exercise;
+use crate::page::places::teach::view::presenting::remote;
+use crate::page::places::teach::view::slide::{slide, text_slide};
+use crate::page::player::diagram::use_size;
+use crate::page::player::hand::HeldFault;
+use crate::page::player::hand::view::tray;
+use crate::page::player::inspect::rule::use_sources;
+use crate::page::player::inspect::view::{drawer, use_sight_of_drawer};
+use crate::page::player::listing::CodePanel;
+use crate::page::questions::lab::lab_sheet;
+use crate::page::questions::row::run_head;
+use crate::page::questions::weak_spots::in_lesson::LessonMaps;
+use crate::page::questions::why;
 use crate::page::state::{Act, DisplayMode, State};
-use crate::page::teach::view::agenda::opening;
-use crate::page::teach::view::exercise;
-use crate::page::teach::view::presenting::remote;
-use crate::page::teach::view::slide::{slide, text_slide};
-use crate::page::weak_spots::in_lesson::LessonMaps;
-use crate::page::why;
-use crate::protocols::program::Language;
-use crate::scene::Frame;
-use crate::words::Ui;
+use crate::page::widgets::context::use_act;
+use crate::page::widgets::named::point_out;
 
 /// The number of machines from which the stage also needs the timeline's space.
 const CROWD: usize = 7;
 
 #[derive(Properties)]
-pub(super) struct PlayerProps {
-    pub(super) state: Rc<State>,
+pub(crate) struct PlayerProps {
+    pub(crate) state: Rc<State>,
     /// The estimated size of the timeline's container, used until it is measured.
-    pub(super) size: (i32, i32),
+    pub(crate) size: (i32, i32),
 }
 
 impl PartialEq for PlayerProps {
@@ -57,13 +57,13 @@ impl PartialEq for PlayerProps {
 }
 
 #[component]
-pub(super) fn Player(props: &PlayerProps) -> Html {
+pub(crate) fn Player(props: &PlayerProps) -> Html {
     let (state, act) = (&*props.state, use_act());
     let shelf = use_sources(state.run().look().setup().entry);
     let place = use_node_ref();
     let size = use_size(&place, props.size);
     let above = use_node_ref();
-    let stage_size = use_size(&above, super::FIRST_STAGE.take());
+    let stage_size = use_size(&above, crate::page::shell::view::FIRST_STAGE.take());
     let panes = use_panes(state);
     let ending = use_before_and_after(state, panes.is_ending);
     use_sight_of_lane(&place, size, state);

@@ -1,15 +1,15 @@
 //! The containers of the stage and the timeline.
 
+use faultline_engine::words::Ui;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::page::diagram::TimelineView;
-use crate::page::hand::HeldFault;
-use crate::page::hand::view::HandView;
-use crate::page::hand::view::goal::goal_lanes;
-use crate::page::stage::StageView;
+use crate::page::player::diagram::TimelineView;
+use crate::page::player::hand::HeldFault;
+use crate::page::player::hand::view::HandView;
+use crate::page::player::hand::view::goal::goal_lanes;
+use crate::page::player::stage::StageView;
 use crate::page::state::{Act, State};
-use crate::words::Ui;
 
 /// The height that the story takes from the stage when player.css puts it below, in addition to a
 /// caption's height.

@@ -3,24 +3,25 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use faultline_engine::run::partition;
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Lang, Text, Ui, narrate, stage};
+use faultline_engine::{By, Timeline};
+use faultline_kernel::{InFlight, TimerChange};
+use faultline_pictures::key_moments::KeyMoment;
+use faultline_pictures::scene::slots::Slots;
+use faultline_protocols::simulation::StepRecord;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::board::BoardProps;
-use super::named::coloured;
-use super::on_click;
-use crate::engine::{By, Timeline, partition};
-use crate::kernel::{InFlight, TimerChange};
-use crate::key_moments::KeyMoment;
-use crate::page::playground::cluster::Quorum;
-use crate::page::playground::summary::summary;
-use crate::page::say;
+use crate::page::places::playground::cluster::Quorum;
+use crate::page::places::playground::summary::summary;
+use crate::page::player::say;
 use crate::page::state::{Act, State};
-use crate::protocols::simulation::StepRecord;
-use crate::scene::slots::Slots;
-use crate::words::text::{fill, labelled};
-use crate::words::{Lang, Text, Ui, narrate, stage};
+use crate::page::widgets::named::coloured;
+use crate::page::widgets::on_click;
 
 const WIRE_TEXT: Text = Text::new("Wire text", "报文");
 
@@ -51,7 +52,7 @@ pub fn caption(props: &BoardProps) -> Html {
 
 /// Draws the line below the stage. Playback is too fast for captions, so the line then shows the
 /// latest key moment or the cluster's state.
-pub(super) fn under_stage(state: &State, props: &BoardProps) -> Html {
+pub(crate) fn under_stage(state: &State, props: &BoardProps) -> Html {
     let run = props.run.look();
     let held = || match Quorum::of(&run).and_then(|quorum| quorum.state()) {
         Some(state) => Some(narrate::phrase(props.lang, &state)),

@@ -1,19 +1,19 @@
 //! The playback controls: step, play and seek.
 
+use faultline_engine::run::partition::gesture;
+use faultline_engine::words::{Lang, Text, Ui};
+use faultline_engine::{News, Timeline};
+use faultline_pictures::scene;
+use faultline_pictures::scene::digits::decimal;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use super::context::{use_lang, use_send};
-use super::icons::{self, Icon, icon};
-use super::on_click;
-use crate::engine::partition::gesture;
-use crate::engine::{News, Timeline};
-use crate::page::message::Message;
-use crate::page::pace::Speed;
+use crate::page::player::pace::Speed;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, State};
-use crate::scene;
-use crate::scene::digits::decimal;
-use crate::words::{Lang, Text, Ui};
+use crate::page::widgets::context::{use_lang, use_send};
+use crate::page::widgets::icons::{self, Icon, icon};
+use crate::page::widgets::on_click;
 
 const AGAIN: Text = Text::new("Play again", "再看一遍");
 const LIVE: Text = Text::new("Live", "实时");

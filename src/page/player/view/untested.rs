@@ -1,17 +1,17 @@
 //! The ledger's note on a fault that has not happened.
 
+use faultline_engine::Timeline;
+use faultline_engine::words::grid::in_line;
+use faultline_engine::words::{Lang, Text};
 use yew::prelude::*;
 
-use crate::engine::Timeline;
-use crate::page::untested::Untested;
-use crate::words::grid::in_line;
-use crate::words::{Lang, Text};
+use crate::page::player::untested::Untested;
 
 const NOT_TESTED: Text = Text::new("Not tested. ", "未测到。");
 
 /// Names the first fault that can no longer happen. A fault that can still happen is named only if
 /// the run looks finished.
-pub(super) fn note(lang: Lang, run: &Timeline, untested: &[Untested]) -> Html {
+pub(crate) fn note(lang: Lang, run: &Timeline, untested: &[Untested]) -> Html {
     let looks_finished = || {
         !run.is_empty()
             && run.position() == run.len()

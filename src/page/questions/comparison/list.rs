@@ -2,17 +2,19 @@
 
 use std::rc::Rc;
 
+use faultline_engine::explain::weak_spots::SpotPlan;
+use faultline_engine::script::FixableScript;
+use faultline_engine::words::{Lang, Text, Ui, narrate};
+use faultline_engine::{BranchId, Timeline};
+use faultline_lab::rivals::{RivalReport, RivalScript, RivalsAsk, RunOutcome, protocols_beside};
+use faultline_lab::weak_spots::words;
+
 use super::RivalKind;
-use crate::engine::script::FixableScript;
-use crate::engine::weak_spots::SpotPlan;
-use crate::engine::{BranchId, Timeline};
-use crate::lab::rivals::{RivalReport, RivalScript, RivalsAsk, RunOutcome, protocols_beside};
-use crate::lab::weak_spots::words;
-use crate::page::route::Route;
-use crate::page::run::{Run, branch_name};
+use crate::page::player::run::{Run, branch_name};
+use crate::page::player::say;
+use crate::page::shell::route::Route;
+use crate::page::shell::scripts;
 use crate::page::state::State;
-use crate::page::{say, scripts};
-use crate::words::{Lang, Text, Ui, narrate};
 
 const BEFORE: Text = Text::new("The run before", "改动前的运行");
 const UNFIXED: Text = Text::new("The lesson’s run without the fix", "本课修复前的运行");

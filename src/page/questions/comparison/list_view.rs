@@ -1,21 +1,21 @@
 //! Draws the list of the runs to compare with, as a dialog.
 
+use faultline_engine::words::text::labelled;
+use faultline_engine::words::{Text, Ui};
+use faultline_lab::rivals::RunOutcome;
+use faultline_lab::sheet::Tone;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::CompareMessage;
 use super::list::{RivalGroup, RivalList, RivalRow};
 use super::view::COMPARE_WITH;
-use crate::lab::rivals::RunOutcome;
-use crate::lab::sheet::Tone;
-use crate::page::message::Message;
-use crate::page::route::Route;
+use crate::page::shell::route::Route;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, OpenRun, State};
-use crate::page::view::context::Link;
-use crate::page::view::icons::{Icon, icon};
-use crate::page::view::modal::Modal;
-use crate::words::text::labelled;
-use crate::words::{Text, Ui};
+use crate::page::widgets::context::Link;
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::modal::Modal;
 
 const FIXES: Text = Text::new("Fixes, under my faults", "修复方案（故障不变）");
 const PROTOCOLS: Text = Text::new("Other protocols, under my faults", "其他协议（故障不变）");

@@ -10,23 +10,25 @@ mod view;
 
 use std::rc::Rc;
 
+use faultline_engine::explain::weak_spots::MOST_PLAYED;
+use faultline_engine::replay::interference;
+use faultline_engine::words::text::labelled;
+use faultline_engine::words::{Lang, Text, Ui, narrate};
+use faultline_engine::{BranchId, Timeline};
+use faultline_lab::rivals::{DOES_NOT_FIT, RivalScript, RunOutcome};
+
+use super::picture_link::played_link;
+use crate::page::places::playground::acts::seek_result;
+use crate::page::player::run::Run;
+use crate::page::shell::route::Route;
+use crate::page::state::State;
+
 pub(crate) use list::Rivals;
 pub(crate) use list_view::rival_list;
 pub(crate) use view::{ShareComparison, button};
 
-use super::picture_link::played_link;
-use super::playground::acts::seek_result;
-use super::route::Route;
-use super::run::Run;
-use super::state::State;
-use crate::engine::weak_spots::MOST_PLAYED;
-use crate::engine::{BranchId, Timeline, interference};
-use crate::lab::rivals::{DOES_NOT_FIT, RivalScript, RunOutcome};
-use crate::words::text::labelled;
-use crate::words::{Lang, Text, Ui, narrate};
-
 /// The word in a link between the lower run and the upper one.
-pub(super) const VERSUS: &str = "/versus/";
+pub(crate) const VERSUS: &str = "/versus/";
 
 /// The maximum number of faults listed in a run's name.
 const MOST_FAULTS: usize = 2;
@@ -67,7 +69,7 @@ impl RivalKind {
         }
     }
 
-    pub(super) fn from_link(name: &str) -> RivalKind {
+    pub(crate) fn from_link(name: &str) -> RivalKind {
         let related = [RivalKind::Before, RivalKind::Variant, RivalKind::PartialVariant];
         related.into_iter().find(|kind| kind.name_in_link() == name).unwrap_or(RivalKind::Unrelated)
     }
@@ -88,7 +90,7 @@ impl RivalKind {
 #[derive(PartialEq)]
 pub(crate) struct RunComparison {
     /// The upper run, at its end.
-    pub(super) rival: Run,
+    pub(crate) rival: Run,
     kind: RivalKind,
     shown: Run,
     /// A copy of `shown`, at its last step.
@@ -96,12 +98,12 @@ pub(crate) struct RunComparison {
     /// The route and the `tryout_number` at which the comparison was opened.
     home: (Route, Option<usize>),
     /// The link to both runs, or `None` if they are too large for a link.
-    pub(super) link: Option<String>,
+    pub(crate) link: Option<String>,
 }
 
 impl RunComparison {
     /// Names the upper run (`side` 0) or the lower run (1) by how it differs from the other.
-    pub(super) fn name(&self, side: usize, lang: Lang) -> String {
+    pub(crate) fn name(&self, side: usize, lang: Lang) -> String {
         let runs = [self.rival.look(), self.result.look()];
         let (run, own, other) = (&runs[side], runs[side].setup(), runs[1 - side].setup());
         let mut differences = Vec::new();
@@ -129,7 +131,7 @@ impl RunComparison {
     }
 
     /// Returns the outcome of the upper run (`side` 0) or the lower run (1).
-    pub(super) fn outcome(&self, side: usize, lang: Lang) -> RunOutcome {
+    pub(crate) fn outcome(&self, side: usize, lang: Lang) -> RunOutcome {
         let runs = [self.rival.look(), self.result.look()];
         let (run, other) = (&runs[side], &runs[1 - side]);
         let missing = match (self.kind, side) {
@@ -158,7 +160,7 @@ impl State {
     }
 
     #[inline(never)]
-    pub(super) fn update_comparison(&mut self, message: CompareMessage) {
+    pub(crate) fn update_comparison(&mut self, message: CompareMessage) {
         let list = self.close_rival_list();
         match message {
             _ if self.screen.is_home => {}
@@ -218,7 +220,7 @@ impl State {
     }
 
     /// Moves the shown run to its last step, and displays `rival` above it.
-    pub(super) fn show_comparison(&mut self, rival: Run, kind: RivalKind) {
+    pub(crate) fn show_comparison(&mut self, rival: Run, kind: RivalKind) {
         self.make_way();
         self.close_weak_spots();
         self.change(|run| run.seek(run.len()));
@@ -238,7 +240,7 @@ impl State {
     }
 
     /// Closes the comparison. A lesson returns to the step of its current part.
-    pub(super) fn close_comparison(&mut self) {
+    pub(crate) fn close_comparison(&mut self) {
         if self.comparison.take().is_some() && self.follows_lesson() {
             self.come_back();
         }
@@ -258,7 +260,7 @@ impl State {
     }
 
     /// Ends a comparison when its screen or its branch is left, or a sheet opens.
-    pub(super) fn end_stale_comparison(&mut self) {
+    pub(crate) fn end_stale_comparison(&mut self) {
         let Some(comparison) = &self.comparison else { return };
         if !comparison.shown.is(self.run())
             || comparison.home != (self.route(), self.run().tryout_number())

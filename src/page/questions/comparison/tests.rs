@@ -1,11 +1,12 @@
+use faultline_lab::sheet::Tone;
+use faultline_lab::{Command, Runner};
+
 use super::list::RivalGroup;
 use super::*;
-use crate::lab::sheet::Tone;
-use crate::lab::{Command, Runner};
-use crate::page::message::Message;
+use crate::page::questions::weak_spots::SpotsMessage;
+use crate::page::shell::{saved, scripts};
+use crate::page::state::message::Message;
 use crate::page::state::{Act, LabAct, OpenRun, PlayAct};
-use crate::page::weak_spots::SpotsMessage;
-use crate::page::{saved, scripts};
 
 const BLOCKED: &str =
     "run commit/two-phase\nat 0s submit transfer 7\nwhen bank-south promises crash transfers";
@@ -167,7 +168,7 @@ fn a_released_session_still_compares_with_the_run_before_its_fix() {
 
 #[test]
 fn released_links_open_their_comparisons() {
-    let links = include_str!("../../../tests/data/released/114ea0e/links.tsv").lines();
+    let links = include_str!("../../../../tests/data/released/114ea0e/links.tsv").lines();
     let links = links.filter_map(|line| line.split_once("\tcompare\t")?.1.split('\t').next());
     let tones = links.map(|link| {
         let mut page = State::new(Lang::En, true);

@@ -2,18 +2,18 @@
 
 use std::rc::Rc;
 
+use faultline_engine::words::Text;
+use faultline_engine::words::narrate::protocol_title;
 use yew::prelude::*;
 
 use super::{CompareMessage, RunComparison, joined_link};
-use crate::page::diagram::TimelineView;
-use crate::page::message::Message;
+use crate::page::player::diagram::TimelineView;
+use crate::page::shell::view::export::{Export, Format, use_exports};
+use crate::page::shell::view::share::{ShareLink, TIMELINE, picture_sharing, use_link};
 use crate::page::state::State;
-use crate::page::view::context::{use_lang, use_send};
-use crate::page::view::export::{Export, Format, use_exports};
-use crate::page::view::icons::{Icon, icon};
-use crate::page::view::share::{ShareLink, TIMELINE, picture_sharing, use_link};
-use crate::words::Text;
-use crate::words::narrate::protocol_title;
+use crate::page::state::message::Message;
+use crate::page::widgets::context::{use_lang, use_send};
+use crate::page::widgets::icons::{Icon, icon};
 
 pub(super) const COMPARE_WITH: Text = Text::new("Compare with…", "对比…");
 const ADOPT: Text = Text::new("Go on with the upper run", "改用上方的运行");

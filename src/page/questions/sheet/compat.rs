@@ -1,10 +1,10 @@
 //! Draws the blocks of the sheets that only callers of the library ask for.
 
+use faultline_lab::shape::{Canvas, Shape};
+use faultline_lab::sheet::{Bar, Lane, Place, Row};
 use yew::prelude::*;
 
 use super::{item, visit};
-use crate::lab::shape::{Canvas, Shape};
-use crate::lab::sheet::{Bar, Lane, Place, Row};
 use crate::page::state::Act;
 
 pub(super) fn side_by_side(names: &[String], rows: &[Row], act: &Callback<Act>) -> Html {

@@ -1,12 +1,12 @@
 //! Draws a field of a sheet.
 
+use faultline_lab::sheet::{Field, Kind};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use crate::lab::sheet::{Field, Kind};
 use crate::page::compat::HAS_RETIRED_SHEETS;
 use crate::page::state::{Act, LabAct};
-use crate::page::view::context::use_act;
+use crate::page::widgets::context::use_act;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct SheetFieldProps {

@@ -3,14 +3,14 @@
 mod compat;
 mod field;
 
+use faultline_lab::sheet::{Block, Button, File, Item, Line, MARKDOWN, Place, Tone};
 use yew::prelude::*;
 
-use super::context::use_act;
-use super::on_click;
-use super::share::Copied;
-use crate::lab::sheet::{Block, Button, File, Item, Line, MARKDOWN, Place, Tone};
 use crate::page::compat::HAS_RETIRED_SHEETS;
+use crate::page::shell::view::share::Copied;
 use crate::page::state::{Act, LabAct};
+use crate::page::widgets::context::use_act;
+use crate::page::widgets::on_click;
 use field::SheetField;
 
 #[derive(Properties, PartialEq)]
@@ -65,7 +65,7 @@ pub(crate) fn SheetBlock(BlockProps { block }: &BlockProps) -> Html {
 /// Writes a block's HTML without a browser.
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) fn written(block: &Block) -> String {
-    super::written::<SheetBlock>(BlockProps { block: block.clone() })
+    crate::page::widgets::written::<SheetBlock>(BlockProps { block: block.clone() })
 }
 
 fn visit(place: Place, act: &Callback<Act>) -> Callback<MouseEvent> {
@@ -140,8 +140,9 @@ fn download(file: &File) -> Html {
 
 #[cfg(test)]
 mod tests {
+    use faultline_lab::sheet::{Bar, Field, Kind, Lane, Row, Sheet};
+
     use super::*;
-    use crate::lab::sheet::{Bar, Field, Kind, Lane, Row, Sheet};
 
     #[test]
     fn a_text_is_never_taken_for_more() {
@@ -183,7 +184,7 @@ mod tests {
 
     #[test]
     fn everything_has_its_part_and_says_what_it_does() {
-        let everything = crate::lab::specimen::everything();
+        let everything = faultline_lab::specimen::everything();
         let parts: Vec<_> = everything.blocks.iter().map(written).collect();
         assert!(parts.iter().all(|part| !part.is_empty()));
         let all = parts.concat();

@@ -2,20 +2,19 @@
 
 use std::rc::Rc;
 
+use faultline_engine::explain::weak_spots::{Spot, SpotFault, SpotOutcome, SpotPlan, SpotTarget};
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Lang, Text};
+use faultline_kernel::{NodeId, sorted};
+use faultline_lab::weak_spots::{FixGrade, FixVerdict, SpotMap, SpotMark, SpotWindow, words};
+use faultline_pictures::scene::labels::{Face, Label, Rect, width};
+use faultline_pictures::scene::{Scene, Viewport};
 use yew::prelude::*;
 
 use super::geometry::{PIN, SpotGeometry};
 use super::view::CROPPED;
-use crate::engine::weak_spots::{Spot, SpotFault, SpotOutcome, SpotPlan, SpotTarget};
-use crate::kernel::NodeId;
-use crate::lab::weak_spots::{FixGrade, FixVerdict, SpotMap, SpotMark, SpotWindow, words};
-use crate::page::diagram::shapes::{path, plate, px, rectangle, way};
-use crate::page::diagram::under_and_over;
-use crate::scene::labels::{Face, Label, Rect, width};
-use crate::scene::{Scene, Viewport};
-use crate::sorted;
-use crate::words::text::{fill, labelled};
-use crate::words::{Lang, Text};
+use crate::page::player::diagram::shapes::{path, plate, px, rectangle, way};
+use crate::page::player::diagram::under_and_over;
 
 const WINDOW: Text = Text::new("window of {}", "窗口 {}");
 const STEP: Text = Text::new("step", "步骤");

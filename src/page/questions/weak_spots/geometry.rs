@@ -3,11 +3,12 @@
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-use crate::engine::Timeline;
-use crate::engine::weak_spots::{Baseline, Spot, SpotFault};
-use crate::kernel::NodeId;
-use crate::page::diagram::shapes::px;
-use crate::scene::{Focus, Frame, Point, Scene, Sight, Viewport, Zoom};
+use faultline_engine::Timeline;
+use faultline_engine::explain::weak_spots::{Baseline, Spot, SpotFault};
+use faultline_kernel::NodeId;
+use faultline_pictures::scene::{Focus, Frame, Point, Scene, Sight, Viewport, Zoom};
+
+use crate::page::player::diagram::shapes::px;
 
 /// The width of the mark after a run's last step.
 const TAIL: f64 = 28.0;

@@ -4,17 +4,17 @@
 
 use std::rc::Rc;
 
+use faultline_engine::words::Text;
+use faultline_lab::weak_spots::{SpotPainter, words};
 use yew::prelude::*;
 
 use super::view::{MapLanes, Marks, legend};
 use super::{ShownMap, drawing};
-use crate::lab::weak_spots::{SpotPainter, words};
-use crate::page::learn::LearnMessage;
-use crate::page::message::Message;
-use crate::page::playground::view::story::PlayProps;
-use crate::page::view::context::{use_lang, use_send};
-use crate::page::view::named::unbroken;
-use crate::words::Text;
+use crate::page::places::learn::LearnMessage;
+use crate::page::places::playground::view::story::PlayProps;
+use crate::page::state::message::Message;
+use crate::page::widgets::context::{use_lang, use_send};
+use crate::page::widgets::named::unbroken;
 
 const SIDES: [Text; 2] =
     [Text::new("Without the fix", "修复前"), Text::new("With the fix", "修复后")];

@@ -1,12 +1,12 @@
 //! The field in which the user types any length for a map's fault.
 
+use faultline_engine::explain::weak_spots::SpotFault;
+use faultline_engine::words::Text;
+use faultline_engine::words::stage::HOW_LONG;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::engine::weak_spots::SpotFault;
-use crate::page::view::context::use_lang;
-use crate::words::Text;
-use crate::words::stage::HOW_LONG;
+use crate::page::widgets::context::use_lang;
 
 const ADVICE: Text = Text::new(
     "Write a number and a unit, such as 300 ms, 45 s or 2 min.",

@@ -4,29 +4,31 @@
 //! The page plans the map and the worker computes it. The map is not saved: opening its address
 //! computes it again.
 
-pub(super) mod drawing;
-pub(super) mod geometry;
-pub(super) mod in_lesson;
+pub(crate) mod drawing;
+pub(crate) mod geometry;
+pub(crate) mod in_lesson;
 mod length_field;
-pub(super) mod poster;
+pub(crate) mod poster;
 #[cfg(test)]
 mod tests;
-pub(super) mod view;
+pub(crate) mod view;
 
 use std::rc::Rc;
 
-use super::notice::Notice;
+use faultline_engine::explain::weak_spots::{Spot, SpotFault, SpotPlan};
+use faultline_engine::replay::{self, interference};
+use faultline_engine::script::FixableScript;
+use faultline_engine::words::Lang;
+use faultline_engine::{RunFault, Script, Timeline};
+use faultline_lab::weak_spots::{SpotMap, SpotsAsk, SpotsReport, words};
+
 use super::picture_link::played_link;
-use super::playground::Guide;
-use super::route::{Route, WEAK_SPOTS};
-use super::run::Run;
-use super::saved::SavedTimeline;
-use super::state::{PlayAct, State};
-use crate::engine::script::FixableScript;
-use crate::engine::weak_spots::{Spot, SpotFault, SpotPlan};
-use crate::engine::{RunFault, Script, Timeline, interference, replay};
-use crate::lab::weak_spots::{SpotMap, SpotsAsk, SpotsReport, words};
-use crate::words::Lang;
+use crate::page::places::playground::Guide;
+use crate::page::player::run::Run;
+use crate::page::shell::route::{Route, WEAK_SPOTS};
+use crate::page::shell::saved::SavedTimeline;
+use crate::page::state::notice::Notice;
+use crate::page::state::{PlayAct, State};
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum SpotsMessage {
@@ -43,9 +45,9 @@ pub(crate) enum SpotsMessage {
 
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct WeakSpots {
-    pub(super) shown: Option<ShownMap>,
+    pub(crate) shown: Option<ShownMap>,
     /// The last message to the worker, and its number.
-    pub(super) request: Option<Rc<str>>,
+    pub(crate) request: Option<Rc<str>>,
     number: u32,
     way_back: Option<WayBack>,
 }
@@ -68,7 +70,7 @@ pub(crate) struct ShownMap {
     plan: Rc<SpotPlan>,
     map: Rc<SpotMap>,
     /// The link to the map, or `None` if the run is too large for a link.
-    pub(super) link: Option<Rc<str>>,
+    pub(crate) link: Option<Rc<str>>,
 }
 
 impl PartialEq for ShownMap {
@@ -92,7 +94,7 @@ impl ShownMap {
 
 impl State {
     #[inline(never)]
-    pub(super) fn in_weak_spots(&mut self, message: SpotsMessage) {
+    pub(crate) fn in_weak_spots(&mut self, message: SpotsMessage) {
         match (message, self.weak_spots.shown.clone()) {
             (SpotsMessage::Open, _) if !self.screen.is_home => self.open_weak_spots(None, None),
             (SpotsMessage::Close, _) => self.close_weak_spots(),
@@ -136,7 +138,7 @@ impl State {
     }
 
     /// Opens the map that an address or a link's suffix names. Going Back from a mark's run acts as Undo.
-    pub(super) fn follow_to_weak_spots(&mut self, tail: &str) {
+    pub(crate) fn follow_to_weak_spots(&mut self, tail: &str) {
         let mut names = tail.split('/').filter(|name| !name.is_empty());
         let fault = names.next().and_then(|fault| SpotFault::parse(fault, SpotFault::USUAL_LENGTH));
         let around = names.next().and_then(|step| step.parse().ok());
@@ -149,7 +151,7 @@ impl State {
         self.open_weak_spots(fault, around);
     }
 
-    pub(super) fn close_weak_spots(&mut self) {
+    pub(crate) fn close_weak_spots(&mut self) {
         if self.weak_spots.shown.take().is_some_and(|shown| !shown.map.is_done) {
             self.weak_spots.request = Some(SpotsAsk::nothing().into());
         }
@@ -157,7 +159,7 @@ impl State {
 
     /// Closes the map if its run has changed or is no longer shown. Recomputes the map if the
     /// language has changed.
-    pub(super) fn renew_weak_spots(&mut self) {
+    pub(crate) fn renew_weak_spots(&mut self) {
         let Some(shown) = &self.weak_spots.shown else { return };
         if shown.run != *self.run()
             || self.screen.is_home
@@ -172,13 +174,13 @@ impl State {
         }
     }
 
-    pub(super) fn repaint_weak_spots(&mut self) {
+    pub(crate) fn repaint_weak_spots(&mut self) {
         if let Some(shown) = &self.weak_spots.shown {
             self.open_weak_spots(Some(shown.plan.fault), Some(shown.middle()));
         }
     }
 
-    pub(super) fn receive_spots_report(&mut self, report: SpotsReport) {
+    pub(crate) fn receive_spots_report(&mut self, report: SpotsReport) {
         match (&mut self.weak_spots.shown, report.news) {
             _ if report.number != self.weak_spots.number => {}
             (Some(shown), Some(news)) => Rc::make_mut(&mut shown.map).extend(news),
@@ -190,7 +192,7 @@ impl State {
         }
     }
 
-    pub(super) fn weak_spots_route(&self) -> Option<Route> {
+    pub(crate) fn weak_spots_route(&self) -> Option<Route> {
         let shown = self.weak_spots.shown.as_ref()?;
         Some(Route::WeakSpots(
             self.screen.place,
@@ -200,7 +202,7 @@ impl State {
     }
 
     /// Handles a slide clicker in a mark's run: moves by key moments, and finally returns to the map.
-    pub(super) fn turn_in_run_from_map(&mut self, onward: bool) {
+    pub(crate) fn turn_in_run_from_map(&mut self, onward: bool) {
         let here = self.run().look().position();
         if onward && !self.run().look().broken().is_empty()
             || here == if onward { self.run().look().len() } else { 0 }
@@ -212,7 +214,7 @@ impl State {
     }
 
     /// Handles a slide clicker on a map: opens the run of the worst window, or else the setup without the cure.
-    pub(super) fn turn_on_map(&mut self, onward: bool) {
+    pub(crate) fn turn_on_map(&mut self, onward: bool) {
         let Some(ShownMap { plan, map, .. }) = self.weak_spots.shown.clone() else { return };
         match map.worst_window(&plan) {
             _ if !onward => self.close_weak_spots(),
@@ -277,7 +279,7 @@ impl State {
     }
 
     /// Returns the fault and the middle step of the map to which Undo would lead.
-    pub(super) fn map_behind_undo(&self) -> Option<(SpotFault, usize)> {
+    pub(crate) fn map_behind_undo(&self) -> Option<(SpotFault, usize)> {
         self.way_back_to_map().map(|back| (back.map.plan.fault, back.map.middle()))
     }
 
@@ -287,7 +289,7 @@ impl State {
     }
 
     /// Tells whether Undo would lead to the map with this link.
-    pub(super) fn is_map_behind_undo(&self, link: &str) -> bool {
+    pub(crate) fn is_map_behind_undo(&self, link: &str) -> bool {
         self.shows_own_run()
             && self.way_back_to_map().is_some_and(|back| back.map.link.as_deref() == Some(link))
     }
@@ -301,7 +303,7 @@ impl State {
     }
 
     /// Undoes the last change. If the change was made from a map, reopens that map.
-    pub(super) fn undo(&mut self) {
+    pub(crate) fn undo(&mut self) {
         let back = self.way_back_to_map().cloned();
         self.take_back_change();
         if let Some(WayBack { map, .. }) = back {

@@ -1,14 +1,14 @@
 //! A map of weak spots as one picture, with its question, legend and fixes.
 
+use faultline_engine::explain::weak_spots::SpotPlan;
+use faultline_engine::words::{Lang, Text};
+use faultline_lab::weak_spots::{SpotMap, words};
+use faultline_pictures::scene::Viewport;
+use faultline_pictures::scene::labels::{Face, width};
 use yew::prelude::*;
 
 use super::drawing::{self, LINE_HEIGHT, SWATCH};
-use crate::engine::weak_spots::SpotPlan;
-use crate::lab::weak_spots::{SpotMap, words};
-use crate::page::diagram::shapes::{px, shift};
-use crate::scene::Viewport;
-use crate::scene::labels::{Face, width};
-use crate::words::{Lang, Text};
+use crate::page::player::diagram::shapes::{px, shift};
 
 const WIDTH: f64 = 1_000.0;
 const MARGIN: f64 = 16.0;

@@ -13,20 +13,21 @@ pub(crate) mod view;
 
 use std::rc::Rc;
 
+use faultline_engine::catalog::Setup;
+use faultline_engine::words::{Lang, narrate};
+use faultline_engine::{BranchId, News, Timeline};
+use faultline_lessons::Interlude;
+use faultline_pictures::explanation::Explanation;
+use faultline_protocols::ledger::Law;
+
 use super::picture_link::played_link;
-use super::route::Route;
-use super::run::{self, Run};
-use super::state::State;
-use super::view::board::headline_law;
-use crate::catalog::Setup;
-use crate::engine::{BranchId, News, Timeline};
-use crate::explanation::Explanation;
-use crate::ledger::Law;
-use crate::lessons::Interlude;
-use crate::words::{Lang, narrate};
+use crate::page::player::run::{self, Run};
+use crate::page::player::view::board::headline_law;
+use crate::page::shell::route::Route;
+use crate::page::state::State;
 
 /// The separator in a link between the run and the step to explain.
-pub(super) const WHY: &str = "/why/";
+pub(crate) const WHY: &str = "/why/";
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum WhyMessage {
@@ -57,7 +58,7 @@ pub(crate) struct OpenWhy {
     shown: Run,
     home: WhyHome,
     /// The link to the explanation, or `None` if the run is too large for a link.
-    pub(super) link: Option<String>,
+    pub(crate) link: Option<String>,
 }
 
 /// The screen and the run that an explanation belongs to. The explanation closes when any field changes.
@@ -128,7 +129,7 @@ impl State {
     }
 
     #[inline(never)]
-    pub(super) fn update_why(&mut self, message: WhyMessage) {
+    pub(crate) fn update_why(&mut self, message: WhyMessage) {
         match message {
             WhyMessage::Toggle { law, .. }
                 if self.asked_why().is_some_and(|why| law.is_empty() || why.law_name() == law) =>
@@ -169,7 +170,7 @@ impl State {
     }
 
     /// Opens the explanation that a link names as `STEP/LAW`.
-    pub(super) fn follow_to_why(&mut self, address: &str) {
+    pub(crate) fn follow_to_why(&mut self, address: &str) {
         let (step, law) = address.split_once('/').unwrap_or((address, ""));
         self.change(|run| run.seek(step.parse().unwrap_or(usize::MAX).min(run.len())));
         self.ask_why(law);
@@ -202,7 +203,7 @@ impl State {
     }
 
     /// Closes Why?, and returns to the step at which it was asked.
-    pub(super) fn close_why(&mut self) {
+    pub(crate) fn close_why(&mut self) {
         if let Some(why) = self.leave_why()
             && why.shown.is(self.run())
         {
@@ -211,7 +212,7 @@ impl State {
     }
 
     /// Closes Why?, and stays at the current step.
-    pub(super) fn leave_why(&mut self) -> Option<Rc<OpenWhy>> {
+    pub(crate) fn leave_why(&mut self) -> Option<Rc<OpenWhy>> {
         let why = self.why.take_if(|why| !why.is_recap)?;
         self.playing = false;
         Some(why)
@@ -230,7 +231,7 @@ impl State {
     }
 
     /// Keeps the explanation in step with the screen, the run and the language.
-    pub(super) fn renew_why(&mut self) {
+    pub(crate) fn renew_why(&mut self) {
         if self.why.is_some() {
             self.renew_open_why();
         }

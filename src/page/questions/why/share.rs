@@ -2,17 +2,17 @@
 
 use std::rc::Rc;
 
+use faultline_engine::Timeline;
+use faultline_engine::words::report::{explained_report, incident_report};
+use faultline_engine::words::{Lang, Text, Ui};
+use faultline_pictures::explanation::Explanation;
 use yew::prelude::*;
 
 use super::OpenWhy;
-use crate::engine::Timeline;
-use crate::explanation::Explanation;
-use crate::page::diagram::{ExplainedSteps, TimelineView};
-use crate::page::picture::poster;
-use crate::page::view::export::{Export, Format, use_exports};
-use crate::page::view::share::{Copied, ShareLink, TIMELINE, picture_sharing, use_link};
-use crate::words::report::{explained_report, incident_report};
-use crate::words::{Lang, Text, Ui};
+use crate::page::player::diagram::{ExplainedSteps, TimelineView};
+use crate::page::player::picture::poster;
+use crate::page::shell::view::export::{Export, Format, use_exports};
+use crate::page::shell::view::share::{Copied, ShareLink, TIMELINE, picture_sharing, use_link};
 
 const LINK: Text = Text::new("Link to this explanation", "这份原因分析的链接");
 const PICTURES: [(Format, Text); 2] = [

@@ -1,8 +1,8 @@
 use super::*;
-use crate::page::comparison::CompareMessage;
-use crate::page::message::Message;
+use crate::page::questions::comparison::CompareMessage;
+use crate::page::shell::{saved, scripts};
+use crate::page::state::message::Message;
 use crate::page::state::{Act, OpenRun};
-use crate::page::{saved, scripts};
 
 const EXPIRED: &str =
     "run lock/redis\nset fencing off\nat 0s submit order 42\nat 1s pause worker-a for 40s";
@@ -47,7 +47,7 @@ fn play_visits_the_causes_and_closing_returns_to_the_damage() {
 
 #[test]
 fn released_links_open_their_explanations() {
-    let links = include_str!("../../../tests/data/released/114ea0e/links.tsv").lines();
+    let links = include_str!("../../../../tests/data/released/114ea0e/links.tsv").lines();
     let links: Vec<_> =
         links.filter_map(|line| line.split_once("\twhy\t")?.1.split('\t').next()).collect();
     assert_eq!(links.len(), 2);

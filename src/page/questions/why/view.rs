@@ -2,28 +2,29 @@
 
 use std::rc::Rc;
 
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Text, Ui};
+use faultline_lab::Shown;
+use faultline_lab::run_text::RunTextAsk;
+use faultline_pictures::explanation::NumberedSentence;
+use faultline_protocols::program::Language;
 use gloo::utils::{document, window};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::{OpenWhy, WhyMessage};
-use crate::explanation::NumberedSentence;
-use crate::lab::Shown;
-use crate::lab::run_text::RunTextAsk;
-use crate::page::diagram::tone;
-use crate::page::message::Message;
-use crate::page::scripts;
+use crate::page::player::diagram::tone;
+use crate::page::shell::scripts;
+use crate::page::shell::view::worker;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, State};
-use crate::page::view::context::use_send;
-use crate::page::view::focus::focus_without_scrolling;
-use crate::page::view::icons::{Icon, icon};
-use crate::page::view::named::coloured;
-use crate::page::view::prose::prose;
-use crate::page::view::{busy, worker};
-use crate::protocols::program::Language;
-use crate::words::text::fill;
-use crate::words::{Text, Ui};
+use crate::page::widgets::busy;
+use crate::page::widgets::context::use_send;
+use crate::page::widgets::focus::focus_without_scrolling;
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::named::coloured;
+use crate::page::widgets::prose::prose;
 
 const SHOW_ALL: Text = Text::new(
     "Only the causes are drawn. Show all {} steps",

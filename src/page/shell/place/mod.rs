@@ -3,23 +3,22 @@
 //! There is one player, [`State`]. Each open run belongs to a place. When the user leaves a place,
 //! a [`PlaceState`] stores what the player showed there.
 
+use faultline_engine::words::narrate::protocol_title;
+use faultline_engine::words::{Text, rush};
+use faultline_kernel::NodeId;
+use faultline_lab::weak_spots;
 use serde::{Deserialize, Serialize};
 
 use super::layer::Layer;
-use super::notice::Notice;
-use super::repair;
 use super::route::Route;
-use super::run::Run;
-use super::state::{Dialog, DisplayMode, Lab, State};
-use super::table::TableSubject;
-use super::teach::class::Stage;
-use super::teach::homework::view as homework;
-use super::teach::turning::SlidePosition;
-use crate::kernel::NodeId;
-use crate::lab::weak_spots;
-use crate::lessons;
-use crate::words::narrate::protocol_title;
-use crate::words::{Text, rush};
+use crate::page::places::learn::repair;
+use crate::page::places::learn::table::TableSubject;
+use crate::page::places::teach::class::Stage;
+use crate::page::places::teach::homework::view as homework;
+use crate::page::places::teach::turning::SlidePosition;
+use crate::page::player::run::Run;
+use crate::page::state::notice::Notice;
+use crate::page::state::{Dialog, DisplayMode, Lab, State};
 
 const UNKNOWN: Text = Text::new(
     "This browser has no lesson or protocol at that address. Check its spelling, or choose one here.",
@@ -189,12 +188,12 @@ impl State {
                 self.screen.is_home = false;
             }
             Route::Run(_, entry) => self.return_to(entry),
-            Route::Lesson { place, id, part } => match lessons::find(id) {
+            Route::Lesson { place, id, part } => match faultline_lessons::find(id) {
                 Some(lesson) => {
                     self.open_part(lesson.id, lesson.part_named(part).unwrap_or(0));
                     self.runs[self.at].teach(|lecture| lecture.open_named_screen(part));
                     self.fit |= self.calls_timeline();
-                    if part == lessons::FIX_IT {
+                    if part == faultline_lessons::FIX_IT {
                         self.open_fix();
                     }
                 }
@@ -267,7 +266,7 @@ impl State {
     /// Stops playback of a run that is about to be hidden. A lesson jumps to the step that it was playing to.
     pub(crate) fn stop_playing(&mut self) {
         if self.is_under_way() {
-            self.runs[self.at].teach(lessons::LessonState::arrive);
+            self.runs[self.at].teach(faultline_lessons::LessonState::arrive);
         }
         self.playing = false;
         self.stepped = false;

@@ -1,17 +1,16 @@
 //! Going between the places: by the bar, by Back and Forward, and across a reload.
 
+use faultline_engine::words::Lang;
+use faultline_engine::{Instruction, catalog};
+use faultline_kernel::Action;
+use faultline_lab::Command;
+use faultline_lessons::LESSONS;
 use proptest::prelude::*;
 
 use super::*;
-use crate::catalog;
-use crate::engine::Instruction;
-use crate::kernel::Action;
-use crate::lab::Command;
-use crate::lessons::LESSONS;
-use crate::page::message::Message;
-use crate::page::saved;
+use crate::page::shell::saved;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, LabAct, OpenRun, PlayAct, Tab};
-use crate::words::Lang;
 
 fn at(fragment: &str) -> State {
     let mut page = State::new(Lang::En, true);
@@ -153,8 +152,8 @@ fn the_playgrounds_panels_do_not_crowd_a_lesson() {
 
 #[test]
 fn inspect_survives_a_reload_and_escape_closes_it_after_what_lies_above() {
-    use crate::page::inspect::InspectTab;
-    use crate::page::weak_spots::SpotsMessage;
+    use crate::page::player::inspect::InspectTab;
+    use crate::page::questions::weak_spots::SpotsMessage;
     let mut page = at("playground/lock/redis");
     page.update(Message::Inspect(Some(InspectTab::Script)));
     assert_eq!(reloaded(&page).inspected(), Some(InspectTab::Script));
@@ -167,7 +166,7 @@ fn inspect_survives_a_reload_and_escape_closes_it_after_what_lies_above() {
 
 #[test]
 fn every_released_link_opens_the_same_run_from_any_place() {
-    let links = include_str!("../../../tests/data/released/links.txt").lines();
+    let links = include_str!("../../../../tests/data/released/links.txt").lines();
     let places = ["learn", "playground/agree/raft", "code/script", "teach"].into_iter().cycle();
     let shown = |page: &State| {
         let run = page.run().look();

@@ -1,10 +1,11 @@
 //! Saves and restores the state of each place.
 
+use faultline_kernel::NodeId;
+
 use super::format::{SavedDesk, SlidesTurned, Workspace};
-use crate::kernel::NodeId;
-use crate::page::place::{PlaceState, Screen};
+use crate::page::places::teach::class::Stage;
+use crate::page::shell::place::{PlaceState, Screen};
 use crate::page::state::State;
-use crate::page::teach::class::Stage;
 
 pub(super) fn save(state: &State) -> Vec<SavedDesk> {
     let saved = |desk: &PlaceState| SavedDesk {

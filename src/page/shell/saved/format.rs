@@ -3,33 +3,33 @@
 //! Each line is parsed independently, so corruption loses only that line. The first line lists the others, so a missing
 //! line is detected. A field that is added later must be an `Option` or have a default.
 
+use faultline_engine::script::View;
+use faultline_engine::words::Lang;
+use faultline_lab::json;
+use faultline_lessons::Bookmark;
 use serde::{Deserialize, Serialize};
 
 use super::run::{SavedRun, SavedTimeline};
 use super::version2;
-use crate::engine::script::View;
-use crate::json;
-use crate::lessons::Bookmark;
-use crate::page::code::saved::SavedEditors;
-use crate::page::inspect::InspectTab;
-use crate::page::learn::Map;
-use crate::page::learn::course::Score;
-use crate::page::learn::fix::AttemptsByLesson;
-use crate::page::learn::progress::Stops;
-use crate::page::notice::{Part, Unreadable};
-use crate::page::pace::Speed;
-use crate::page::place::Screen;
-use crate::page::repair::Repairs;
-use crate::page::rush::saved::SavedRush;
+use crate::page::places::code::saved::SavedEditors;
+use crate::page::places::learn::Map;
+use crate::page::places::learn::course::Score;
+use crate::page::places::learn::fix::AttemptsByLesson;
+use crate::page::places::learn::progress::Stops;
+use crate::page::places::learn::repair::Repairs;
+use crate::page::places::playground::rush::saved::SavedRush;
+use crate::page::places::teach::class::Stage;
+use crate::page::places::teach::countdown::Countdown;
+use crate::page::places::teach::homework::Homework;
+use crate::page::places::teach::homework::marking::Marking;
+use crate::page::places::teach::results::{Cohort, Tally};
+use crate::page::places::teach::titles::Titles;
+use crate::page::places::teach::turning::SlidePosition;
+use crate::page::player::inspect::InspectTab;
+use crate::page::player::pace::Speed;
+use crate::page::shell::place::Screen;
+use crate::page::state::notice::{Part, Unreadable};
 use crate::page::state::{State, Tab, Theme};
-use crate::page::teach::class::Stage;
-use crate::page::teach::countdown::Countdown;
-use crate::page::teach::homework::Homework;
-use crate::page::teach::homework::marking::Marking;
-use crate::page::teach::results::{Cohort, Tally};
-use crate::page::teach::titles::Titles;
-use crate::page::teach::turning::SlidePosition;
-use crate::words::Lang;
 
 const VERSION: u32 = 3;
 

@@ -2,12 +2,13 @@
 //!
 //! A tab replaces only what its own last session had.
 
+use faultline_kernel::sorted;
+use faultline_lab::json;
+use faultline_lessons::plan::Plan;
+
 use super::format::{Record, Session, Workspace};
-use crate::json;
-use crate::lessons::plan::Plan;
-use crate::page::notice::Part;
-use crate::page::teach::results::Tally;
-use crate::sorted;
+use crate::page::places::teach::results::Tally;
+use crate::page::state::notice::Part;
 
 /// Returns the new shared session: this tab's session `mine`, plus what other tabs have added to `shared`. `base` is
 /// this tab's previous session, so that what the tab has closed or changed since does not come back.

@@ -15,26 +15,27 @@ mod version2;
 
 use std::sync::Arc;
 
-use super::challenge::Challenge;
-use super::code::saved::SavedEditors;
-use super::notice::{Notice, Part, Unreadable};
+use faultline_engine::script::MOST_BYTES;
+use faultline_lessons::Lesson;
+use faultline_lessons::exercise::Exercise;
+use faultline_lessons::plan::Plan;
+use faultline_protocols::ledger::Law;
+
 use super::route::Route;
-use super::run::Run;
-use super::rush::saved::SavedRush;
 use super::scripts;
-use super::state::{Act, Dialog, State};
-use super::teach::class::Stage;
-use super::teach::course::paced;
-use crate::engine::script::MOST_BYTES;
-use crate::ledger::Law;
-use crate::lessons::exercise::Exercise;
-use crate::lessons::plan::Plan;
-use crate::lessons::{self, Lesson};
+use crate::page::places::code::saved::SavedEditors;
+use crate::page::places::playground::rush::saved::SavedRush;
+use crate::page::places::teach::class::Stage;
+use crate::page::places::teach::course::paced;
+use crate::page::player::challenge::Challenge;
+use crate::page::player::run::Run;
+use crate::page::state::notice::{Notice, Part, Unreadable};
+use crate::page::state::{Act, Dialog, State};
 pub(crate) use format::Preferences;
 use format::{Coursework, Record, SavedChallenge, Session, SlidesTurned, Workspace};
 pub(crate) use merge::{merge, with_runs_of};
 use run::{Replayed, SavedRun, restore_other_side, save_other_side};
-pub(super) use run::{SavedTimeline, restore_timeline, save_timeline};
+pub(crate) use run::{SavedTimeline, restore_timeline, save_timeline};
 
 /// Serialises the session. The parts that are hardest to recreate come first, in case the text is truncated.
 pub fn save(state: &State) -> String {
@@ -61,7 +62,7 @@ pub fn save(state: &State) -> String {
             .teach
             .own
             .iter()
-            .filter_map(|id| Some(Record::Lesson(lessons::find(id)?.source.to_string()))),
+            .filter_map(|id| Some(Record::Lesson(faultline_lessons::find(id)?.source.to_string()))),
     );
     records.extend(
         (!state.teach.results.is_empty()).then(|| Record::Results(state.teach.results.clone())),
@@ -149,7 +150,7 @@ pub fn restore(text: &str, fresh: State) -> Result<State, Unreadable> {
     // parses is offered in the editor.
     for record in &session.records {
         let Record::Lesson(text) = record else { continue };
-        match lessons::own::adopt(text) {
+        match faultline_lessons::own::adopt(text) {
             Ok(lesson) => state.keep_own_lesson(lesson),
             Err(_) => texts.push((Dialog::Script, text.clone())),
         }
@@ -287,7 +288,7 @@ fn restore_workspace(saved: &Workspace, runs: &[(usize, Run)], state: &mut State
     state.teach.countdown.clone_from(&saved.countdown);
     state.teach.chapter.clone_from(&saved.planner_chapter);
     state.challenge = saved.challenge.as_ref().and_then(|it| {
-        let lesson = lessons::find(&it.lesson)?;
+        let lesson = faultline_lessons::find(&it.lesson)?;
         // In early releases, every lesson could be a challenge, always about this law.
         let law = lesson.script.task.challenge.unwrap_or(Law::AN_ORDER_IS_CHARGED_ONCE);
         Some(Challenge { lesson: lesson.id, law, run: run(it.run)?, par: it.par })

@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
+use faultline_lessons::{Bookmark, LessonState, Side, released};
 use serde::Deserialize;
 
 use super::format::{Record, SavedRecipe, Session};
 use super::run::SavedLesson;
-use crate::lessons::{self, Bookmark, LessonState, Side, released};
 
 /// A saved lesson of any release: it has a bookmark, or the numbers of [`released::bookmark`].
 #[derive(Deserialize)]
@@ -53,7 +53,7 @@ impl Session {
         } else {
             (Side::Mistake, published, cured)
         };
-        let lecture = LessonState::new(Arc::clone(lessons::find(&id)?)).ok()?;
+        let lecture = LessonState::new(Arc::clone(faultline_lessons::find(&id)?)).ok()?;
         let run = self.records.iter_mut().find_map(|record| match record {
             Record::Run(at, run) if *at == current && current != other => Some(run),
             _ => None,

@@ -2,15 +2,15 @@
 
 use std::sync::Arc;
 
+use faultline_engine::{BranchId, By, Move, Script, Timeline, Until};
+use faultline_lessons::{Bookmark, GoalTry, Lesson, LessonState};
 use serde::{Deserialize, Serialize};
 
 use super::released::AnyLesson;
-use crate::engine::{BranchId, By, Move, Script, Timeline, Until};
-use crate::lessons::{self, Bookmark, GoalTry, Lesson, LessonState};
-use crate::page::place::Place;
-use crate::page::playground::Guide;
-use crate::page::run::Run;
-use crate::page::scripts;
+use crate::page::places::playground::Guide;
+use crate::page::player::run::Run;
+use crate::page::shell::place::Place;
+use crate::page::shell::scripts;
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub(super) struct SavedRun {
@@ -152,7 +152,8 @@ impl SavedRun {
 
     fn restore_lesson(&self, own: Option<&Arc<Lesson>>) -> Option<LessonState> {
         let SavedLesson { id, bookmark } = self.lesson.as_ref()?;
-        let lesson = lessons::find(id).or(own).filter(|it| !it.script.task.parts.is_empty())?;
+        let lesson =
+            faultline_lessons::find(id).or(own).filter(|it| !it.script.task.parts.is_empty())?;
         let mut lecture = LessonState::new(Arc::clone(lesson)).ok()?;
         lecture.goal_record.tries.clone_from(&self.tries);
         if let Some((win, Replayed::Whole)) = self.win.as_ref().and_then(restore_timeline) {

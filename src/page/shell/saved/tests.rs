@@ -1,17 +1,16 @@
 //! Saving and restoring a session.
 
+use faultline_engine::words::Lang;
+use faultline_engine::{BranchId, Instruction};
+use faultline_kernel::{Action, NodeId};
 use faultline_tiers::by_tier;
 use proptest::prelude::*;
 
 use super::*;
-use crate::engine::{BranchId, Instruction};
-use crate::kernel::Action;
-use crate::kernel::NodeId;
 use crate::mutated::mutated;
-use crate::page::challenge::broken_at_the_end;
-use crate::page::scripts;
+use crate::page::player::challenge::broken_at_the_end;
+use crate::page::shell::scripts;
 use crate::page::state::{Act, OpenRun};
-use crate::words::Lang;
 
 fn give(action: Action) -> Act {
     Act::Give(vec![Instruction::Do(action)], None)
@@ -51,7 +50,7 @@ fn a_reload_comes_back_to_the_same_step_of_the_same_branch() {
         assert_eq!((one.current(), one.position()), (other.current(), other.position()));
         assert_eq!(one.fingerprint(), other.fingerprint());
         for (branch, same) in one.branches().iter().zip(other.branches()) {
-            let steps = |branch: &crate::engine::Branch| {
+            let steps = |branch: &faultline_engine::Branch| {
                 branch.log().iter().map(|entry| entry.step).collect::<Vec<_>>()
             };
             assert_eq!(steps(branch), steps(same));
@@ -219,7 +218,7 @@ fn what_cannot_be_read_is_told() {
     let page = restore(&good.replacen("run lock/redis", "run lock/gone!", 2), fresh()).unwrap();
     assert_eq!((lost(&page), page.runs.len()), (&[Part::Run(0)][..], 1));
     assert!(page.draft.unwrap().contains("run lock/gone!\n"));
-    let said = crate::page::say::notice(Lang::En, &[], &page.notice.unwrap());
+    let said = crate::page::player::say::notice(Lang::En, &[], &page.notice.unwrap());
     assert!(
         said.contains("read: run 1. The script of run 1 is under Your code › Script."),
         "{said}"
@@ -344,7 +343,10 @@ fn answers_scores_and_fixes_outlive_a_tab_that_never_had_their_lesson() {
     second.does(Act::Follow("teach".into()), &mut shared);
     let kept = BrowserTab::open(&shared).0.learn;
     assert!(kept.answers == first.0.learn.answers && kept.scores == first.0.learn.scores);
-    assert!(shared.contains(&crate::json::write(&first.0.learn.fixes)) && !kept.fixes.is_empty());
+    assert!(
+        shared.contains(&faultline_lab::json::write(&first.0.learn.fixes))
+            && !kept.fixes.is_empty()
+    );
     first.0.learn.scores.clear();
     first.does(Act::Step, &mut shared);
     assert_eq!(BrowserTab::open(&shared).0.learn.scores, []);

@@ -2,15 +2,15 @@
 
 use std::str::FromStr;
 
+use faultline_engine::Script;
+use faultline_engine::words::Lang;
+
 use super::format::{Preferences, Record, SavedChallenge, SavedRecipe, Session, Workspace};
 use super::run::{SavedBranch, SavedLesson, SavedRun, SavedTimeline};
-use crate::engine::Script;
 use crate::fields::Reader;
-use crate::lessons;
-use crate::page::notice::{Part, Unreadable};
-use crate::page::pace::Speed;
+use crate::page::player::pace::Speed;
+use crate::page::state::notice::{Part, Unreadable};
 use crate::page::state::{Tab, Theme};
-use crate::words::Lang;
 
 /// The largest plausible number of runs. A larger count means that the text is corrupt.
 const MOST_RUNS: usize = 1_000;
@@ -83,7 +83,7 @@ impl Migration {
                 runs.map(|(published, cured)| SavedRecipe { id, published, cured });
         }
         let cured = self.runs.iter().enumerate().filter_map(|(at, run)| {
-            lessons::find(&run.lesson.as_ref()?.id)?.script.task.cure.as_ref().map(|_| at)
+            faultline_lessons::find(&run.lesson.as_ref()?.id)?.script.task.cure.as_ref().map(|_| at)
         });
         self.read_other_sides(from, cured.collect());
         self.preferences.fit = Some(from.number()?);
@@ -124,7 +124,7 @@ fn optional<T: FromStr>(from: &mut Reader) -> Option<Option<T>> {
 fn numbered_lesson(id: &str, part: usize, predictions: &[Option<usize>]) -> SavedLesson {
     SavedLesson {
         id: id.to_owned(),
-        bookmark: lessons::released::bookmark(id, part, predictions, &[]),
+        bookmark: faultline_lessons::released::bookmark(id, part, predictions, &[]),
     }
 }
 

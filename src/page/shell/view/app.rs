@@ -6,27 +6,27 @@ use yew::prelude::*;
 
 use super::bar::header;
 use super::dialogs::open_dialog;
-use super::focus::use_next;
 use super::home::use_home;
 use super::keyboard::use_shortcuts;
-use super::memory::{self, use_address, use_autosave};
-use super::player::Player;
 use super::python::use_python;
+use super::storage::{self, use_address, use_autosave};
 use super::store::use_store;
 use super::toast::{toast, use_news};
 use super::worker::{use_focus, use_sight, use_worker_for};
-use super::{browser, busy};
-use crate::page::comparison::rival_list;
-use crate::page::flow::Leg;
-use crate::page::layer::Layer;
-use crate::page::learn::view::progress::use_dropped_progress;
-use crate::page::message::Message;
+use crate::page::places::learn::view::progress::use_dropped_progress;
+use crate::page::places::teach::view::class::use_class;
+use crate::page::places::teach::view::connection::{ClassConnection, is_trainer};
+use crate::page::places::teach::view::own_lessons::use_lesson_files;
+use crate::page::places::teach::view::speaker::use_speaker;
+use crate::page::player::flow::Leg;
+use crate::page::player::view::player::Player;
+use crate::page::questions::comparison::rival_list;
+use crate::page::questions::weak_spots::view::WeakSpotsScreen;
+use crate::page::shell::layer::Layer;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, State};
-use crate::page::teach::view::class::use_class;
-use crate::page::teach::view::connection::{ClassConnection, is_trainer};
-use crate::page::teach::view::own_lessons::use_lesson_files;
-use crate::page::teach::view::speaker::use_speaker;
-use crate::page::weak_spots::view::WeakSpotsScreen;
+use crate::page::widgets::focus::use_next;
+use crate::page::widgets::{browser, busy};
 
 #[derive(Properties, PartialEq)]
 pub struct AppProps {
@@ -73,7 +73,7 @@ pub fn App(props: &AppProps) -> Html {
     // This effect comes last, because Yew may run effects some time after rendering.
     use_effect_with((), |()| {
         browser::started();
-        memory::opened();
+        storage::opened();
     });
 
     let names = state.run().look().world().names();

@@ -2,13 +2,14 @@
 
 use yew::prelude::*;
 
-use super::context::Link;
-use super::icons::{self, Icon, icon};
-use super::on_click;
 #[expect(deprecated)]
 pub use crate::page::compat::{BarProps, bar};
+use crate::page::widgets::context::Link;
+use crate::page::widgets::icons::{self, Icon, icon};
+use crate::page::widgets::on_click;
+use faultline_engine::words::{Lang, Text, Ui};
+
 use crate::page::state::{Act, Dialog, State, Theme};
-use crate::words::{Lang, Text, Ui};
 
 const PLACES: Text = Text::new("Places", "主导航");
 const HELP: Text = Text::new("Help", "帮助");

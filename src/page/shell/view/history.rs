@@ -2,10 +2,11 @@
 
 use std::cell::RefCell;
 
-use super::{browser, memory};
-use crate::page::film::FILMS;
-use crate::page::route::Route;
+use super::storage;
+use crate::page::places::learn::film::FILMS;
+use crate::page::shell::route::Route;
 use crate::page::state::{DisplayMode, State};
+use crate::page::widgets::browser;
 
 #[derive(Clone, PartialEq)]
 struct HistoryEntry {
@@ -67,7 +68,7 @@ pub(super) fn note(state: &State) {
     }
     gloo::utils::document().set_title(&new.title);
     if let Some(old) = old
-        && !memory::is_run_or_course_link(&browser::fragment())
+        && !storage::is_run_or_course_link(&browser::fragment())
     {
         // A presentation has one entry, so that Back leaves it.
         let goes_on = old.presents && new.presents && old.route.place() == new.route.place();

@@ -3,14 +3,16 @@
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use super::browser;
-use super::jump::jump_to;
-use crate::page::layer::Layer;
-use crate::page::place::Place;
-use crate::page::route::Route;
+use crate::page::places::learn::{self, repair, table};
+use crate::page::places::playground::{self, rush};
+use crate::page::places::teach::homework::view::student;
+use crate::page::places::{code, teach};
+use crate::page::shell::layer::Layer;
+use crate::page::shell::place::Place;
+use crate::page::shell::route::Route;
 use crate::page::state::{Act, State};
-use crate::page::teach::homework::view::student;
-use crate::page::{code, learn, playground, repair, rush, table, teach};
+use crate::page::widgets::browser;
+use crate::page::widgets::jump::jump_to;
 
 /// Draws the open place's home, unless the place shows the player.
 #[hook]

@@ -8,11 +8,11 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement, KeyboardEvent};
 use yew::prelude::*;
 
-use super::focus::NEXT;
 #[expect(deprecated)]
 pub use crate::page::compat::use_keys;
-use crate::page::keys::{self, Focus};
+use crate::page::shell::keys::{self, Focus};
 use crate::page::state::{Act, Dialog};
+use crate::page::widgets::focus::NEXT;
 
 /// Listens for shortcuts on the whole document. `unshifted` remaps the acts of keys pressed without Shift.
 #[hook]

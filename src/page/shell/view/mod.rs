@@ -1,80 +1,37 @@
-//! The Yew components that all places share: the shell and the player.
+//! The shell's components, the start of the app, and the side effects of its messages.
 
 pub mod app;
 pub mod bar;
-pub mod board;
-pub mod browser;
-pub(crate) mod busy;
-pub(crate) mod context;
-pub(crate) mod crumb;
 pub mod dialogs;
-mod divider;
-pub(crate) mod dom;
-pub(crate) mod download;
 pub(crate) mod export;
-pub(crate) mod focus;
 mod history;
 pub(crate) mod home;
-pub mod icons;
-pub(crate) mod jump;
 pub mod keyboard;
-pub mod lab;
-pub mod laws;
-pub mod memory;
-pub mod modal;
-pub mod named;
-pub mod node;
-pub(crate) mod panes;
 pub mod panic;
-pub(crate) mod player;
-pub(crate) mod prose;
 pub mod python;
-pub(crate) mod questions;
-pub(crate) mod ring;
-pub mod rule;
-pub mod settings;
 pub mod share;
-pub(crate) mod sheet;
-pub mod stage;
-pub mod steps;
+pub mod storage;
 pub(crate) mod storage_warning;
 mod store;
 pub(crate) mod texts;
 pub mod toast;
-pub(crate) mod track_slider;
-pub mod transport;
-mod untested;
 mod warm_up;
 pub mod worker;
 
 use std::cell::Cell;
 
-use yew::{Callback, MouseEvent};
+use faultline_engine::words::Lang;
+use faultline_protocols::program;
+use yew::Callback;
 
-pub use crate::page::code::view::{area as code, listing};
-#[expect(deprecated)]
-pub use crate::page::compat::runs;
-#[expect(deprecated)]
-pub use crate::page::compat::walk_panel as walk;
-#[expect(deprecated)]
-pub use crate::page::compat::{editor, script};
-pub use crate::page::compat::{finder, published};
-pub use crate::page::learn::view::{challenge, lesson};
-use crate::page::state::{Act, State};
-use crate::page::teach::view::connection::is_trainer;
-use crate::protocols::program;
-use crate::words::Lang;
+use crate::page::places::teach::view::connection::is_trainer;
+use crate::page::state::State;
+use crate::page::widgets::busy;
 
 thread_local! {
     /// The size of the stage's container on the first screen. The first player consumes this value;
     /// later players measure their own size.
-    static FIRST_STAGE: Cell<(i32, i32)> = const { Cell::new((0, 0)) };
-}
-
-/// Returns a click handler that emits `does`. All buttons share this function, because each closure
-/// increases the code size.
-pub(crate) fn on_click(act: &Callback<Act>, does: Act) -> Callback<MouseEvent> {
-    act.reform(move |_| does.clone())
+    pub(crate) static FIRST_STAGE: Cell<(i32, i32)> = const { Cell::new((0, 0)) };
 }
 
 /// Starts the app, replacing the skeleton of index.html. The first run is opened and drawn in
@@ -86,9 +43,9 @@ pub fn start() {
     }
     panic::install();
     python::connect();
-    memory::keep_when_left();
+    storage::keep_when_left();
     // A trainer needs the connection to the class, which is in the program's second part.
-    if memory::is_first_visit() && !is_trainer() {
+    if storage::is_first_visit() && !is_trainer() {
         warm_up::begin_first_visit()
     } else {
         begin_with_texts()
@@ -99,7 +56,7 @@ pub fn start() {
 fn begin_with_texts() {
     texts::load(Callback::from(|is_loaded| {
         if is_loaded {
-            load_and_begin(memory::opening());
+            load_and_begin(storage::opening());
         } else if let Some(trouble) = gloo::utils::document().get_element_by_id("start-trouble") {
             let _ = trouble.remove_attribute("hidden");
         }
@@ -112,7 +69,7 @@ fn load_and_begin(state: State) {
         return begin(state);
     };
     let go_on =
-        move |is_loaded| if is_loaded { load_and_begin } else { begin }(memory::reopening(&state));
+        move |is_loaded| if is_loaded { load_and_begin } else { begin }(storage::reopening(&state));
     python::load_language(language, Callback::from(go_on));
 }
 
@@ -126,7 +83,7 @@ fn first_stage(lang: Lang) -> (i32, i32) {
 /// Registers `state` with the storage and the address bar. Tests call this before they mount [`app::App`].
 #[doc(hidden)]
 pub fn take_over(state: &State) {
-    memory::note(state);
+    storage::note(state);
     history::begin(state);
 }
 
@@ -145,18 +102,4 @@ fn begin(state: State) {
         }
     };
     busy::draw_after(0, draw).forget();
-}
-
-/// Renders a component's initial HTML without a browser.
-#[cfg(not(target_arch = "wasm32"))]
-pub fn written<C: yew::BaseComponent>(properties: C::Properties) -> String {
-    use std::task::{Context, Poll, Waker};
-    let writer = yew::LocalServerRenderer::<C>::with_props(properties).hydratable(false);
-    let mut writing = std::pin::pin!(writer.render());
-    loop {
-        // The future waits for nothing external, so polling in a loop completes it.
-        if let Poll::Ready(html) = writing.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
-            return html;
-        }
-    }
 }

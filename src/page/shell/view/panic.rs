@@ -4,13 +4,13 @@
 use std::cell::RefCell;
 use std::panic::PanicHookInfo;
 
+use faultline_engine::Script;
 use gloo::events::EventListener;
 use web_sys::{Document, Element};
 
-use super::memory;
-use crate::engine::Script;
-use crate::page::run::Run;
-use crate::page::scripts;
+use super::storage;
+use crate::page::player::run::Run;
+use crate::page::shell::scripts;
 
 thread_local! {
     /// The run that was last shown.
@@ -32,7 +32,7 @@ pub fn install() {
 }
 
 fn show(info: &PanicHookInfo) {
-    memory::stop();
+    storage::stop();
     let text = info.to_string();
     web_sys::console::error_1(&text.as_str().into());
     let document = gloo::utils::document();
@@ -65,7 +65,7 @@ fn build(document: &Document, body: &Element, text: &str) -> Result<(), wasm_bin
     on_click(&reload, || drop(gloo::utils::window().location().reload()));
     let afresh = add(&main, "button", "Start afresh 重新开始")?;
     on_click(&afresh, || {
-        memory::forget();
+        storage::forget();
         drop(gloo::utils::window().location().reload());
     });
     // The text may scroll, so it must be reachable by keyboard.

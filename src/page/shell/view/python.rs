@@ -3,17 +3,17 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
+use faultline_protocols::program::{self, Language};
 use gloo::events::EventListener;
 use yew::prelude::*;
 
-use super::browser::run_script;
-use super::busy::{Activity, Busy};
-use super::{history, memory};
+use super::{history, storage};
 pub(crate) use crate::interpreters::sql_markers;
 pub use crate::interpreters::{LUA, PYTHON, SQL, SQL_MARKERS, connect};
-use crate::page::notice::Notice;
 use crate::page::state::Act;
-use crate::protocols::program::{self, Language};
+use crate::page::state::notice::Notice;
+use crate::page::widgets::browser::run_script;
+use crate::page::widgets::busy::{Activity, Busy};
 
 /// Loads the Python interpreter, and calls `then` with whether loading succeeded.
 pub fn load(then: Callback<bool>) {
@@ -63,7 +63,7 @@ pub fn use_python(act: &Callback<Act>) {
                         Act::Notice(Some(missing.clone()))
                     });
                     // The run is now complete and saved, so its link can be removed from the address bar.
-                    if loaded && memory::keep_changes() {
+                    if loaded && storage::keep_changes() {
                         history::show();
                     }
                 }),

@@ -1,30 +1,31 @@
 //! Sharing: links with the whole run or to a part of a lesson, a report, pictures, paper.
 
+use faultline_engine::words::report::incident_report;
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text, Ui, narrate};
+use faultline_lab::Shown;
+use faultline_lab::rivals::RunOutcome;
+use faultline_lab::run_text::RunTextAsk;
+use faultline_lab::weak_spots::words::subject;
+use faultline_lessons::{LessonState, chapters};
+use faultline_pictures::explanation::Explanation;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use super::board::{BoardProps, headline_law};
-use super::browser;
-use super::context::{Shell, use_lang};
 use super::export::{Export, Format, use_exports};
-use super::prose::prose;
-use crate::explanation::Explanation;
-use crate::lab::Shown;
-use crate::lab::rivals::RunOutcome;
-use crate::lab::run_text::RunTextAsk;
-use crate::lab::weak_spots::words::subject;
-use crate::lessons::{LessonState, chapters};
-use crate::page::diagram::{Diagram, heading};
-use crate::page::plain;
-use crate::page::route::Route;
-use crate::page::run::Run;
-use crate::page::scripts;
-use crate::page::stage::StageView;
-use crate::page::teach::view::class::{link_for_others, links_are_local};
-use crate::page::teach::view::printed_code::printed_code;
-use crate::page::why;
-use crate::words::report::incident_report;
-use crate::words::{Lang, Text, Ui, narrate, text::fill};
+use crate::page::places::learn::plain;
+use crate::page::places::teach::view::class::{link_for_others, links_are_local};
+use crate::page::places::teach::view::printed_code::printed_code;
+use crate::page::player::diagram::{Diagram, heading};
+use crate::page::player::run::Run;
+use crate::page::player::stage::StageView;
+use crate::page::player::view::board::{BoardProps, headline_law};
+use crate::page::questions::why;
+use crate::page::shell::route::Route;
+use crate::page::shell::scripts;
+use crate::page::widgets::browser;
+use crate::page::widgets::context::{Shell, use_lang};
+use crate::page::widgets::prose::prose;
 
 const PART: Text = Text::new("Link to this part of the lesson", "课程当前这一屏的链接");
 const WHOLE: Text = Text::new("Link to this lesson", "这节课程的链接");
@@ -293,7 +294,7 @@ pub(crate) fn use_link(run: &Run) -> ShareLink {
         let set = link.setter();
         move |run| {
             let run = run.clone();
-            super::busy::spawn(async move {
+            crate::page::widgets::busy::spawn(async move {
                 let (text, end) = scripts::shared(&run);
                 let deflated = browser::deflate(&text).await.ok();
                 let link = scripts::link(&text, deflated, &end);

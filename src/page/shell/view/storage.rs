@@ -2,25 +2,27 @@
 
 use std::cell::{Cell, RefCell};
 
+use faultline_engine::link::{PREFIX, unpack};
+use faultline_lessons::plan::Plan;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use web_sys::{Event, Storage};
 use yew::prelude::*;
 
-use super::busy::{Activity, Busy};
-use super::{browser, history};
-use crate::engine::link::{PREFIX, unpack};
-use crate::lessons::plan::Plan;
+use super::history;
 #[expect(deprecated)]
 pub use crate::page::compat::use_links;
-use crate::page::message::Message;
-use crate::page::notice::Notice;
-use crate::page::picture_link::split_address;
-use crate::page::route::Route;
-use crate::page::saved::{self, Suspects};
+use crate::page::widgets::browser;
+use crate::page::widgets::busy::{Activity, Busy};
+use faultline_engine::words::Lang;
+use faultline_protocols::program;
+
+use crate::page::questions::picture_link::split_address;
+use crate::page::shell::route::Route;
+use crate::page::shell::saved::{self, Suspects};
+use crate::page::state::message::Message;
+use crate::page::state::notice::Notice;
 use crate::page::state::{Act, DisplayMode, State};
-use crate::protocols::program;
-use crate::words::Lang;
 
 /// The storage key of the session. Each tab has its own session; a new tab starts from the last session saved.
 const PLACE: &str = "faultline";
@@ -68,7 +70,7 @@ pub fn opening() -> State {
 }
 
 /// Tells whether the page opens with its first lesson, and nothing else.
-pub(super) fn is_first_visit() -> bool {
+pub(crate) fn is_first_visit() -> bool {
     kept().is_none()
         && browser::fragment().is_empty()
         && browser::guise() == DisplayMode::default()
@@ -76,7 +78,7 @@ pub(super) fn is_first_visit() -> bool {
 }
 
 /// Tells whether the page has opened with what an earlier visit saved.
-pub(super) fn is_return_visit() -> bool {
+pub(crate) fn is_return_visit() -> bool {
     HAS_RETURNED.get()
 }
 
@@ -127,7 +129,7 @@ fn after_failure(failed: &str) -> State {
 
 /// Builds the initial state again after an interpreter has loaded. Keeps the notice in `first`
 /// about a failed start.
-pub(super) fn reopening(first: &State) -> State {
+pub(crate) fn reopening(first: &State) -> State {
     opened();
     let state = opening();
     if matches!(first.notice, Some(Notice::Breaks | Notice::RunsSetAside)) {
@@ -311,7 +313,7 @@ fn is_place(fragment: &str) -> bool {
 }
 
 /// Returns whether a fragment encodes a run or a course.
-pub(super) fn is_run_or_course_link(fragment: &str) -> bool {
+pub(crate) fn is_run_or_course_link(fragment: &str) -> bool {
     fragment.starts_with(PREFIX) || Plan::is_link(fragment)
 }
 

@@ -5,14 +5,14 @@
 
 use std::cell::{Cell, OnceCell};
 
+use faultline_engine::words::Text;
 use js_sys::{Function, Promise, Reflect};
 use wasm_bindgen::JsCast;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use super::context::use_lang;
-use super::memory;
-use crate::words::Text;
+use super::storage;
+use crate::page::widgets::context::use_lang;
 
 const WARNING: Text = Text::new(
     "Safari deletes this after seven days without a visit, and other browsers may when space runs low. ",
@@ -50,7 +50,7 @@ pub(crate) fn StorageWarning(StorageWarningProps { remedy }: &StorageWarningProp
 
 async fn is_granted() -> bool {
     let request = || REQUEST.with(|request| request.get_or_init(|| call("persist")).clone());
-    says_yes(call("persisted")).await || memory::is_return_visit() && says_yes(request()).await
+    says_yes(call("persisted")).await || storage::is_return_visit() && says_yes(request()).await
 }
 
 async fn says_yes(answer: Option<Promise>) -> bool {

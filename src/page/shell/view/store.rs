@@ -5,16 +5,17 @@
 
 use std::rc::Rc;
 
+use faultline_lessons::scripts;
 use yew::prelude::*;
 
-use super::context::Shell;
 use super::texts::{are_awaited_by, use_texts};
-use super::{browser, busy, history, memory, panic};
-use crate::page::message::Message;
-use crate::page::notice::Notice;
+use super::{history, panic, storage};
+use crate::page::places::teach::view::speaker::open_window;
+use crate::page::state::message::Message;
+use crate::page::state::notice::Notice;
 use crate::page::state::{Act, State};
-use crate::page::teach::view::speaker::open_window;
-use crate::scripts;
+use crate::page::widgets::context::Shell;
+use crate::page::widgets::{browser, busy};
 
 struct StateStore {
     state: Rc<State>,
@@ -39,7 +40,7 @@ impl StateStore {
         panic::remember(state.run());
         history::note(state);
         if state.kept_parts() != before {
-            memory::note(state);
+            storage::note(state);
         }
     }
 }

@@ -5,21 +5,20 @@
 //! A first visit starts without these files, and queues the messages that need them. A link or a
 //! saved session waits for the files, so that it opens completely.
 
+use faultline_engine::words::terms;
+use faultline_lessons::{levels, listings, scripts};
 use js_sys::{Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Response;
 use yew::prelude::*;
 
-use super::busy;
-use crate::lessons::levels;
-use crate::page::message::Message;
-use crate::page::notice::Notice;
+use crate::page::state::message::Message;
+use crate::page::state::notice::Notice;
 use crate::page::state::{Act, State};
-use crate::words::terms;
-use crate::{listings, scripts};
+use crate::page::widgets::busy;
 
 /// Starts fetching a file relative to the page immediately, and returns a future of its text.
-pub(super) fn fetch(address: &str) -> impl Future<Output = Result<String, JsValue>> + use<> {
+pub(crate) fn fetch(address: &str) -> impl Future<Output = Result<String, JsValue>> + use<> {
     let asked = gloo::utils::window().fetch_with_str(address);
     async {
         let response: Response = asked.await?.dyn_into()?;

@@ -1,15 +1,16 @@
 //! Notices. Errors stay until they are dismissed.
 
+use faultline_engine::PlayError;
+use faultline_engine::words::{Lang, Text, Ui};
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
-use super::icons::{Icon, endless, icon, information};
-use super::{on_click, texts};
-use crate::engine::PlayError;
-use crate::page::notice::Notice;
-use crate::page::say;
+use super::texts;
+use crate::page::player::say;
+use crate::page::state::notice::Notice;
 use crate::page::state::{Act, PlayAct};
-use crate::words::{Lang, Text, Ui};
+use crate::page::widgets::icons::{Icon, endless, icon, information};
+use crate::page::widgets::on_click;
 
 pub(crate) const TRY_AGAIN: Text = Text::new("Try again", "重试");
 

@@ -6,19 +6,19 @@
 
 use std::hint::black_box;
 
+use faultline_engine::words::Lang;
+use faultline_kernel::Span;
+use faultline_pictures::stage::{CardDrawing, Layout, StageNeeds, StageState};
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::bar::header;
-use super::board::{BoardProps, board};
-use super::player::story;
-use super::stage::stage_place;
-use super::transport::transport;
-use super::{begin, begin_with_texts, first_stage, memory};
-use crate::kernel::Span;
+use super::{begin, begin_with_texts, first_stage, storage};
+use crate::page::player::view::board::{BoardProps, board};
+use crate::page::player::view::player::story;
+use crate::page::player::view::stage::stage_place;
+use crate::page::player::view::transport::transport;
 use crate::page::state::State;
-use crate::stage::{CardDrawing, Layout, StageNeeds, StageState};
-use crate::words::Lang;
 
 /// Width and height of the stage that the worker computes. Other sizes call nearly the same functions.
 const ANY_SIZE: (f64, f64) = (1000.0, 400.0);
@@ -42,8 +42,8 @@ fn later(task: impl FnOnce() + 'static) {
 pub(super) fn begin_first_visit() {
     later(|| {
         // Another tab may have saved a session meanwhile.
-        if memory::is_first_visit() {
-            draw_unseen(memory::opening(), &[panels, stage]);
+        if storage::is_first_visit() {
+            draw_unseen(storage::opening(), &[panels, stage]);
         } else {
             begin_with_texts();
         }

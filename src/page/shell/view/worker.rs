@@ -4,15 +4,15 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use faultline_lab::run_text::RunTextAsk;
 use js_sys::Promise;
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, Event, HtmlElement, MessageEvent, Worker};
 use yew::prelude::*;
 
-use super::busy::{Activity, Busy};
-use crate::lab::run_text::RunTextAsk;
 use crate::page::state::{Act, Lab, LabAct};
+use crate::page::widgets::busy::{Activity, Busy};
 
 /// The script that starts the laboratory's worker.
 pub(super) const STARTER: &str = "static/lab.js";

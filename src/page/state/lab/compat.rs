@@ -1,13 +1,14 @@
 //! The page's side of What if? and Side by side, which only callers of the library ask for.
 #![expect(deprecated)]
 
+use faultline_engine::BranchId;
+use faultline_engine::explain::what_if::Sweep;
+use faultline_lab::what_if::{DIAL, SHOWN};
+use faultline_lab::{Command, Shown, compare, runner};
+use faultline_lessons::Side;
+
 use super::{Lab, LabAct, Run, Slot, State};
-use crate::engine::BranchId;
-use crate::engine::what_if::Sweep;
-use crate::lab::what_if::{DIAL, SHOWN};
-use crate::lab::{Command, Shown, compare, runner};
-use crate::lessons::Side;
-use crate::page::scripts;
+use crate::page::shell::scripts;
 
 impl Lab {
     /// Puts the sliders of What if? at the run's own values.

@@ -6,15 +6,17 @@ mod slots;
 
 use std::rc::Rc;
 
+use faultline_engine::words::Lang;
+use faultline_lab::ask::{Ask, Command, Drawn, Report, Shown};
+use faultline_lab::designs::DesignsAsk;
+use faultline_lab::message::FromWorker;
+use faultline_lab::sheet::{Block, Place};
+
 use super::{Notice, Run, State};
-use crate::lab::ask::{Ask, Command, Drawn, Report, Shown};
-use crate::lab::designs::DesignsAsk;
-use crate::lab::message::FromWorker;
-use crate::lab::sheet::{Block, Place};
 use crate::page::compat::HAS_RETIRED_SHEETS;
-use crate::page::place::Editor;
-use crate::page::{run, scripts};
-use crate::words::Lang;
+use crate::page::player::run;
+use crate::page::shell::place::Editor;
+use crate::page::shell::scripts;
 use slots::{OpenBranch, Slot};
 
 #[derive(Clone, Default, PartialEq)]
@@ -351,7 +353,7 @@ impl State {
         let sheet = Drawn::new(answer.sheet);
         #[cfg(not(target_arch = "wasm32"))]
         let sheet = sheet.with_parts(
-            crate::page::view::sheet::written,
+            crate::page::questions::sheet::written,
             self.lab.sheet.as_deref(),
             &self.lab.values,
         );

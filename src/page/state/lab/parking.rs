@@ -1,8 +1,9 @@
 //! Stores a sheet when the user leaves its place, and restores the sheet on return.
 
+use faultline_lab::ask::Command;
+use faultline_lab::sheet::Block;
+
 use super::{Lab, State};
-use crate::lab::ask::Command;
-use crate::lab::sheet::Block;
 
 impl Lab {
     /// Closes the sheet and returns it for `resume_lab`. Its job continues until another job begins.

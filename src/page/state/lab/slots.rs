@@ -1,10 +1,12 @@
 //! The runs that a sheet refers to, and where each is open.
 
+use faultline_engine::BranchId;
+use faultline_engine::catalog::Setup;
+use faultline_lab::ask::Shown;
+
 use super::{Run, State};
-use crate::catalog::Setup;
-use crate::engine::BranchId;
-use crate::lab::ask::Shown;
-use crate::page::{say, scripts};
+use crate::page::player::say;
+use crate::page::shell::scripts;
 
 /// A run that a sheet refers to.
 #[derive(Clone, PartialEq)]

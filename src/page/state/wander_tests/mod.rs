@@ -5,15 +5,15 @@ mod random_messages;
 use std::collections::HashSet;
 use std::mem::discriminant;
 
+use faultline_engine::{Script, catalog};
+use faultline_lessons::LESSONS;
 use faultline_tiers::{by_tier, sweep};
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg32;
 
 use super::*;
-use crate::catalog;
-use crate::engine::Script;
-use crate::lessons::LESSONS;
-use crate::page::{playground, saved, scripts};
+use crate::page::places::playground;
+use crate::page::shell::{saved, scripts};
 
 /// Saves and restores the page, and checks that all of it is back.
 #[track_caller]

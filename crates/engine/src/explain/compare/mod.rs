@@ -7,13 +7,13 @@
 mod align;
 mod signature;
 
+use faultline_kernel::sorted;
+use faultline_protocols::ledger::Books;
 use litemap::LiteMap;
 
 use crate::catalog::Arena;
-use crate::engine::branch::{Branch, BranchId};
-use crate::engine::timeline::Timeline;
-use crate::ledger::Books;
-use crate::sorted;
+use crate::run::branch::{Branch, BranchId};
+use crate::run::timeline::Timeline;
 use signature::Signature;
 
 #[derive(Clone, Copy)]

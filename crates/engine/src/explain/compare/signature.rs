@@ -1,10 +1,11 @@
 //! Describes a step so that it can be compared across runs: with names instead of node ids, and without times.
 
+use faultline_kernel::{Action, Fate};
+use faultline_protocols::simulation::{Event, StepRecord};
+
 use super::align::SAME;
 use super::{Alike, Side};
-use crate::engine::script::Vocabulary;
-use crate::kernel::{Action, Fate};
-use crate::protocols::simulation::{Event, StepRecord};
+use crate::script::Vocabulary;
 
 pub(super) struct Signature {
     /// The node that acted, or that a message was for.
@@ -101,7 +102,7 @@ impl Signature {
 impl NamedEvent {
     fn of(event: &Event, names: &Vocabulary) -> NamedEvent {
         let said = |(key, number): &(&'static str, u64)| match u8::try_from(*number) {
-            Ok(node) if *key == "node" => (*key, names.name(crate::kernel::NodeId(node))),
+            Ok(node) if *key == "node" => (*key, names.name(faultline_kernel::NodeId(node))),
             _ => (*key, number.to_string()),
         };
         NamedEvent { verb: event.verb.name, numbers: event.numbers.iter().map(said).collect() }

@@ -1,10 +1,11 @@
 //! Ties instructions to events instead of step counts: `when worker-a acquires pause worker-a 40s`.
 
+use faultline_kernel::{Action, Span};
+use faultline_protocols::simulation::Event;
+
 use super::drafts::{Draft, Item, Minimiser, items, merged};
-use crate::engine::instruction::{Anchor, Instruction, Move, Rule, Trigger, Until};
-use crate::engine::timeline::Timeline;
-use crate::kernel::{Action, Span};
-use crate::protocols::simulation::Event;
+use crate::run::instruction::{Anchor, Instruction, Move, Rule, Trigger, Until};
+use crate::run::timeline::Timeline;
 
 /// The maximum number of earlier events that are tried as an instruction's trigger.
 const MOST_ANCHORS: usize = 8;

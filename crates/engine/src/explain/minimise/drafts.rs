@@ -1,14 +1,15 @@
 //! Tries smaller drafts of a script.
 
-use super::RunFilter;
-use crate::engine::instruction::{Move, Until};
-use crate::engine::rerun::{Breach, StepBudget, breach, patience};
-use crate::engine::script::{Lined, Script};
-use crate::engine::timeline::Timeline;
-use crate::kernel::Span;
-use crate::ledger::Law;
+use faultline_kernel::Span;
+use faultline_protocols::ledger::Law;
 
-pub(super) use crate::engine::rerun::Recipe as Draft;
+use super::RunFilter;
+use crate::replay::rerun::{Breach, StepBudget, breach, patience};
+use crate::run::instruction::{Move, Until};
+use crate::run::timeline::Timeline;
+use crate::script::{Lined, Script};
+
+pub(super) use crate::replay::rerun::Recipe as Draft;
 
 /// The budget of steps for all trials together, which takes a few seconds.
 const EFFORT: StepBudget = StepBudget::steps(600_000);
@@ -117,7 +118,7 @@ impl Minimiser {
     }
 
     /// Plays a draft, and calls `after` after each move. Returns `None` if the step budget is used up or, unlike
-    /// [`retry`](crate::engine::rerun::retry), if a move is refused.
+    /// [`retry`](crate::replay::rerun::retry), if a move is refused.
     pub(super) fn play(
         &mut self,
         draft: &Draft,

@@ -9,14 +9,15 @@ mod anchor;
 mod drafts;
 mod round_numbers;
 
-pub use drafts::without;
+use faultline_protocols::ledger::{Law, Verdict};
 
 use super::reduce::reduce;
-use crate::engine::instruction::{Move, Until};
-use crate::engine::script::{Expectation, Lined, Script};
-use crate::engine::timeline::Timeline;
-use crate::ledger::{Law, Verdict};
+use crate::run::instruction::{Move, Until};
+use crate::run::timeline::Timeline;
+use crate::script::{Expectation, Lined, Script};
 use drafts::{Item, Minimiser, items, keeping};
+
+pub use drafts::without;
 
 #[derive(Clone, Debug)]
 pub struct Minimised {

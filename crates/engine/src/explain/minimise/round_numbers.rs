@@ -1,6 +1,7 @@
+use faultline_kernel::{Action, Jump, Rate, Span};
+
 use super::drafts::Minimiser;
-use crate::engine::instruction::{Instruction, Move, Rule, Trigger};
-use crate::kernel::{Action, Jump, Rate, Span};
+use crate::run::instruction::{Instruction, Move, Rule, Trigger};
 
 /// Round durations that a person would choose, in milliseconds.
 const SAID: [u64; 22] = [

@@ -2,16 +2,16 @@
 
 use std::ops::RangeInclusive;
 
+use faultline_kernel::{Action, Protocol, Span};
+use faultline_protocols::playground::Playground;
 use serde::Serialize;
 
 use super::harm::{MOST_PLAYED, has_own_harm, is_harmed};
 use super::{MyFault, SpotFault};
 use crate::catalog::Setup;
-use crate::engine::interference::{self, Interference, Source, Timing};
-use crate::engine::replay::renumber::Renumbering;
-use crate::engine::{Instruction, Timeline, Trigger};
-use crate::kernel::{Action, Protocol, Span};
-use crate::protocols::playground::Playground;
+use crate::replay::interference::{self, Interference, Source, Timing};
+use crate::replay::renumber::Renumbering;
+use crate::{Instruction, Timeline, Trigger};
 
 /// The maximum number of steps that a weak-spot map covers.
 pub const MOST_MAPPED: usize = 60;

@@ -2,13 +2,14 @@
 
 use std::rc::Rc;
 
+use faultline_kernel::text::{Lang, Said, Text};
+use faultline_protocols::settings::Value;
+use faultline_protocols::weakness::{Remedy, Weakness};
+
 use super::SpotFault;
+use crate::Script;
 use crate::catalog::{self, Setup};
-use crate::engine::Script;
-use crate::engine::script::{Fix, FixIt, FixableScript};
-use crate::protocols::settings::Value;
-use crate::protocols::weakness::{Remedy, Weakness};
-use crate::text::{Lang, Said, Text};
+use crate::script::{Fix, FixIt, FixableScript};
 
 /// The maximum number of a protocol's fixes.
 const MOST_FIXES: usize = 4;

@@ -1,12 +1,12 @@
 //! Judges the effect of a fault by comparing the run that has it with the baseline.
 
+use faultline_kernel::Span;
+use faultline_protocols::ledger::Law;
+use faultline_protocols::wallet;
 use serde::{Deserialize, Serialize};
 
 use super::{Baseline, SpotFault};
-use crate::engine::{News, Timeline};
-use crate::kernel::Span;
-use crate::ledger::Law;
-use crate::protocols::wallet;
+use crate::{News, Timeline};
 
 /// The maximum number of steps that a run is played after its last fault has ended.
 pub const MOST_PLAYED: usize = 2_000;

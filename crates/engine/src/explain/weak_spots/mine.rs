@@ -3,13 +3,14 @@
 use std::rc::Rc;
 use std::slice;
 
+use faultline_kernel::Action;
+
 use super::baseline::played;
 use super::harm::is_harmed;
 use super::{Baseline, Reduction, Spot, SpotFault, SpotOutcome, SpotTarget};
-use crate::engine::interference::{self, Interference};
-use crate::engine::replay::fault::step_of;
-use crate::engine::{Instruction, Lapse, RunFault, Timeline};
-use crate::kernel::Action;
+use crate::replay::fault::step_of;
+use crate::replay::interference::{self, Interference};
+use crate::{Instruction, Lapse, RunFault, Timeline};
 
 /// The user's own fault, or second request, as a place on the map.
 #[derive(Clone)]

@@ -20,5 +20,5 @@ pub use open_fault::OpenFault;
 pub use plan::SpotPlan;
 pub use spot::{LONG_GAP, Spot, SpotTarget};
 
-pub use crate::engine::run::play_out::PlayOut;
-pub use crate::protocols::weakness::SpotFault;
+pub use crate::run::play_out::PlayOut;
+pub use faultline_protocols::weakness::SpotFault;

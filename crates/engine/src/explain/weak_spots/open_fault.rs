@@ -2,12 +2,13 @@
 
 use std::mem::discriminant;
 
+use faultline_kernel::{Action, Span};
+use faultline_protocols::card::Machine;
+
 use super::baseline::played;
 use super::{Baseline, MOST_PLAYED, Reduction, SpotFault, SpotPlan};
-use crate::engine::interference::{self, Interference, Source};
-use crate::engine::{By, Instruction, RunFault, Timeline};
-use crate::kernel::{Action, Span};
-use crate::protocols::card::Machine;
+use crate::replay::interference::{self, Interference, Source};
+use crate::{By, Instruction, RunFault, Timeline};
 
 /// A fault of a given kind and duration, whose time and target are still to be chosen. It may also be an additional
 /// request.

@@ -3,14 +3,15 @@
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
+use faultline_protocols::card::Machine;
+use faultline_protocols::weakness::Weakness;
+
 use super::baseline::harmed_without_faults;
 use super::harm::{has_own_harm, is_harmed};
 use super::{Baseline, MOST_PLAYED, Reduction, Spot, SpotFault, SpotFix, fixes};
 use crate::catalog::Setup;
-use crate::engine::script::FixableScript;
-use crate::engine::{RunFault, Timeline};
-use crate::protocols::card::Machine;
-use crate::protocols::weakness::Weakness;
+use crate::script::FixableScript;
+use crate::{RunFault, Timeline};
 
 /// All inputs that are needed to compute a weak-spot map.
 #[derive(Clone)]

@@ -2,16 +2,16 @@
 
 use std::ops::RangeInclusive;
 
+use faultline_kernel::{Action, NodeId, Span};
+use faultline_protocols::Role;
+use faultline_protocols::card::Machine;
 use serde::{Deserialize, Serialize};
 
 use super::{Baseline, MOST_PLAYED, PlayOut, Reduction, SpotFault};
-use crate::engine::interference::{self, Interference};
-use crate::engine::partition::Partition;
-use crate::engine::slow::Slow;
-use crate::engine::{Instruction, Timeline};
-use crate::kernel::{Action, NodeId, Span};
-use crate::protocols::Role;
-use crate::protocols::card::Machine;
+use crate::replay::interference::{self, Interference};
+use crate::run::partition::Partition;
+use crate::run::slow::Slow;
+use crate::{Instruction, Timeline};
 
 /// The gap between two steps above which a fault is also tried just before the later step.
 pub const LONG_GAP: Span = Span::ms(100);

@@ -3,19 +3,19 @@
 //! The same faults run again with other values. A grid of values shows where the outcome changes, and bisection
 //! finds the border.
 
+use faultline_kernel::{Action, Span};
+use faultline_protocols::agree::DEPOSIT_AT;
+use faultline_protocols::ledger::{Books, Claim, Claimed, Law, PaymentId, Settlement, Verdict};
+use faultline_protocols::settings::{Quantity, Range, Value};
 use litemap::LiteMap;
 
+use crate::RunFault;
 use crate::catalog::Arena;
-use crate::engine::RunFault;
-use crate::engine::instruction::Instruction;
-use crate::engine::interference::{self, Interference};
-use crate::engine::replay::played_out;
-use crate::engine::script::{Vocabulary, judge};
-use crate::engine::timeline::Timeline;
-use crate::kernel::{Action, Span};
-use crate::ledger::{Books, Claim, Claimed, Law, PaymentId, Settlement, Verdict};
-use crate::protocols::agree::DEPOSIT_AT;
-use crate::protocols::settings::{Quantity, Range, Value};
+use crate::replay::interference::{self, Interference};
+use crate::replay::played_out;
+use crate::run::instruction::Instruction;
+use crate::run::timeline::Timeline;
+use crate::script::{Vocabulary, judge};
 
 /// The longest fault that a widened sweep tries, unless twice the fault's own duration is longer.
 const LONGEST_FAULT: Span = Span::s(120);

@@ -1,9 +1,9 @@
 //! Tests the sweeps of a lock that expires.
 
 use super::*;
-use crate::engine::Script;
+use crate::Script;
 
-const EXPIRED: &str = include_str!("../../../expired-lock.script");
+const EXPIRED: &str = include_str!("../../expired-lock.script");
 
 fn run() -> Timeline {
     Script::parse(EXPIRED).unwrap().play().timeline

@@ -1,15 +1,14 @@
 //! Finds the earlier steps that each step depends on, from the step records alone. The relation is happened-before
 //! (Lamport 1978, "Time, Clocks, and the Ordering of Events in a Distributed System"), extended by timers and faults.
 
+use faultline_kernel::{Action, Fate, NodeId, TimerChange, sorted};
+use faultline_protocols::simulation::StepRecord;
+use faultline_protocols::wording::Phrase;
 use litemap::LiteMap;
 
-use crate::engine::branch::By;
-use crate::engine::instruction::{Instruction, Trigger};
-use crate::engine::timeline::Timeline;
-use crate::kernel::{Action, Fate, NodeId, TimerChange};
-use crate::protocols::simulation::StepRecord;
-use crate::protocols::wording::Phrase;
-use crate::sorted;
+use crate::run::branch::By;
+use crate::run::instruction::{Instruction, Trigger};
+use crate::run::timeline::Timeline;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Tie {

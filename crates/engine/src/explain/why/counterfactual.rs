@@ -3,13 +3,14 @@
 
 use std::ops::Range;
 
+use faultline_kernel::{Action, NodeId, Span};
+use faultline_protocols::ledger::Law;
+
 use super::causes::rule_of;
-use crate::engine::branch::By;
-use crate::engine::explain::reduce::reduce;
-use crate::engine::rerun::{Breach, Recipe, StepBudget, breach, patience, retried};
-use crate::engine::timeline::Timeline;
-use crate::kernel::{Action, NodeId, Span};
-use crate::ledger::Law;
+use crate::explain::reduce::reduce;
+use crate::replay::rerun::{Breach, Recipe, StepBudget, breach, patience, retried};
+use crate::run::branch::By;
+use crate::run::timeline::Timeline;
 
 /// The step budget for all replays together. It takes about a second to use up.
 pub(super) const EFFORT: StepBudget = StepBudget::steps(200_000);

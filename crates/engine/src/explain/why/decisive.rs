@@ -1,11 +1,11 @@
 //! Finds the steps that changed the facts that a law checks.
 
+use faultline_kernel::sorted;
+use faultline_protocols::ledger::{Fact, Law};
+use faultline_protocols::simulation::Simulation;
 use litemap::LiteMap;
 
-use crate::engine::timeline::Timeline;
-use crate::ledger::{Fact, Law};
-use crate::protocols::simulation::Simulation;
-use crate::sorted;
+use crate::run::timeline::Timeline;
 
 /// Returns the steps that together broke `law` at `step`: every change of a violating fact since it last had its
 /// initial value, and `step` itself. Examples are two charges of one order, or two acquisitions of a lock that are both

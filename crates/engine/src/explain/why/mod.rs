@@ -12,10 +12,11 @@ mod removal;
 mod select_steps;
 mod standstill;
 
-use crate::engine::rerun::breach;
-use crate::engine::timeline::Timeline;
-use crate::kernel::Action;
-use crate::ledger::Law;
+use faultline_kernel::Action;
+use faultline_protocols::ledger::Law;
+
+use crate::replay::rerun::breach;
+use crate::run::timeline::Timeline;
 use causes::Causes;
 use counterfactual::{Counterfactuals, EFFORT};
 use removal::Removals;

@@ -3,12 +3,13 @@
 //! The replays of `counterfactual` find one set of faults that is enough to break the law. But another fault, even a
 //! later one, may have the same effect as a member of that set. The breach then does not depend on that member.
 
+use faultline_protocols::ledger::Law;
+
 use super::causes::rule_of;
-use crate::engine::interference::{self, Interference, Source};
-use crate::engine::replay::played_out;
-use crate::engine::rerun::StepBudget;
-use crate::engine::timeline::Timeline;
-use crate::ledger::Law;
+use crate::replay::interference::{self, Interference, Source};
+use crate::replay::played_out;
+use crate::replay::rerun::StepBudget;
+use crate::run::timeline::Timeline;
 
 pub(super) struct Removals<'t> {
     run: &'t Timeline,

@@ -1,17 +1,16 @@
 //! Chooses the steps that explain a breach, and links them.
 
+use faultline_kernel::{Action, Fate, NodeId, sorted};
+use faultline_protocols::ARENAS;
+use faultline_protocols::ledger::Law;
 use litemap::LiteMap;
 
 use super::causes::{Causes, Tie};
 use super::counterfactual::Counterfactuals;
 use super::standstill::had_an_effect;
 use super::{Link, Part};
-use crate::engine::instruction::Instruction;
-use crate::engine::timeline::Timeline;
-use crate::kernel::{Action, Fate, NodeId};
-use crate::ledger::Law;
-use crate::protocols::ARENAS;
-use crate::sorted;
+use crate::run::instruction::Instruction;
+use crate::run::timeline::Timeline;
 
 /// The length of an explanation, in steps, at which no more optional steps are added.
 const FEW: usize = 8;

@@ -5,12 +5,12 @@
 //! incoming message, so it waits for ever. Its last step shows what it waits for. In a deadlock, each worker waits for
 //! something that another holds.
 
-use crate::engine::timeline::Timeline;
-use crate::kernel::NodeId;
-use crate::ledger::Law;
-use crate::protocols::Role;
-use crate::protocols::simulation::{Health, Simulation, StepRecord};
-use crate::sorted;
+use faultline_kernel::{NodeId, sorted};
+use faultline_protocols::Role;
+use faultline_protocols::ledger::Law;
+use faultline_protocols::simulation::{Health, Simulation, StepRecord};
+
+use crate::run::timeline::Timeline;
 
 /// Returns each blocked worker's last step that had an effect, in order. The list is empty unless `law` is a liveness
 /// law.

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::hash::{BuildHasherDefault, Hash, Hasher};
 
-use crate::kernel::Fingerprint;
+use faultline_kernel::Fingerprint;
 
 /// A fast hasher for keys that the search generates itself. Maps that use it are never iterated.
 #[derive(Default)]

@@ -2,18 +2,19 @@
 //!
 //! A step is keyed by the node's state, its input, and the remaining times of the timers that it reads.
 
+use faultline_kernel::{
+    Action, Countdown, Dated, Delivery, Life, NodeId, NodeOf, Protocol, Rate, Rng, Shared, Span,
+    Step, TimerChange,
+};
+use faultline_protocols::actor::{Message, System, World};
+use faultline_protocols::event::{Happening, Verb};
+
 use super::interner::{FastMap, Interned, Interner, bytes_of};
 use super::verdicts::Verdicts;
 use super::{
     ABOUT_TO_CRASH, DATED, DOWN, PAUSED, Packed, PackedMessage, PackedNode, SKEWED, Timer,
 };
-use crate::engine::explore::TimedTask;
-use crate::kernel::{
-    Action, Countdown, Dated, Delivery, Life, NodeId, NodeOf, Protocol, Rate, Rng, Shared, Span,
-    Step, TimerChange,
-};
-use crate::protocols::actor::{Message, System, World};
-use crate::protocols::event::{Happening, Verb};
+use crate::explore::TimedTask;
 
 /// The approximate cost of a step that the kernel computes, as a multiple of the cost of a cached step.
 const LEARNING: u64 = 30;

@@ -15,14 +15,15 @@ mod step;
 mod tests;
 mod verdicts;
 
-pub(super) use memo::Memo;
+use faultline_kernel::{
+    Action, Countdown, Disk, Flight, InFlight, Life, Node, NodeId, NodeOf, Rate, Span, Step,
+};
+use faultline_protocols::actor::{System, World};
 
 use super::bounds::Budget;
 use super::state::{HELD, SearchState, is_held};
-use crate::kernel::{
-    Action, Countdown, Disk, Flight, InFlight, Life, Node, NodeId, NodeOf, Rate, Span, Step,
-};
-use crate::protocols::actor::{System, World};
+
+pub(super) use memo::Memo;
 
 // The flags of a node.
 pub(super) const PAUSED: u8 = 1;

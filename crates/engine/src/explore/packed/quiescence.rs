@@ -1,12 +1,13 @@
 //! Detects that a packed world makes no more progress, by the same rules as the kernel.
 
+use faultline_kernel::world::LONGEST_ROUND;
+use faultline_kernel::{NodeId, Span};
+
 use super::verdicts::Judged;
 use super::{DOWN, Memo, PAUSED, Packed};
-use crate::kernel::world::LONGEST_ROUND;
-use crate::kernel::{NodeId, Span};
 
 impl Packed {
-    /// Tells whether the run has ended, as [`World::is_over`](crate::kernel::World::is_over) does.
+    /// Tells whether the run has ended, as [`World::is_over`](faultline_kernel::World::is_over) does.
     pub(super) fn is_over(&self, memo: &mut Memo) -> bool {
         if self.deliverable().next().is_some() {
             return false;
@@ -23,7 +24,7 @@ impl Packed {
             && self.goes_round(memo, |world, memo| world.judge(memo) == Judged::Holds)
     }
 
-    /// Detects a cycle as [`World::goes_round`](crate::kernel::World::goes_round) does, but returns `false` if `passes`
+    /// Detects a cycle as [`World::goes_round`](faultline_kernel::World::goes_round) does, but returns `false` if `passes`
     /// rejects a world on the way.
     fn goes_round(&self, memo: &mut Memo, passes: impl Fn(&Packed, &mut Memo) -> bool) -> bool {
         let Some(mut next) = self.ordinary_step() else { return false };

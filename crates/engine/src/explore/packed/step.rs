@@ -1,9 +1,10 @@
 //! Applies steps to a packed world. Time and message queues are computed here, and the nodes' steps come from the
 //! cache.
 
+use faultline_kernel::{Action, InFlight, Rng, Span, Step};
+
 use super::{ABOUT_TO_CRASH, DATED, DOWN, Memo, PAUSED, Packed, PackedMessage, SKEWED, Timer};
-use crate::engine::explore::state::{Turn, is_held};
-use crate::kernel::{Action, InFlight, Rng, Span, Step};
+use crate::explore::state::{Turn, is_held};
 
 impl Packed {
     /// Applies a turn, which must be possible in this world. Returns the index of its cached effect on a node, if any.

@@ -1,15 +1,15 @@
 //! Compares packed worlds with the kernel's worlds on random walks.
 
+use faultline_protocols::program::recipes;
 use faultline_tiers::{by_tier, sweep};
 use rand::RngExt;
 use rand_pcg::Pcg32;
 
 use super::{Memo, Packed};
+use crate::Script;
 use crate::catalog::{self, Setup};
-use crate::engine::Script;
-use crate::engine::explore::{Bounds, Fault, Question, TimedTask, at_the_start, timed};
-use crate::engine::program::script_of;
-use crate::protocols::program::recipes;
+use crate::explore::{Bounds, Fault, Question, TimedTask, at_the_start, timed};
+use crate::own_code::program::script_of;
 
 /// Takes seeded walks, and returns how many steps were compared.
 fn compare(setup: &Setup, walks: u64) -> u64 {

@@ -1,9 +1,10 @@
 //! Checks the laws on a packed world. The score is built node by node as usual, but each node's report is cached.
 
+use faultline_kernel::NodeId;
+use faultline_protocols::ledger::{Cents, Law, Score, Verdict};
+
 use super::interner::{FastMap, Interner, bytes_of, mix};
 use super::{Memo, Packed};
-use crate::kernel::NodeId;
-use crate::ledger::{Cents, Law, Score, Verdict};
 
 /// The number of slots for recent verdicts, small enough to fit in the processor's cache.
 const LATELY: usize = 1 << 12;

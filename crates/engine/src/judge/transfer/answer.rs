@@ -1,18 +1,19 @@
 //! The result of a transfer's checks.
 
+use faultline_checker::Why;
+use faultline_protocols::commit::series::{SeriesCause, SeriesFailure};
+use faultline_protocols::commit::{SECOND, TRANSFER};
+use faultline_protocols::ledger::{Books, Law, PaymentId, Settlement, Verdict};
+use faultline_protocols::program::transfer::{NEXT, REFUSES};
+use faultline_protocols::program::{Coverage, Program};
+
 use super::TransferCost;
 use crate::catalog::Setup;
-use crate::checker::Why;
-use crate::engine::blame::{self, Blame};
-use crate::engine::fix::Grade;
-use crate::engine::program::{Raised, exception, gap};
-use crate::engine::script::{Expectation, Lined};
-use crate::engine::{Script, Timeline};
-use crate::ledger::{Books, Law, PaymentId, Settlement, Verdict};
-use crate::protocols::commit::series::{SeriesCause, SeriesFailure};
-use crate::protocols::commit::{SECOND, TRANSFER};
-use crate::protocols::program::transfer::{NEXT, REFUSES};
-use crate::protocols::program::{Coverage, Program};
+use crate::fix::Grade;
+use crate::own_code::blame::{self, Blame};
+use crate::own_code::program::{Raised, exception, gap};
+use crate::script::{Expectation, Lined};
+use crate::{Script, Timeline};
 
 /// A conclusion about a program, with the run that shows it.
 pub struct TransferAnswer {

@@ -1,11 +1,12 @@
 //! What a right transfer costs.
 
+use faultline_kernel::{Action, Span};
+use faultline_protocols::Role;
+use faultline_protocols::commit::event::LOGS;
+
 use super::plan::submitted;
-use crate::engine::costs::{forced_writes, locked, messages};
-use crate::engine::{Instruction, Timeline};
-use crate::kernel::{Action, Span};
-use crate::protocols::Role;
-use crate::protocols::commit::event::LOGS;
+use crate::measure::costs::{forced_writes, locked, messages};
+use crate::{Instruction, Timeline};
 
 /// The length of the outage in [`TransferCost::locked_in_outage`].
 pub(super) const OUTAGE: Span = Span::s(30);

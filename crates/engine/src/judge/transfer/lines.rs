@@ -3,15 +3,16 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use faultline_protocols::commit::SERVICE;
+use faultline_protocols::commit::event::{GETS_REFUSAL, RETURNS, TIMES_OUT};
+use faultline_protocols::commit::series::SeriesCause;
+use faultline_protocols::lock::event::RAISES;
+use faultline_protocols::program::Program;
+use faultline_protocols::simulation::Health;
+
 use super::{Conclusion, TransferAnswer};
-use crate::engine::{Script, Timeline};
-use crate::protocols::commit::SERVICE;
-use crate::protocols::commit::event::{GETS_REFUSAL, RETURNS, TIMES_OUT};
-use crate::protocols::commit::series::SeriesCause;
-use crate::protocols::lock::event::RAISES;
-use crate::protocols::program::Program;
-use crate::protocols::simulation::Health;
 use crate::words::{Lang, Text};
+use crate::{Script, Timeline};
 
 /// A line of the program, with what happened there.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -16,21 +16,22 @@ mod words;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+use faultline_checker::{Statistics, Why};
+use faultline_protocols::commit::series;
+use faultline_protocols::program::Program;
+
+use crate::catalog::Setup;
+use crate::explore::{Exploration, Outcome};
+use crate::own_code::program::{Raised, cannot_begin_in};
+use answer::is_accident;
+use outage::Outage;
+use plan::{CheckPart, CheckSearch, without_faults};
+
 pub use answer::{Conclusion, TransferAnswer};
 pub use cost::TransferCost;
 pub use lines::LineNote;
 pub use plan::Check;
 pub use words::bounds;
-
-use crate::catalog::Setup;
-use crate::checker::{self, Statistics, Why};
-use crate::engine::explore::{Exploration, Outcome};
-use crate::engine::program::{Raised, cannot_begin_in};
-use crate::protocols::commit::series;
-use crate::protocols::program::Program;
-use answer::is_accident;
-use outage::Outage;
-use plan::{CheckPart, CheckSearch, without_faults};
 
 /// The checks of one program, which run in short time slices.
 pub struct TransferChecks {
@@ -38,7 +39,7 @@ pub struct TransferChecks {
     program: Arc<Program>,
     has_refusals: bool,
     /// The limits of each search.
-    pub limits: checker::Bounds,
+    pub limits: faultline_checker::Bounds,
     /// The parts that have not passed.
     parts: VecDeque<CheckPart>,
     /// The state of the first part, if that is a search and has begun.

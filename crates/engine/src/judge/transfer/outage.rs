@@ -11,18 +11,19 @@
 //! The service also crashes after each call and write, though only for a second. The search tries that as well, but cannot
 //! know whether the next transfer had a reason to decline.
 
+use faultline_kernel::{Action, NodeId, Rng, Span, Step};
+use faultline_protocols::actor::{World, score};
+use faultline_protocols::commit::event::{ASKS, CALLS, LOGS, RETURNS, TIMES_OUT};
+use faultline_protocols::commit::{SERVICE, program_situation};
+use faultline_protocols::event::{Event, Happening};
+use faultline_protocols::gateway::MOST_ASKS;
+use faultline_protocols::lock::event::{MEETS_GAP, RAISES};
+
 use super::answer::declined_for_no_reason;
 use super::plan::{TransferWorld, submitted, without_faults};
 use crate::catalog::Setup;
-use crate::engine::instruction::{Anchor, Move, Rule, Trigger, Until};
-use crate::engine::{Instruction, Script};
-use crate::kernel::{Action, NodeId, Rng, Span, Step};
-use crate::protocols::actor::{World, score};
-use crate::protocols::commit::event::{ASKS, CALLS, LOGS, RETURNS, TIMES_OUT};
-use crate::protocols::commit::{SERVICE, program_situation};
-use crate::protocols::event::{Event, Happening};
-use crate::protocols::gateway::MOST_ASKS;
-use crate::protocols::lock::event::{MEETS_GAP, RAISES};
+use crate::run::instruction::{Anchor, Move, Rule, Trigger, Until};
+use crate::{Instruction, Script};
 
 /// The number of time-outs after which a program that still tries is taken to try for ever.
 pub(super) const MOST_TIME_OUTS: u32 = 200;

@@ -3,23 +3,26 @@
 //! No program answers while a bank stays down, so every fault of a search ends within a window that leaves the gateway time
 //! to ask again. `outage` covers what happens later.
 
+use faultline_kernel::{Seed, Span};
+use faultline_protocols::program::transfer::{MOST_ASKS, NEXT, REFUSES};
+use faultline_protocols::{Role, gateway};
+
 use super::outage::Outage;
 use crate::catalog::Setup;
-use crate::checker;
-use crate::engine::explore::{
+use crate::explore::{
     Bounds, Exploration, Fault, Faults, Found, Question, SearchOptions, Way, at_the_start,
     explore_with,
 };
-use crate::engine::{MoveError, Script, Timeline};
-use crate::kernel::{Seed, Span};
-use crate::protocols::program::transfer::{MOST_ASKS, NEXT, REFUSES};
-use crate::protocols::{Role, gateway};
 use crate::words::Text;
 use crate::words::repair::CHECKS;
+use crate::{MoveError, Script, Timeline};
 
 /// The default limits of a search.
-pub(super) const LIMITS: checker::Bounds =
-    checker::Bounds { states: 3_000_000, bytes: 256 << 20, ..checker::Bounds::NONE };
+pub(super) const LIMITS: faultline_checker::Bounds = faultline_checker::Bounds {
+    states: 3_000_000,
+    bytes: 256 << 20,
+    ..faultline_checker::Bounds::NONE
+};
 
 /// The time in which a single fault begins and ends.
 pub(super) const ONE_FAULT_WINDOW: Span = Span::s(60);
@@ -162,7 +165,7 @@ pub(super) fn without_faults(setup: &Setup) -> Timeline {
 }
 
 impl CheckSearch {
-    pub(super) fn begin(self, setup: &Setup, limits: checker::Bounds) -> Exploration {
+    pub(super) fn begin(self, setup: &Setup, limits: faultline_checker::Bounds) -> Exploration {
         let from = self.start(setup);
         let laws = from.world().laws();
         let question = Question { limits, ..Question::new(self.bounds(&from), laws) };

@@ -1,10 +1,10 @@
 //! The failure of a long series of transfers, in words.
 
-use crate::ledger::Cents;
-use crate::protocols::commit::AMOUNT;
-use crate::protocols::commit::series::{SeriesCause, SeriesFailure};
-use crate::text::Short;
-use crate::words::text::fill;
+use faultline_kernel::text::{Short, fill};
+use faultline_protocols::commit::AMOUNT;
+use faultline_protocols::commit::series::{SeriesCause, SeriesFailure};
+use faultline_protocols::ledger::Cents;
+
 use crate::words::{Lang, Text, say};
 
 const SHARED: Text =

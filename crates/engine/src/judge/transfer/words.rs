@@ -1,22 +1,23 @@
 //! The answer about a transfer, in words.
 
+use faultline_checker::Why;
+use faultline_kernel::Action;
+use faultline_protocols::commit::event::TIMES_OUT;
+use faultline_protocols::commit::{SECOND, SERVICE, TRANSFER, series};
+use faultline_protocols::ledger::{Booked, Law, Payment, Settlement};
+use faultline_protocols::program::transfer::{MOST_ASKS, NEXT};
+
 use super::cost::OUTAGE;
 use super::outage::{LONGEST_DAYS, MOST_TIME_OUTS};
 use super::plan::{ONE_FAULT_WINDOW, TWO_FAULTS_WINDOW};
 use super::{Conclusion, TransferAnswer, TransferCost, series_words};
-use crate::checker::Why;
-use crate::engine::blame::damaged;
-use crate::engine::instruction::Rule;
-use crate::engine::{Instruction, Timeline};
 use crate::judge::answer::never_ran;
 use crate::judge::cannot_tell;
-use crate::kernel::Action;
-use crate::ledger::{Booked, Law, Payment, Settlement};
-use crate::protocols::commit::event::TIMES_OUT;
-use crate::protocols::commit::{SECOND, SERVICE, TRANSFER, series};
-use crate::protocols::program::transfer::{MOST_ASKS, NEXT};
+use crate::own_code::blame::damaged;
+use crate::run::instruction::Rule;
 use crate::words::narrate::{phrase, span, times};
 use crate::words::{Lang, Text, say};
+use crate::{Instruction, Timeline};
 
 /// The space between two sentences.
 const SPACE: Text = Text::new(" ", "");

@@ -7,13 +7,14 @@ mod fit;
 mod measured;
 mod tally;
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Rng, Seed, Span};
+
+use crate::script::{Performance, Script};
+
 pub use fit::Logistic;
 pub use measured::{HEAD, Measured};
 pub use tally::Tally;
-
-use crate::engine::script::{Performance, Script};
-use crate::kernel::{Rng, Seed, Span};
-use crate::text::Text;
 
 /// The random stream for a script's placeholders. No step has this number, so the stream is independent of the run's.
 const BEFORE_THE_RUN: u64 = u64::MAX;

@@ -1,9 +1,9 @@
 //! Adds up the outcomes of the customers in one row of a rush hour.
 
+use faultline_kernel::{Span, sorted};
+use faultline_protocols::ledger::Cents;
+
 use super::{Dot, DotKind};
-use crate::kernel::Span;
-use crate::ledger::Cents;
-use crate::sorted;
 
 /// The totals for all customers with the same kind of outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,11 +1,12 @@
 //! The outcome of one customer's run, which the page shows as a dot.
 
+use faultline_kernel::Span;
+use faultline_protocols::ledger::{Booked, Books, Law, Payment, PaymentId, Settlement};
 use serde::{Deserialize, Serialize};
 
 use super::row::Request;
-use crate::engine::{Timeline, is_precursor};
-use crate::kernel::Span;
-use crate::ledger::{Booked, Books, Law, Payment, PaymentId, Settlement};
+use crate::Timeline;
+use crate::run::is_precursor;
 
 /// The longest wait for which an answer counts as immediate.
 pub const AT_ONCE: Span = Span::s(10);

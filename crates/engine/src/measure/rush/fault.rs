@@ -2,9 +2,9 @@
 
 use std::fmt;
 
+use faultline_kernel::{Action, NodeId, Span, sorted};
+
 use super::{Draw, RushDial, RushHour, RushRow, draw};
-use crate::kernel::{Action, NodeId, Span};
-use crate::sorted;
 
 /// The longest random pause, in seconds: twice the usual lease.
 const LONGEST_PAUSE: u64 = 60;

@@ -13,19 +13,20 @@ mod fault;
 mod options;
 mod row;
 
+use faultline_kernel::{NodeId, Seed, Span};
+use faultline_protocols::Role;
+use faultline_protocols::playground::Playground;
+use faultline_protocols::settings::Value;
+
+use crate::catalog::{self, Entry, Setup};
+use crate::script::{Change, changed};
+
 pub use counts::{Counter, Counts};
 pub use dot::{AT_ONCE, Dot, DotKind};
 pub use fault::{Fault, FaultEffect};
 pub use options::{OptionError, RushDial};
 pub(crate) use row::LONGEST_GAP;
 pub use row::RushRow;
-
-use crate::catalog::{self, Entry, Setup};
-use crate::engine::script::{Change, changed};
-use crate::kernel::{NodeId, Seed, Span};
-use crate::protocols::Role;
-use crate::protocols::playground::Playground;
-use crate::protocols::settings::Value;
 
 /// The maximum number of customers in a rush hour.
 pub const MOST_CUSTOMERS: usize = 10_000;

@@ -2,11 +2,12 @@
 
 use std::ops::RangeInclusive;
 
+use faultline_kernel::Span;
+use faultline_protocols::settings::SettingError;
+
 use super::{Fault, FaultEffect, MOST_FAULTS, RushHour};
 use crate::catalog::{self, Setup};
-use crate::engine::script::{Change, changed};
-use crate::kernel::Span;
-use crate::protocols::settings::SettingError;
+use crate::script::{Change, changed};
 
 /// The reason why options are rejected. It quotes the invalid text as the user typed it.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,12 +1,13 @@
 //! Plays the customers of one row.
 
+use faultline_kernel::{Action, NodeId, Rng, Seed, Span, Step};
+use faultline_protocols::ledger::Law;
+
 use super::dot::Answers;
 use super::{Dot, Draw, Fault, FaultEffect, RushDial, RushHour, draw};
 use crate::catalog::Setup;
-use crate::engine::script::{Change, changed};
-use crate::engine::{Instruction, Rule, Timeline, Trigger};
-use crate::kernel::{Action, NodeId, Rng, Seed, Span, Step};
-use crate::ledger::Law;
+use crate::script::{Change, changed};
+use crate::{Instruction, Rule, Timeline, Trigger};
 
 /// The step limit of a customer's run. A run that reaches it is judged in its state at that step.
 const MOST_STEPS: usize = 5_000;

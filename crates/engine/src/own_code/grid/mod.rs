@@ -5,14 +5,15 @@ mod limits;
 mod refusals;
 mod search;
 
+use faultline_kernel::{Action, Span};
+use faultline_protocols::ledger::Law;
+use faultline_protocols::settings::Switch;
+use faultline_protocols::wallet::coverage::{Coverage, Warning};
+use faultline_protocols::wallet::{self, ISOLATION, ROW_COUNT, Refusal, ids};
+
 use crate::catalog::Setup;
-use crate::engine::instruction::{Instruction, Rule, Trigger, Until};
-use crate::engine::timeline::Timeline;
-use crate::kernel::{Action, Span};
-use crate::ledger::Law;
-use crate::protocols::settings::Switch;
-use crate::protocols::wallet::coverage::{Coverage, Warning};
-use crate::protocols::wallet::{self, ISOLATION, ROW_COUNT, Refusal, ids};
+use crate::run::instruction::{Instruction, Rule, Trigger, Until};
+use crate::run::timeline::Timeline;
 
 pub use limits::{Limit, Limits};
 pub use refusals::{is_foreign, refusals};

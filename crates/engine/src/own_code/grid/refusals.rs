@@ -1,8 +1,9 @@
 //! The reasons why SQL is refused, by all engines or by the chosen one.
 
+use faultline_kernel::text::Lang;
+use faultline_protocols::wallet::{self, ENGINE, Refusal};
+
 use crate::catalog::Setup;
-use crate::protocols::wallet::{self, ENGINE, Refusal};
-use crate::text::Lang;
 
 pub(super) fn refusal(setup: &Setup) -> Option<Refusal> {
     wallet::refusal(setup.open().world()).cloned()

@@ -5,19 +5,20 @@
 
 use std::collections::HashSet;
 
+use faultline_kernel::{Action, Fingerprint, Rng, Step};
+use faultline_protocols::actor::{World, score};
+use faultline_protocols::event::Happening;
+use faultline_protocols::ledger::{Law, Settlement};
+use faultline_protocols::wallet::coverage::{Coverage, uncommitted};
+use faultline_protocols::wallet::ids::{self, UnobservedIds};
+use faultline_protocols::wallet::{self, event};
+use faultline_protocols::wording::{Timed, is_choice};
+
 use super::frontier::{Frontier, RunId, TimerMove};
 use super::{Gap, Limit, Limits, Verdict, all_at_once, with_serial_check};
 use crate::catalog::Setup;
-use crate::engine::timeline::Timeline;
-use crate::engine::turns::choose;
-use crate::kernel::{Action, Fingerprint, Rng, Step};
-use crate::ledger::{Law, Settlement};
-use crate::protocols::actor::{World, score};
-use crate::protocols::event::Happening;
-use crate::protocols::wallet::coverage::{Coverage, uncommitted};
-use crate::protocols::wallet::ids::{self, UnobservedIds};
-use crate::protocols::wallet::{self, event};
-use crate::protocols::wording::{Timed, is_choice};
+use crate::run::timeline::Timeline;
+use crate::run::turns::choose;
 
 /// The peak memory for one state's fingerprint, link and queue entry, which is reached while their tables grow.
 const STATE_BYTES: u64 = 96;

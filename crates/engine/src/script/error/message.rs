@@ -1,8 +1,9 @@
 //! What is wrong with a script, and what to write instead.
 
+use faultline_kernel::text::{Lang, Short, Text, fill};
+
 use super::{ErrorKind, Name, Section, Want};
-use crate::engine::script::{MOST_BYTES, MOST_LINES};
-use crate::text::{Lang, Short, Text, fill};
+use crate::script::{MOST_BYTES, MOST_LINES};
 
 impl ErrorKind {
     /// Describes the error and how to fix it. The English text starts in lower case and has no full stop, as it may

@@ -5,9 +5,9 @@ mod message;
 use std::fmt;
 use std::ops::Range;
 
-use crate::kernel::time::SpanError;
-use crate::protocols::settings::SettingError;
-use crate::text::Lang;
+use faultline_kernel::text::Lang;
+use faultline_kernel::time::SpanError;
+use faultline_protocols::settings::SettingError;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScriptError {

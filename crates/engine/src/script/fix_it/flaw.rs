@@ -3,8 +3,9 @@
 //! Adding a variant to the public [`ErrorKind`] would be a breaking change. So each error is encoded as an
 //! [`ErrorKind::Follows`] that names the missing line.
 
-use crate::engine::script::ErrorKind;
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::script::ErrorKind;
 
 pub(super) const NO_GOAL: ErrorKind = ErrorKind::Follows { line: "goal LAW" };
 pub(super) const NO_FAULTS: ErrorKind = ErrorKind::Follows { line: "attack NUMBER" };
@@ -13,7 +14,7 @@ pub(super) const NO_CHANGE: ErrorKind = ErrorKind::Follows { line: "with CHANGE"
 pub(super) const NO_ANSWER: ErrorKind = ErrorKind::Follows { line: "answer WORD" };
 pub(super) const OTHER_ARENA: ErrorKind = ErrorKind::Follows { line: "with run ARENA" };
 pub(super) const NUMBER_OF_FIXES: ErrorKind = ErrorKind::Follows { line: "fix TITLE" };
-pub(in crate::engine::script) const BESIDE_SEQUELS: ErrorKind = ErrorKind::Follows { line: "run" };
+pub(in crate::script) const BESIDE_SEQUELS: ErrorKind = ErrorKind::Follows { line: "run" };
 
 impl ErrorKind {
     /// Returns the message for an error that is specific to Fix it, or `None` for any other error.

@@ -8,17 +8,18 @@ mod read;
 #[cfg(test)]
 mod tests;
 
-pub(super) use flaw::BESIDE_SEQUELS;
-pub(super) use read::Lines;
+use faultline_kernel::Span;
+use faultline_kernel::text::Said;
+use faultline_protocols::ledger::Law;
 
 use super::cure::changed;
 use super::{Change, Cure, Script, ScriptErrors};
 use crate::catalog::Setup;
-use crate::engine::explore::Fault;
-use crate::engine::instruction::{Move, Until};
-use crate::kernel::Span;
-use crate::ledger::Law;
-use crate::text::Said;
+use crate::explore::Fault;
+use crate::run::instruction::{Move, Until};
+
+pub(super) use flaw::BESIDE_SEQUELS;
+pub(super) use read::Lines;
 
 /// A script with its Fix it exercise, if it has one.
 #[derive(Clone, Debug, PartialEq, Eq)]

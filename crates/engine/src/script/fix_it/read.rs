@@ -1,17 +1,18 @@
 //! Reads the lines of Fix it. The fixes come first, as the attack may name their settings and nodes.
 
+use faultline_protocols::ledger::Law;
+
 use super::{AllowedFaults, Attack, Expected, Fix, FixIt, Goal, Remains, fault_names, flaw};
 use crate::catalog::Setup;
-use crate::engine::explore::Fault;
-use crate::engine::script::cure::change;
-use crate::engine::script::names::Taken;
-use crate::engine::script::parse::Reader;
-use crate::engine::script::phrase::{ParseResult, Phrase};
-use crate::engine::script::vocabulary::{find_law, unknown};
-use crate::engine::script::words::Words;
-use crate::engine::script::{Change, ErrorKind, Name, Vocabulary, Want};
-use crate::engine::timeline::MOST_STEPS;
-use crate::ledger::Law;
+use crate::explore::Fault;
+use crate::run::timeline::MOST_STEPS;
+use crate::script::cure::change;
+use crate::script::names::Taken;
+use crate::script::parse::Reader;
+use crate::script::phrase::{ParseResult, Phrase};
+use crate::script::vocabulary::{find_law, unknown};
+use crate::script::words::Words;
+use crate::script::{Change, ErrorKind, Name, Vocabulary, Want};
 
 const MOST_FIXES: usize = 4;
 
@@ -20,7 +21,7 @@ const MOST_FAULTS: u64 = 9;
 
 /// The lines of Fix it, set aside while the rest of a script is read.
 #[derive(Default)]
-pub(in crate::engine::script) struct Lines<'t> {
+pub(in crate::script) struct Lines<'t> {
     /// Each `fix`, and the lines that belong to it.
     fixes: Vec<Words<'t>>,
     /// The `goal`, `attack` and `remains` lines.
@@ -32,7 +33,7 @@ pub(in crate::engine::script) struct Lines<'t> {
 impl<'t> Lines<'t> {
     /// Stores `line` and returns `true` if it belongs to Fix it. A protocol's command that begins with the same word is
     /// still a move.
-    pub(in crate::engine::script) fn take(&mut self, line: &Words<'t>, known: &Vocabulary) -> bool {
+    pub(in crate::script) fn take(&mut self, line: &Words<'t>, known: &Vocabulary) -> bool {
         let first = line.peek_text();
         let is_of_fix =
             matches!(first, "fix" | "with" | "answer") || (first == "because" && self.is_in_fix);
@@ -46,11 +47,7 @@ impl<'t> Lines<'t> {
     }
 
     /// Parses the stored lines, if there are any. Reports errors to `reader`.
-    pub(in crate::engine::script) fn read(
-        &self,
-        setup: &Setup,
-        reader: &mut Reader,
-    ) -> Option<FixIt> {
+    pub(in crate::script) fn read(&self, setup: &Setup, reader: &mut Reader) -> Option<FixIt> {
         let first = self.terms.first().or(self.fixes.first())?;
         let mistakes = reader.errors.len();
         let mut known = Vocabulary { laws: setup.entry.arena.laws, ..Vocabulary::of(setup) };

@@ -1,5 +1,6 @@
+use faultline_kernel::text::Lang;
+
 use super::*;
-use crate::text::Lang;
 
 const RUN: &str = "run lock/redis\nset fencing off\nat 0s submit order 42\nplay until quiet\n";
 

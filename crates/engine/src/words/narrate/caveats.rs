@@ -1,9 +1,10 @@
 //! Says what a run's result leaves open: a fault that did not happen, or a machine that has not woken yet.
 
+use faultline_kernel::text::fill;
+
 use super::{interference, list};
-use crate::engine::{RunFault, Timeline};
-use crate::words::text::fill;
 use crate::words::{Lang, Text};
+use crate::{RunFault, Timeline};
 
 const MISSING: Text = Text::new("fault did not happen here: {}", "故障在这里没有发生：{}");
 const ONE_PAUSED: Text = Text::new("{} is still paused", "{} 仍处于暂停状态");

@@ -1,21 +1,21 @@
 //! Tests that everything a protocol, a script or a link can show has text in both languages.
 
+use faultline_kernel::time::SpanError;
+use faultline_kernel::{Fingerprint, NodeId, Refusal, Span};
+use faultline_protocols::ARENAS;
+use faultline_protocols::ledger::{Cents, Law, Verdict};
+use faultline_protocols::lock::workload::{WATCHDOG, WORK};
+use faultline_protocols::settings::SettingError;
+use faultline_protocols::wording::Phrase;
 use faultline_tiers::sweep;
 
 use super::tests::{both, is_chinese, names, through_every_fault};
 use super::*;
 use crate::catalog::{self, Setup};
-use crate::engine::link::{End, LinkError, Shared};
-use crate::engine::script::{ErrorKind, Found, Halt, LawReport, Name, Section, Unmet, Want};
-use crate::engine::{MoveError, PlayError};
-use crate::kernel::time::SpanError;
-use crate::kernel::{Fingerprint, NodeId, Refusal, Span};
-use crate::ledger::{Cents, Law, Verdict};
-use crate::protocols::ARENAS;
-use crate::protocols::lock::workload::{WATCHDOG, WORK};
-use crate::protocols::settings::SettingError;
-use crate::protocols::wording::Phrase;
+use crate::link::{End, LinkError, Shared};
+use crate::script::{ErrorKind, Found, Halt, LawReport, Name, Section, Unmet, Want};
 use crate::words::Lang;
+use crate::{MoveError, PlayError};
 
 /// Returns a setup for each value of each switch. Watchdog setups get a long work time, so that the watchdog fires.
 fn setups() -> Vec<Setup> {

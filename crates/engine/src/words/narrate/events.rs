@@ -1,10 +1,11 @@
 //! Events as clauses: `worker-a charges order 42`.
 
+use faultline_kernel::NodeId;
+use faultline_kernel::text::push_value;
+use faultline_protocols::simulation::Event;
+
 use super::fragments::{name, sentence, subject};
-use crate::kernel::NodeId;
-use crate::protocols::simulation::Event;
 use crate::words::Lang;
-use crate::words::text::push_value;
 
 pub fn event_sentence(lang: Lang, names: &[String], event: &Event) -> String {
     let who = subject(lang, &name(names, event.node));

@@ -1,9 +1,10 @@
 //! Faults as clauses: crashes, pauses, cut links, lost messages, clocks.
 
+use faultline_kernel::text::fill;
+use faultline_kernel::{Action, Jump, Rate};
+use faultline_protocols::simulation::StepRecord;
+
 use super::fragments::{factor, name, quoted, span};
-use crate::kernel::{Action, Jump, Rate};
-use crate::protocols::simulation::StepRecord;
-use crate::words::text::fill;
 use crate::words::{Lang, Text, say};
 
 /// Describes a step's fault, repair or wait as a clause. Returns `None` for a delivery, a timer or a command.

@@ -1,8 +1,9 @@
 //! The small parts of sentences: names, spans of time, lists, quotations.
 
-use crate::kernel::{NodeId, Rate, Span};
-use crate::protocols::simulation::Simulation;
-use crate::words::text::is_chinese;
+use faultline_kernel::text::is_chinese;
+use faultline_kernel::{NodeId, Rate, Span};
+use faultline_protocols::simulation::Simulation;
+
 use crate::words::{Lang, Text, say};
 
 /// Formats a duration, such as `40 s`, `1.5 s` or `5 ms`. The value is rounded: 7.313 ms becomes `7.3 ms`.

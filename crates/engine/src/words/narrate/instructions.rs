@@ -1,17 +1,17 @@
 //! Instructions as phrases: what a person or a script wants done.
 
+use faultline_kernel::text::fill;
+use faultline_kernel::{Action, InFlight, Jump, NodeId, Rate, Span};
+use faultline_protocols::gateway::asks_again;
+use faultline_protocols::wording::{Phrase, next_statement};
+
 use super::fragments::{factor, list, name, ordinal, quoted, span, spoken_names};
 use super::labels::phrase;
-use crate::engine::interference::{Interference, Source};
-use crate::engine::partition::Partition;
-use crate::engine::script::Omission;
-use crate::engine::{Instruction, Timeline};
-use crate::kernel::{Action, InFlight, Jump, NodeId, Rate, Span};
-use crate::protocols::gateway::asks_again;
-use crate::protocols::wording::Phrase;
-use crate::protocols::wording::next_statement;
-use crate::words::text::fill;
+use crate::replay::interference::{Interference, Source};
+use crate::run::partition::Partition;
+use crate::script::Omission;
 use crate::words::{Lang, Text, say};
+use crate::{Instruction, Timeline};
 
 /// Describes an instruction, such as `pause worker-a for 40 s`.
 pub fn instruction_phrase(

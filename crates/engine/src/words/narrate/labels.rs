@@ -1,9 +1,10 @@
 //! Renders the phrases that protocols define, in a given language.
 
+use faultline_kernel::Span;
+use faultline_kernel::text::fill;
+use faultline_protocols::wording::{Phrase, TimerWords};
+
 use super::fragments::{quoted, span, subject};
-use crate::kernel::Span;
-use crate::protocols::wording::{Phrase, TimerWords};
-use crate::words::text::fill;
 use crate::words::{Lang, Text, say};
 
 pub fn phrase(lang: Lang, phrase: &Phrase) -> String {

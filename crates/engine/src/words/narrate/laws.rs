@@ -1,4 +1,5 @@
-use crate::ledger::Verdict;
+use faultline_protocols::ledger::Verdict;
+
 use crate::words::{Lang, Text};
 
 pub fn verdict_word(lang: Lang, verdict: Verdict) -> &'static str {

@@ -1,17 +1,20 @@
 //! The ledger in words.
 
+use faultline_kernel::text::{fill, labelled};
+use faultline_kernel::{NodeId, Span};
+use faultline_protocols::agree::event::SEES;
+use faultline_protocols::card::Machine;
+use faultline_protocols::ledger::{
+    Booked, Books, Cents, Claimed, Law, Payment, PaymentId, Settlement,
+};
+use faultline_protocols::lock::event::SUBMITS;
+use faultline_protocols::simulation::{Health, Simulation, call_name};
+use faultline_protocols::{Outcome, commit};
+
 use super::caption::damage::absent;
 use super::fragments::span;
+use crate::Timeline;
 use crate::catalog::Arena;
-use crate::engine::Timeline;
-use crate::kernel::{NodeId, Span};
-use crate::ledger::{Booked, Books, Cents, Claimed, Law, Payment, PaymentId, Settlement};
-use crate::protocols::agree::event::SEES;
-use crate::protocols::card::Machine;
-use crate::protocols::lock::event::SUBMITS;
-use crate::protocols::simulation::{Health, Simulation, call_name};
-use crate::protocols::{Outcome, commit};
-use crate::words::text::{fill, labelled};
 use crate::words::{Lang, Text, say};
 
 const BLOCKED: Text = Text::new("blocked for {}, then {}", "阻塞了 {}，之后{}");

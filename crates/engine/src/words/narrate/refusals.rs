@@ -1,9 +1,10 @@
 //! Why an action is not possible, and what to do instead.
 
+use faultline_kernel::text::fill;
+use faultline_kernel::{Action, Refusal};
+
 use super::fragments::{name, ordinal, span};
-use crate::engine::Misfire;
-use crate::kernel::{Action, Refusal};
-use crate::words::text::fill;
+use crate::Misfire;
 use crate::words::{Lang, Text, say};
 
 pub fn misfire_sentence(lang: Lang, names: &[String], misfire: &Misfire) -> String {

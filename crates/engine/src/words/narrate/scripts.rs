@@ -1,15 +1,16 @@
 //! What is wrong with a script, its run or a link, and what to do about it.
 
+use faultline_kernel::text::fill;
+
 use super::laws::verdict_word;
 use super::money::times;
 use super::refusals::refusal;
 use super::settings::setting_error;
-use crate::engine::link::LinkError;
-use crate::engine::script::{ErrorKind, Found, Halt, LawReport, Unmet};
-use crate::engine::timeline::{MOST_STEPS, MOST_UNDER_WAY, MOST_UNTIL_QUIET};
-use crate::engine::{MoveError, PlayError};
-use crate::words::text::fill;
+use crate::link::LinkError;
+use crate::run::timeline::{MOST_STEPS, MOST_UNDER_WAY, MOST_UNTIL_QUIET};
+use crate::script::{ErrorKind, Found, Halt, LawReport, Unmet};
 use crate::words::{Lang, Text};
+use crate::{MoveError, PlayError};
 
 pub fn script_error(lang: Lang, kind: &ErrorKind) -> String {
     match kind {

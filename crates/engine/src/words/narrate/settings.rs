@@ -1,8 +1,9 @@
 //! Settings and their values.
 
+use faultline_kernel::text::labelled;
+use faultline_protocols::settings::{Setting, SettingError, Value};
+
 use super::fragments::{list, quoted, span};
-use crate::protocols::settings::{Setting, SettingError, Value};
-use crate::text::labelled;
 use crate::words::{Lang, say};
 
 /// Formats a setting with its value, such as `Fencing tokens: off`.

@@ -1,15 +1,16 @@
 //! A step as one or two sentences: its cause, what happened, what was sent.
 
+use faultline_kernel::text::{fill, labelled};
+use faultline_kernel::{Action, Fate, TimerChange};
+use faultline_protocols::lock::event::{ASKS, DELETES};
+use faultline_protocols::simulation::{Arrival, Sent, StepRecord};
+use faultline_protocols::wallet;
+use faultline_protocols::wording::{MessageWords, Subject};
+
 use super::events::event_clause;
 use super::faults::{fault_clause, lost};
 use super::fragments::{it, name, quoted, sentence, subject};
 use super::labels::{fired_clause, phrase, send_clause, set_clause};
-use crate::kernel::{Action, Fate, TimerChange};
-use crate::protocols::lock::event::{ASKS, DELETES};
-use crate::protocols::simulation::{Arrival, Sent, StepRecord};
-use crate::protocols::wallet;
-use crate::protocols::wording::{MessageWords, Subject};
-use crate::text::{fill, labelled};
 use crate::words::{Lang, Text, say};
 
 /// Describes a step using only its record. For example:

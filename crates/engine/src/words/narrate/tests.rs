@@ -1,19 +1,18 @@
 //! Tests that every setting, law, verb, refusal and protocol has text in every language, with no English in the
 //! Chinese.
 
+use faultline_kernel::{Action, InFlight, Jump, NodeId, Rate, Refusal, Span};
+use faultline_protocols::ledger::{Booked, Booking, Cents, Settlement, Verdict};
+use faultline_protocols::settings::{Knobs, SettingError};
+use faultline_protocols::simulation::Event;
+use faultline_protocols::wording::{MessageWords, Phrase, Worded};
+use faultline_protocols::{ARENAS, lock};
 use faultline_tiers::sweep;
 
 use super::*;
 use crate::catalog::{self, Entry, Setup};
-use crate::engine::{Instruction, Rule, Timeline, Trigger, Until};
-use crate::kernel::{Action, InFlight, Jump, NodeId, Rate, Refusal, Span};
-use crate::ledger::{Booked, Booking, Cents, Settlement, Verdict};
-use crate::protocols::settings::{Knobs, SettingError};
-use crate::protocols::simulation::Event;
-use crate::protocols::wording::{MessageWords, Phrase, Worded};
-use crate::protocols::{ARENAS, lock};
-use crate::words::Lang;
-use crate::words::{glossary, not_modelled, unspaced};
+use crate::words::{Lang, glossary, not_modelled, unspaced};
+use crate::{Instruction, Rule, Timeline, Trigger, Until};
 
 /// Removes the quoted wire messages from `text`.
 fn unquoted(text: &str) -> String {
@@ -57,8 +56,9 @@ fn what_is_said_of_knobs_is_in_its_language() {
         let values = switches.iter().flat_map(|it| it.values).map(|it| [it.title, it.gloss]);
         let switches = switches.iter().map(|it| [it.title, it.gloss]);
         let quantities = quantities.iter().map(|it| [it.title, it.gloss]);
-        let is_name =
-            |text: &crate::text::Text| ["PostgreSQL", "MySQL"].contains(&text.say(Lang::Zh));
+        let is_name = |text: &faultline_kernel::text::Text| {
+            ["PostgreSQL", "MySQL"].contains(&text.say(Lang::Zh))
+        };
         for text in switches.chain(values).chain(quantities).flatten().filter(|it| !is_name(it)) {
             both(|lang| text.say(lang).into());
         }

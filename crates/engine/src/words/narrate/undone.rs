@@ -1,14 +1,15 @@
 //! Explains why a rule of a script had no effect, and what to write instead.
 
+use faultline_kernel::text::fill;
+use faultline_kernel::{Action, InFlight, Refusal};
+
 use super::money::times;
 use super::refusals::refusal;
-use crate::engine::branch::{By, Entry};
-use crate::engine::script::Vocabulary;
-use crate::engine::undone::Undone;
-use crate::engine::{Instruction, Timeline, Trigger};
-use crate::kernel::{Action, InFlight, Refusal};
-use crate::words::text::fill;
+use crate::run::branch::{By, Entry};
+use crate::run::undone::Undone;
+use crate::script::Vocabulary;
 use crate::words::{Lang, Text, say};
+use crate::{Instruction, Timeline, Trigger};
 
 /// Says what a rule asked for and why the run has not done it, without the rule's line.
 pub fn undone(lang: Lang, run: &Timeline, undone: &Undone) -> String {

@@ -3,21 +3,22 @@
 mod notes;
 mod rows;
 
-pub use notes::known_mistakes;
-pub(crate) use notes::{counts, notes};
-pub(crate) use rows::rows;
-pub use rows::{LawRow, Standing};
+use faultline_kernel::NodeId;
+use faultline_protocols::ledger::Law;
 
 use super::explore::{counted, faults, kind, quoted, reason, sep, with_commas};
 use super::narrate::span;
 use super::text::fill;
 use super::{Lang, Text, say};
-use crate::engine::explore::{
+use crate::explore::{
     Bounds, Fault, Faults, Finding, Mistake, OutageHarm, Outcome, PlannedSearch, Purpose,
     SearchPlan, Way,
 };
-use crate::kernel::NodeId;
-use crate::ledger::Law;
+
+pub use notes::known_mistakes;
+pub(crate) use notes::{counts, notes};
+pub(crate) use rows::rows;
+pub use rows::{LawRow, Standing};
 
 /// Says what is safe, what is not, and under how many faults. `shown` is the breach whose run comes with the answer.
 pub(crate) fn headline(lang: Lang, survey: &SearchPlan, shown: Option<(&Finding, Law)>) -> String {

@@ -1,15 +1,14 @@
 //! The notes below a survey's table, a sentence or two each: the workload, the bounds, and what was left out.
 
+use faultline_checker::Why;
+use faultline_kernel::text::fill;
+use faultline_protocols::settings::{Setting, Value};
+
 use super::{counted_runs, is_known};
 use crate::catalog::Setup;
-use crate::checker::Why;
-use crate::engine::explore::{
-    Bounds, CutOff, Mistake, Outcome, Purpose, SearchPlan, Timeouts, Way,
-};
-use crate::protocols::settings::{Setting, Value};
+use crate::explore::{Bounds, CutOff, Mistake, Outcome, Purpose, SearchPlan, Timeouts, Way};
 use crate::words::explore::{happened, kind, left_out, sep, with_commas};
 use crate::words::narrate::span;
-use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
 const CLICKS_TWICE: Text = Text::new(

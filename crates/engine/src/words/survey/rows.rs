@@ -1,11 +1,12 @@
 //! The table of a survey: one row for each law, with its worst standing in any search.
 
+use faultline_kernel::NodeId;
+use faultline_kernel::text::fill;
+use faultline_protocols::Role;
+use faultline_protocols::ledger::Law;
+
 use super::{names, under, with, with_faults};
-use crate::engine::explore::{Answer, Finding, Outcome, Purpose, SearchPlan};
-use crate::kernel::NodeId;
-use crate::ledger::Law;
-use crate::protocols::Role;
-use crate::words::text::fill;
+use crate::explore::{Answer, Finding, Outcome, Purpose, SearchPlan};
 use crate::words::{Lang, Text};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

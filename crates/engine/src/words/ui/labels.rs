@@ -2,8 +2,9 @@
 
 use std::fmt::Display;
 
+use faultline_kernel::text::fill;
+
 use super::Ui;
-use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
 /// The labels, in the order of [`Lang::ALL`].

@@ -11,7 +11,7 @@
 //!   revision;
 //! - watches of a key or a prefix, from a revision that may be in the past.
 //!
-//! `tests/fidelity/etcd.rs` compares it with a real server.
+//! `tests/fidelity/etcd/mod.rs` compares it with a real server.
 //!
 //! Source: the etcd manual, version 3.4, "etcd3 API", "API reference" and "KV API guarantees"
 //! (<https://etcd.io/docs/v3.4/learning/api/>).

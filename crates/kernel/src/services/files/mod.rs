@@ -5,7 +5,7 @@
 //! `O_EXCL`, `O_TRUNC` and `O_APPEND`, `read`, `write`, `lseek`, `close`, `stat`, `fstat`, `rename`,
 //! `link`, `unlink`, `mkdir`, `rmdir`, and `utimensat` to now. Each is one atomic step and answers as
 //! Linux does: the same results, the same errors with the same precedence. An unlinked file lives on
-//! while it is open. `tests/fidelity/files.rs` compares it with the machine's own file system.
+//! while it is open. `tests/fidelity/files/mod.rs` compares it with the machine's own file system.
 //!
 //! Source: the Linux manual pages of section 2, and where they are silent the behaviour of Linux 6
 //! (ext4, overlayfs and tmpfs, which agree here).

@@ -10,7 +10,7 @@
 //!   them `W`.
 //!
 //! Source: memcached's `doc/protocol.txt`, and where that is silent the behaviour of memcached 1.6.18. Leases:
-//! R. Nishtala et al., "Scaling Memcache at Facebook", 2013, section 3.2.1. `tests/fidelity/memcached.rs`
+//! R. Nishtala et al., "Scaling Memcache at Facebook", 2013, section 3.2.1. `tests/fidelity/memcached/mod.rs`
 //! compares all of it with a real server.
 //!
 //! # Time

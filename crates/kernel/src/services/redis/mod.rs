@@ -4,7 +4,7 @@
 //! Strings with times to live (for locks, counters and caches), lists (for queues), hashes and sets. The model answers
 //! exactly as Redis 7.0 does: the same replies, the same error texts, the same precedence among errors. The commands
 //! are those of [`modelled_commands`]. As in Redis, `EVAL` runs a script in [`lua`] as one atomic step, and `EXEC` does
-//! the same for the requests queued since `MULTI`. `tests/fidelity/redis.rs` compares the model with a real server.
+//! the same for the requests queued since `MULTI`. `tests/fidelity/redis/mod.rs` compares the model with a real server.
 //!
 //! Source: the Redis manual (<https://redis.io/docs/latest/commands/>), and where that is silent the
 //! behaviour of `redis-server` 7.0.15.

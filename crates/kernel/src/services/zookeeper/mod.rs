@@ -6,7 +6,7 @@
 //! [`Stat`]; versions and transaction numbers (zxids); one-time watches, and the order in which their
 //! events reach a client; `create`, `delete`, `exists`, `getData`, `setData`, `getChildren`, `multi`,
 //! `sync`, `setWatches`, `closeSession`; errors by name, with the same precedence.
-//! `tests/fidelity/zookeeper.rs` compares it with a real server.
+//! `tests/fidelity/zookeeper/mod.rs` compares it with a real server.
 //!
 //! Source: the ZooKeeper Programmer's Guide and the Java API's documentation
 //! (<https://zookeeper.apache.org/doc/r3.8.0/zookeeperProgrammers.html>), and where they are silent the

@@ -1,7 +1,8 @@
 //! Ways to debit one balance.
 
+use faultline_engine::words::Text;
+
 use crate::designs::{Design, DesignTable, Fault, Strike};
-use crate::words::Text;
 
 pub(super) static TABLE: DesignTable = DesignTable {
     chapter: "balance",

@@ -1,7 +1,8 @@
 //! Ways to keep one ledger on several machines.
 
+use faultline_engine::words::Text;
+
 use crate::designs::{Design, DesignTable, Fault, Strike};
-use crate::words::Text;
 
 pub(super) static TABLE: DesignTable = DesignTable {
     chapter: "consensus",

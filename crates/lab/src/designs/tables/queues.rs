@@ -1,8 +1,9 @@
 //! Ways to hand a job to a worker.
 
+use faultline_engine::words::Text;
+use faultline_kernel::Action;
+
 use crate::designs::{Design, DesignTable, Fault, Strike};
-use crate::kernel::Action;
-use crate::words::Text;
 
 pub(super) static TABLE: DesignTable = DesignTable {
     chapter: "queues",

@@ -1,8 +1,9 @@
 //! Ways to move money between two banks.
 
+use faultline_engine::words::Text;
+use faultline_kernel::{Action, Span};
+
 use crate::designs::{Design, DesignTable, Fault, Strike};
-use crate::kernel::{Action, Span};
-use crate::words::Text;
 
 pub(super) static TABLE: DesignTable = DesignTable {
     chapter: "transactions",

@@ -2,20 +2,21 @@
 
 pub(super) mod verdicts;
 
-pub use verdicts::{attack, fix, fixes_question, verdict};
-
-use super::{SpotMap, SpotMark, SpotWindow};
-use crate::catalog::Setup;
-use crate::engine::Timeline;
-use crate::engine::weak_spots::{
+use faultline_engine::Timeline;
+use faultline_engine::catalog::Setup;
+use faultline_engine::explain::weak_spots::{
     Baseline, MOST_PLAYED, Reduction, Spot, SpotFault, SpotOutcome, SpotPlan, SpotTarget,
 };
-use crate::kernel::{Action, NodeId, Span};
-use crate::ledger::Law;
-use crate::words::explore::with_commas;
-use crate::words::narrate::{self, span};
-use crate::words::text::fill;
-use crate::words::{Lang, Text, say};
+use faultline_engine::words::explore::with_commas;
+use faultline_engine::words::narrate::{self, span};
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text, say};
+use faultline_kernel::{Action, NodeId, Span};
+use faultline_protocols::ledger::Law;
+
+use super::{SpotMap, SpotMark, SpotWindow};
+
+pub use verdicts::{attack, fix, fixes_question, verdict};
 
 pub const TITLE: Text = Text::new("Weak spots", "薄弱点");
 pub const QUESTION: Text = Text::new("Where would {} hurt?", "{}发生在哪里会出事？");

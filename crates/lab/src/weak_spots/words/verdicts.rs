@@ -1,15 +1,18 @@
 //! The fixes below a map in words: their names, and the verdicts on them.
 
+use faultline_engine::catalog::Setup;
+use faultline_engine::explain::weak_spots::{
+    Baseline, MOST_MAPPED, SpotFault, SpotOutcome, SpotPlan,
+};
+use faultline_engine::words::text::labelled;
+use faultline_engine::words::{Lang, Text, narrate, say};
+use faultline_engine::{RunFault, Timeline};
+use faultline_kernel::Action;
+use faultline_protocols::ledger::Law;
+use faultline_protocols::wallet;
+
 use super::{differences, named, width};
-use crate::catalog::Setup;
-use crate::engine::weak_spots::{Baseline, MOST_MAPPED, SpotFault, SpotOutcome, SpotPlan};
-use crate::engine::{RunFault, Timeline};
-use crate::kernel::Action;
-use crate::ledger::Law;
-use crate::protocols::wallet;
 use crate::weak_spots::{Exposure, FixGrade, FixVerdict, MapRow, SpotMap};
-use crate::words::text::labelled;
-use crate::words::{Lang, Text, narrate, say};
 
 pub(crate) const NO_COUNTERPART: Text = Text::new(
     "outcome unknown: a fault has no counterpart here",
@@ -42,7 +45,7 @@ pub fn fixes_question(plan: &SpotPlan) -> Text {
 /// Says what the search may do to a fix, and what a green row assumes. Returns `None` if there are no fixes.
 pub fn attack(lang: Lang, plan: &SpotPlan, map: &SpotMap) -> Option<String> {
     let mut said = vec![match plan.fixes.last()?.terms.as_deref() {
-        Some((_, fix_it)) => crate::words::fix::attack(lang, fix_it, false),
+        Some((_, fix_it)) => faultline_engine::words::fix::attack(lang, fix_it, false),
         None => say(
             lang,
             "The search attacks each fix with one fault that ends while the customer still retries.",

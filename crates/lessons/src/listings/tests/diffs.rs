@@ -1,11 +1,11 @@
 //! The diffs of fixes.
 
+use faultline_engine::Script;
+use faultline_engine::catalog::{self, Setup};
+use faultline_kernel::text::Lang;
 use faultline_tiers::sweep;
 
-use crate::catalog::{self, Setup};
-use crate::engine::Script;
 use crate::listings::diff;
-use crate::text::Lang;
 
 fn between(old: &str, new: &str) -> Vec<String> {
     let [old, new] = [old, new].map(|lines| Script::parse(lines).unwrap().setup);

@@ -1,7 +1,8 @@
 //! When a lock holder's values stop being true.
 
-use crate::engine::Script;
-use crate::kernel::NodeId;
+use faultline_engine::Script;
+use faultline_kernel::NodeId;
+
 use crate::listings::Tracker;
 
 /// Tells whether worker-a's node in ZooKeeper is marked as gone, 35 s after it got the lock and a fault struck.

@@ -16,7 +16,7 @@ use std::sync::LazyLock;
 use super::files::File;
 
 static FILES: LazyLock<Vec<File>> = LazyLock::new(|| {
-    let protocols = Path::new("../protocols/src/protocols");
+    let protocols = Path::new("../protocols/src");
     let file = |path: PathBuf| -> File {
         let arena = path.strip_prefix(protocols).unwrap().iter().next().unwrap().display();
         let name = format!("{arena}/{}", path.file_stem().unwrap().display());

@@ -1,8 +1,9 @@
 //! The values that machines show beside their lines.
 
+use faultline_engine::Script;
+use faultline_kernel::NodeId;
+
 use super::FILES;
-use crate::engine::Script;
-use crate::kernel::NodeId;
 use crate::listings::{Listings, Tracker};
 use crate::scripts::BUILT_IN;
 

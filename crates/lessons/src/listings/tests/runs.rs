@@ -3,13 +3,13 @@
 use std::fs;
 use std::path::Path;
 
+use faultline_engine::catalog::{Entry, Setup};
+use faultline_engine::run::instruction::Instruction;
+use faultline_engine::{Script, Timeline};
+use faultline_kernel::{Action, NodeId, Seed, Span};
 use rand::RngExt;
 use rand_pcg::Pcg32;
 
-use crate::catalog::{Entry, Setup};
-use crate::engine::instruction::Instruction;
-use crate::engine::{Script, Timeline};
-use crate::kernel::{Action, NodeId, Seed, Span};
 use crate::scripts::BUILT_IN;
 
 const RANDOM_RUNS: u64 = 24;

@@ -1,9 +1,11 @@
 //! SQL as its own listing: the lines that run, and the values that stop being true.
 
-use crate::engine::{Script, Timeline, turns};
-use crate::kernel::NodeId;
+use faultline_engine::run::turns;
+use faultline_engine::{Script, Timeline};
+use faultline_kernel::NodeId;
+use faultline_protocols::program::Program;
+
 use crate::listings::Tracker;
-use crate::protocols::program::Program;
 
 const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);

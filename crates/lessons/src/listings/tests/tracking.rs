@@ -1,9 +1,10 @@
 //! Tests of the format and the tracker, and that the audit detects wrong listings.
 
+use faultline_engine::{Instruction, Script, Timeline};
+use faultline_kernel::{Action, NodeId, Span};
+
 use super::FILES;
 use super::truth::Audit;
-use crate::engine::{Instruction, Script, Timeline};
-use crate::kernel::{Action, NodeId, Span};
 use crate::listings::cue::matches;
 use crate::listings::files::File;
 use crate::listings::{Listings, Tracker};

@@ -4,15 +4,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::{env, fs};
 
+use faultline_engine::catalog::{self, Entry, Setup};
+use faultline_engine::{Script, Timeline};
+use faultline_kernel::text::Lang;
+use faultline_protocols::simulation::Health;
 use faultline_tiers::is_thorough;
 
 use super::{FILES, runs};
-use crate::catalog::{self, Entry, Setup};
-use crate::engine::{Script, Timeline};
 use crate::listings::files::File;
 use crate::listings::{Listing, Listings, Tracker, facts};
-use crate::protocols::simulation::Health;
-use crate::text::Lang;
 
 const MOST_COLUMNS: usize = 48;
 

@@ -1,17 +1,17 @@
 //! A twin behaves as its protocol does.
 
+use faultline_engine::catalog::{self, Setup};
+use faultline_engine::explore::{Bounds, Outcome, Question, Team, at_the_start, explore};
+use faultline_engine::own_code::program::fails_undisturbed;
+use faultline_kernel::text::Lang;
+use faultline_protocols::gateway::MOST_ASKS;
+use faultline_protocols::ledger::Law;
+use faultline_protocols::lock::workload::{ASK_AGAIN, LEASE};
+use faultline_protocols::wallet;
 use faultline_tiers::sweep;
 
 use super::{FILES, runs};
-use crate::catalog::{self, Setup};
-use crate::engine::explore::{Bounds, Outcome, Question, Team, at_the_start, explore};
-use crate::engine::program::fails_undisturbed;
-use crate::ledger::Law;
 use crate::listings::twin;
-use crate::protocols::gateway::MOST_ASKS;
-use crate::protocols::lock::workload::{ASK_AGAIN, LEASE};
-use crate::protocols::wallet;
-use crate::text::Lang;
 
 fn twin(setup: &Setup) -> Option<Setup> {
     twin::read(&FILES, setup, Lang::En)

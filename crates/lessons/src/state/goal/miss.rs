@@ -1,12 +1,13 @@
 //! How a failed attempt differs from the run without a fault, and from a winning run.
 
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text, narrate};
+use faultline_engine::{MessageLine, News, Timeline};
+use faultline_kernel::{Action, InFlight};
+use faultline_protocols::card::Machine;
+
 use super::FaultGoal;
-use crate::engine::{MessageLine, News, Timeline};
-use crate::kernel::{Action, InFlight};
-use crate::lessons::state::own_try::{Effects, NO_CHANGE};
-use crate::protocols::card::Machine;
-use crate::words::text::fill;
-use crate::words::{Lang, Text, narrate};
+use crate::state::own_try::{Effects, NO_CHANGE};
 
 const NOT_NEEDED: Text =
     Text::new("That machine had nothing left to do.", "那台机器已经没有事要做了。");

@@ -8,14 +8,15 @@ mod tests;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
+use faultline_engine::explain::weak_spots::{Baseline, MOST_MAPPED, OpenFault, Spot};
+use faultline_engine::script::Variation;
+use faultline_engine::words::Text;
+use faultline_engine::{RunFault, Timeline, Until};
+use faultline_kernel::Action;
+use faultline_protocols::ledger::Claimed;
+
 use super::own_try::has_damage_of;
-use crate::engine::script::Variation;
-use crate::engine::weak_spots::{Baseline, MOST_MAPPED, OpenFault, Spot};
-use crate::engine::{RunFault, Timeline, Until};
-use crate::kernel::Action;
-use crate::ledger::Claimed;
-use crate::lessons::rehearsal::Rehearsal;
-use crate::words::Text;
+use crate::rehearsal::Rehearsal;
 pub use record::{GoalHint, GoalRecord, GoalTry};
 
 pub(super) const WON: Text = Text::new("You did it.", "成功了！");

@@ -1,16 +1,15 @@
 //! A learner's progress on a goal: the tries, the help after two misses, and the page that follows a win.
 
+use faultline_engine::Timeline;
+use faultline_engine::explain::weak_spots::{MOST_PLAYED, Spot};
+use faultline_engine::script::Variation;
+use faultline_engine::words::{Lang, Text};
+use faultline_kernel::{Refusal, sorted};
 use serde::{Deserialize, Serialize};
 
 use super::{FaultGoal, WON};
-use crate::engine::Timeline;
-use crate::engine::script::Variation;
-use crate::engine::weak_spots::{MOST_PLAYED, Spot};
-use crate::kernel::Refusal;
-use crate::lessons::state::own_try::{Effects, OwnTry, has_turns};
-use crate::lessons::{Interlude, LessonState};
-use crate::sorted;
-use crate::words::{Lang, Text};
+use crate::state::own_try::{Effects, OwnTry, has_turns};
+use crate::{Interlude, LessonState};
 
 const MARK: Text = Text::new("The run of that mark.", "这是该标记对应的运行。");
 
@@ -133,7 +132,7 @@ impl LessonState {
 
     /// Makes a gesture at the playhead of a goal's run.
     /// Returns `false` if no goal expects a gesture, or if the run refuses it.
-    pub(in crate::lessons::state) fn attempt(
+    pub(in crate::state) fn attempt(
         &mut self,
         make: &dyn Fn(&mut Timeline) -> Result<(), Refusal>,
     ) -> bool {
@@ -196,7 +195,7 @@ impl LessonState {
     ///
     /// An old session has no `GoalRecord`, and may have won a goal that has since been replaced.
     /// The old goals asked for the lesson's own damage, so that damage counts as a win for such a session.
-    pub(in crate::lessons::state) fn restore_attempt(&mut self, mut saved: Timeline) {
+    pub(in crate::state) fn restore_attempt(&mut self, mut saved: Timeline) {
         self.show_attempt(saved.clone());
         if self.goal().is_none() || self.is_scheduling() {
             return;

@@ -1,13 +1,14 @@
 //! Every goal has an attempt that wins, and a plausible one that fails.
 
+use faultline_engine::Instruction;
+use faultline_engine::explain::weak_spots::{SpotPlan, SpotTarget};
+use faultline_engine::run::turns;
+use faultline_engine::words::Lang;
+use faultline_kernel::{NodeId, Span};
 use faultline_tiers::sweep;
 
 use super::*;
-use crate::engine::weak_spots::{SpotPlan, SpotTarget};
-use crate::engine::{Instruction, turns};
-use crate::kernel::{NodeId, Span};
-use crate::lessons::{LESSONS, LessonState, Side, chapters, find};
-use crate::words::Lang;
+use crate::{LESSONS, LessonState, Side, chapters, find};
 
 /// For each goal: its lesson, a winning attempt, a failing attempt, and the verdict on the failure.
 /// An attempt is a step with a machine or a message, or the servers that run the first statements.
@@ -179,7 +180,7 @@ fn taught_from_goal(mut lecture: LessonState) -> (Vec<String>, usize) {
     let (mut taught, mut screens) = (Vec::new(), 0);
     loop {
         match lecture.screen_beside(true) {
-            Some(None) if lecture.interlude() == Some(crate::lessons::Interlude::Win) => {
+            Some(None) if lecture.interlude() == Some(crate::Interlude::Win) => {
                 lecture.resume_after_win()
             }
             Some(screen) => lecture.open_screen(screen),
@@ -246,7 +247,7 @@ fn a_replaced_goal_stays_won() {
     {
         let mut lecture = lecture(id);
         let old = OpenFault::of(lecture.rehearsed(Side::Mistake)).unwrap();
-        lecture.open_at(&crate::lessons::Bookmark { part: address.into(), ..Default::default() });
+        lecture.open_at(&crate::Bookmark { part: address.into(), ..Default::default() });
         lecture.restore_own_try(old.placed(old.after, &[old.action]).unwrap());
         assert!(lecture.has_won() && lecture.goal_record.win.is_some(), "{id}");
     }
@@ -312,7 +313,7 @@ fn every_ending_compares_two_runs_under_the_same_faults() {
             let faults = run.rules().iter().filter(|rule| !rule.instruction.is_harmless());
             faults
                 .map(|rule| {
-                    crate::engine::script::Vocabulary::of(run.setup()).say(&rule.instruction)
+                    faultline_engine::script::Vocabulary::of(run.setup()).say(&rule.instruction)
                 })
                 .collect::<Vec<_>>()
         });
@@ -324,7 +325,7 @@ fn every_ending_compares_two_runs_under_the_same_faults() {
 fn a_goals_condition_covers_a_win_without_the_reaper() {
     let script = "run queue/redis-reliable\nset effect unkeyed\nset dead-after 600s\nat 0s submit top-ups\n\
         when worker-a takes pause bank 90s\nplay until quiet";
-    let run = crate::engine::Script::parse(script).unwrap().play().timeline;
+    let run = faultline_engine::Script::parse(script).unwrap().play().timeline;
     let lecture = at_goal("slow-is-not-dead");
     assert!(lecture.goal().unwrap().is_met_by(&run));
     assert!(lecture.goal_texts().unwrap().reason.say(Lang::En).contains("or its worker retries"));

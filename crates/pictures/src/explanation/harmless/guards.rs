@@ -1,11 +1,14 @@
 //! Reasons that credit a setting: without the setting, the same faults do harm.
 
+use faultline_engine::explain::cures;
+use faultline_engine::replay::{self, interference};
+use faultline_engine::run::news::is_refusal;
+use faultline_engine::words::{narrate, say};
+use faultline_engine::{RunFault, Timeline};
+use faultline_protocols::settings::Setting;
+use faultline_protocols::simulation::Event;
+
 use super::{HarmlessInquiry, HarmlessReason, MOST_REPLAYED};
-use crate::engine::news::is_refusal;
-use crate::engine::{RunFault, Timeline, cures, interference, replay};
-use crate::protocols::settings::Setting;
-use crate::protocols::simulation::Event;
-use crate::words::{narrate, say};
 
 /// Finds a refusal that happens only with the setting that prevented the harm.
 pub(super) fn refusal(inquiry: &HarmlessInquiry, fault: &RunFault) -> Option<HarmlessReason> {

@@ -10,13 +10,14 @@ mod tests;
 mod timing;
 mod wording;
 
+use faultline_engine::explain::cures::{self, Harm};
+use faultline_engine::explain::weak_spots::SpotOutcome;
+use faultline_engine::words::Lang;
+use faultline_engine::{News, RunFault, Timeline};
+use faultline_protocols::settings::Setting;
+
 use super::Explanation;
 use super::facts::RunFacts;
-use crate::engine::cures::{self, Harm};
-use crate::engine::weak_spots::SpotOutcome;
-use crate::engine::{News, RunFault, Timeline};
-use crate::protocols::settings::Setting;
-use crate::words::Lang;
 
 /// The latest step at which a run's last fault may come for reasons to be tried.
 const MOST_STEPS: usize = 2_000;

@@ -1,16 +1,17 @@
 //! Reasons that credit the machines' recovery: the fault does harm if that recovery is prevented.
 
+use faultline_engine::explain::weak_spots::{Baseline, Reduction, Spot, SpotFault, SpotTarget};
+use faultline_engine::replay::interference::{Interference, Source};
+use faultline_engine::words::{narrate, say};
+use faultline_engine::{Instruction, News, RunFault, Timeline};
+use faultline_kernel::{Action, NodeId, Span};
+use faultline_protocols::card::Machine;
+use faultline_protocols::commit::event::{ABORTS, COMMITS};
+use faultline_protocols::simulation::Health;
+
 use super::{HarmlessInquiry, HarmlessReason, MOST_REPLAYED, end_of};
-use crate::engine::interference::{Interference, Source};
-use crate::engine::weak_spots::{Baseline, Reduction, Spot, SpotFault, SpotTarget};
-use crate::engine::{Instruction, News, RunFault, Timeline};
 use crate::explanation::facts::RunFacts;
-use crate::kernel::{Action, NodeId, Span};
 use crate::key_moments::{KeyKind, KeyMoment};
-use crate::protocols::card::Machine;
-use crate::protocols::commit::event::{ABORTS, COMMITS};
-use crate::protocols::simulation::Health;
-use crate::words::{narrate, say};
 
 /// The time after the end of the real run at which a replay counts as stuck, if its customer still waits.
 const OVERDUE: Span = Span::s(10);

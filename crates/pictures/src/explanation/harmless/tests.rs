@@ -1,6 +1,7 @@
-use crate::engine::Script;
+use faultline_engine::Script;
+use faultline_engine::words::{Lang, unspaced};
+
 use crate::explanation::Explanation;
-use crate::words::{Lang, unspaced};
 
 const FENCED: &str = "run lock/redis\nat 0s submit order 42";
 const UNFENCED: &str = "run lock/redis\nset fencing off\nat 0s submit order 42";

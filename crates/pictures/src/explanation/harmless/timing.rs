@@ -1,14 +1,16 @@
 //! Reasons that are luck: the fault does harm if it lasts longer, or comes at another moment.
 
+use faultline_engine::explain::cures;
+use faultline_engine::explain::weak_spots::{Baseline, Spot, SpotTarget};
+use faultline_engine::words::{narrate, say};
+use faultline_engine::{RunFault, Timeline};
+use faultline_kernel::{Action, NodeId, Span};
+use faultline_protocols::ledger::Claimed;
+
 use super::guards::with_mistakes;
 use super::wording::deed;
 use super::{HarmlessInquiry, HarmlessReason, MOST_REPLAYED, end_of, is_damaged};
-use crate::engine::weak_spots::{Baseline, Spot, SpotTarget};
-use crate::engine::{RunFault, Timeline, cures};
 use crate::explanation::facts::RunFacts;
-use crate::kernel::{Action, NodeId, Span};
-use crate::ledger::Claimed;
-use crate::words::{narrate, say};
 
 /// The minimum length of a lengthened fault, which otherwise lasts twice as long as the original.
 const LONG: Span = Span::s(60);

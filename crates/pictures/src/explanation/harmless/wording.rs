@@ -1,17 +1,17 @@
 //! Describes a harmless run, and chooses the steps of its figure.
 
+use faultline_engine::explain::weak_spots::SpotOutcome;
+use faultline_engine::words::{Lang, Text, narrate, say};
+use faultline_engine::{News, Timeline};
+use faultline_kernel::{NodeId, sorted};
+use faultline_protocols::settings::Setting;
+
 use super::HarmlessInquiry;
-use crate::engine::weak_spots::SpotOutcome;
-use crate::engine::{News, Timeline};
 use crate::explanation::Explanation;
 use crate::explanation::facts::RunFacts;
 use crate::explanation::outline::Outline;
 use crate::faults::RunFault;
-use crate::kernel::NodeId;
 use crate::key_moments::{KeyKind, KeyMoment};
-use crate::protocols::settings::Setting;
-use crate::sorted;
-use crate::words::{Lang, Text, narrate, say};
 
 const MOST_SENTENCES: usize = 4;
 

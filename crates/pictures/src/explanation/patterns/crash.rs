@@ -1,9 +1,10 @@
 //! Patterns in which a node loses state in a crash.
 
+use faultline_engine::explain::why::Part;
+use faultline_kernel::{Action, NodeId};
+
 use super::{Damage, Outline};
-use crate::engine::why::Part;
 use crate::faults::RunFault;
-use crate::kernel::{Action, NodeId};
 use crate::key_moments::KeyKind;
 
 fn crashed(fault: &RunFault) -> Option<(usize, NodeId)> {

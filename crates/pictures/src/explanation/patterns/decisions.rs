@@ -1,9 +1,10 @@
 //! Patterns in which the parts of one transfer end differently.
 
+use faultline_protocols::commit::event::{ABORTS, APPLIES, COMMITS, DECIDES_ALONE, DROPS, UNDOES};
+use faultline_protocols::ledger::Law;
+
 use super::{Damage, Outline};
 use crate::key_moments::KeyKind;
-use crate::ledger::Law;
-use crate::protocols::commit::event::{ABORTS, APPLIES, COMMITS, DECIDES_ALONE, DROPS, UNDOES};
 
 /// Finds two nodes whose last decisions about one transfer are opposite.
 pub(super) fn opposite_decisions(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Option<String> {

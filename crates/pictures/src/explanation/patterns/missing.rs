@@ -1,9 +1,10 @@
 //! The pattern in which a fault keeps a message from arriving.
 
+use faultline_engine::replay::rerun::patience;
+use faultline_kernel::Action;
+
 use super::{Damage, Outline};
-use crate::engine::rerun::patience;
 use crate::explanation::facts::RunFacts;
-use crate::kernel::Action;
 use crate::key_moments::KeyKind;
 
 /// The most messages of the replay that are looked for in the run.

@@ -1,8 +1,9 @@
 //! Patterns in which messages arrive twice or out of order.
 
+use faultline_engine::explain::why::with_later_arrival;
+use faultline_kernel::Action;
+
 use super::{Damage, Outline};
-use crate::engine::why::with_later_arrival;
-use crate::kernel::Action;
 use crate::key_moments::KeyKind;
 
 /// Finds a duplicated message whose two arrivals each lead to a decisive step.

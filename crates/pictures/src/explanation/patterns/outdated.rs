@@ -1,11 +1,12 @@
 //! Patterns in which a node acts on stale information.
 
+use faultline_engine::explain::why::with_later_arrival;
+use faultline_protocols::card::Machine;
+use faultline_protocols::ledger::Claimed;
+
 use super::{Damage, Outline};
-use crate::engine::why::with_later_arrival;
 use crate::explanation::facts::RunFacts;
 use crate::key_moments::KeyKind;
-use crate::ledger::Claimed;
-use crate::protocols::card::Machine;
 
 /// The limit on a node's requests that are replayed later, and on its requests between an answer and its action.
 const MOST_QUESTIONS: usize = 3;

@@ -1,9 +1,10 @@
 //! The pattern in which a line of the user's transfer does the damage.
 
+use faultline_engine::own_code::{bank_calls, blame};
+use faultline_engine::words::narrate;
+
 use super::{Damage, Outline};
-use crate::engine::{bank_calls, blame};
 use crate::key_moments::{KeyKind, KeyMoment};
-use crate::words::narrate;
 
 /// The most calls that are drawn only to show the way to the damage.
 const MOST_DRAWN: usize = 8;

@@ -1,9 +1,10 @@
 //! Patterns in which a node mistakes a missing answer for a failure.
 
+use faultline_kernel::Action;
+use faultline_protocols::ledger::Claimed;
+
 use super::{Damage, Outline};
-use crate::kernel::Action;
 use crate::key_moments::KeyKind;
-use crate::ledger::Claimed;
 
 /// Finds a time-out that leads to the damage, although the request that it waited for had its decisive effect.
 pub(super) fn taken_for_failure(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Option<String> {

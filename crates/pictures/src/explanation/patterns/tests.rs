@@ -1,9 +1,10 @@
 //! Each pattern is found in the run that shows it, and none is guessed.
 
-use crate::engine::{Script, Timeline};
+use faultline_engine::words::Lang;
+use faultline_engine::{Script, Timeline};
+use faultline_lessons::scripts::BUILT_IN;
+
 use crate::explanation::Explanation;
-use crate::scripts::BUILT_IN;
-use crate::words::Lang;
 
 fn explained(run: &Timeline, lang: Lang) -> Explanation {
     Explanation::of_law(run, run.broken()[0].0, lang).expect("a law is broken")
@@ -146,8 +147,12 @@ fn a_transfer_that_one_bank_repeats_is_not_done_twice() {
     let run = played(
         "run commit/debit-credit\nat 0s submit transfer 7\nplay 4 steps\ndrop transfers -> bank-south\nplay until quiet",
     );
-    let why =
-        Explanation::of_law(&run, crate::ledger::Law::A_TRANSFER_HAPPENS_ONCE, Lang::En).unwrap();
+    let why = Explanation::of_law(
+        &run,
+        faultline_protocols::ledger::Law::A_TRANSFER_HAPPENS_ONCE,
+        Lang::En,
+    )
+    .unwrap();
     assert!(why.sentences.last().unwrap().text.ends_with("booked twice by a bank."));
     assert_eq!(run.world().books().drift().to_string(), "-100.00");
 }

@@ -1,13 +1,14 @@
 //! Patterns in which a node waits for another node that will not answer.
 
+use faultline_engine::words::Text;
+use faultline_kernel::{Action, NodeId, Span};
+use faultline_protocols::card::{Item, LockState};
+use faultline_protocols::ledger::Claimed;
+use faultline_protocols::lock::event::WAITS;
+
 use super::{Damage, Outline};
 use crate::faults::RunFault;
-use crate::kernel::{Action, NodeId, Span};
 use crate::key_moments::KeyKind;
-use crate::ledger::Claimed;
-use crate::protocols::card::{Item, LockState};
-use crate::protocols::lock::event::WAITS;
-use crate::words::Text;
 
 /// Lists the waits for locks when the law breaks, each as `[waiter, holder, server]`.
 fn queued(damage: &Damage<'_>) -> Vec<[NodeId; 3]> {
@@ -60,7 +61,7 @@ pub(super) fn deadlock(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Option
             waiters.push(waiter);
         }
     }
-    crate::sorted::sort(&mut waiters);
+    faultline_kernel::sorted::sort(&mut waiters);
     Some(facts.say(
         "Deadlock: {} wait for each other",
         "死锁：{} 互相等待",

@@ -1,9 +1,10 @@
 //! Lets servers that behave alike share a lane, and their parallel messages an arrow.
 
+use faultline_kernel::{Action, NodeId};
+use faultline_protocols::card::Machine;
+
 use super::Causes;
 use crate::faults::RunFault;
-use crate::kernel::{Action, NodeId};
-use crate::protocols::card::Machine;
 use crate::scene::plan::short_phrase;
 use crate::scene::track::LONG;
 

@@ -1,14 +1,15 @@
 //! Places the texts of the figure. Unlike on a whole timeline, every arrow has a label, and numbers are on the lanes.
 
+use faultline_engine::MessageLine;
+use faultline_engine::words::Text;
+use faultline_engine::words::text::fill;
+
 use super::Causes;
-use crate::engine::MessageLine;
 use crate::key_moments::{KeyKind, KeyMoment};
 use crate::scene::labels::{Face, Placer, Rect, width};
 use crate::scene::lettering::{label_bars, label_faults, request_name};
 use crate::scene::space::Space;
 use crate::scene::{Flag, Items, KeyBadge, Mark, MarkKind, Plan, Rank, axis, badges};
-use crate::words::Text;
-use crate::words::text::fill;
 
 const NOT_SENT: Text = Text::new("not sent to {}", "未发给 {}");
 

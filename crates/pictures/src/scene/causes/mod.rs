@@ -8,17 +8,17 @@ mod spacing;
 
 use std::rc::Rc;
 
+use faultline_engine::Timeline;
+use faultline_engine::words::Lang;
+use faultline_kernel::{NodeId, sorted};
+use faultline_protocols::card::Machine;
+use faultline_protocols::damage;
+
 use super::frame::Rows;
 use super::{Bar, BarKind, Frame, Plan, Scene, Sight, Viewport, lanes, order};
-use crate::engine::Timeline;
 use crate::explanation::Explanation;
 use crate::faults::RunFault;
-use crate::kernel::NodeId;
 use crate::key_moments::KeyKind;
-use crate::protocols::card::Machine;
-use crate::protocols::damage;
-use crate::sorted;
-use crate::words::Lang;
 
 /// The parts of a run that the figure of an explanation draws.
 pub(super) struct Causes<'a> {

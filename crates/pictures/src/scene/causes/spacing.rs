@@ -1,13 +1,14 @@
 //! The horizontal axis of the figure: each cause gets the room that its text needs, and long waits show their length.
 
+use faultline_engine::words::Lang;
+use faultline_engine::words::diagram::diagram;
+use faultline_kernel::Span;
+
 use super::Causes;
-use crate::kernel::Span;
 use crate::scene::labels::{Face, LINE, Placer, Rect, width};
 use crate::scene::plan::short_phrase;
 use crate::scene::track::{LONG, rounded};
 use crate::scene::{Break, Plan, Track};
-use crate::words::Lang;
-use crate::words::diagram::diagram;
 
 /// The widths of a step, a long wait and a fault's block, before all are stretched to fill the axis.
 const STEP: f64 = 20.0;

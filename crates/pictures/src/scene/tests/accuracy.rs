@@ -2,16 +2,16 @@
 //!
 //! A step is drawn with the messages that led to it, and a label sits on its own arrow or is left out.
 
+use faultline_engine::catalog::{self, Setup};
+use faultline_engine::explain::why::why;
+use faultline_engine::words::Lang;
+use faultline_engine::{Script, Until};
+use faultline_kernel::Action;
+use faultline_lessons::scripts::BUILT_IN;
 use faultline_tiers::sweep;
 
-use crate::catalog::{self, Setup};
-use crate::engine::why::why;
-use crate::engine::{Script, Until};
-use crate::kernel::Action;
 use crate::scene::labels::Placer;
 use crate::scene::*;
-use crate::scripts::BUILT_IN;
-use crate::words::Lang;
 
 /// The timeline's viewports: under the stage, alone, and on a phone.
 const PLACES: [Viewport; 3] = [

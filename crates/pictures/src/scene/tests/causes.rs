@@ -1,12 +1,12 @@
 //! The figure of Why? has only the causes, and can be read on a projector and a phone.
 
+use faultline_engine::Script;
+use faultline_engine::words::Lang;
+use faultline_lessons::scripts::BUILT_IN;
 use faultline_tiers::sweep;
 
 use super::figures::{BLOCKED, EXPIRY, lanes, played, says};
-use crate::engine::Script;
 use crate::scene::*;
-use crate::scripts::BUILT_IN;
-use crate::words::Lang;
 
 const PROJECTOR: (f64, f64) = (1280.0, 420.0);
 const PHONE: (f64, f64) = (390.0, 300.0);

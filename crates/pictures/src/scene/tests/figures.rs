@@ -1,10 +1,11 @@
 //! Tests of what the timelines of the classic failures show.
 
+use faultline_engine::Script;
+use faultline_engine::words::Lang;
+
 use super::legibility;
-use crate::engine::Script;
 use crate::key_moments::{KeyMoment, first_difference};
 use crate::scene::*;
-use crate::words::Lang;
 
 pub(super) const EXPIRY: &str = "run lock/redis\nset fencing off\nat 0s submit order 42\nwhen worker-a acquires pause worker-a 40s";
 pub(super) const BLOCKED: &str =
@@ -149,7 +150,7 @@ fn a_phone_keeps_the_deciding_titles_and_each_number_on_its_line() {
 
 #[test]
 fn quiet_clients_leave_their_height_to_the_replicas() {
-    let script = crate::scripts::find("committed-almost").unwrap().text;
+    let script = faultline_lessons::scripts::find("committed-almost").unwrap().text;
     let run = Script::parse(script).unwrap().play().timeline;
     let frame = Scene::in_sight(&run, &sight(&run)).frame;
     assert!(frame.height_of(NodeId(0)) < frame.lane / 2.0);

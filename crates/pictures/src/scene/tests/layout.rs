@@ -1,17 +1,17 @@
 //! The layout of runs with every kind of fault.
 
+use faultline_engine::catalog::{self, Setup};
+use faultline_engine::words::Lang;
+use faultline_engine::{Instruction, Script, Until};
+use faultline_kernel::{Action, Fate, InFlight, Rate, Span};
+use faultline_lessons::scripts;
+use faultline_protocols::ledger::Law;
+use faultline_protocols::simulation::Health;
 use faultline_tiers::sweep;
 
 use super::legibility;
-use crate::catalog::{self, Setup};
-use crate::engine::{Instruction, Script, Until};
-use crate::kernel::{Action, Fate, InFlight, Rate, Span};
-use crate::ledger::Law;
-use crate::protocols::simulation::Health;
 use crate::scene::labels::Rect;
 use crate::scene::*;
-use crate::scripts;
-use crate::words::Lang;
 
 const VIEWPORTS: [Viewport; 6] = [
     Viewport { width: 1440.0, height: 0.0, lang: Lang::En, fit: false },

@@ -2,17 +2,17 @@
 
 use std::sync::Arc;
 
+use faultline_engine::Script;
+use faultline_engine::words::Lang;
+use faultline_engine::words::diagram::diagram;
+use faultline_kernel::Span;
+use faultline_lessons::LessonState;
 use faultline_tiers::sweep;
 
-use crate::engine::Script;
 use crate::faults::RunFault;
-use crate::kernel::Span;
 use crate::key_moments::KeyKind;
-use crate::lessons::{self, LessonState};
 use crate::scene::labels::{Face, Label, Rect, TEXT, width};
 use crate::scene::*;
-use crate::words::Lang;
-use crate::words::diagram::diagram;
 
 /// The timeline's sizes when it replaces the stage: on a desktop, a projector, a small laptop and a phone.
 const SIZES: [(f64, f64); 4] = [(1100.0, 400.0), (960.0, 340.0), (1366.0, 330.0), PHONE];
@@ -22,7 +22,7 @@ const LOW: (f64, f64) = (960.0, 240.0);
 
 /// Opens a lesson at the end of a part.
 fn open(id: &str, part: impl Fn(&LessonState) -> usize) -> LessonState {
-    let mut lesson = LessonState::new(Arc::clone(lessons::find(id).unwrap())).unwrap();
+    let mut lesson = LessonState::new(Arc::clone(faultline_lessons::find(id).unwrap())).unwrap();
     lesson.turn_to(part(&lesson));
     lesson.arrive();
     lesson
@@ -89,7 +89,7 @@ pub(super) fn clash(scene: &Scene) -> Option<String> {
 #[test]
 fn no_two_labels_touch_in_any_part() {
     let mut failures = Vec::new();
-    for lesson in sweep(lessons::with_recipes()) {
+    for lesson in sweep(faultline_lessons::with_recipes()) {
         let mut state = open(lesson.id, |_| 0);
         for number in 0..=state.count() {
             state.turn_to(number);
@@ -128,7 +128,7 @@ fn unnamed(run: &Timeline, scene: &Scene) -> Vec<String> {
 #[test]
 fn every_run_of_a_lesson_names_each_fault_and_the_damage_without_overlaps() {
     let mut failures = Vec::new();
-    for lesson in sweep(lessons::with_recipes()) {
+    for lesson in sweep(faultline_lessons::with_recipes()) {
         let mut state = open(lesson.id, |_| 0);
         for number in 0..=state.count() {
             state.turn_to(number);

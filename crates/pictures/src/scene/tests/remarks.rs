@@ -1,9 +1,10 @@
 //! The state that decides a run of Lock or Commit is on its timeline.
 
-use crate::engine::Script;
+use faultline_engine::Script;
+use faultline_engine::words::Lang;
+use faultline_lessons::scripts;
+
 use crate::scene::{Scene, Sight, Viewport};
-use crate::scripts;
-use crate::words::Lang;
 
 /// Asserts that the marks, bars and arrows of a built-in script have these texts.
 #[track_caller]

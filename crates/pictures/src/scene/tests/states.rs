@@ -1,9 +1,10 @@
 //! The timeline draws the state that decides a run.
 
-use crate::engine::Script;
+use faultline_engine::Script;
+use faultline_engine::words::Lang;
+use faultline_lessons::scripts;
+
 use crate::scene::{Scene, Sight, Viewport};
-use crate::scripts;
-use crate::words::Lang;
 
 /// Lists the texts of a whole run's bars, arrows, marks and blocks.
 fn drawn(script: &str) -> Vec<String> {
@@ -48,7 +49,10 @@ fn a_guard_is_drawn_also_if_it_comes_before_the_key() {
     let sql = "CREATE TABLE accounts (id INT PRIMARY KEY, balance INT);\nINSERT INTO accounts VALUES (1, 100);\n\
         -- transaction: withdraw(amount)\nUPDATE accounts SET balance = balance - :amount WHERE balance >= :amount AND id = 1;\n\
         -- run: withdraw(80)\n-- run: withdraw(70)\n";
-    draws(&crate::engine::program::script_of_sql(sql).to_string(), &["UPDATE if balance >= 80"]);
+    draws(
+        &faultline_engine::own_code::program::script_of_sql(sql).to_string(),
+        &["UPDATE if balance >= 80"],
+    );
 }
 
 #[test]

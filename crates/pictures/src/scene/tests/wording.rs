@@ -1,9 +1,10 @@
 //! A run is described in terms that fit its protocol.
 
-use crate::engine::Script;
+use faultline_engine::Script;
+use faultline_engine::words::Lang;
+use faultline_engine::words::narrate::{caption, news};
+
 use crate::scene::{Scene, Viewport};
-use crate::words::Lang;
-use crate::words::narrate::{caption, news};
 
 /// Returns the captions, the ledger's headlines and the timeline's bars of a run's first steps.
 fn told(lang: Lang, setup: &str, request: &str) -> String {
@@ -67,7 +68,7 @@ fn a_request_is_told_in_chinese() {
 fn the_phones_first_balance_replaces_none() {
     let script = "run agree/primary-backup\nat 0s submit deposit 1\nplay 30 steps";
     let run = Script::parse(script).unwrap().play().timeline;
-    let phone = Some(crate::kernel::NodeId(0));
+    let phone = Some(faultline_kernel::NodeId(0));
     let records = (1..=run.position()).filter_map(|step| run.record(step));
     let changes: Vec<_> = records
         .filter(|record| record.node == phone)

@@ -2,14 +2,15 @@
 
 use std::sync::Arc;
 
+use faultline_lessons::{LessonState, with_cures, with_recipes};
 use faultline_tiers::sweep;
 
 use super::*;
-use crate::lessons::{self, LessonState, with_cures, with_recipes};
 
 impl Show {
     fn cover(id: &str) -> Show {
-        let mut lecture = LessonState::new(Arc::clone(lessons::find(id).unwrap())).unwrap();
+        let mut lecture =
+            LessonState::new(Arc::clone(faultline_lessons::find(id).unwrap())).unwrap();
         lecture.turn_to(0);
         lecture.arrive();
         Show::of_run(lecture.timeline().clone())

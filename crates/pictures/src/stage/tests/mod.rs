@@ -7,16 +7,16 @@ mod queue_cards;
 mod special_items;
 mod wallet_cards;
 
+use faultline_engine::Timeline;
+use faultline_engine::script::Script;
+use faultline_engine::words::Lang;
+use faultline_kernel::Span;
+use faultline_lessons::scripts::{self, BUILT_IN};
 use faultline_tiers::sweep;
 
 use super::pen::{DANGER, WRONG};
 use super::*;
-use crate::engine::Timeline;
-use crate::engine::script::Script;
-use crate::kernel::Span;
 use crate::scene::labels::Rect;
-use crate::scripts::{self, BUILT_IN};
-use crate::words::Lang;
 
 /// The stage's size on a desktop and on a phone.
 const DESKTOP: Point = (1440.0, 520.0);
@@ -269,7 +269,7 @@ fn cards_keep_their_places_and_every_message_is_in_sight() {
 #[test]
 fn no_text_in_a_lessons_memories_and_disks_is_cut() {
     let mut cut = std::collections::BTreeSet::new();
-    for lesson in sweep(crate::lessons::LESSONS.iter()) {
+    for lesson in sweep(faultline_lessons::LESSONS.iter()) {
         for (lang, room) in Lang::ALL.into_iter().flat_map(|lang| [(lang, DESKTOP), (lang, PHONE)])
         {
             let mut show = Show::of(&lesson.source, lang, room);
@@ -297,7 +297,7 @@ fn no_text_in_a_lessons_memories_and_disks_is_cut() {
 fn correct_work_is_never_red() {
     let mut red = Vec::new();
     for entry in
-        sweep(crate::protocols::ARENAS.iter().flat_map(|it| it.protocols).copied().flatten())
+        sweep(faultline_protocols::ARENAS.iter().flat_map(|it| it.protocols).copied().flatten())
     {
         let run = format!("run {}/{}\n", entry.arena.id, entry.id);
         let request = Script::parse(&run).unwrap().setup.open().commands().remove(0).text;

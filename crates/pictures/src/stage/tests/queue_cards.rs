@@ -1,8 +1,9 @@
 //! The cards show what each lesson is about.
 
+use faultline_kernel::{NodeId, Span};
+use faultline_protocols::card::{Item, Stamp};
+
 use super::lock_cards::{assert_labels_fit, queue, story};
-use crate::kernel::{NodeId, Span};
-use crate::protocols::card::{Item, Stamp};
 
 #[test]
 fn labels_fit_their_envelopes() {

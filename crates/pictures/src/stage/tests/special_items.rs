@@ -72,7 +72,7 @@ fn a_majority_is_outlined_from_the_vote_that_makes_it() {
 #[test]
 fn no_envelope_of_a_lesson_covers_a_card_or_another() {
     let mut covering = Vec::new();
-    for lesson in sweep(crate::lessons::LESSONS.iter()) {
+    for lesson in sweep(faultline_lessons::LESSONS.iter()) {
         for room in [DESKTOP, PHONE] {
             let mut show = Show::of(&lesson.source, Lang::En, room);
             for moment in show.moments() {

@@ -3,16 +3,16 @@
 //! Every server renews its lease again and again, and without one it shows no balance. So when a lease has expired, its
 //! server can be left out of the chain, whether it is dead, slow or only cut off.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Countdown, Dated, NodeId, Rule, Span, phrase, rule};
+
 use super::wire::{Renewal, names};
-use crate::kernel::{Countdown, Dated, NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::agree::event;
+use crate::card::{Card, Machine, Slip, Stamp};
 use crate::ledger::Score;
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::agree::event;
-use crate::protocols::card::{Card, Machine, Slip, Stamp};
-use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::wording::{MessageWords, Phrase, Timed, TimerWords, Worded};
+use crate::{Glance, Row};
 
 pub const LEASE: Span = Span::ms(700);
 

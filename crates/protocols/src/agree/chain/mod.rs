@@ -31,16 +31,16 @@ pub mod server;
 pub mod wire;
 mod words;
 
-use super::{ARENA, FIRST_REPLICA, NEAR, QUANTITIES, Workload, open_with};
-use crate::kernel::{NodeId, Span};
-use crate::protocols::actor::Member;
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Formation, Guarantee};
-use crate::protocols::settings::{Knobs, Quantity, Range, Settings};
-use crate::protocols::simulation::Simulation;
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
-use crate::protocols::{Entry, Role};
+use faultline_kernel::{NodeId, Span};
 
+use super::{ARENA, FIRST_REPLICA, NEAR, QUANTITIES, Workload, open_with};
+use crate::actor::Member;
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Formation, Guarantee};
+use crate::settings::{Knobs, Quantity, Range, Settings};
+use crate::simulation::Simulation;
+use crate::weakness::{Remedy, SpotFault, weakness};
+use crate::{Entry, Role};
 use master::Master;
 use server::Server;
 

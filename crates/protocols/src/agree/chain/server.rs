@@ -1,19 +1,19 @@
 //! A server in the chain. Names are those of van Renesse & Schneider.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Countdown, Dated, NodeId, Rule, Span, phrase, rule};
+
 use super::Options;
 use super::master::{Grant, LEASE, View};
 use super::wire::{Deposit, Packet, Renewal};
-use crate::kernel::{Countdown, Dated, NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::agree::wire::{Answer, Request};
+use crate::agree::words::{BALANCE, DEPOSIT, heartbeat};
+use crate::agree::{AMOUNT, event, items};
+use crate::card::{Card, Item, Slip, Stamp};
 use crate::ledger::{Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::agree::wire::{Answer, Request};
-use crate::protocols::agree::words::{BALANCE, DEPOSIT, heartbeat};
-use crate::protocols::agree::{AMOUNT, event, items};
-use crate::protocols::card::{Card, Item, Slip, Stamp};
-use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::wording::{Phrase, Timed, TimerWords};
+use crate::{Glance, Row};
 
 /// How often a server renews its lease.
 const BEAT: Span = Span::ms(300);

@@ -1,13 +1,14 @@
 //! What the servers say to each other, and to the master.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Countdown, Dated, NodeId, phrase};
+
 use super::master::View;
-use crate::kernel::{Countdown, Dated, NodeId};
+use crate::agree::wire::Request;
+use crate::agree::words::forward;
+use crate::agree::{FIRST_REPLICA, items, letter};
 use crate::ledger::PaymentId;
-use crate::protocols::agree::wire::Request;
-use crate::protocols::agree::words::forward;
-use crate::protocols::agree::{FIRST_REPLICA, items, letter};
-use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
-use crate::text::Text;
+use crate::wording::{MessageWords, Phrase, Worded, says};
 
 /// A deposit, and who is told of it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

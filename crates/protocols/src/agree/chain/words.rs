@@ -1,7 +1,8 @@
-use crate::protocols::Notes;
-use crate::protocols::entry::notes;
-use crate::protocols::settings::{Switch, choice, mistake};
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::entry::notes;
+use crate::settings::{Switch, choice, mistake};
 
 pub(super) const PRIMARY_BACKUP: Text = Text::new(
     "The primary keeps the ledger, and a backup copies it. If the primary is silent, the backup takes over. \

@@ -1,14 +1,13 @@
 //! The leader: section 3 of Lamport's paper.
 
+use faultline_kernel::{NodeId, Span, sorted};
 use litemap::LiteMap;
 
 use super::replica::{Context, Part, Replica, SILENCE, Timer, accept, answer};
 use super::state::{Ballot, Command, Proposal, Proposals, Slot};
 use super::wire::Packet;
-use crate::kernel::{NodeId, Span};
-use crate::protocols::agree::event;
-use crate::protocols::agree::wire::Request;
-use crate::sorted;
+use crate::agree::event;
+use crate::agree::wire::Request;
 
 const HEARTBEAT: Span = Span::ms(100);
 

@@ -31,14 +31,14 @@ pub mod state;
 pub mod wire;
 mod words;
 
-use super::{ARENA, NEAR, QUANTITIES, Workload, open, remedies};
-use crate::kernel::Span;
-use crate::protocols::Entry;
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee};
-use crate::protocols::settings::Knobs;
-use crate::protocols::weakness::{SpotFault, weakness};
+use faultline_kernel::Span;
 
+use super::{ARENA, NEAR, QUANTITIES, Workload, open, remedies};
+use crate::Entry;
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee};
+use crate::settings::Knobs;
+use crate::weakness::{SpotFault, weakness};
 use replica::Replica;
 
 pub static ENTRIES: &[Entry] = &[Entry {

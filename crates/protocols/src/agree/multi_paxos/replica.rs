@@ -1,21 +1,19 @@
 //! Acceptor and learner, and what a replica shows.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Rule, Span, rule, sorted};
 use litemap::LiteMap;
 
 use super::state::{Ballot, Command, Proposal, Proposals, Slot, Stored};
 use super::wire::Packet;
-use crate::kernel::{NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::agree::wire::{Answer, Request};
+use crate::agree::words::{BALANCE, CANDIDATE, LEADER, heartbeat, leader_silent};
+use crate::agree::{AMOUNT, FIRST_REPLICA, Workload, deposits, event, items};
+use crate::card::{Card, Cell, Item};
 use crate::ledger::{Cents, Claim, Claimed, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::agree::wire::{Answer, Request};
-use crate::protocols::agree::words::{BALANCE, CANDIDATE, LEADER, heartbeat, leader_silent};
-use crate::protocols::agree::{AMOUNT, FIRST_REPLICA, Workload, deposits, event, items};
-use crate::protocols::card::{Card, Cell, Item};
-use crate::protocols::wording::{Timed, TimerWords};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::sorted;
-use crate::text::Text;
+use crate::wording::{Timed, TimerWords};
+use crate::{Glance, Row};
 
 /// The shortest time without a word from the leader. The longest is twice as long.
 pub const SILENCE: Span = Span::ms(300);

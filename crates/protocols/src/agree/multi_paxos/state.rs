@@ -2,16 +2,16 @@
 
 use std::fmt;
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, phrase};
 use litemap::LiteMap;
 
-use crate::kernel::{Dated, NodeId};
+use crate::agree::deposits::Distinct;
+use crate::agree::wire::Request;
+use crate::agree::words::DEPOSIT;
+use crate::card::{Stamp, StateBar};
 use crate::ledger::PaymentId;
-use crate::protocols::agree::deposits::Distinct;
-use crate::protocols::agree::wire::Request;
-use crate::protocols::agree::words::DEPOSIT;
-use crate::protocols::card::{Stamp, StateBar};
-use crate::protocols::wording::{Phrase, phrase};
-use crate::text::Text;
+use crate::wording::Phrase;
 
 /// Each belongs to one replica; 0 is before the first.
 pub type Ballot = u32;

@@ -1,11 +1,12 @@
 //! What replicas say to each other. In vRA, the first four are p1a, p1b, p2a and p2b.
 
+use faultline_kernel::{Dated, NodeId, phrase};
+
 use super::state::{Ballot, Command, Proposal, Proposals, Slot};
-use crate::kernel::{Dated, NodeId};
-use crate::protocols::agree::items;
-use crate::protocols::agree::wire::Request;
-use crate::protocols::agree::words::forward;
-use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
+use crate::agree::items;
+use crate::agree::wire::Request;
+use crate::agree::words::forward;
+use crate::wording::{MessageWords, Phrase, Worded, says};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Packet {

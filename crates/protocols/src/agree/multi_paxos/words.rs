@@ -1,9 +1,10 @@
 //! What it says and shows as Paxos and Raft do has its words there.
 
-use crate::protocols::Notes;
-use crate::protocols::entry::notes;
-use crate::protocols::settings::{Switch, choice, mistake};
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::entry::notes;
+use crate::settings::{Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
     "A leader gives each deposit a numbered slot, and the replicas agree on every slot by Paxos.",

@@ -22,16 +22,16 @@ pub mod replica;
 pub mod wire;
 mod words;
 
-use super::{ARENA, FAR, QUANTITIES, Workload, open, remedies};
-use crate::kernel::Span;
-use crate::ledger::Law;
-use crate::protocols::Entry;
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
-use crate::protocols::fault::Fault;
-use crate::protocols::settings::Knobs;
-use crate::protocols::weakness::{SpotFault, weakness};
+use faultline_kernel::Span;
 
+use super::{ARENA, FAR, QUANTITIES, Workload, open, remedies};
+use crate::Entry;
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee, shows};
+use crate::fault::Fault;
+use crate::ledger::Law;
+use crate::settings::Knobs;
+use crate::weakness::{SpotFault, weakness};
 use replica::Replica;
 
 pub static ENTRIES: &[Entry] = &[Entry {

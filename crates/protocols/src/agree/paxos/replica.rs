@@ -1,20 +1,18 @@
 //! The rules of sections 2.2 to 2.4.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule, sorted};
 use litemap::LiteMap;
 
 use super::wire::{Number, Packet, Proposal};
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::agree::one_entry::Ledger;
+use crate::agree::wire::Request;
+use crate::agree::{AMOUNT, FIRST_REPLICA, Workload, event, items};
+use crate::card::{Backing, Card, Item, Slip, Stamp, StateBar};
 use crate::ledger::{Booked, Booking, Cents, PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::agree::one_entry::Ledger;
-use crate::protocols::agree::wire::Request;
-use crate::protocols::agree::{AMOUNT, FIRST_REPLICA, Workload, event, items};
-use crate::protocols::card::{Backing, Card, Item, Slip, Stamp, StateBar};
-use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::sorted;
-use crate::text::Text;
+use crate::wording::{Phrase, Timed, TimerWords};
+use crate::{Glance, Row};
 
 /// For how long a proposer waits for a majority.
 const PATIENCE: Span = Span::ms(400);

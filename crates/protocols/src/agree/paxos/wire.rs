@@ -2,11 +2,12 @@
 
 use std::fmt;
 
-use crate::kernel::{Dated, NodeId};
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, phrase};
+
+use crate::agree::words::DEPOSIT;
 use crate::ledger::PaymentId;
-use crate::protocols::agree::words::DEPOSIT;
-use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
-use crate::text::Text;
+use crate::wording::{MessageWords, Phrase, Worded, says};
 
 /// A proposal's number. No two proposers use the same.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

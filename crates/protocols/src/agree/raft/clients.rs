@@ -1,15 +1,15 @@
 //! Client interaction: section 8, and chapter 6 of the thesis.
 
+use faultline_kernel::{NodeId, sorted};
+
 use super::Reads;
 use super::log::{Command, Entry, Index, Ledger};
 use super::server::{Context, Leading, Part, Server, Volatile};
 use super::transfer::hands_over;
 use super::wire::{Read, Rpc};
-use crate::kernel::NodeId;
+use crate::agree::event;
+use crate::agree::wire::{Answer, Request};
 use crate::ledger::PaymentId;
-use crate::protocols::agree::event;
-use crate::protocols::agree::wire::{Answer, Request};
-use crate::sorted;
 
 impl Server {
     /// A follower passes the request on. Without a leader nobody answers, and the customer asks again.

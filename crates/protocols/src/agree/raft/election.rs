@@ -1,13 +1,12 @@
 //! Leader election: section 5.2, the restriction of section 5.4.1, and pre-vote (thesis 9.6).
 
+use faultline_kernel::{NodeId, Span, sorted};
 use litemap::LiteMap;
 
 use super::log::{Command, Entry, Position, Term};
 use super::server::{Context, Leading, Part, Progress, Server, Timer, Volatile};
 use super::wire::Rpc;
-use crate::kernel::{NodeId, Span};
-use crate::protocols::agree::{FIRST_REPLICA, event};
-use crate::sorted;
+use crate::agree::{FIRST_REPLICA, event};
 
 /// The shortest election timeout. The longest is twice as long.
 pub const TIMEOUT: Span = Span::ms(300);

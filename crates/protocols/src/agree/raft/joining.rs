@@ -4,6 +4,8 @@
 //! nobody can reach it. So the leader first copies its log to it, and gives up if that takes too long. The thesis does
 //! this in several rounds. Here one is enough, since logs are short.
 
+use faultline_kernel::NodeId;
+
 use super::Settings;
 use super::clients::knows_commits;
 use super::election::TIMEOUT;
@@ -11,10 +13,9 @@ use super::log::{Command, Entry, Index};
 use super::server::{Context, Leading, Part, Progress, Server, Timer, Volatile};
 use super::wire::Rpc;
 use super::words::JOINS;
-use crate::kernel::NodeId;
-use crate::protocols::actor::Message;
-use crate::protocols::agree::words::REPLICAS;
-use crate::protocols::agree::{FIRST_REPLICA, event};
+use crate::actor::Message;
+use crate::agree::words::REPLICAS;
+use crate::agree::{FIRST_REPLICA, event};
 
 /// A server that is sent the log, and does not count yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

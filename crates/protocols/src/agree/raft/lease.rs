@@ -5,11 +5,12 @@
 //! heartbeat, by its own clock: that is right only while all clocks run equally fast. The thesis divides the lease by a
 //! bound on their drift, which is 1 here.
 
+use faultline_kernel::{Countdown, NodeId, Span};
+
 use super::Reads;
 use super::election::TIMEOUT;
 use super::server::{Context, Leading, Part, Server, Timer, Volatile};
 use super::wire::Rpc;
-use crate::kernel::{Countdown, NodeId, Span};
 
 impl Server {
     /// For how long a follower that hears this heartbeat keeps to its leader. The answer repeats it.

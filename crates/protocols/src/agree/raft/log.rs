@@ -2,12 +2,13 @@
 
 use std::fmt;
 
-use crate::kernel::{Dated, NodeId};
+use faultline_kernel::{Dated, NodeId, phrase};
+
+use crate::agree::deposits::Distinct;
+use crate::agree::words::DEPOSIT;
+use crate::agree::{items, letter};
 use crate::ledger::PaymentId;
-use crate::protocols::agree::deposits::Distinct;
-use crate::protocols::agree::words::DEPOSIT;
-use crate::protocols::agree::{items, letter};
-use crate::protocols::wording::{Phrase, phrase};
+use crate::wording::Phrase;
 
 pub type Term = u32;
 

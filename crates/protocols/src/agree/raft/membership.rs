@@ -9,11 +9,12 @@
 //! overlooked, and its author corrected in 2015 (“bug in single-server membership changes”, raft-dev): first the leader
 //! commits an entry of its own term. That needs a majority of the old members, and they vote for no older log after that.
 
+use faultline_kernel::{NodeId, Span};
+
 use super::clients::knows_commits;
 use super::log::{Command, Entry, Persistent};
 use super::server::{Context, Leading, Part, Server, Timer, Volatile};
-use crate::kernel::{NodeId, Span};
-use crate::protocols::agree::event;
+use crate::agree::event;
 
 const SILENT: Span = Span::ms(500);
 

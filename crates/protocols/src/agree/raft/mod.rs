@@ -47,16 +47,16 @@ pub mod transfer;
 pub mod wire;
 mod words;
 
-use super::{ARENA, NEAR, Workload, open_with};
-use crate::kernel::Span;
-use crate::ledger::Law;
-use crate::protocols::Entry;
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
-use crate::protocols::fault::Fault;
-use crate::protocols::settings::{Knobs, Settings};
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
+use faultline_kernel::Span;
 
+use super::{ARENA, NEAR, Workload, open_with};
+use crate::Entry;
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee, shows};
+use crate::fault::Fault;
+use crate::ledger::Law;
+use crate::settings::{Knobs, Settings};
+use crate::weakness::{Remedy, SpotFault, weakness};
 use membership::Membership;
 use server::Server;
 use snapshot::Snapshots;

@@ -1,11 +1,12 @@
 //! Log replication: section 5.3, and which entries are committed: section 5.4.2.
 
+use faultline_kernel::{NodeId, Span};
+
 use super::joining::Learner;
 use super::log::{Command, Entry, Index, Persistent, Term};
 use super::server::{Context, Leading, Part, Progress, Server, Timer, Volatile};
 use super::wire::{AppendEntries, Read, Rpc};
-use crate::kernel::{NodeId, Span};
-use crate::protocols::agree::event;
+use crate::agree::event;
 
 const HEARTBEAT: Span = Span::ms(100);
 

@@ -1,24 +1,23 @@
 //! What a server keeps in memory, and the rules for all servers in figure 2.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Rule, phrase, rule};
 use litemap::LiteMap;
 
 use super::joining::Learner;
 use super::log::{Command, Entry, Index, Ledger, Persistent, Term, replica};
 use super::wire::{Read, Rpc};
 use super::{Options, election, lease};
-use crate::kernel::{NodeId, Rule};
-use crate::ledger::{Cents, Claim, Claimed, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::agree::wire::Request;
-use crate::protocols::agree::words::{
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::agree::wire::Request;
+use crate::agree::words::{
     BALANCE, CANDIDATE, LEADER, election_timeout, follower_silent, heartbeat, leader_silent,
 };
-use crate::protocols::agree::{AMOUNT, Workload, deposits, event, items};
-use crate::protocols::card::{Card, Cell, Item};
-use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::agree::{AMOUNT, Workload, deposits, event, items};
+use crate::card::{Card, Cell, Item};
+use crate::ledger::{Cents, Claim, Claimed, Score};
+use crate::wording::{Phrase, Timed, TimerWords};
+use crate::{Glance, Row};
 
 #[derive(Clone, Copy, Debug)]
 pub struct Server {

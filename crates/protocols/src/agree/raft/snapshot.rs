@@ -4,11 +4,12 @@
 //! A real server has the ledger and the sessions in memory, and writes a snapshot of them. Here they are computed from the
 //! snapshot and the log. So sessions that are not in the snapshot are lost when it is read, not when it is taken.
 
+use faultline_kernel::NodeId;
+
 use super::log::{Index, Snapshot, Term};
 use super::server::{Context, Server, Volatile};
 use super::wire::Rpc;
-use crate::kernel::NodeId;
-use crate::protocols::agree::event;
+use crate::agree::event;
 
 /// After so many committed entries. Real servers wait for thousands.
 const EVERY: Index = 2;

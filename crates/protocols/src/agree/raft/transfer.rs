@@ -1,15 +1,16 @@
 //! Leadership transfer: section 3.10 of the thesis. Somebody asks for another leader, for example before the old one is
 //! restarted. So nobody has to wait for an election timeout.
 
+use faultline_kernel::NodeId;
+
 use super::lease::runs;
 use super::log::Term;
 use super::server::{Context, Leading, Part, Server, Timer, Volatile};
 use super::wire::Rpc;
 use super::words::TRANSFERS;
 use super::{Settings, election};
-use crate::kernel::NodeId;
-use crate::protocols::actor::Message;
-use crate::protocols::agree::FIRST_REPLICA;
+use crate::actor::Message;
+use crate::agree::FIRST_REPLICA;
 
 /// Whoever is to lead is asked, and passes it on to the leader.
 pub(super) fn commands(settings: &Settings) -> impl Iterator<Item = (NodeId, Message)> {

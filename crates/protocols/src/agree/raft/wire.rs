@@ -1,12 +1,13 @@
 //! What servers say to each other: the RPCs of figure 2, and those of the thesis.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Countdown, Dated, NodeId, phrase};
+
 use super::log::{Entry, Index, Position, Snapshot, Term, replica};
-use crate::kernel::{Countdown, Dated, NodeId};
-use crate::protocols::agree::items;
-use crate::protocols::agree::wire::Request;
-use crate::protocols::agree::words::forward;
-use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
-use crate::text::Text;
+use crate::agree::items;
+use crate::agree::wire::Request;
+use crate::agree::words::forward;
+use crate::wording::{MessageWords, Phrase, Worded, says};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Rpc {

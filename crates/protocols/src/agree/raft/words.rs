@@ -1,8 +1,8 @@
-use crate::protocols::Notes;
-use crate::protocols::agree;
-use crate::protocols::entry::notes;
-use crate::protocols::settings::{Quantity, Range, Switch, choice, mistake};
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::entry::notes;
+use crate::settings::{Quantity, Range, Switch, choice, mistake};
+use crate::{Notes, agree};
 
 pub(super) const GLOSS: Text = Text::new(
     "The replicas elect a leader. It puts all deposits into one order, and a deposit counts when a majority has it.",

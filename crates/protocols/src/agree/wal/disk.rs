@@ -1,6 +1,7 @@
 //! What the server has on disk.
 
-use crate::kernel::Dated;
+use faultline_kernel::Dated;
+
 use crate::ledger::{Cents, PaymentId};
 
 /// A log sequence number: where a record stands in the log, from 1.

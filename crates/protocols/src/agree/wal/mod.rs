@@ -30,14 +30,14 @@ pub mod disk;
 pub mod server;
 mod words;
 
-use super::{ARENA, NEAR, QUANTITIES, open};
-use crate::kernel::Span;
-use crate::protocols::Entry;
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee};
-use crate::protocols::settings::{Knobs, Quantity};
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
+use faultline_kernel::Span;
 
+use super::{ARENA, NEAR, QUANTITIES, open};
+use crate::Entry;
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee};
+use crate::settings::{Knobs, Quantity};
+use crate::weakness::{Remedy, SpotFault, weakness};
 use server::Server;
 
 /// There is one replica.

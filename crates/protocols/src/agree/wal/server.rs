@@ -1,17 +1,17 @@
 //! The server. Section numbers are those of the paper.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Rule, Span, phrase, rule};
+
 use super::disk::{BALANCE, Lsn, Page, Record, STATEMENT, Stored};
-use crate::kernel::{NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::agree::wire::{Answer, Request};
+use crate::agree::words::{self, DEPOSIT};
+use crate::agree::{AMOUNT, event, items};
+use crate::card::{Card, Cell, Item, Machine, Slip, Stamp};
 use crate::ledger::{Booked, Booking, Cents, PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::agree::wire::{Answer, Request};
-use crate::protocols::agree::words::{self, DEPOSIT};
-use crate::protocols::agree::{AMOUNT, event, items};
-use crate::protocols::card::{Card, Cell, Item, Machine, Slip, Stamp};
-use crate::protocols::wording::{Timed, TimerWords, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::wording::{Timed, TimerWords};
+use crate::{Glance, Row};
 
 /// Deposits that come in meanwhile share a forced write.
 const GROUP: Span = Span::ms(5);

@@ -1,13 +1,13 @@
 //! Phase 3, broadcast: like a two-phase commit in which nobody can say no, and a quorum is enough.
 
+use faultline_kernel::{NodeId, Span, sorted};
+
 use super::election::TIMEOUT;
 use super::history::{Epoch, Transaction, Zxid};
 use super::server::{Context, Leading, Memory, Part, Phase, Said, Server, Timer};
 use super::wire::Packet;
-use crate::kernel::{NodeId, Span};
-use crate::protocols::agree::event;
-use crate::protocols::agree::wire::Request;
-use crate::sorted;
+use crate::agree::event;
+use crate::agree::wire::Request;
 
 pub const HEARTBEAT: Span = Span::ms(100);
 

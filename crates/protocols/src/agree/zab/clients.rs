@@ -6,13 +6,14 @@
 //! Wait-free Coordination for Internet-scale Systems", 2010, section 4.4. With `reads: quorum` the read is that
 //! transaction. In ZooKeeper, a client gets the same by writing something before it reads.
 
+use faultline_kernel::NodeId;
+
 use super::history::{History, Zxid};
 use super::server::{Context, Memory, Part, Phase, Reads, Server};
 use super::wire::Packet;
-use crate::kernel::NodeId;
+use crate::agree::wire::{Answer, Request};
+use crate::agree::{AMOUNT, event};
 use crate::ledger::{Cents, PaymentId};
-use crate::protocols::agree::wire::{Answer, Request};
-use crate::protocols::agree::{AMOUNT, event};
 
 impl Server {
     /// A follower passes the request on. Without a leader nobody answers, and the customer asks again.

@@ -1,11 +1,12 @@
 //! Phase 1, discovery: a new epoch, and the latest history of a quorum.
 
+use faultline_kernel::NodeId;
+
 use super::election::TIMEOUT;
 use super::history::{Epoch, Stored};
 use super::server::{Context, Leading, Memory, Part, Phase, Said, Server, Timer};
 use super::wire::Packet;
-use crate::kernel::NodeId;
-use crate::protocols::agree::event;
+use crate::agree::event;
 
 impl Server {
     /// Step l.1.1. A follower that comes later hears what the others have heard (step l.3.3).

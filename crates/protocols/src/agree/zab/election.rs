@@ -5,12 +5,12 @@
 
 use std::cmp::Reverse;
 
+use faultline_kernel::{NodeId, Span, sorted};
+
 use super::history::{Epoch, Zxid};
 use super::server::{Context, Leading, Memory, Part, Phase, Said, Server, Timer};
 use super::wire::Packet;
-use crate::kernel::{NodeId, Span};
-use crate::protocols::agree::FIRST_REPLICA;
-use crate::sorted;
+use crate::agree::FIRST_REPLICA;
 
 /// For how long a server waits for its leader, and a leader for a follower. ZooKeeper's `syncLimit`.
 pub const TIMEOUT: Span = Span::ms(300);

@@ -2,9 +2,10 @@
 
 use std::fmt;
 
-use crate::kernel::{Dated, NodeId};
+use faultline_kernel::{Dated, NodeId};
+
+use crate::agree::wire::Request;
 use crate::ledger::PaymentId;
-use crate::protocols::agree::wire::Request;
 
 /// An epoch has one leader at most.
 pub type Epoch = u32;

@@ -39,14 +39,14 @@ pub mod synchronisation;
 pub mod wire;
 mod words;
 
-use super::{ARENA, NEAR, QUANTITIES, Workload, open};
-use crate::kernel::{Delivery, Link, Span};
-use crate::protocols::Entry;
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee};
-use crate::protocols::settings::Knobs;
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
+use faultline_kernel::{Delivery, Link, Span};
 
+use super::{ARENA, NEAR, QUANTITIES, Workload, open};
+use crate::Entry;
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee};
+use crate::settings::Knobs;
+use crate::weakness::{Remedy, SpotFault, weakness};
 use server::{Reads, Server};
 
 pub static ENTRIES: &[Entry] = &[Entry {

@@ -1,24 +1,23 @@
 //! What a server keeps in memory, and which rule handles which message.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Rule, phrase, rule};
 use litemap::LiteMap;
 
 use super::clients::balance;
 use super::history::{Epoch, Stored, Transaction, Zxid};
 use super::wire::Packet;
-use crate::kernel::{NodeId, Rule};
-use crate::ledger::{Booked, Booking, Cents, Claim, Claimed, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::agree::wire::Request;
-use crate::protocols::agree::words::{
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::agree::wire::Request;
+use crate::agree::words::{
     BALANCE, CANDIDATE, DEPOSIT, LEADER, election_timeout, follower_silent, heartbeat,
     leader_silent,
 };
-use crate::protocols::agree::{AMOUNT, FIRST_REPLICA, Workload, items, letter};
-use crate::protocols::card::{Card, Cell, Item};
-use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::agree::{AMOUNT, FIRST_REPLICA, Workload, items, letter};
+use crate::card::{Card, Cell, Item};
+use crate::ledger::{Booked, Booking, Cents, Claim, Claimed, Score};
+use crate::wording::{Phrase, Timed, TimerWords};
+use crate::{Glance, Row};
 
 /// Who answers a read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

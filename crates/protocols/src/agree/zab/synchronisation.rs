@@ -1,11 +1,12 @@
 //! Phase 2, synchronisation: a quorum takes over the initial history, before anything is added to it.
 
+use faultline_kernel::NodeId;
+
 use super::broadcast::HEARTBEAT;
 use super::history::{Epoch, History};
 use super::server::{Context, Leading, Memory, Part, Phase, Said, Server, Timer};
 use super::wire::Packet;
-use crate::kernel::NodeId;
-use crate::protocols::agree::event;
+use crate::agree::event;
 
 impl Server {
     /// Step l.2.1. The leader is the first to accept its history.

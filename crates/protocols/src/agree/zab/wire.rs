@@ -1,11 +1,12 @@
 //! What servers say to each other, in the paper's notation.
 
+use faultline_kernel::{Dated, NodeId, phrase};
+
 use super::history::{Epoch, History, Stored, Transaction, Zxid};
-use crate::kernel::{Dated, NodeId};
-use crate::protocols::agree::items;
-use crate::protocols::agree::wire::Request;
-use crate::protocols::agree::words::forward;
-use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
+use crate::agree::items;
+use crate::agree::wire::Request;
+use crate::agree::words::forward;
+use crate::wording::{MessageWords, Phrase, Worded, says};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Packet {

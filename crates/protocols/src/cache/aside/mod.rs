@@ -17,17 +17,18 @@
 
 mod words;
 
+use faultline_kernel::Span;
+use faultline_kernel::services::memcached::{Content, Key, Reply, Request};
+
 use super::memcached::{balance, cached};
 use super::words::{DECIDE_ON, EXPTIME, ON_WRITE};
 use super::{ARENA, Caching, Found, ON_RETRY, ORDER, PAYMENT_IS_RETRIED, WORKLOAD, open};
-use crate::kernel::Span;
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee};
 use crate::ledger::Cents;
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee};
-use crate::protocols::settings::{Knobs, Settings};
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
-use crate::protocols::{Entry, Notes};
-use crate::services::memcached::{Content, Key, Reply, Request};
+use crate::settings::{Knobs, Settings};
+use crate::weakness::{Remedy, SpotFault, weakness};
+use crate::{Entry, Notes};
 use words::{CACHE_ASIDE, DECISION, QUANTITIES};
 
 pub(super) static DESCRIPTORS: &[Descriptor] = &[

@@ -1,6 +1,7 @@
-use crate::protocols::cache::words::{DELETE_AGAIN, WORKLOAD};
-use crate::protocols::settings::Quantity;
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::cache::words::{DELETE_AGAIN, WORKLOAD};
+use crate::settings::Quantity;
 
 pub(super) const DECISION: Text = Text::new(
     "An application server reads the balance from the cache, and decides whether a payment is covered. In the meantime \

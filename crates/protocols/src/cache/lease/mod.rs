@@ -21,18 +21,19 @@
 
 mod words;
 
+use faultline_kernel::Span;
+use faultline_kernel::services::memcached::{Flag, Key, Mark, Reply, Request};
+
 use super::memcached::{balance, cached};
 use super::words::EXPTIME;
 use super::{ARENA, Caching, Found, ON_RETRY, ORDER, PAYMENT_IS_RETRIED, WORKLOAD, open};
-use crate::kernel::Span;
+use crate::Entry;
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee, shows};
+use crate::fault::Fault;
 use crate::ledger::{Cents, Law};
-use crate::protocols::Entry;
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
-use crate::protocols::fault::Fault;
-use crate::protocols::settings::{Knobs, Settings};
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
-use crate::services::memcached::{Flag, Key, Mark, Reply, Request};
+use crate::settings::{Knobs, Settings};
+use crate::weakness::{Remedy, SpotFault, weakness};
 use words::{LEASES, ON_EXPIRY, STAMPEDE, STAMPEDE_WORKLOAD};
 
 pub static ENTRIES: &[Entry] = &[

@@ -1,8 +1,9 @@
-use crate::protocols::Notes;
-use crate::protocols::cache::WORKLOAD;
-use crate::protocols::entry::notes;
-use crate::protocols::settings::{Quantity, Range, Switch, choice, mistake};
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::cache::WORKLOAD;
+use crate::entry::notes;
+use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const LEASES: Text = Text::new(
     "Whoever finds nothing in the cache gets a lease to fill it. A payment deletes the balance and the lease, so that the \

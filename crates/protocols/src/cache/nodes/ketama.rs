@@ -4,7 +4,7 @@
 //! by point. Keys and nodes are hashed to places on a ring. A key belongs to the node whose point comes next. A node has
 //! many points, so that it takes a little from each of the others when it joins.
 
-use crate::sorted;
+use faultline_kernel::sorted;
 
 /// An MD5 digest gives four points. So a node has 160, if all have the same weight.
 const DIGESTS: usize = 40;

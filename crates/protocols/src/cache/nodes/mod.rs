@@ -22,19 +22,20 @@
 pub mod ketama;
 mod words;
 
+use faultline_kernel::services::memcached::{Key, Reply, Request};
+use faultline_kernel::text::Text;
+
 use super::lease::Leases;
 use super::memcached::key;
 use super::words::{PLACE, THIRD_NODE};
 use super::{ARENA, CACHES, Caching, Found, PAYMENT_IS_RETRIED, cache_name, open};
+use crate::cache::words::CACHED;
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Formation, Guarantee};
 use crate::ledger::Cents;
-use crate::protocols::cache::words::CACHED;
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Formation, Guarantee};
-use crate::protocols::settings::{Choice, Knobs, Settings};
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
-use crate::protocols::{Entry, HashRing, HashedKey, Row};
-use crate::services::memcached::{Key, Reply, Request};
-use crate::text::Text;
+use crate::settings::{Choice, Knobs, Settings};
+use crate::weakness::{Remedy, SpotFault, weakness};
+use crate::{Entry, HashRing, HashedKey, Row};
 use ketama::Ring;
 use words::{DELETE_ON, QUANTITIES, SEVERAL};
 

@@ -1,9 +1,10 @@
-use crate::protocols::Notes;
-use crate::protocols::cache::WORKLOAD;
-use crate::protocols::cache::words::ACCOUNTS;
-use crate::protocols::entry::notes;
-use crate::protocols::settings::{Quantity, Range, Switch, choice, mistake};
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::cache::WORKLOAD;
+use crate::cache::words::ACCOUNTS;
+use crate::entry::notes;
+use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const SEVERAL: Text = Text::new(
     "Two memcached share the balances, and a third one joins them. The application servers compute on which of them a \

@@ -15,14 +15,15 @@
 mod server;
 mod words;
 
+use faultline_kernel::Span;
+
 use super::{ARENA, WORKLOAD, Workload, run};
-use crate::kernel::Span;
-use crate::protocols::actor::Member;
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee};
-use crate::protocols::settings::{Knobs, Settings};
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
-use crate::protocols::{Entry, Role};
+use crate::actor::Member;
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee};
+use crate::settings::{Knobs, Settings};
+use crate::weakness::{Remedy, SpotFault, weakness};
+use crate::{Entry, Role};
 use server::{Server, Write};
 use words::{THROUGH, WRITE};
 
@@ -53,7 +54,7 @@ pub(super) const STORIES: &[&str] = &[include_str!("write-through.story")];
 pub use words::NOTES;
 
 /// Nothing expires.
-const QUANTITIES: [crate::protocols::settings::Quantity; 4] = {
+const QUANTITIES: [crate::settings::Quantity; 4] = {
     let [_, balance, payments, readers, ask_again] = WORKLOAD;
     [balance, payments, readers, ask_again]
 };

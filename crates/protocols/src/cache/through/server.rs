@@ -1,19 +1,18 @@
 //! The cache as a node that stands before the database.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule};
 use litemap::LiteMap;
 
 use super::super::app::Job;
 use super::super::wire::{Answer, For, Query};
 use super::super::{ALICE, PRICE, Workload, event};
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::cache::words::{CACHED, PAYMENT};
+use crate::card::{Card, Item, Machine, Slip, Stamp};
 use crate::ledger::{Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::cache::words::{CACHED, PAYMENT};
-use crate::protocols::card::{Card, Item, Machine, Slip, Stamp};
-use crate::protocols::wording::{Timed, TimerWords, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::wording::{Timed, TimerWords};
+use crate::{Glance, Row};
 
 /// How long payments are collected before the database hears of them.
 const DELAY: Span = Span::s(1);

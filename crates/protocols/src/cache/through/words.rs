@@ -1,7 +1,8 @@
-use crate::protocols::Notes;
-use crate::protocols::entry::notes;
-use crate::protocols::settings::{Switch, choice, mistake};
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::entry::notes;
+use crate::settings::{Switch, choice, mistake};
 
 pub(super) const THROUGH: Text = Text::new(
     "Application servers talk only to the cache, which reads and writes the database for them: at once, or later.",

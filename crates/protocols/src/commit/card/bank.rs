@@ -2,20 +2,19 @@
 
 use std::hash::{Hash, Hasher};
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Countdown, Dated, NodeId, Rule, Span, phrase, rule};
+
 use super::{CardKey, Packet};
-use crate::kernel::{Countdown, Dated, NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Slip, Stamp};
+use crate::commit::local::{BOOKING, KEYED, on_audit};
+use crate::commit::{AMOUNT, FIRST_BANK, Workload, event};
 use crate::ledger::{Account, Booked, Booking, Cents, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Slip, Stamp};
-use crate::protocols::commit::local::on_audit;
-use crate::protocols::commit::local::{BOOKING, KEYED};
-use crate::protocols::commit::{AMOUNT, FIRST_BANK, Workload, event};
-use crate::protocols::remark::Remark;
-use crate::protocols::simulation::StepRecord;
-use crate::protocols::wording::{Timed, TimerWords, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::remark::Remark;
+use crate::simulation::StepRecord;
+use crate::wording::{Timed, TimerWords};
+use crate::{Glance, Row};
 
 /// How long the card network takes for a charge.
 const NETWORK_TIME: Span = Span::s(1);

@@ -41,17 +41,17 @@ mod words;
 
 use std::fmt;
 
-use super::{ARENA, LAWS, Nodes, Workload};
-use crate::kernel::Dated;
-use crate::ledger::{Cents, Law, PaymentId};
-use crate::protocols::Entry;
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
-use crate::protocols::fault::Fault;
-use crate::protocols::settings::Knobs;
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
-use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
+use faultline_kernel::{Dated, phrase};
 
+use super::{ARENA, LAWS, Nodes, Workload};
+use crate::Entry;
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee, shows};
+use crate::fault::Fault;
+use crate::ledger::{Cents, Law, PaymentId};
+use crate::settings::Knobs;
+use crate::weakness::{Remedy, SpotFault, weakness};
+use crate::wording::{MessageWords, Phrase, Worded, says};
 use bank::Bank;
 use service::Service;
 

@@ -1,17 +1,17 @@
 //! The merchant's payment service: it charges the card, and publishes that the order is paid.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule};
+
 use super::{CardKey, Packet};
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Machine, Slip, Stamp};
+use crate::commit::wire::Request;
+use crate::commit::words::{OUTBOX, PUBLISHES, TO_PUBLISH};
+use crate::commit::{AMOUNT, FIRST_BANK, Workload, back_off, items};
 use crate::ledger::{Booked, Booking, Cents, PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Machine, Slip, Stamp};
-use crate::protocols::commit::wire::Request;
-use crate::protocols::commit::words::{OUTBOX, PUBLISHES, TO_PUBLISH};
-use crate::protocols::commit::{AMOUNT, FIRST_BANK, Workload, back_off, items};
-use crate::protocols::wording::{Timed, TimerWords, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::wording::{Timed, TimerWords};
+use crate::{Glance, Row};
 
 /// How long the service waits for an answer before it first tries again.
 const ANSWER_TIMEOUT: Span = Span::s(2);

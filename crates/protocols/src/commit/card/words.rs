@@ -1,9 +1,10 @@
-use crate::kernel::Span;
-use crate::protocols::Notes;
-use crate::protocols::commit::WORKLOAD;
-use crate::protocols::entry::notes;
-use crate::protocols::settings::{Quantity, Range, Switch, choice, mistake};
-use crate::text::Text;
+use faultline_kernel::Span;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::commit::WORKLOAD;
+use crate::entry::notes;
+use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
     "The service asks for the charge, always with the same key, until it has an answer. Then it publishes an \

@@ -1,22 +1,20 @@
 //! The database of the payer's bank: her account, the outbox, and the relay that reads it.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule, sorted};
 use litemap::LiteMap;
 
 use super::{EventNumber, Statement};
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Slip, Stamp};
+use crate::commit::local::{Key, Request, on_audit};
+use crate::commit::words::PUBLISHES;
+use crate::commit::{AMOUNT, FIRST_BANK, Workload, back_off, event, items};
 use crate::ledger::{Account, Booked, Booking, Cents, PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Slip, Stamp};
-use crate::protocols::commit::local::{Key, Request, on_audit};
-use crate::protocols::commit::words::PUBLISHES;
-use crate::protocols::commit::{AMOUNT, FIRST_BANK, Workload, back_off, event, items};
-use crate::protocols::remark::Remark;
-use crate::protocols::simulation::StepRecord;
-use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::sorted;
-use crate::text::Text;
+use crate::remark::Remark;
+use crate::simulation::StepRecord;
+use crate::wording::{Phrase, Timed, TimerWords};
+use crate::{Glance, Row};
 
 /// The payer's bank.
 pub(super) const NODE: NodeId = NodeId(FIRST_BANK);

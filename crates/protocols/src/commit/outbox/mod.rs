@@ -29,21 +29,20 @@
 pub mod database;
 mod words;
 
+use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule};
+
 use super::local::LocalBank;
 use super::wire::Request;
 use super::{ARENA, CUSTOMERS, LAWS, Nodes, WORKLOAD, Workload};
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Member, Message, Seen};
+use crate::card::{Card, Machine};
+use crate::descriptor::{Descriptor, Guarantee, shows};
+use crate::fault::Fault;
 use crate::ledger::{Account, Law, PaymentId};
-use crate::protocols::actor::{Actor, Cx, Member, Message, Seen};
-use crate::protocols::card::{Card, Machine};
-use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
-use crate::protocols::fault::Fault;
-use crate::protocols::settings::Knobs;
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
-use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
-use crate::protocols::{Entry, Never, Role};
-use crate::rule;
-
+use crate::settings::Knobs;
+use crate::weakness::{Remedy, SpotFault, weakness};
+use crate::wording::{MessageWords, Phrase, Worded, says};
+use crate::{Entry, Never, Role};
 use database::{Database, Relay};
 
 pub static ENTRIES: &[Entry] = &[Entry {

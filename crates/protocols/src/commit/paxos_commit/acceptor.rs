@@ -1,10 +1,9 @@
 //! An acceptor's durable state: the ballot that it has promised, and the values that it has accepted.
 
+use faultline_kernel::{NodeId, Undated, sorted};
 use litemap::LiteMap;
 
-use crate::kernel::{NodeId, Undated};
 use crate::ledger::PaymentId;
-use crate::sorted;
 
 /// A ballot number. Ballot 0 is reserved for the banks' own proposals.
 pub type Ballot = u16;

@@ -1,23 +1,20 @@
 //! A coordinator. It is always an acceptor, and it is the leader of the ballots that belong to it.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Rule, phrase, rule, sorted};
 use litemap::LiteMap;
 
 use super::Cluster;
 use super::acceptor::{Acceptor, Acceptors, Ballot, Value, Votes};
 use super::wire::{About, Packet};
-use crate::kernel::{NodeId, Rule};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Backing, Card, Item, Machine, Stamp, Tally};
+use crate::commit::database::Decision;
+use crate::commit::wire::Request;
+use crate::commit::words::{COLLECTS_VOTES, TAKES_OVER};
+use crate::commit::{BANKS, FIRST_BANK, event, items};
 use crate::ledger::PaymentId;
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Backing, Card, Item, Machine, Stamp, Tally};
-use crate::protocols::commit::database::Decision;
-use crate::protocols::commit::wire::Request;
-use crate::protocols::commit::words::{COLLECTS_VOTES, TAKES_OVER};
-use crate::protocols::commit::{BANKS, FIRST_BANK, event, items};
-use crate::protocols::wording::phrase;
-use crate::protocols::{Glance, Never, Row};
-use crate::rule;
-use crate::sorted;
-use crate::text::Text;
+use crate::{Glance, Never, Row};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Coordinator {

@@ -35,18 +35,18 @@ pub mod resource_manager;
 mod wire;
 mod words;
 
+use faultline_kernel::NodeId;
+
 use super::database::Transaction;
 use super::{ARENA, ISOLATED, Nodes, SERVICE, TRANSFER, WORKLOAD, Workload, remedies};
-use crate::kernel::NodeId;
+use crate::actor::Member;
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee, shows};
+use crate::fault::Fault;
 use crate::ledger::{Law, PaymentId};
-use crate::protocols::actor::Member;
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
-use crate::protocols::fault::Fault;
-use crate::protocols::settings::{Knobs, Settings};
-use crate::protocols::weakness::{SpotFault, weakness};
-use crate::protocols::{Entry, Role};
-
+use crate::settings::{Knobs, Settings};
+use crate::weakness::{SpotFault, weakness};
+use crate::{Entry, Role};
 use acceptor::Ballot;
 use coordinator::Coordinator;
 use resource_manager::ResourceManager;

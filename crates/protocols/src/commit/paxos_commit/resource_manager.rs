@@ -1,19 +1,16 @@
 //! A resource manager: a bank.
 
+use faultline_kernel::{NodeId, Rule, Span, rule, sorted};
+
 use super::acceptor::{Value, Votes};
 use super::wire::{About, Packet};
 use super::{Cluster, attempt};
-use crate::kernel::{NodeId, Rule, Span};
+use crate::Glance;
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::Card;
+use crate::commit::database::{Bank, Database, Decision, InDoubtFor, Transaction, end, on_audit};
+use crate::commit::{FIRST_BANK, event};
 use crate::ledger::{Account, Cents, Score};
-use crate::protocols::Glance;
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::Card;
-use crate::protocols::commit::database::{
-    Bank, Database, Decision, InDoubtFor, Transaction, end, on_audit,
-};
-use crate::protocols::commit::{FIRST_BANK, event};
-use crate::rule;
-use crate::sorted;
 
 #[derive(Clone, Debug)]
 pub(super) struct ResourceManager {

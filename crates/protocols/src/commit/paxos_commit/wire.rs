@@ -2,13 +2,14 @@
 
 use std::fmt;
 
+use faultline_kernel::{Dated, phrase};
+
 use super::acceptor::{Ballot, Value, Votes};
-use crate::kernel::Dated;
+use crate::commit::database::Decision;
+use crate::commit::words::{ASK_FOR_VOTE, INQUIRE};
+use crate::commit::{BANKS, FIRST_BANK};
 use crate::ledger::{Cents, PaymentId};
-use crate::protocols::commit::database::Decision;
-use crate::protocols::commit::words::{ASK_FOR_VOTE, INQUIRE};
-use crate::protocols::commit::{BANKS, FIRST_BANK};
-use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
+use crate::wording::{MessageWords, Phrase, Worded, says};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct About(pub(super) PaymentId, pub(super) Packet);

@@ -1,20 +1,18 @@
 //! A client: runs transactions, for the customer's transfer or for an audit.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, phrase, rule, sorted};
+
 use super::wire::{Packet, PrewriteLock, Purpose, RowValue, TransactionKind};
 use super::{LOCK_TIMEOUT, TRANSACTION_TIMEOUT, Timestamp};
-use crate::kernel::{Dated, NodeId, Rule};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Machine};
+use crate::commit::audit::Begin;
+use crate::commit::call::AUDIT;
+use crate::commit::wire::Request;
+use crate::commit::{Workload, event, items};
 use crate::ledger::{Cents, PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Machine};
-use crate::protocols::commit::audit::Begin;
-use crate::protocols::commit::call::AUDIT;
-use crate::protocols::commit::wire::Request;
-use crate::protocols::commit::{Workload, event, items};
-use crate::protocols::wording::{self, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::sorted;
-use crate::text::Text;
+use crate::{Glance, Row, wording};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Client {

@@ -48,16 +48,16 @@ mod words;
 
 use std::fmt;
 
-use super::{ALL_LAWS, ARENA, Nodes, TRANSFER, WORKLOAD, Workload};
-use crate::kernel::{Dated, Span};
-use crate::ledger::Law;
-use crate::protocols::actor::Member;
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
-use crate::protocols::settings::Knobs;
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
-use crate::protocols::{Entry, Role};
+use faultline_kernel::{Dated, Span};
 
+use super::{ALL_LAWS, ARENA, Nodes, TRANSFER, WORKLOAD, Workload};
+use crate::actor::Member;
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee, shows};
+use crate::ledger::Law;
+use crate::settings::Knobs;
+use crate::weakness::{Remedy, SpotFault, weakness};
+use crate::{Entry, Role};
 use client::Client;
 use oracle::Oracle;
 use tablet::Tablet;

@@ -1,14 +1,13 @@
 //! The timestamp oracle: every timestamp is larger than all before it, even after a crash.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Rule, phrase, rule};
+
 use super::Timestamp;
 use super::wire::{Packet, Purpose};
-use crate::kernel::{NodeId, Rule};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item};
-use crate::protocols::wording::phrase;
-use crate::protocols::{Glance, Never, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item};
+use crate::{Glance, Never, Row};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Oracle;

@@ -1,19 +1,19 @@
 //! A tablet server: keeps the row of a bank's customer. Each rule is a transaction within this row.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, phrase, rule};
+
 use super::Timestamp;
 use super::wire::{Packet, PrewriteLock, RowValue};
-use crate::kernel::{Dated, NodeId, Rule};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Machine, Slip, Stamp};
+use crate::commit::{AMOUNT, Workload, event};
+use crate::event::Verb;
 use crate::ledger::{Account, Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Machine, Slip, Stamp};
-use crate::protocols::commit::{AMOUNT, Workload, event};
-use crate::protocols::event::Verb;
-use crate::protocols::remark::Remark;
-use crate::protocols::simulation::StepRecord;
-use crate::protocols::wording::{Phrase, phrase};
-use crate::protocols::{Glance, Never, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::remark::Remark;
+use crate::simulation::StepRecord;
+use crate::wording::Phrase;
+use crate::{Glance, Never, Row};
 
 #[derive(Clone, Debug)]
 pub(super) struct Tablet {

@@ -2,11 +2,12 @@
 
 use std::fmt;
 
+use faultline_kernel::{Dated, NodeId, phrase};
+
 use super::Timestamp;
-use crate::kernel::{Dated, NodeId};
+use crate::commit::{CUSTOMERS, FIRST_BANK};
 use crate::ledger::{Cents, PaymentId};
-use crate::protocols::commit::{CUSTOMERS, FIRST_BANK};
-use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
+use crate::wording::{MessageWords, Phrase, Worded, says};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum TransactionKind {

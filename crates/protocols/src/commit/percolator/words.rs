@@ -1,8 +1,9 @@
-use crate::protocols::Notes;
-use crate::protocols::commit::words::PAYERS;
-use crate::protocols::entry::notes;
-use crate::protocols::settings::{Switch, choice, mistake};
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::commit::words::PAYERS;
+use crate::entry::notes;
+use crate::settings::{Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
     "The transfer service locks a row at every bank, then commits the first row, which decides for all. If \

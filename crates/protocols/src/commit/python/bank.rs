@@ -1,19 +1,19 @@
 //! A bank with the calls of both a saga and two-phase commit. It remembers what became of every key.
 
+use faultline_kernel::text::Short;
+use faultline_kernel::{NodeId, Rule, phrase, rule};
+
 use super::keys::{KeyRecord, KeyState, Keys};
 use super::wire::{ServedTransfer, TransferMessage};
-use crate::kernel::{NodeId, Rule};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Slip, Stamp};
+use crate::commit::local::BOOKING;
+use crate::commit::{AMOUNT, SERVICE, TRANSFER, Workload, event};
+use crate::connection::Ticket;
 use crate::ledger::{Account, Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Slip, Stamp};
-use crate::protocols::commit::local::BOOKING;
-use crate::protocols::commit::{AMOUNT, SERVICE, TRANSFER, Workload, event};
-use crate::protocols::connection::Ticket;
-use crate::protocols::program::transfer::Operation;
-use crate::protocols::wording::{Phrase, phrase};
-use crate::protocols::{Glance, Never, Row};
-use crate::rule;
-use crate::text::Short;
+use crate::program::transfer::Operation;
+use crate::wording::Phrase;
+use crate::{Glance, Never, Row};
 
 /// The most keys on a bank's card.
 const MOST_SHOWN: usize = 3;

@@ -2,17 +2,18 @@
 
 use std::sync::Arc;
 
+use faultline_python::{Data, Reply};
+
 use super::keys::{KeyState, Keys};
 use super::series::{SeriesCause, SeriesFailure, SeriesTransfer};
 use super::wire::ServedTransfer;
+use crate::gateway::MOST_ASKS;
 use crate::ledger::PaymentId;
-use crate::protocols::gateway::MOST_ASKS;
-use crate::protocols::program::call::Need;
-use crate::protocols::program::transfer::{
+use crate::program::call::Need;
+use crate::program::transfer::{
     DurableLog, MOST_CALLS, Operation, TransferCall, draw, gap_of, request, too_many_calls,
 };
-use crate::protocols::program::{Ending, Place, Program};
-use crate::python::{Data, Reply};
+use crate::program::{Ending, Place, Program};
 
 /// A program with its log and the keys of both banks. A key's owner is an index into `series`.
 pub(super) struct DirectService<'p> {

@@ -3,14 +3,14 @@
 //! Its retries are what finishes a program's transfer. Until they end, money that has left one bank is on its way.
 //! The next transfer has its own gateway, which begins when the first gateway forwards its answer.
 
-use crate::kernel::{NodeId, Rule, Span};
+use faultline_kernel::{NodeId, Rule, Span, rule};
+
+use crate::Glance;
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::Card;
+use crate::commit::GATEWAY;
+use crate::gateway::{AskAgain, Gateway, MOST_ASKS, Submit};
 use crate::ledger::{Booked, Booking, Cents, Score, Settlement};
-use crate::protocols::Glance;
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::Card;
-use crate::protocols::commit::GATEWAY;
-use crate::protocols::gateway::{AskAgain, Gateway, MOST_ASKS, Submit};
-use crate::rule;
 
 /// After the usual requests, each wait grows by this fraction. So 200 requests take six days, and all 255 two months.
 const GROWTH: u64 = 24;

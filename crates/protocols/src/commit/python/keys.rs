@@ -1,11 +1,12 @@
 //! A bank's keys, and the rules by which a call changes them.
 
+use faultline_kernel::Dated;
+use faultline_kernel::text::Text;
+
 use super::wire::ServedTransfer;
-use crate::kernel::Dated;
-use crate::protocols::commit::event;
-use crate::protocols::event::Verb;
-use crate::protocols::program::transfer::Operation;
-use crate::text::Text;
+use crate::commit::event;
+use crate::event::Verb;
+use crate::program::transfer::Operation;
 
 /// The state of a key at a bank.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -19,26 +19,27 @@ mod wire;
 
 use std::sync::{Arc, LazyLock};
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Delivery, Fingerprint};
+
 use super::wire::ERRAND;
 use super::{
     ARENA, CUSTOMERS, GATEWAY, Nodes, SECOND, SERVICE, TRANSFER, Workload, dialect, named, words,
 };
-use crate::kernel::{Delivery, Fingerprint};
+use crate::actor::{Member, Message, System, World, score};
+use crate::assumption::Assumption;
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee};
+use crate::dialect::Dialect;
+use crate::entry::notes;
+use crate::gateway::{self as usual, Gateway, Submit};
 use crate::ledger::{Account, Booked, Law, Payment, Settlement};
-use crate::protocols::actor::{Member, Message, System, World, score};
-use crate::protocols::assumption::Assumption;
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee};
-use crate::protocols::dialect::Dialect;
-use crate::protocols::entry::notes;
-use crate::protocols::gateway::{self as usual, Gateway, Submit};
-use crate::protocols::program::transfer::{CALLS, EXAMPLES, MOST_ASKS, NEXT, REFUSES};
-use crate::protocols::program::{Language, Program};
-use crate::protocols::settings::{Knobs, Settings};
-use crate::protocols::simulation::Simulation;
-use crate::protocols::weakness::{SpotFault, weakness};
-use crate::protocols::{Entry, Notes, Role};
-use crate::text::Text;
+use crate::program::transfer::{CALLS, EXAMPLES, MOST_ASKS, NEXT, REFUSES};
+use crate::program::{Language, Program};
+use crate::settings::{Knobs, Settings};
+use crate::simulation::Simulation;
+use crate::weakness::{SpotFault, weakness};
+use crate::{Entry, Notes, Role};
 use bank::KeyedBank;
 use gateway::DrivingGateway;
 use keys::Keys;

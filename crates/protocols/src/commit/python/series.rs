@@ -3,7 +3,7 @@
 //! A run has only the transfers 7 and 8, which most shortened keys still tell apart.
 
 use super::direct::DirectService;
-use crate::protocols::program::Program;
+use crate::program::Program;
 
 /// The ids, in rows that are likely to be confused.
 #[rustfmt::skip]

@@ -2,24 +2,25 @@
 
 use std::sync::Arc;
 
+use faultline_kernel::text::{Short, Text};
+use faultline_kernel::{Dated, NodeId, Rule, Span, phrase};
+use faultline_python::{Data, Reply};
+
 use super::wire::{CallTimer, ServedTransfer, TransferMessage};
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::actor::{Actor, Cursor, Cx, Message, Seen, Source};
+use crate::card::{Card, Machine, Slip, Stamp};
+use crate::commit::wire::Request;
+use crate::commit::{FIRST_BANK, TRANSFER, Workload, event};
+use crate::connection::{Connection, Numbering};
 use crate::ledger::Score;
-use crate::protocols::actor::{Actor, Cursor, Cx, Message, Seen, Source};
-use crate::protocols::card::{Card, Machine, Slip, Stamp};
-use crate::protocols::commit::wire::Request;
-use crate::protocols::commit::{FIRST_BANK, TRANSFER, Workload, event};
-use crate::protocols::connection::{Connection, Numbering};
-use crate::protocols::lock::event::{MEETS_GAP, RAISES, SLEEPS};
-use crate::protocols::program::call::{Need, Start};
-use crate::protocols::program::transfer::{
+use crate::lock::event::{MEETS_GAP, RAISES, SLEEPS};
+use crate::program::call::{Need, Start};
+use crate::program::transfer::{
     self, DurableLog, LogRecord, MOST_CALLS, Operation, TIMEOUT, TransferCall,
 };
-use crate::protocols::program::{Ending, Place, Program, gap};
-use crate::protocols::wording::{Phrase, phrase};
-use crate::protocols::{Glance, Row};
-use crate::python::{Data, Reply};
-use crate::text::{Short, Text};
+use crate::program::{Ending, Place, Program, gap};
+use crate::wording::Phrase;
+use crate::{Glance, Row};
 
 pub(super) const YOUR_CODE: Text = Text::new("your code", "你的代码");
 

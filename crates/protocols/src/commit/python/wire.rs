@@ -2,16 +2,15 @@
 
 use std::hash::{Hash, Hasher};
 
+use faultline_kernel::text::{Short, Text};
+use faultline_kernel::{Dated, phrase};
+
 use super::keys::KeyState;
-use crate::kernel::Dated;
+use crate::commit::TRANSFER;
+use crate::connection::Ticket;
 use crate::ledger::PaymentId;
-use crate::protocols::commit::TRANSFER;
-use crate::protocols::connection::Ticket;
-use crate::protocols::program::transfer::Operation;
-use crate::protocols::wording::{
-    MessageWords, Phrase, Timed, TimerWords, Worded, bank_timeout, phrase, says,
-};
-use crate::text::{Short, Text};
+use crate::program::transfer::Operation;
+use crate::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, bank_timeout, says};
 
 /// The transfer that a call serves. The laws need it to tell whose booking a key holds; the program's calls do not name it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,19 +3,18 @@
 //! Source: DTM, `client/dtmcli/barrier.go`. In its own transaction, a compensation inserts a barrier row under the
 //! step's unique key. If that row is new, there is nothing to undo. A late step then finds the row, and does nothing.
 
-use crate::kernel::{Dated, NodeId, Rule};
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, phrase, rule};
+
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Slip, Stamp};
+use crate::commit::call::spending;
+use crate::commit::event;
+use crate::commit::local::{Key, Ledger, LocalBank, Request, on_audit};
 use crate::ledger::{Cents, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Slip, Stamp};
-use crate::protocols::commit::call::spending;
-use crate::protocols::commit::event;
-use crate::protocols::commit::local::{Key, Ledger, LocalBank, Request, on_audit};
-use crate::protocols::remark::Remark;
-use crate::protocols::simulation::StepRecord;
-use crate::protocols::wording::phrase;
-use crate::protocols::{Glance, Never, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::remark::Remark;
+use crate::simulation::StepRecord;
+use crate::{Glance, Never, Row};
 
 const BARRIER: Text = Text::new("barrier {}", "屏障 #{}");
 

@@ -3,24 +3,23 @@
 //! A bank stores an event in the same write as the step that the event reports: a *transactional outbox*. It keeps
 //! publishing the event until the subscriber acknowledges it.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule};
 use litemap::LiteMap;
 
 use super::words::{IN_OUTBOX, SAGA, TO_PUBLISH};
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Machine, Stamp};
+use crate::commit::call::spending;
+use crate::commit::local::{Key, Ledger, LocalBank, on_audit};
+use crate::commit::wire::Request;
+use crate::commit::words::PUBLISHES;
+use crate::commit::{AMOUNT, Workload, back_off, items};
 use crate::ledger::{Booked, Booking, Cents, PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Machine, Stamp};
-use crate::protocols::commit::call::spending;
-use crate::protocols::commit::local::{Key, Ledger, LocalBank, on_audit};
-use crate::protocols::commit::wire::Request;
-use crate::protocols::commit::words::PUBLISHES;
-use crate::protocols::commit::{AMOUNT, Workload, back_off, items};
-use crate::protocols::remark::Remark;
-use crate::protocols::simulation::StepRecord;
-use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, phrase, says};
-use crate::protocols::{Glance, Never, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::remark::Remark;
+use crate::simulation::StepRecord;
+use crate::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, says};
+use crate::{Glance, Never, Row};
 
 /// How long a bank's transaction takes to commit, before its event can be published.
 const COMMIT: Span = Span::ms(1);

@@ -35,16 +35,17 @@ pub mod choreographed;
 pub mod orchestrated;
 mod words;
 
+use faultline_kernel::{Delivery, NodeId, Span};
+
 use super::local::LocalBank;
 use super::{ARENA, LAWS, Nodes, WORKLOAD, Workload};
-use crate::kernel::{Delivery, NodeId, Span};
+use crate::Entry;
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee, shows};
+use crate::fault::Fault;
 use crate::ledger::{Account, Law};
-use crate::protocols::Entry;
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
-use crate::protocols::fault::Fault;
-use crate::protocols::settings::{Knobs, Quantity, Settings};
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
+use crate::settings::{Knobs, Quantity, Settings};
+use crate::weakness::{Remedy, SpotFault, weakness};
 
 const WITH_DEADLINE: [Quantity; WORKLOAD.len() + 1] = {
     let mut all = [words::DEADLINE; WORKLOAD.len() + 1];

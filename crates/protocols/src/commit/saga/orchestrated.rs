@@ -2,20 +2,19 @@
 
 use std::hash::{Hash, Hasher};
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Clock, Countdown, Dated, NodeId, Rare, Rule, Span, phrase, rule};
+
 use super::words::{COMPENSATION, DEADLINE, SAGA, SAGA_LOG};
-use crate::kernel::{Clock, Countdown, Dated, NodeId, Rare, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Machine, PlanStep, Stamp};
+use crate::commit::local::{Key, Request};
+use crate::commit::wire::Request as Customer;
+use crate::commit::{AMOUNT, Workload, back_off, event, items};
 use crate::ledger::{Booked, Booking, PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Machine, PlanStep, Stamp};
-use crate::protocols::commit::items;
-use crate::protocols::commit::local::{Key, Request};
-use crate::protocols::commit::wire::Request as Customer;
-use crate::protocols::commit::{AMOUNT, Workload, back_off, event};
-use crate::protocols::settings::Settings;
-use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::settings::Settings;
+use crate::wording::{Phrase, Timed, TimerWords};
+use crate::{Glance, Row};
 
 /// How long the service waits for a bank before it first asks again.
 const STEP_TIMEOUT: Span = Span::s(2);

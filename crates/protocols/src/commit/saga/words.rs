@@ -1,8 +1,9 @@
-use crate::kernel::Span;
-use crate::protocols::Notes;
-use crate::protocols::entry::notes;
-use crate::protocols::settings::{Quantity, Range, Switch, choice, mistake};
-use crate::text::Text;
+use faultline_kernel::Span;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::entry::notes;
+use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const ORCHESTRATED: Text = Text::new(
     "One bank after the other books the transfer, at once and visibly. If one refuses, the steps before it \

@@ -1,20 +1,19 @@
 //! A branch: the bank's part of the transfer, as its database driver runs it.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule};
 use litemap::LiteMap;
 
 use super::{About, Packet};
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Slip, Stamp};
+use crate::commit::local::{BOOKING, on_audit};
+use crate::commit::{AMOUNT, SERVICE, call, event, items};
 use crate::ledger::{Account, Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Slip, Stamp};
-use crate::protocols::commit::local::{BOOKING, on_audit};
-use crate::protocols::commit::{AMOUNT, SERVICE, call, event, items};
-use crate::protocols::remark::Remark;
-use crate::protocols::simulation::StepRecord;
-use crate::protocols::wording::{Timed, TimerWords, phrase, reply_timeout};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::remark::Remark;
+use crate::simulation::StepRecord;
+use crate::wording::{Timed, TimerWords, reply_timeout};
+use crate::{Glance, Row};
 
 /// How long a bank waits for the coordinator's answer.
 const RPC_TIMEOUT: Span = Span::s(15);

@@ -1,19 +1,18 @@
 //! The coordinator: the transfer service.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Clock, Countdown, Dated, NodeId, Rule, Span, phrase, rule};
 use litemap::LiteMap;
 
 use super::{About, Packet};
-use crate::kernel::{Clock, Countdown, Dated, NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Machine, Stamp};
+use crate::commit::wire::Request;
+use crate::commit::words::{UNANSWERED, banks_late};
+use crate::commit::{AMOUNT, Workload, back_off, event, items};
 use crate::ledger::{Booked, Booking, Cents, PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Machine, Stamp};
-use crate::protocols::commit::wire::Request;
-use crate::protocols::commit::words::{UNANSWERED, banks_late};
-use crate::protocols::commit::{AMOUNT, Workload, back_off, event, items};
-use crate::protocols::wording::{Timed, TimerWords, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::wording::{Timed, TimerWords};
+use crate::{Glance, Row};
 
 /// The initial time-out for the banks to commit or roll back their branches.
 const REMINDER: Span = Span::s(3);

@@ -1,9 +1,10 @@
-use crate::kernel::Span;
-use crate::protocols::Notes;
-use crate::protocols::commit::WORKLOAD;
-use crate::protocols::entry::notes;
-use crate::protocols::settings::{Quantity, Range, Switch, choice, mistake};
-use crate::text::Text;
+use faultline_kernel::Span;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::commit::WORKLOAD;
+use crate::entry::notes;
+use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
     "Every bank commits its part at once, and keeps the row as it was before. A global lock keeps others from \

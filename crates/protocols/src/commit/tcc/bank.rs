@@ -1,19 +1,17 @@
 //! A bank: reserves its part of the transfer, and books or releases it later.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, phrase, rule};
 use litemap::LiteMap;
 
 use super::Packet;
-use crate::kernel::{Dated, NodeId, Rule};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Slip, Stamp};
+use crate::commit::local::{BOOKING, on_audit};
+use crate::commit::{AMOUNT, Workload, event, items};
 use crate::ledger::{Account, Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Slip, Stamp};
-use crate::protocols::commit::local::BOOKING;
-use crate::protocols::commit::local::on_audit;
-use crate::protocols::commit::{AMOUNT, Workload, event, items};
-use crate::protocols::wording::{Phrase, phrase};
-use crate::protocols::{Glance, Never, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::wording::Phrase;
+use crate::{Glance, Never, Row};
 
 #[derive(Clone, Debug)]
 pub(super) struct Bank {

@@ -1,17 +1,17 @@
 //! The transaction manager: the transfer service.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Rule, Span, Undated, rule};
+
 use super::Packet;
-use crate::kernel::{NodeId, Rule, Span, Undated};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Machine, Stamp};
+use crate::commit::wire::Request;
+use crate::commit::words::{UNANSWERED, banks_late};
+use crate::commit::{Workload, back_off, event, items};
 use crate::ledger::PaymentId;
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Machine, Stamp};
-use crate::protocols::commit::wire::Request;
-use crate::protocols::commit::words::{UNANSWERED, banks_late};
-use crate::protocols::commit::{Workload, back_off, event, items};
-use crate::protocols::wording::{Timed, TimerWords};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::wording::{Timed, TimerWords};
+use crate::{Glance, Row};
 
 /// How long the manager waits at first for the answers to Confirm or Cancel.
 const TIMEOUT: Span = Span::s(3);

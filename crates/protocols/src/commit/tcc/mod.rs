@@ -30,16 +30,16 @@ pub mod bank;
 pub mod manager;
 mod words;
 
-use super::{ARENA, LAWS, Nodes, Workload};
-use crate::kernel::{Dated, Delivery};
-use crate::ledger::{Cents, PaymentId};
-use crate::protocols::Entry;
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee};
-use crate::protocols::settings::Knobs;
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
-use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
+use faultline_kernel::{Dated, Delivery, phrase};
 
+use super::{ARENA, LAWS, Nodes, Workload};
+use crate::Entry;
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee};
+use crate::ledger::{Cents, PaymentId};
+use crate::settings::Knobs;
+use crate::weakness::{Remedy, SpotFault, weakness};
+use crate::wording::{MessageWords, Phrase, Worded, says};
 use bank::{Bank, EmptyRollback};
 use manager::TccManager;
 

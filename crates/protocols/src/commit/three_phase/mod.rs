@@ -39,19 +39,19 @@ pub mod participant;
 mod wire;
 mod words;
 
+use faultline_kernel::Span;
+use faultline_kernel::text::Text;
+
 use super::database::Transaction;
 use super::{ARENA, ISOLATED, Nodes, WORKLOAD, Workload, remedies};
-use crate::kernel::Span;
+use crate::Entry;
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee, shows};
+use crate::fault::Fault;
 use crate::ledger::{Law, PaymentId};
-use crate::protocols::Entry;
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
-use crate::protocols::fault::Fault;
-use crate::protocols::settings::Knobs;
-use crate::protocols::weakness::{SpotFault, weakness};
-use crate::protocols::wording::{Timed, TimerWords};
-use crate::text::Text;
-
+use crate::settings::Knobs;
+use crate::weakness::{SpotFault, weakness};
+use crate::wording::{Timed, TimerWords};
 use coordinator::Coordinator;
 use participant::Participant;
 

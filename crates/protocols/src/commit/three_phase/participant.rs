@@ -1,21 +1,21 @@
 //! A participant: a bank. If the coordinator is silent, it becomes the backup coordinator.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Rule, phrase, rule};
+
 use super::wire::{Packet, ParticipantState};
 use super::{ANSWER_TIMEOUT, COORDINATOR_TIMEOUT, PeerTimeout, attempt};
-use crate::kernel::{NodeId, Rule};
-use crate::ledger::{Account, Cents, Score};
-use crate::protocols::Glance;
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item};
-use crate::protocols::commit::database::{
+use crate::Glance;
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item};
+use crate::commit::database::{
     AccountLock, Database, Decision, Transaction, end, let_in, on_audit,
 };
-use crate::protocols::commit::wire::Request;
-use crate::protocols::commit::words::TAKES_OVER;
-use crate::protocols::commit::{SERVICE, Workload, back_off, event};
-use crate::protocols::wording::{Phrase, phrase};
-use crate::rule;
-use crate::text::Text;
+use crate::commit::wire::Request;
+use crate::commit::words::TAKES_OVER;
+use crate::commit::{SERVICE, Workload, back_off, event};
+use crate::ledger::{Account, Cents, Score};
+use crate::wording::Phrase;
 
 #[derive(Clone, Debug)]
 pub(super) struct Participant {

@@ -1,6 +1,7 @@
-use crate::protocols::Notes;
-use crate::protocols::entry::notes;
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::entry::notes;
 
 pub(super) const GLOSS: Text = Text::new(
     "Before anybody commits, every bank learns that all have promised. So the banks can finish without the \

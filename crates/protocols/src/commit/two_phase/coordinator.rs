@@ -1,19 +1,19 @@
 //! The coordinator: the transfer service.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, rule};
+
 use super::wire::Packet;
 use super::{Presume, VOTE_TIMEOUT, Variant};
-use crate::kernel::{Dated, NodeId, Rule};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Machine};
+use crate::commit::database::{Decision, Transaction};
+use crate::commit::wire::Request;
+use crate::commit::words::{COLLECTING, COLLECTS_VOTES, LOG, UNANSWERED, banks_late};
+use crate::commit::{back_off, items};
 use crate::ledger::PaymentId;
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Machine};
-use crate::protocols::commit::database::{Decision, Transaction};
-use crate::protocols::commit::wire::Request;
-use crate::protocols::commit::words::{COLLECTING, COLLECTS_VOTES, LOG, UNANSWERED, banks_late};
-use crate::protocols::commit::{back_off, items};
-use crate::protocols::wording::{Timed, TimerWords};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::wording::{Timed, TimerWords};
+use crate::{Glance, Row};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Coordinator {

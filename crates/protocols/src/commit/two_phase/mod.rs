@@ -54,18 +54,18 @@ pub mod subordinate;
 mod wire;
 mod words;
 
-use super::{Nodes, Workload, remedies};
-use crate::kernel::Span;
-use crate::ledger::Law;
-use crate::protocols::Entry;
-use crate::protocols::card::Machine;
-use crate::protocols::commit::database::Decision;
-use crate::protocols::commit::{ARENA, ISOLATED, WORKLOAD};
-use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
-use crate::protocols::fault::Fault;
-use crate::protocols::settings::{Knobs, Settings};
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
+use faultline_kernel::Span;
 
+use super::{Nodes, Workload, remedies};
+use crate::Entry;
+use crate::card::Machine;
+use crate::commit::database::Decision;
+use crate::commit::{ARENA, ISOLATED, WORKLOAD};
+use crate::descriptor::{Descriptor, Guarantee, shows};
+use crate::fault::Fault;
+use crate::ledger::Law;
+use crate::settings::{Knobs, Settings};
+use crate::weakness::{Remedy, SpotFault, weakness};
 use coordinator::Coordinator;
 use subordinate::Subordinate;
 

@@ -1,17 +1,15 @@
 //! A subordinate: a bank.
 
+use faultline_kernel::{NodeId, Rule, rule};
+
 use super::wire::Packet;
 use super::{DOUBT_TIMEOUT, InDoubt, Presume, Variant};
-use crate::kernel::{NodeId, Rule};
+use crate::Glance;
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::Card;
+use crate::commit::database::{Bank, Database, Decision, InDoubtFor, Transaction, end, on_audit};
+use crate::commit::{back_off, event};
 use crate::ledger::{Account, Cents, Score};
-use crate::protocols::Glance;
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::Card;
-use crate::protocols::commit::database::{
-    Bank, Database, Decision, InDoubtFor, Transaction, end, on_audit,
-};
-use crate::protocols::commit::{back_off, event};
-use crate::rule;
 
 #[derive(Clone, Debug)]
 pub(super) struct Subordinate {

@@ -1,10 +1,11 @@
 //! The messages between the coordinator and the banks.
 
-use crate::kernel::Dated;
+use faultline_kernel::{Dated, phrase};
+
+use crate::commit::database::{Decision, Transaction};
+use crate::commit::words::{ASK_FOR_VOTE, INQUIRE};
 use crate::ledger::Cents;
-use crate::protocols::commit::database::{Decision, Transaction};
-use crate::protocols::commit::words::{ASK_FOR_VOTE, INQUIRE};
-use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
+use crate::wording::{MessageWords, Phrase, Worded, says};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Packet {

@@ -1,17 +1,16 @@
 //! A bank's database. It only answers: it has no timer, and sends nothing by itself.
 
+use faultline_kernel::{NodeId, Rule, phrase, rule};
+
 use super::wire::XaMessage;
-use crate::kernel::{NodeId, Rule};
-use crate::ledger::{Account, Cents, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Stamp};
-use crate::protocols::commit::database::{
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Stamp};
+use crate::commit::database::{
     AccountLock, Bank, Database, Decision, Transaction, end, let_in, on_audit,
 };
-use crate::protocols::commit::{Workload, event};
-use crate::protocols::wording::phrase;
-use crate::protocols::{Glance, Never};
-use crate::rule;
+use crate::commit::{Workload, event};
+use crate::ledger::{Account, Cents, Score};
+use crate::{Glance, Never};
 
 pub(super) struct ResourceManager {
     pub(super) workload: Workload,

@@ -1,19 +1,19 @@
 //! The coordinator: it prepares every branch, stores its decision, and tells each bank once.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule};
+
 use super::recovery::{Findings, RecoveryJob};
 use super::wire::XaMessage;
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Machine, Stamp};
+use crate::commit::database::{Decision, Transaction};
+use crate::commit::wire::Request;
+use crate::commit::words::{COLLECTS_VOTES, LOG, UNANSWERED, banks_late};
+use crate::commit::{Workload, items};
 use crate::ledger::PaymentId;
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Machine, Stamp};
-use crate::protocols::commit::database::{Decision, Transaction};
-use crate::protocols::commit::wire::Request;
-use crate::protocols::commit::words::{COLLECTS_VOTES, LOG, UNANSWERED, banks_late};
-use crate::protocols::commit::{Workload, items};
-use crate::protocols::wording::{Timed, TimerWords, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::wording::{Timed, TimerWords};
+use crate::{Glance, Row};
 
 const VOTE_TIMEOUT: Span = Span::s(8);
 const RECOVERY: Text = Text::new("recovery job", "恢复任务");

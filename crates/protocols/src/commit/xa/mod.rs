@@ -24,16 +24,17 @@ mod coordinator;
 mod recovery;
 mod wire;
 
+use faultline_kernel::Span;
+use faultline_kernel::text::Text;
+
 use super::{ARENA, ISOLATED, Nodes, WORKLOAD, Workload};
-use crate::kernel::Span;
-use crate::protocols::assumption::Assumption;
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee};
-use crate::protocols::entry::notes;
-use crate::protocols::settings::{Knobs, Quantity, Range, Switch, choice, mistake};
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
-use crate::protocols::{Entry, Notes};
-use crate::text::Text;
+use crate::assumption::Assumption;
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee};
+use crate::entry::notes;
+use crate::settings::{Knobs, Quantity, Range, Switch, choice, mistake};
+use crate::weakness::{Remedy, SpotFault, weakness};
+use crate::{Entry, Notes};
 use bank::ResourceManager;
 use coordinator::TransactionManager;
 use recovery::RecoveryJob;

@@ -1,11 +1,12 @@
 //! The coordinator's statements, and a database's replies.
 
+use faultline_kernel::{Dated, phrase};
+
 use super::recovery::Findings;
-use crate::kernel::Dated;
+use crate::commit::database::{Decision, Transaction};
+use crate::commit::words::ASK_FOR_VOTE;
 use crate::ledger::Cents;
-use crate::protocols::commit::database::{Decision, Transaction};
-use crate::protocols::commit::words::ASK_FOR_VOTE;
-use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
+use crate::wording::{MessageWords, Phrase, Worded, says};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum XaMessage {

@@ -4,18 +4,17 @@
 //! wound-wait compare its age with all of them. Then all waits in the system go from older to younger, or
 //! all from younger to older, and there can be no cycle, whoever gets the lock next.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, rule};
 use litemap::LiteMap;
 
 use super::Policy;
 use super::wire::{Account, Message, Stamp, Txn};
-use crate::kernel::{Dated, NodeId, Rule};
+use crate::actor::{self, Actor, Seen};
+use crate::card::{Card, Machine};
 use crate::ledger::Score;
-use crate::protocols::actor::{self, Actor, Seen};
-use crate::protocols::card::{Card, Machine};
-use crate::protocols::lock::{cards, record};
-use crate::protocols::{Glance, Never, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::lock::{cards, record};
+use crate::{Glance, Never, Row};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct LockRequest {

@@ -50,16 +50,16 @@ pub mod transaction;
 pub mod wire;
 mod words;
 
-use super::{ARENA, Cx, IGNORED, Job, Lock, Progress, open, released};
-use crate::kernel::{NodeId, Rule, Span};
-use crate::protocols::actor::{Member, Message};
-use crate::protocols::card::{Item, Machine};
-use crate::protocols::descriptor::{Descriptor, Guarantee};
-use crate::protocols::settings::{Knobs, Settings};
-use crate::protocols::simulation::Simulation;
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
-use crate::protocols::{Entry, Role, Row};
+use faultline_kernel::{NodeId, Rule, Span};
 
+use super::{ARENA, Cx, IGNORED, Job, Lock, Progress, open, released};
+use crate::actor::{Member, Message};
+use crate::card::{Item, Machine};
+use crate::descriptor::{Descriptor, Guarantee};
+use crate::settings::{Knobs, Settings};
+use crate::simulation::Simulation;
+use crate::weakness::{Remedy, SpotFault, weakness};
+use crate::{Entry, Role, Row};
 use auditor::Auditor;
 use manager::Vault;
 use transaction::{Client, LockOrder, give_back};

@@ -1,19 +1,17 @@
 //! A transaction locks one account, works there for a while, locks the other, and releases both at the
 //! end. It asks for one lock at a time and releases none before the end: two-phase locking.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Rule, ran, rule};
 use litemap::LiteMap;
 
-use super::probe;
 use super::wire::{Account, Message, Stamp, Timer, Txn};
-use super::{Policy, TwoLocks};
-use crate::kernel::Rule;
+use super::{Policy, TwoLocks, probe};
+use crate::Row;
+use crate::actor::{Actor, Cx};
+use crate::card::Item;
 use crate::ledger::PaymentId;
-use crate::protocols::Row;
-use crate::protocols::actor::{Actor, Cx};
-use crate::protocols::card::Item;
-use crate::protocols::lock::{IGNORED, Job, Progress, REPLY_TIMEOUT};
-use crate::text::Text;
-use crate::{ran, rule};
+use crate::lock::{IGNORED, Job, Progress, REPLY_TIMEOUT};
 
 /// An actor that locks accounts: a worker, or the auditor.
 pub trait Transactor: Actor<Timer: From<Timer>> {}

@@ -2,12 +2,11 @@
 
 use std::fmt;
 
-use crate::kernel::{Dated, NodeId};
-use crate::protocols::lock::{JobId, labels};
-use crate::protocols::wording::{
-    MessageWords, Phrase, Timed, TimerWords, Worded, phrase, reply_timeout, says,
-};
-use crate::text::Text;
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, phrase};
+
+use crate::lock::{JobId, labels};
+use crate::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, reply_timeout, says};
 
 /// An account, and its lock manager.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

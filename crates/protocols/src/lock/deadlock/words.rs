@@ -1,9 +1,10 @@
-use crate::kernel::Span;
-use crate::protocols::Notes;
-use crate::protocols::entry::notes;
-use crate::protocols::lock::with_workload;
-use crate::protocols::settings::{Quantity, Range, Switch, choice, mistake};
-use crate::text::Text;
+use faultline_kernel::Span;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::entry::notes;
+use crate::lock::with_workload;
+use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
     "To move money between two accounts, a worker locks both. Workers lock them in different \

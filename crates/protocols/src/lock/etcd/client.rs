@@ -1,17 +1,17 @@
 //! The etcd lock's client: it opens a session, joins the queue, and waits for the key before its own to be deleted.
 
-use super::{Cx, EtcdLock, LEASE, Message, Timer, prefix};
-use crate::kernel::{Rule, Span};
-use crate::protocols::Row;
-use crate::protocols::connection::{Connection, Numbering, Taken, Ticket};
-use crate::protocols::lock::ledger::Fence;
-use crate::protocols::lock::{IGNORED, Job, Progress, REPLY_TIMEOUT, event, third_of};
-use crate::ran;
-use crate::services::etcd::{
+use faultline_kernel::services::etcd::{
     self, Compare, Done, Error, Header, Key, KeyValue, Keys, LeaseId, Op, Range, Relation, Request,
     Response, Revision, Target, ToClient, Txn,
 };
-use crate::text::Text;
+use faultline_kernel::text::Text;
+use faultline_kernel::{Rule, Span, ran};
+
+use super::{Cx, EtcdLock, LEASE, Message, Timer, prefix};
+use crate::Row;
+use crate::connection::{Connection, Numbering, Taken, Ticket};
+use crate::lock::ledger::Fence;
+use crate::lock::{IGNORED, Job, Progress, REPLY_TIMEOUT, event, third_of};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Default)]
 pub struct Client {

@@ -36,22 +36,21 @@ pub mod client;
 pub mod serving;
 mod words;
 
-use super::{ARENA, FENCING, IGNORED, Job, Lock, Progress, labels, open, released, remedies};
-use crate::kernel::{Dated, Rule, Span};
-use crate::ledger::{Law, PaymentId};
-use crate::protocols::actor::{self, Member};
-use crate::protocols::card::Machine;
-use crate::protocols::connection::Ticket;
-use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
-use crate::protocols::fault::Fault;
-use crate::protocols::settings::{Knobs, Settings};
-use crate::protocols::weakness::{SpotFault, weakness};
-use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, reply_timeout};
-use crate::protocols::{Entry, Role, Row};
-use crate::ran;
-use crate::services::etcd::{Done, Key, Keys, Op, Range, Request, Response, ToClient};
-use crate::text::Text;
+use faultline_kernel::services::etcd::{Done, Key, Keys, Op, Range, Request, Response, ToClient};
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, Rule, Span, ran};
 
+use super::{ARENA, FENCING, IGNORED, Job, Lock, Progress, labels, open, released, remedies};
+use crate::actor::{self, Member};
+use crate::card::Machine;
+use crate::connection::Ticket;
+use crate::descriptor::{Descriptor, Guarantee, shows};
+use crate::fault::Fault;
+use crate::ledger::{Law, PaymentId};
+use crate::settings::{Knobs, Settings};
+use crate::weakness::{SpotFault, weakness};
+use crate::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, reply_timeout};
+use crate::{Entry, Role, Row};
 use client::Client;
 use serving::Etcd;
 

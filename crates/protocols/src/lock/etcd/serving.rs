@@ -1,18 +1,18 @@
 //! etcd as a node of the arena. It saves its state before it answers.
 
-use super::{LEASE, Message, prefix};
-use crate::kernel::{Dated, NodeId, Rule, Span};
-use crate::ledger::Score;
-use crate::protocols::actor::{self, Actor, Seen};
-use crate::protocols::card::{Card, RecordKind};
-use crate::protocols::lock::{ORDER, cards, record, worker_of};
-use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::services::etcd::{
+use faultline_kernel::services::etcd::{
     ClientId, Deadlines, Keys, LeaseId, Range, Request, Revision, Server, State, ToClient,
 };
-use crate::text::Text;
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule};
+
+use super::{LEASE, Message, prefix};
+use crate::actor::{self, Actor, Seen};
+use crate::card::{Card, RecordKind};
+use crate::ledger::Score;
+use crate::lock::{ORDER, cards, record, worker_of};
+use crate::wording::{Phrase, Timed, TimerWords};
+use crate::{Glance, Row};
 
 pub struct Etcd;
 

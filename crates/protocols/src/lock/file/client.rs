@@ -1,14 +1,16 @@
 //! The client of the lock file.
 
+use faultline_kernel::services::files::{
+    Access, Answer, AttributeCache, Call, Done, Fd, Flags, Path, Stat,
+};
+use faultline_kernel::text::Text;
+use faultline_kernel::{Rule, Span, ran};
+
 use super::{FileLock, FileRequest, Handle, Message, Steal};
-use crate::kernel::{Rule, Span};
-use crate::protocols::Row;
-use crate::protocols::lock::ledger::Fence;
-use crate::protocols::lock::timers::Timer;
-use crate::protocols::lock::{self, IGNORED, Job, Progress, REPLY_TIMEOUT, event, third_of};
-use crate::ran;
-use crate::services::files::{Access, Answer, AttributeCache, Call, Done, Fd, Flags, Path, Stat};
-use crate::text::Text;
+use crate::Row;
+use crate::lock::ledger::Fence;
+use crate::lock::timers::Timer;
+use crate::lock::{self, IGNORED, Job, Progress, REPLY_TIMEOUT, event, third_of};
 
 type Cx<'a, 'w> = lock::Cx<'a, 'w, FileLock>;
 

@@ -43,22 +43,21 @@ mod serving;
 mod wire;
 mod words;
 
+use faultline_kernel::services::files::Path;
+use faultline_kernel::{Rule, Span, ran};
+
 use super::timers::Timer;
 use super::{
     ARENA, Cx, FENCING, IGNORED, Job, Lock, Progress, WATCHDOG, longest_hold, open, released,
     remedies, third_of,
 };
-use crate::kernel::{Rule, Span};
+use crate::actor::{self, Member};
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee, shows};
 use crate::ledger::{Law, PaymentId};
-use crate::protocols::actor::{self, Member};
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
-use crate::protocols::settings::{Knobs, Settings};
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
-use crate::protocols::{Entry, Role, Row};
-use crate::ran;
-use crate::services::files::Path;
-
+use crate::settings::{Knobs, Settings};
+use crate::weakness::{Remedy, SpotFault, weakness};
+use crate::{Entry, Role, Row};
 use client::{Client, stop_renewing};
 use serving::Files;
 use wire::{FileRequest, Handle, Message};

@@ -1,16 +1,16 @@
 //! The file server as a node of the arena: requests are system calls, and the ages of files are timers.
 
+use faultline_kernel::services::files::{Ages, Answer, Call, FileSystem, Inode, Process};
+use faultline_kernel::text::Text;
+use faultline_kernel::{Clock, NodeId, Rule, Span, phrase, rule};
+
 use super::{Handle, Message};
-use crate::kernel::{Clock, NodeId, Rule, Span};
+use crate::actor::{self, Actor, Seen};
+use crate::card::{Card, Item, RecordKind};
 use crate::ledger::Score;
-use crate::protocols::actor::{self, Actor, Seen};
-use crate::protocols::card::{Card, Item, RecordKind};
-use crate::protocols::lock::{ORDER, cards, record, worker_of};
-use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::services::files::{Ages, Answer, Call, FileSystem, Inode, Process};
-use crate::text::Text;
+use crate::lock::{ORDER, cards, record, worker_of};
+use crate::wording::{Phrase, Timed, TimerWords};
+use crate::{Glance, Row};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Files {

@@ -1,10 +1,11 @@
 //! The messages between clients and the file server.
 
-use crate::kernel::Dated;
-use crate::protocols::lock::{JobId, labels};
-use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase};
-use crate::services::files::{Answer, Call, Done, Stat};
-use crate::text::Text;
+use faultline_kernel::services::files::{Answer, Call, Done, Stat};
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, phrase};
+
+use crate::lock::{JobId, labels};
+use crate::wording::{MessageWords, Phrase, Worded};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum FileRequest {

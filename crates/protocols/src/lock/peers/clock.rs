@@ -6,9 +6,10 @@
 
 use std::fmt;
 
-use crate::kernel::{Dated, NodeId};
-use crate::protocols::lock::ledger::Fence;
-use crate::protocols::lock::worker_letter;
+use faultline_kernel::{Dated, NodeId};
+
+use crate::lock::ledger::Fence;
+use crate::lock::worker_letter;
 
 /// A Lamport timestamp: the sender's clock value and its node. If numbers are equal, the lower node comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

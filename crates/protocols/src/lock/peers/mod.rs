@@ -20,15 +20,14 @@ mod words;
 
 use std::fmt::Display;
 
-use super::{ARENA, Cx, Lock, cards, open, worker_letter};
-use crate::kernel::{NodeId, Span};
-use crate::protocols::card::{Item, Machine, Tally};
-use crate::protocols::descriptor::{Descriptor, Guarantee};
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
-use crate::protocols::wording::phrase;
-use crate::protocols::{Entry, Role, Row};
-use crate::text::Text;
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Span, phrase};
 
+use super::{ARENA, Cx, Lock, cards, open, worker_letter};
+use crate::card::{Item, Machine, Tally};
+use crate::descriptor::{Descriptor, Guarantee};
+use crate::weakness::{Remedy, SpotFault, weakness};
+use crate::{Entry, Role, Row};
 use clock::Stamp;
 use lamport::Lamport;
 use maekawa::Maekawa;
@@ -56,7 +55,7 @@ pub static ENTRIES: &[Entry] = &[
         id: "maekawa",
         gloss: words::MAEKAWA,
         knobs: maekawa::KNOBS,
-        sources: &["peers/maekawa.rs"],
+        sources: &["peers/maekawa/mod.rs"],
         open: |settings| open(settings, Maekawa::of(settings), []),
     },
 ];

@@ -5,8 +5,7 @@
 //! the projective plane with seven points. A missing point is replaced by another, the same in every
 //! line, so common members stay common.
 
-use crate::kernel::NodeId;
-use crate::sorted;
+use faultline_kernel::{NodeId, sorted};
 
 const MOST_IN_PAIRS: u8 = 3;
 const POINTS: u8 = 7;

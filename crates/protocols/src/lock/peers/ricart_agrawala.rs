@@ -37,17 +37,16 @@
 //! paper's covers only those of others, and its own is one higher. A worker keeps only its clock through
 //! a crash.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, Delivery, Link, NodeId, Rule, ran};
+
 use super::clock::{Clock, Stamp};
 use super::{LATENCY, letters, listed, own_request, peers, requests, row, tally};
-use crate::kernel::{Dated, Delivery, Link, NodeId, Rule};
-use crate::protocols::actor;
-use crate::protocols::card::Item;
-use crate::protocols::lock::{FENCING, IGNORED, Job, KEY, Lock, Progress, WORKLOAD};
-use crate::protocols::settings::{Knobs, Settings, Switch, choice, mistake};
-use crate::protocols::wording::{MessageWords, Worded, says};
-use crate::protocols::{Never, Row};
-use crate::ran;
-use crate::text::Text;
+use crate::card::Item;
+use crate::lock::{FENCING, IGNORED, Job, KEY, Lock, Progress, WORKLOAD};
+use crate::settings::{Knobs, Settings, Switch, choice, mistake};
+use crate::wording::{MessageWords, Worded, says};
+use crate::{Never, Row, actor};
 
 pub const KNOBS: Knobs = Knobs { switches: &SWITCHES, quantities: &WORKLOAD };
 

@@ -1,6 +1,7 @@
-use crate::protocols::Notes;
-use crate::protocols::entry::notes;
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::entry::notes;
 
 pub(super) const RICART_AGRAWALA: Text = Text::new(
     "A worker that wants the lock asks all others and waits for every reply. A worker that asked \

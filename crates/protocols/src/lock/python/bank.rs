@@ -1,20 +1,18 @@
 //! The arena's bank, with idempotency keys that a program chooses.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, Span, rule};
 use litemap::LiteMap;
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::wire::{Answered, Asked, BankOperation, ChargeKey, ChargeRoute, Unclear};
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::Card;
 use crate::ledger::{Account, Booked, Booking, PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::Card;
-use crate::protocols::lock::ledger::{Answer, Charge, Ledger};
-use crate::protocols::lock::{FUNDS, PRICE};
-use crate::protocols::lock::{cards, event};
-use crate::protocols::wording::{Timed, TimerWords};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::lock::ledger::{Answer, Charge, Ledger};
+use crate::lock::{FUNDS, PRICE, cards, event};
+use crate::wording::{Timed, TimerWords};
+use crate::{Glance, Row};
 
 /// The number of charges that fail on a declined card. It exceeds a program's own retries, but lets an endless retry
 /// loop finish.

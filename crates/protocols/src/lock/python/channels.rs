@@ -1,11 +1,12 @@
 //! A worker's channels: the requests that it has open, and their timers.
 
+use faultline_kernel::Span;
+
 use super::wire::{Alarm, Tag, Timer};
 use super::worker::Context;
-use crate::kernel::Span;
-use crate::protocols::connection::{Connection, Numbering};
-use crate::protocols::program::answers::{elsewhere, error};
-use crate::protocols::program::call::{Api, Channel, Event};
+use crate::connection::{Connection, Numbering};
+use crate::program::answers::{elsewhere, error};
+use crate::program::call::{Api, Channel, Event};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct ChannelState {

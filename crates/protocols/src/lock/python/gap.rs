@@ -1,10 +1,11 @@
-//! Reports [a gap](crate::protocols::program::gap) that a worker or a server has met.
+//! Reports [a gap](crate::program::gap) that a worker or a server has met.
+
+use faultline_kernel::NodeId;
 
 use super::wire::Gap;
-use crate::kernel::NodeId;
-use crate::protocols::actor::{Actor, Cx};
-use crate::protocols::lock::event;
-pub(super) use crate::protocols::program::gap::claim;
+use crate::actor::{Actor, Cx};
+use crate::lock::event;
+pub(super) use crate::program::gap::claim;
 
 /// Reports a gap, with an event and a message to the gateway.
 pub(super) fn tell(line: u32, what: String, cx: &mut Cx<impl Actor>) {

@@ -3,14 +3,14 @@
 //! It first retries like the standard gateway. It then continues with exponential back-off while a worker has a reason
 //! to wait: its program rejects the order without a failed request, uses a key that will expire, or backs off for long.
 
+use faultline_kernel::{NodeId, Rule, Span, rule};
+
 use super::wire::{Failed, Reminder, Waiting};
-use crate::kernel::{NodeId, Rule, Span};
+use crate::Glance;
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::Card;
+use crate::gateway::{AskAgain, Gateway, MOST_ASKS, Submit};
 use crate::ledger::{Score, Settlement};
-use crate::protocols::Glance;
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::Card;
-use crate::protocols::gateway::{AskAgain, Gateway, MOST_ASKS, Submit};
-use crate::rule;
 
 /// The maximum number of requests. With waits that double from 10 s, the gateway gives up after two weeks.
 const LAST_ASK: u8 = MOST_ASKS + 16;

@@ -10,7 +10,7 @@
 //! only in timing. Whatever else a program needs and does not get is a `gap`.
 //!
 //! A late reply is never taken for a newer one. But if you duplicate an answer of the bank, and hold the copy back for
-//! sixteen answered requests, the worker takes it: see `protocols::connection`.
+//! sixteen answered requests, the worker takes it: see `crate::connection`.
 
 mod bank;
 mod channels;
@@ -24,26 +24,27 @@ mod worker;
 
 use std::sync::{Arc, LazyLock};
 
+use faultline_kernel::{Delivery, Link, NodeId, Span};
+
 use super::redis_server::{PERSISTENCE, Persistence};
 use super::wire::ERRAND;
 use super::workload::{ASK_AGAIN, BANK_TIMEOUT, WORKERS};
 use super::{ARENA, LAWS, ORDER, worker_letter};
-use crate::kernel::{Delivery, Link, NodeId, Span};
+use crate::actor::{Member, Message, System};
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee};
+use crate::gateway::{Gateway, Submit};
 use crate::ledger::{Law, PaymentId};
-use crate::protocols::actor::{Member, Message, System};
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee};
-use crate::protocols::gateway::{Gateway, Submit};
-use crate::protocols::lock::PRICE;
-use crate::protocols::program::settings::{
+use crate::lock::PRICE;
+use crate::program::settings::{
     CARD, CHANCE, CLOCKS, DRAWS, KEY_LIFE, LUCK, NO_ANSWER, ORDERS, REFUSAL, SECOND_ORDER,
     TIME_OF_DAY, UNPAID, failure_status,
 };
-use crate::protocols::program::{Language, Program, recipes};
-use crate::protocols::settings::{Knobs, Quantity, SHORTEST_SLEEP, Settings, Switch};
-use crate::protocols::simulation::Simulation;
-use crate::protocols::weakness::{SpotFault, weakness};
-use crate::protocols::{Entry, Role};
+use crate::program::{Language, Program, recipes};
+use crate::settings::{Knobs, Quantity, SHORTEST_SLEEP, Settings, Switch};
+use crate::simulation::Simulation;
+use crate::weakness::{SpotFault, weakness};
+use crate::{Entry, Role};
 use bank::Bank;
 use gateway::WaitingGateway;
 use host::{FAR_AHEAD, RandomRange};

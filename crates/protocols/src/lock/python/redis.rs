@@ -1,22 +1,19 @@
 //! The Redis server for programs. Any key can be a lock: the worker that created it with `NX` or a script is its
 //! holder.
 
+use faultline_kernel::services::redis::{Effects, Key, Keyspace, Reply, Request, Session, key_in};
+use faultline_kernel::{Clock, NodeId, Rule, rule};
 use litemap::LiteMap;
 
 use super::gap;
 use super::wire::{Command, LockChange, Replied, clipped};
-use crate::kernel::{Clock, NodeId, Rule};
+use crate::Glance;
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item};
 use crate::ledger::{Claim, Claimed, PaymentId, Score};
-use crate::protocols::Glance;
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item};
-use crate::protocols::lock::redis_server::{
-    self, Expiries, Persistence, Stored, Timer, append, fsync,
-};
-use crate::protocols::lock::{cards, event};
-use crate::protocols::program::call::Channel;
-use crate::rule;
-use crate::services::redis::{Effects, Key, Keyspace, Reply, Request, Session, key_in};
+use crate::lock::redis_server::{self, Expiries, Persistence, Stored, Timer, append, fsync};
+use crate::lock::{cards, event};
+use crate::program::call::Channel;
 
 pub(super) struct Redis {
     pub persistence: Persistence,

@@ -1,18 +1,19 @@
 //! The messages between a Python worker, Redis, the bank and the gateway.
 
-use crate::kernel::{Dated, NodeId};
+use faultline_kernel::services::redis;
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, phrase};
+
+use crate::connection::Ticket;
 use crate::ledger::PaymentId;
-use crate::protocols::connection::Ticket;
-use crate::protocols::lock::ledger::{Answer, Fence};
-use crate::protocols::lock::wire::Request;
-use crate::protocols::lock::{PRICE, labels};
-use crate::protocols::program::call::Channel;
-use crate::protocols::program::{Ending, NOT_PAID};
-use crate::protocols::wording::{
-    MessageWords, Phrase, Timed, TimerWords, Worded, bank_timeout, phrase, reply_timeout,
+use crate::lock::ledger::{Answer, Fence};
+use crate::lock::wire::Request;
+use crate::lock::{PRICE, labels};
+use crate::program::call::Channel;
+use crate::program::{Ending, NOT_PAID};
+use crate::wording::{
+    MessageWords, Phrase, Timed, TimerWords, Worded, bank_timeout, reply_timeout,
 };
-use crate::services::redis;
-use crate::text::Text;
 
 /// The maximum number of characters of a Redis command in a label. A Lua script is longer.
 const LONGEST: usize = 100;

@@ -1,7 +1,8 @@
-use crate::protocols::Notes;
-use crate::protocols::assumption::Assumption;
-use crate::protocols::entry::notes;
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::assumption::Assumption;
+use crate::entry::notes;
 
 pub(super) const WORKER: Text = Text::new(
     "Your own Python: paste the function that pays an order, with the lock around it. Each worker runs it, \

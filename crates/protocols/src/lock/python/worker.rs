@@ -2,6 +2,10 @@
 
 use std::sync::Arc;
 
+use faultline_kernel::services::redis;
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Rule, Span};
+use faultline_python::{Data, Reply};
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::channels::Channels;
@@ -11,21 +15,17 @@ use super::wire::{
     Alarm, Answered, Asked, BankOperation, ChargeKey, ChargeRoute, Command, Failed, LockChange,
     Reminder, Replied, Tag, Timer, Unclear, Waiting,
 };
-use crate::kernel::{NodeId, Rule, Span};
+use crate::Glance;
+use crate::actor::{Actor, Cursor, Cx, Message, Seen, Source};
+use crate::card::Card;
 use crate::ledger::{Claim, Claimed, PaymentId, Score};
-use crate::protocols::Glance;
-use crate::protocols::actor::{Actor, Cursor, Cx, Message, Seen, Source};
-use crate::protocols::card::Card;
-use crate::protocols::lock::ledger::Fence;
-use crate::protocols::lock::wire::Request;
-use crate::protocols::lock::{ORDER, cards, event, worker_letter};
-use crate::protocols::program::answers::from_bank;
-use crate::protocols::program::call::{Api, BankRequest, Channel, Event, Need, Start};
-use crate::protocols::program::settings::HIDDEN_CLOCK;
-use crate::protocols::program::{Ending, Place, Program};
-use crate::python::{Data, Reply};
-use crate::services::redis;
-use crate::text::Text;
+use crate::lock::ledger::Fence;
+use crate::lock::wire::Request;
+use crate::lock::{ORDER, cards, event, worker_letter};
+use crate::program::answers::from_bank;
+use crate::program::call::{Api, BankRequest, Channel, Event, Need, Start};
+use crate::program::settings::HIDDEN_CLOCK;
+use crate::program::{Ending, Place, Program};
 
 /// The maximum number of calls in one step. A program that reads the clock this often is busy-waiting, and time does
 /// not pass within a step.

@@ -36,19 +36,19 @@
 
 mod words;
 
+use faultline_kernel::{Clock, Rule, Span, ran};
+
 use super::redis_server::{Acquire, Client, KeyLock, Message, Persistence, Server, on_late_reply};
 use super::timers::Timer;
 use super::{ARENA, Cx, FENCING, IGNORED, Job, LEASE, Lock, Progress, WATCHDOG, open, remedies};
-use crate::kernel::{Clock, Rule, Span};
+use crate::actor::{self, Member};
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee, shows};
+use crate::fault::Fault;
 use crate::ledger::Law;
-use crate::protocols::actor::{self, Member};
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
-use crate::protocols::fault::Fault;
-use crate::protocols::settings::{Knobs, Settings};
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
-use crate::protocols::{Entry, Role, Row};
-use crate::ran;
+use crate::settings::{Knobs, Settings};
+use crate::weakness::{Remedy, SpotFault, weakness};
+use crate::{Entry, Role, Row};
 
 pub static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,

@@ -1,9 +1,10 @@
-use crate::protocols::Notes;
-use crate::protocols::entry::notes;
-use crate::protocols::lock::redis_server::PERSISTENCE;
-use crate::protocols::lock::{FENCING, KEY, LEASE, WATCHDOG, with_workload};
-use crate::protocols::settings::{Quantity, Switch, choice, mistake};
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::entry::notes;
+use crate::lock::redis_server::PERSISTENCE;
+use crate::lock::{FENCING, KEY, LEASE, WATCHDOG, with_workload};
+use crate::settings::{Quantity, Switch, choice, mistake};
 
 pub(super) const LOCK: Text = Text::new(
     "Whoever creates a key in Redis holds the lock. The key expires after its time to live, by Redis’ clock. \

@@ -3,28 +3,23 @@
 //! The logic is in the service's `Replication`; this file adds the connections and timers. The acknowledgement that a
 //! replica sends every second is not modelled: only `WAIT` needs acknowledgements here, and it requests them.
 
+use faultline_kernel::services::redis::replication::{
+    Address, Administration, Asked, Link, Replication, Resync,
+};
+use faultline_kernel::services::redis::{Bytes, Effects, Key, Reply, Request};
+use faultline_kernel::text::Text;
+use faultline_kernel::{Clock, NodeId, Rule, Span, phrase, rule, sorted};
 use litemap::LiteMap;
 
 use super::wire::{Message, Replicate, SERVERS, StreamPosition};
-use crate::kernel::{Clock, NodeId, Rule, Span};
+use crate::actor::{self, Actor, Seen};
+use crate::card::{Card, Stamp};
 use crate::ledger::Score;
-use crate::protocols::actor::{self, Actor, Seen};
-use crate::protocols::card::{Card, Stamp};
-use crate::protocols::lock::record;
-use crate::protocols::lock::redis_server::{
-    self, Call, Expiries, Persistence, Redis, Stored, Timer, fsync,
-};
-use crate::protocols::remark::Remark;
-use crate::protocols::simulation::StepRecord;
-use crate::protocols::wording::phrase;
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::services::redis::replication::{
-    Address, Administration, Asked, Link, Replication, Resync,
-};
-use crate::services::redis::{Bytes, Effects, Key, Reply, Request};
-use crate::sorted;
-use crate::text::Text;
+use crate::lock::record;
+use crate::lock::redis_server::{self, Call, Expiries, Persistence, Redis, Stored, Timer, fsync};
+use crate::remark::Remark;
+use crate::simulation::StepRecord;
+use crate::{Glance, Row};
 
 /// An arbitrary Unix time in milliseconds, used to compute the size of replicated commands. Only its
 /// number of digits matters, which is the same for all present-day dates.

@@ -19,23 +19,23 @@ mod release;
 mod wire;
 mod words;
 
+use faultline_kernel::services::redis::{Reply, Request};
+use faultline_kernel::{Rule, Span, ran};
+
 use super::redis_server::{
     self, Acquire, Ask, Client, KeyLock, Persistence, is_granted, on_late_reply,
 };
 use super::timers::Timer;
 use super::{ARENA, Cx, FENCING, IGNORED, Job, LEASE, Lock, Progress, WATCHDOG, open, remedies};
-use crate::kernel::{Rule, Span};
+use crate::actor::{self, Member};
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee, shows};
+use crate::fault::Fault;
 use crate::ledger::Law;
-use crate::protocols::actor::{self, Member};
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
-use crate::protocols::fault::Fault;
-use crate::protocols::lock::ledger::Fence;
-use crate::protocols::settings::{Knobs, Settings};
-use crate::protocols::weakness::{SpotFault, weakness};
-use crate::protocols::{Entry, Role, Row};
-use crate::ran;
-use crate::services::redis::{Reply, Request};
+use crate::lock::ledger::Fence;
+use crate::settings::{Knobs, Settings};
+use crate::weakness::{SpotFault, weakness};
+use crate::{Entry, Role, Row};
 use member::Server;
 use monitor::Monitor;
 use release::{Unconfirmed, on_unlock_timeout, release_again};

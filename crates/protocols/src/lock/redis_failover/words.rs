@@ -1,13 +1,12 @@
-use crate::kernel::Span;
-use crate::protocols::Notes;
-use crate::protocols::assumption::Assumption;
-use crate::protocols::entry::notes;
-use crate::protocols::lock::redis_server::{
-    FSYNC_ALWAYS, FSYNC_EVERYSEC, FSYNC_NO, NO_FILE, PERSISTENCE,
-};
-use crate::protocols::lock::{FENCING, KEY, LEASE, WATCHDOG, with_workload};
-use crate::protocols::settings::{Choice, Quantity, Range, Switch, choice, mistake};
-use crate::text::Text;
+use faultline_kernel::Span;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::assumption::Assumption;
+use crate::entry::notes;
+use crate::lock::redis_server::{FSYNC_ALWAYS, FSYNC_EVERYSEC, FSYNC_NO, NO_FILE, PERSISTENCE};
+use crate::lock::{FENCING, KEY, LEASE, WATCHDOG, with_workload};
+use crate::settings::{Choice, Quantity, Range, Switch, choice, mistake};
 
 pub(super) const FAILOVER: Text = Text::new(
     "The same lock, in a Redis with a replica. The master replies before the replica knows of the lock. If \

@@ -6,16 +6,16 @@ mod client;
 mod stored;
 mod wire;
 
+use faultline_kernel::services::redis::channels::Channels;
+use faultline_kernel::services::redis::{Deadlines, Effects, Key, Keyspace, Reply, Request};
+use faultline_kernel::text::Text;
+use faultline_kernel::{Clock, NodeId, Rule, Span, rule};
+
 use super::{ORDER, record, worker_of};
-use crate::kernel::{Clock, NodeId, Rule, Span};
+use crate::actor::{self, Actor, Cx, Seen};
+use crate::card::Card;
 use crate::ledger::Score;
-use crate::protocols::actor::{self, Actor, Cx, Seen};
-use crate::protocols::card::Card;
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::services::redis::channels::Channels;
-use crate::services::redis::{Deadlines, Effects, Key, Keyspace, Reply, Request};
-use crate::text::Text;
+use crate::{Glance, Row};
 pub(super) use card::card;
 pub use client::{
     Acquire, Client, InRedis, KeyLock, WAITS_FOR_REDIS, delete_own, is_granted, on_late_reply,

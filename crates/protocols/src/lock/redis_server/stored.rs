@@ -3,13 +3,14 @@
 //! The append-only file is kept as the keyspace that loading it would give. `tests/fidelity/redis`
 //! compares what Redis writes and loads with a real server.
 
-use crate::kernel::{Countdown, Dated, Span};
-use crate::protocols::Row;
-use crate::protocols::settings::{Choice, Settings, Switch, choice};
-use crate::protocols::wording::Phrase;
-use crate::services::redis::append_only::Appendfsync;
-use crate::services::redis::{Key, Keyspace};
-use crate::text::Text;
+use faultline_kernel::services::redis::append_only::Appendfsync;
+use faultline_kernel::services::redis::{Key, Keyspace};
+use faultline_kernel::text::Text;
+use faultline_kernel::{Countdown, Dated, Span};
+
+use crate::Row;
+use crate::settings::{Choice, Settings, Switch, choice};
+use crate::wording::Phrase;
 
 /// Whether Redis keeps an append-only file, and when that is durable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -1,13 +1,14 @@
 //! The messages between a client and Redis, and the server's timers.
 
+use faultline_kernel::services::redis::{Key, Reply, Request};
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Span, phrase};
+
 use super::is_granted;
-use crate::kernel::{Dated, NodeId, Span};
 use crate::ledger::PaymentId;
-use crate::protocols::lock::ledger::Fence;
-use crate::protocols::lock::{JobId, labels, worker_letter};
-use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, phrase};
-use crate::services::redis::{Key, Reply, Request};
-use crate::text::Text;
+use crate::lock::ledger::Fence;
+use crate::lock::{JobId, labels, worker_letter};
+use crate::wording::{MessageWords, Phrase, Timed, TimerWords, Worded};
 
 /// The purpose of a client's request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -28,6 +28,10 @@
 
 mod words;
 
+use faultline_kernel::services::redis::{Bytes, Reply, Request, Script};
+use faultline_kernel::text::Text;
+use faultline_kernel::{Clock, NodeId, Rule, Span, ran};
+
 use super::call::RELEASE;
 use super::ledger::Fence;
 use super::redis_server::{
@@ -37,18 +41,14 @@ use super::timers::Timer;
 use super::{
     ARENA, Cx, FENCING, IGNORED, Job, LEASE, Lock, ORDER, Progress, event, open, remedies, third_of,
 };
-use crate::kernel::{Clock, NodeId, Rule, Span};
+use crate::actor::{self, Member};
+use crate::card::{Item, Machine};
+use crate::descriptor::{Descriptor, Guarantee, shows};
+use crate::fault::Fault;
 use crate::ledger::Law;
-use crate::protocols::actor::{self, Member};
-use crate::protocols::card::{Item, Machine};
-use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
-use crate::protocols::fault::Fault;
-use crate::protocols::settings::Knobs;
-use crate::protocols::weakness::{SpotFault, weakness};
-use crate::protocols::{Entry, Role, Row};
-use crate::ran;
-use crate::services::redis::{Bytes, Reply, Request, Script};
-use crate::text::Text;
+use crate::settings::Knobs;
+use crate::weakness::{SpotFault, weakness};
+use crate::{Entry, Role, Row};
 
 pub static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,

@@ -1,8 +1,9 @@
-use crate::protocols::Notes;
-use crate::protocols::entry::notes;
-use crate::protocols::lock::{FENCING, KEY, LEASE, with_workload};
-use crate::protocols::settings::{Quantity, Switch, choice, mistake};
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::entry::notes;
+use crate::lock::{FENCING, KEY, LEASE, with_workload};
+use crate::settings::{Quantity, Switch, choice, mistake};
 
 pub(super) const RLOCK: Text = Text::new(
     "The lock that Java developers know as RLock. A hash in Redis says who holds it and how often, a watchdog \

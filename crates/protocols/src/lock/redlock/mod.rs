@@ -28,22 +28,22 @@
 
 mod words;
 
+use faultline_kernel::services::redis::{Reply, Request};
+use faultline_kernel::text::Text;
+use faultline_kernel::{Clock, NodeId, Rule, Span, ran};
+
 use super::redis_server::{
     Ask, Call, Message, Persistence, Server, WAITS_FOR_REDIS, delete_own, lock_key, on_late_reply,
 };
 use super::timers::Timer;
 use super::{ARENA, Cx, IGNORED, Job, LEASE, Lock, Progress, open, remedies};
-use crate::kernel::{Clock, NodeId, Rule, Span};
-use crate::protocols::actor::{self, Member};
-use crate::protocols::card::{Item, Machine};
-use crate::protocols::descriptor::{Descriptor, Formation, Guarantee};
-use crate::protocols::quorum::Count;
-use crate::protocols::settings::Knobs;
-use crate::protocols::weakness::{SpotFault, weakness};
-use crate::protocols::{Entry, Role, Row};
-use crate::ran;
-use crate::services::redis::{Reply, Request};
-use crate::text::Text;
+use crate::actor::{self, Member};
+use crate::card::{Item, Machine};
+use crate::descriptor::{Descriptor, Formation, Guarantee};
+use crate::quorum::Count;
+use crate::settings::Knobs;
+use crate::weakness::{SpotFault, weakness};
+use crate::{Entry, Role, Row};
 
 pub static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,

@@ -1,9 +1,10 @@
-use crate::protocols::Notes;
-use crate::protocols::entry::notes;
-use crate::protocols::lock::redis_server::PERSISTENCE;
-use crate::protocols::lock::{KEY, LEASE, with_workload};
-use crate::protocols::settings::{Quantity, Range, Switch, choice, mistake};
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::entry::notes;
+use crate::lock::redis_server::PERSISTENCE;
+use crate::lock::{KEY, LEASE, with_workload};
+use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const REDLOCK: Text = Text::new(
     "Whoever gets the lock from a majority of independent masters within its lease holds it. Redlock relies \

@@ -2,9 +2,9 @@
 
 use std::fmt;
 
-use crate::kernel::{Countdown, Dated, Span};
-use crate::protocols::remark::Remark;
-use crate::protocols::wording::phrase;
+use faultline_kernel::{Countdown, Dated, Span, phrase};
+
+use crate::remark::Remark;
 
 pub(super) const TICK: Time = Time(Span::s(10 * 3600));
 const START: Time = Time(Span::s(10 * 3600 - 10));

@@ -1,21 +1,20 @@
 //! The database: the order, and either ShedLock's row or the table of ticks. Each statement commits by itself.
 
-use super::ENDS;
-use super::TickGuard;
+use faultline_kernel::text::Text;
+use faultline_kernel::{Clock, NodeId, Rule, Span, phrase, rule};
+
 use super::clock::{Clocked, Time};
 use super::wire::{Query, Rows, Statement};
-use crate::kernel::{Clock, NodeId, Rule, Span};
+use super::{ENDS, TickGuard};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Machine, Slip, Stamp};
+use crate::gateway::Submit;
 use crate::ledger::{Cents, Claim, Claimed, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Machine, Slip, Stamp};
-use crate::protocols::gateway::Submit;
-use crate::protocols::lock::{ORDER, PRICE, cards, event};
-use crate::protocols::remark::Remark;
-use crate::protocols::simulation::StepRecord;
-use crate::protocols::wording::{Timed, TimerWords, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::lock::{ORDER, PRICE, cards, event};
+use crate::remark::Remark;
+use crate::simulation::StepRecord;
+use crate::wording::{Timed, TimerWords};
+use crate::{Glance, Row};
 
 const TICK: Text = Text::new("tick 10:00", "调度 10:00");
 

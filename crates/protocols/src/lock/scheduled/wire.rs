@@ -1,9 +1,10 @@
 //! The messages between a worker and the database.
 
+use faultline_kernel::{Dated, Span, phrase};
+
 use super::clock::Time;
-use crate::kernel::{Dated, Span};
-use crate::protocols::lock::JobId;
-use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
+use crate::lock::JobId;
+use crate::wording::{MessageWords, Phrase, Worded, says};
 
 /// The current time in a statement: the worker's time, or `None` to use the database's clock.
 pub(super) type Now = Option<Time>;

@@ -1,10 +1,11 @@
 //! The settings of a scheduled job, and what is not modelled.
 
-use crate::kernel::Span;
-use crate::protocols::Notes;
-use crate::protocols::entry::notes;
-use crate::protocols::settings::{Quantity, Range, Switch, choice, mistake};
-use crate::text::Text;
+use faultline_kernel::Span;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::entry::notes;
+use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
     "Every server fires the same job at 10:00, by its own clock. One gets a lock in the database, and the others leave the tick to it.",
@@ -127,4 +128,4 @@ pub(super) const BEHIND: Quantity = Quantity {
     range: Range::Time { default: Span::ZERO, least: Span::ZERO, most: Span::s(600) },
 };
 
-pub(in crate::protocols::lock) const NOTES: Notes = notes!("lock/scheduled");
+pub(in crate::lock) const NOTES: Notes = notes!("lock/scheduled");

@@ -1,12 +1,13 @@
 //! A client's connection, and the reply that it waits for.
 
+use faultline_kernel::Span;
+use faultline_kernel::text::Text;
+use faultline_sql::Statement;
+
 use super::{Ask, Connection, Cx, Message};
-use crate::kernel::Span;
-use crate::protocols::Row;
-use crate::protocols::lock::Job;
-use crate::protocols::lock::timers::Timer;
-use crate::sql::Statement;
-use crate::text::Text;
+use crate::Row;
+use crate::lock::Job;
+use crate::lock::timers::Timer;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Client {

@@ -20,22 +20,21 @@ pub mod row;
 mod serving;
 mod words;
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, ran};
+use faultline_sql::{Condition, Locking, Reply, SqlError, Statement, Value, Where};
+
 use super::timers::Timer;
 use super::{ARENA, IGNORED, Job, JobId, Lock, Progress, labels, released, remedies, worker_of};
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::actor::{self, Member};
+use crate::card::{Item, Machine};
+use crate::descriptor::{Descriptor, Guarantee, shows};
 use crate::ledger::{Law, PaymentId};
-use crate::protocols::actor::{self, Member};
-use crate::protocols::card::{Item, Machine};
-use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
-use crate::protocols::settings::{Knobs, Settings};
-use crate::protocols::simulation::Simulation;
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
-use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
-use crate::protocols::{Entry, Role, Row};
-use crate::ran;
-use crate::sql::{Condition, Locking, Reply, SqlError, Statement, Value, Where};
-use crate::text::Text;
-
+use crate::settings::{Knobs, Settings};
+use crate::simulation::Simulation;
+use crate::weakness::{Remedy, SpotFault, weakness};
+use crate::wording::{MessageWords, Phrase, Worded, says};
+use crate::{Entry, Role, Row};
 use client::{Client, ask, tell};
 use optimistic::OptimisticVersion;
 use pessimistic::PessimisticLock;

@@ -28,16 +28,18 @@
 //! A number from the sequence is durable at once. PostgreSQL promises that only at commit (9.17,
 //! Caution), so a real client should draw it over a second connection.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Rule, Span, ran};
+use faultline_sql::{
+    Change, Condition, Database, Isolation, Locking, Reply, Statement, Table, Value,
+};
+
 use super::{Ask, Client, Cx, Limits, Server, ask, lock_name, lock_row, tell};
-use crate::kernel::{NodeId, Rule, Span};
 use crate::ledger::PaymentId;
-use crate::protocols::lock::ledger::Fence;
-use crate::protocols::lock::timers::Timer;
-use crate::protocols::lock::{Job, ORDER, Progress, REPLY_TIMEOUT, with_workload};
-use crate::protocols::settings::{Quantity, Range, Settings, Switch, choice, mistake};
-use crate::ran;
-use crate::sql::{Change, Condition, Database, Isolation, Locking, Reply, Statement, Table, Value};
-use crate::text::Text;
+use crate::lock::ledger::Fence;
+use crate::lock::timers::Timer;
+use crate::lock::{Job, ORDER, Progress, REPLY_TIMEOUT, with_workload};
+use crate::settings::{Quantity, Range, Settings, Switch, choice, mistake};
 
 const CUSTOMER: &str = "alice";
 

@@ -1,18 +1,17 @@
 //! The database server as a node of the arena. It writes its log before it answers.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Rule, Span, phrase, rule};
+use faultline_sql::{Database, Replies, Session, SqlError, Statement, Value, Waits};
 use litemap::LiteMap;
 
 use super::{Ask, Connection, Message, PessimisticLock, marked};
-use crate::kernel::{NodeId, Rule, Span};
+use crate::actor::{self, Actor, Seen};
+use crate::card::{Card, Item, LockState, Machine, Slip, Stamp};
 use crate::ledger::Score;
-use crate::protocols::actor::{self, Actor, Seen};
-use crate::protocols::card::{Card, Item, LockState, Machine, Slip, Stamp};
-use crate::protocols::lock::{JobId, ORDER, cards, record};
-use crate::protocols::wording::{Timed, TimerWords, idle_in_transaction, phrase};
-use crate::protocols::{Glance, Role, Row};
-use crate::rule;
-use crate::sql::{Database, Replies, Session, SqlError, Statement, Value, Waits};
-use crate::text::Text;
+use crate::lock::{JobId, ORDER, cards, record};
+use crate::wording::{Timed, TimerWords, idle_in_transaction};
+use crate::{Glance, Role, Row};
 
 /// PostgreSQL's default `deadlock_timeout`: how long a session waits for a lock before it checks for a deadlock.
 const DEADLOCK_TIMEOUT: Span = Span::s(1);

@@ -1,6 +1,7 @@
-use crate::protocols::Notes;
-use crate::protocols::entry::notes;
-use crate::text::Text;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::entry::notes;
 
 pub(super) const ROW: Text = Text::new(
     "Whoever inserts a row with the lock’s name holds the lock; the primary key allows only one. A \

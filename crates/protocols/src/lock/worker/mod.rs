@@ -4,21 +4,20 @@
 mod release;
 mod view;
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Countdown, Dated, NodeId, Rule, Span, rule};
+
 use super::call::{ACQUIRE, CHARGE, READ};
-use super::event;
 use super::wire::{Reply, Request};
-use super::{Cx, Job, JobId, Lock, Progress, Workload};
-use crate::kernel::{Countdown, Dated, NodeId, Rule, Span};
+use super::{Cx, Job, JobId, Lock, Progress, Workload, event};
+use crate::actor::{Actor, Message, Seen};
+use crate::card::Card;
 use crate::ledger::{Claim, Claimed, PaymentId, Score};
-use crate::protocols::actor::{Actor, Message, Seen};
-use crate::protocols::card::Card;
-use crate::protocols::lock::ledger::{Answer, Fence};
-use crate::protocols::remark::Remark;
-use crate::protocols::simulation::StepRecord;
-use crate::protocols::wording::{Timed, TimerWords, bank_timeout};
-use crate::protocols::{Glance, Role};
-use crate::rule;
-use crate::text::Text;
+use crate::lock::ledger::{Answer, Fence};
+use crate::remark::Remark;
+use crate::simulation::StepRecord;
+use crate::wording::{Timed, TimerWords, bank_timeout};
+use crate::{Glance, Role};
 use release::AfterRelease;
 
 /// The maximum number of tries for the lock in one attempt. The worker then gives up until the gateway asks again.

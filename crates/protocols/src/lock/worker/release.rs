@@ -1,9 +1,10 @@
 //! The end of a worker's attempt: it releases the lock, and then answers, starts over or gives up.
 
+use faultline_kernel::NodeId;
+
 use super::{CurrentJob, Cx, Lock, Memory, Phase, Request, Timer, Worker, event};
-use crate::kernel::NodeId;
-use crate::protocols::Role;
-use crate::protocols::lock::call::RELEASE;
+use crate::Role;
+use crate::lock::call::RELEASE;
 
 const GATEWAY: NodeId = NodeId(0);
 

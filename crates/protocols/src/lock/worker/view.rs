@@ -1,15 +1,16 @@
 //! Displays a worker's memory, as items on its card and as rows of text.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Span, phrase};
+
 use super::{Activity, CurrentJob, Lock, Memory, Phase, Timer, Worker};
-use crate::kernel::{NodeId, Span};
-use crate::protocols::actor::Seen;
-use crate::protocols::card::{Card, Item, Stamp};
-use crate::protocols::lock::{cards, event, worker_letter};
-use crate::protocols::remark::Remark;
-use crate::protocols::simulation::StepRecord;
-use crate::protocols::wording::{Phrase, phrase};
-use crate::protocols::{Glance, Row};
-use crate::text::Text;
+use crate::actor::Seen;
+use crate::card::{Card, Item, Stamp};
+use crate::lock::{cards, event, worker_letter};
+use crate::remark::Remark;
+use crate::simulation::StepRecord;
+use crate::wording::Phrase;
+use crate::{Glance, Row};
 
 const LEASE_LEFT: Text = Text::new("lease left by its clock", "按本机时钟的剩余租约");
 

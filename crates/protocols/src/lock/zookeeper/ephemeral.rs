@@ -9,15 +9,16 @@
 //!   session deletes only the client's own nodes.
 //! - `fencing: off` trusts that a worker which created the node still has it when it charges.
 
+use faultline_kernel::Span;
+use faultline_kernel::services::zookeeper::{Code, CreateMode, Op, Path, Reply};
+use faultline_kernel::text::Text;
+
 use super::session::{Client, RecipeStep, created};
 use super::words::QUANTITIES;
 use super::{Cx, ZnodeRecipe, ZooKeeperLock, lock_path, timeout};
-use crate::kernel::Span;
-use crate::protocols::lock::ledger::Fence;
-use crate::protocols::lock::{FENCING, Job, KEY, Progress};
-use crate::protocols::settings::{Knobs, Settings, Switch, choice, mistake};
-use crate::services::zookeeper::{Code, CreateMode, Op, Path, Reply};
-use crate::text::Text;
+use crate::lock::ledger::Fence;
+use crate::lock::{FENCING, Job, KEY, Progress};
+use crate::settings::{Knobs, Settings, Switch, choice, mistake};
 
 pub const KNOBS: Knobs = Knobs { switches: &SWITCHES, quantities: &QUANTITIES };
 

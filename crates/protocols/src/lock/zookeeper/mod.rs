@@ -35,24 +35,21 @@ pub mod serving;
 pub mod session;
 mod words;
 
-use super::{ARENA, IGNORED, Job, Lock, ORDER, Progress, labels, released, remedies};
-use crate::kernel::{Dated, Rule, Span};
-use crate::ledger::PaymentId;
-use crate::protocols::actor::{self, Member};
-use crate::protocols::card::Machine;
-use crate::protocols::connection::{self, Ticket};
-use crate::protocols::descriptor::{Descriptor, Guarantee};
-use crate::protocols::settings::Settings;
-use crate::protocols::simulation::Simulation;
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
-use crate::protocols::wording::{
-    MessageWords, PING, Phrase, Timed, TimerWords, Worded, phrase, says,
-};
-use crate::protocols::{Entry, Role, Row};
-use crate::ran;
-use crate::services::zookeeper::{Done, Op, Path, Reply, Request, ToClient, ToServer};
-use crate::text::Text;
+use faultline_kernel::services::zookeeper::{Done, Op, Path, Reply, Request, ToClient, ToServer};
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, Rule, Span, phrase, ran};
 
+use super::{ARENA, IGNORED, Job, Lock, ORDER, Progress, labels, released, remedies};
+use crate::actor::{self, Member};
+use crate::card::Machine;
+use crate::connection::{self, Ticket};
+use crate::descriptor::{Descriptor, Guarantee};
+use crate::ledger::PaymentId;
+use crate::settings::Settings;
+use crate::simulation::Simulation;
+use crate::weakness::{Remedy, SpotFault, weakness};
+use crate::wording::{MessageWords, PING, Phrase, Timed, TimerWords, Worded, says};
+use crate::{Entry, Role, Row};
 use ephemeral::Ephemeral;
 use sequential::Sequential;
 use serving::{TIMEOUTS_MS, ZooKeeper};

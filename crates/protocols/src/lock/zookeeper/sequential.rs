@@ -19,17 +19,19 @@
 //! `watch: parent` is correct but wasteful: every node that is deleted wakes all waiting workers, and
 //! each lists the folder again. This is why the recipe watches only the predecessor.
 
+use faultline_kernel::services::zookeeper::{
+    Code, CreateMode, Op, Path, Reply, Request, SetWatches,
+};
+use faultline_kernel::text::Text;
+use faultline_kernel::{Rule, Span, ran};
+
 use super::serving::sequence;
 use super::session::{Client, RecipeStep, created};
 use super::words::QUANTITIES;
 use super::{Cx, ZnodeRecipe, ZooKeeperLock, lock_path, timeout};
-use crate::kernel::{Rule, Span};
-use crate::protocols::lock::ledger::Fence;
-use crate::protocols::lock::{FENCING, IGNORED, Job, KEY, Progress, event};
-use crate::protocols::settings::{Knobs, Settings, Switch, choice, mistake};
-use crate::ran;
-use crate::services::zookeeper::{Code, CreateMode, Op, Path, Reply, Request, SetWatches};
-use crate::text::Text;
+use crate::lock::ledger::Fence;
+use crate::lock::{FENCING, IGNORED, Job, KEY, Progress, event};
+use crate::settings::{Knobs, Settings, Switch, choice, mistake};
 
 pub const KNOBS: Knobs = Knobs { switches: &SWITCHES, quantities: &QUANTITIES };
 

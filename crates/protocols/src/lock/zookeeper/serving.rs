@@ -2,20 +2,20 @@
 
 use std::ops::RangeInclusive;
 
-use super::{Message, lock_path};
-use crate::kernel::{NodeId, Rule, Span};
-use crate::ledger::Score;
-use crate::protocols::actor::{self, Actor, Seen};
-use crate::protocols::card::{Card, RecordKind, Stamp, StateBar};
-use crate::protocols::connection::{self, Ticket};
-use crate::protocols::lock::{ORDER, cards, record, worker_of};
-use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::services::zookeeper::{
+use faultline_kernel::services::zookeeper::{
     ConnectionId, Path, Request, Server, SessionId, State, Timeouts, ToClient, ToServer, Txn, Zxid,
 };
-use crate::text::Text;
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Rule, Span, phrase, rule};
+
+use super::{Message, lock_path};
+use crate::actor::{self, Actor, Seen};
+use crate::card::{Card, RecordKind, Stamp, StateBar};
+use crate::connection::{self, Ticket};
+use crate::ledger::Score;
+use crate::lock::{ORDER, cards, record, worker_of};
+use crate::wording::{Phrase, Timed, TimerWords};
+use crate::{Glance, Row};
 
 /// The range of session time-outs that the server grants: 2 to 20 ticks of 2 s.
 pub(super) const TIMEOUTS_MS: RangeInclusive<u32> = 4_000..=40_000;

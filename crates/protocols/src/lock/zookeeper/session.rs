@@ -1,15 +1,15 @@
 //! The client's side of a session: connect, ping, reconnect.
 
-use super::{Cx, Message, Timer, ZnodeRecipe, ZooKeeperLock};
-use crate::kernel::{Rule, Span};
-use crate::protocols::Row;
-use crate::protocols::connection::{self, Connection, Numbering, Ticket};
-use crate::protocols::lock::{IGNORED, Job, Progress};
-use crate::ran;
-use crate::services::zookeeper::{
+use faultline_kernel::services::zookeeper::{
     Code, Done, Op, Path, Reply, Request, SessionId, Stat, ToClient, ToServer, Zxid,
 };
-use crate::text::Text;
+use faultline_kernel::text::Text;
+use faultline_kernel::{Rule, Span, ran};
+
+use super::{Cx, Message, Timer, ZnodeRecipe, ZooKeeperLock};
+use crate::Row;
+use crate::connection::{self, Connection, Numbering, Ticket};
+use crate::lock::{IGNORED, Job, Progress};
 
 const RECONNECT: Span = Span::s(1);
 

@@ -1,9 +1,10 @@
-use crate::kernel::Span;
-use crate::protocols::Notes;
-use crate::protocols::entry::notes;
-use crate::protocols::lock::with_workload;
-use crate::protocols::settings::{Quantity, Range};
-use crate::text::Text;
+use faultline_kernel::Span;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::entry::notes;
+use crate::lock::with_workload;
+use crate::settings::{Quantity, Range};
 
 pub(super) const EPHEMERAL: Text = Text::new(
     "Whoever creates a node in ZooKeeper holds the lock; the node disappears with its creator’s \

@@ -1,6 +1,6 @@
 //! Example programs: patterns that articles commonly recommend, and their fixes.
 
-use crate::text::Text;
+use faultline_kernel::text::Text;
 
 pub struct Recipe {
     pub title: Text,
@@ -9,7 +9,15 @@ pub struct Recipe {
 
 macro_rules! recipe {
     ($file:literal, $en:literal, $zh:literal) => {
-        Recipe { title: Text::new($en, $zh), text: include_str!(concat!("recipes/", $file, ".py")) }
+        Recipe {
+            title: Text::new($en, $zh),
+            text: include_str!(concat!(
+                env!("CARGO_MANIFEST_DIR"),
+                "/src/program/recipes/",
+                $file,
+                ".py"
+            )),
+        }
     };
 }
 pub(super) use recipe;

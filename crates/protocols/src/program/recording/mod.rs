@@ -10,10 +10,9 @@ mod write;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD_NO_PAD;
+use faultline_python::{Call, Data, Paused, Reply};
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use xxhash_rust::xxh3::xxh3_64;
-
-use crate::python::{Call, Data, Paused, Reply};
 
 const HEAD: &str = "\n# faultline: calls recorded with ";
 const MOST_BYTES: usize = 8 << 20;

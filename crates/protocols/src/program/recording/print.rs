@@ -1,7 +1,8 @@
 //! Prints a recording in plain text, so that a user can look for secrets before sharing it.
 
+use faultline_python::{Data, Ending, Paused};
+
 use super::{HEAD, Recording};
-use crate::python::{Data, Ending, Paused};
 
 impl Recording {
     /// Lists all that the recordings in `text` hold, also if the source has been edited since. Equal steps are listed

@@ -2,12 +2,12 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD_NO_PAD;
+use faultline_python::{Data, Paused, Reply};
 use miniz_oxide::deflate::compress_to_vec;
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::{HEAD, Recording, hash};
-use crate::protocols::program::http::reads_header;
-use crate::python::{Data, Paused, Reply};
+use crate::program::http::reads_header;
 
 /// The number of Base64 characters in a line.
 const LINE: usize = 116;
@@ -62,9 +62,10 @@ fn drop_credentials(item: &mut Data) {
 
 #[cfg(test)]
 mod tests {
+    use faultline_python::{Call, Ending};
+
     use super::super::source;
     use super::*;
-    use crate::python::{Call, Ending};
 
     #[test]
     fn a_recording_keeps_no_variables_and_prints_all_that_it_keeps() {

@@ -1,16 +1,16 @@
 //! A worker's side of the broker.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Clock, NodeId, Offset, Rule, Span, ran};
+
 use super::super::keepalive::{Blocking, Keepalive, Segment, Silence};
 use super::super::worker::{Context, Feed, Heard, IGNORED};
 use super::super::{QUEUE, Workload, cards, event};
 use super::{Delivery, Say};
-use crate::kernel::{Clock, NodeId, Offset, Rule, Span};
+use crate::actor::Message;
+use crate::card::Item;
 use crate::ledger::PaymentId;
-use crate::protocols::actor::Message;
-use crate::protocols::card::Item;
-use crate::protocols::wording::{Timed, TimerWords};
-use crate::ran;
-use crate::text::Text;
+use crate::wording::{Timed, TimerWords};
 
 /// How often kombu looks for overdue tasks: at every tenth call of `restore_visible`, and it calls that every 10 s.
 const LOOKS_EVERY: Span = Span::s(100);

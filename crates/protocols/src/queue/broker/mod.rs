@@ -35,22 +35,22 @@ mod consumer;
 mod server;
 mod words;
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, Offset, Span, phrase};
+
 use super::redis::REDIS_KEEPS_ALL;
 use super::{ARENA, Errand, KEYED, Nodes, WORKLOAD, Workload, event, short};
-use crate::kernel::{Dated, Offset, Span};
+use crate::actor::{Member, Message};
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee};
+use crate::dialect::Dialect;
 use crate::ledger::PaymentId;
-use crate::protocols::actor::{Member, Message};
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee};
-use crate::protocols::dialect::Dialect;
-use crate::protocols::settings::{Knobs, Settings};
-use crate::protocols::simulation::Simulation;
-use crate::protocols::waste::{EventLog, Waste};
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
-use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
-use crate::protocols::{Entry, Role};
-use crate::text::Text;
-
+use crate::settings::{Knobs, Settings};
+use crate::simulation::Simulation;
+use crate::waste::{EventLog, Waste};
+use crate::weakness::{Remedy, SpotFault, weakness};
+use crate::wording::{MessageWords, Phrase, Worded, says};
+use crate::{Entry, Role};
 use consumer::{Acknowledge, Consumer};
 use server::Broker;
 

@@ -1,16 +1,16 @@
 //! The broker: tasks that wait, and tasks that are not acknowledged yet.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Countdown, Dated, Deadline, Jump, NodeId, Offset, Rate, Rule, Span, rule};
+
 use super::super::keepalive::{announce_restart, answer_probe};
 use super::super::{AMOUNT, Workload, cards, event, in_hand};
 use super::consumer::LOOKS_AT_LEAST_EVERY;
 use super::{Delivery, Say};
-use crate::kernel::{Countdown, Dated, Deadline, Jump, NodeId, Offset, Rate, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::Card;
 use crate::ledger::{PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::Card;
-use crate::protocols::{Glance, Never, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::{Glance, Never, Row};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Broker {

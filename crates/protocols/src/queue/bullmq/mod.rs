@@ -19,23 +19,22 @@
 mod server;
 mod words;
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, ran, rule};
+
 use super::keepalive::{Blocking, Keepalive, Silence};
 use super::redis::REDIS_KEEPS_ALL;
 use super::worker::{Context, Feed, Heard, IGNORED, Token};
 use super::{ARENA, Errand, KEYED, Nodes, QUEUE, Workload, short};
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::actor::{Member, Message};
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee};
 use crate::ledger::PaymentId;
-use crate::protocols::actor::{Member, Message};
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee};
-use crate::protocols::settings::{Knobs, Settings};
-use crate::protocols::simulation::Simulation;
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
-use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, phrase, says};
-use crate::protocols::{Entry, Role};
-use crate::text::Text;
-use crate::{ran, rule};
-
+use crate::settings::{Knobs, Settings};
+use crate::simulation::Simulation;
+use crate::weakness::{Remedy, SpotFault, weakness};
+use crate::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, says};
+use crate::{Entry, Role};
 use server::Queue;
 
 pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(

@@ -1,16 +1,16 @@
 //! The queue: BullMQ's scripts on its lists and sets in Redis, each one step.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Clock, Countdown, Dated, NodeId, Rule, Span, rule};
+
 use super::super::keepalive::{announce_restart, answer_probe};
 use super::super::{AMOUNT, Workload, cards, event, in_hand, short};
 use super::{Say, Token};
-use crate::kernel::{Clock, Countdown, Dated, NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Slip, Stamp};
 use crate::ledger::{PaymentId, Score, Settlement};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Slip, Stamp};
-use crate::protocols::wording::{Timed, TimerWords};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::wording::{Timed, TimerWords};
+use crate::{Glance, Row};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Queue {

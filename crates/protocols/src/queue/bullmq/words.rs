@@ -1,9 +1,10 @@
-use crate::kernel::Span;
-use crate::protocols::Notes;
-use crate::protocols::entry::notes;
-use crate::protocols::queue::WORKLOAD;
-use crate::protocols::settings::{Quantity, Range};
-use crate::text::Text;
+use faultline_kernel::Span;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::entry::notes;
+use crate::queue::WORKLOAD;
+use crate::settings::{Quantity, Range};
 
 pub(super) const LOCKED_JOBS: Text = Text::new(
     "A worker locks its job and renews the lock while it works. A job without a lock has stalled: another worker gets \

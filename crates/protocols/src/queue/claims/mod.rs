@@ -25,23 +25,22 @@ mod server;
 mod wire;
 mod words;
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Offset, Rule, Span, ran};
+
 use super::polling::{Misses, PATIENCE, POLL, Wait};
 use super::worker::{Context, Feed, Heard, IGNORED, Token};
 use super::{ARENA, Errand, Nodes, QUEUE, Workload};
-use crate::kernel::{NodeId, Offset, Rule, Span};
+use crate::actor::{Member, Message};
+use crate::card::{Item, Machine};
+use crate::descriptor::{Descriptor, Guarantee, shows};
+use crate::fault::Fault;
 use crate::ledger::{Law, PaymentId};
-use crate::protocols::actor::{Member, Message};
-use crate::protocols::card::{Item, Machine};
-use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
-use crate::protocols::fault::Fault;
-use crate::protocols::settings::{Knobs, Settings};
-use crate::protocols::simulation::Simulation;
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
-use crate::protocols::wording::{Timed, TimerWords};
-use crate::protocols::{Entry, Role};
-use crate::ran;
-use crate::text::Text;
-
+use crate::settings::{Knobs, Settings};
+use crate::simulation::Simulation;
+use crate::weakness::{Remedy, SpotFault, weakness};
+use crate::wording::{Timed, TimerWords};
+use crate::{Entry, Role};
 use server::Server;
 use wire::{Answer, Lease, Outcome, Statement};
 

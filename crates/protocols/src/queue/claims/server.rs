@@ -1,16 +1,16 @@
 //! The bank's database as a node: jobs with their claims, and accounts.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Countdown, Dated, Deadline, Jump, NodeId, Rate, Rule, Span, rule};
+
 use super::super::bank::Accounts;
 use super::super::worker::Token;
 use super::super::{AMOUNT, Workload, cards, event, in_hand};
 use super::wire::{Answer, Lease, Outcome, Statement};
-use crate::kernel::{Countdown, Dated, Deadline, Jump, NodeId, Rate, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Machine, Slip};
 use crate::ledger::{PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Machine, Slip};
-use crate::protocols::{Glance, Never, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::{Glance, Never, Row};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Server {

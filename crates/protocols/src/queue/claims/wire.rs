@@ -2,12 +2,13 @@
 
 use std::fmt;
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, Deadline, Offset, Span};
+
 use super::super::worker::Token;
 use super::super::{AMOUNT, bank, short};
-use crate::kernel::{Dated, Deadline, Offset, Span};
 use crate::ledger::PaymentId;
-use crate::protocols::wording::{MessageWords, Phrase, Worded, says};
-use crate::text::Text;
+use crate::wording::{MessageWords, Phrase, Worded, says};
 
 /// Each is a transaction by itself.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -1,9 +1,10 @@
-use crate::kernel::Span;
-use crate::protocols::Notes;
-use crate::protocols::entry::notes;
-use crate::protocols::queue::WORKLOAD;
-use crate::protocols::settings::{Quantity, Range, Switch, choice, mistake};
-use crate::text::Text;
+use faultline_kernel::Span;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::entry::notes;
+use crate::queue::WORKLOAD;
+use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const CLAIMS: Text = Text::new(
     "Jobs are rows that say who has claimed them, and until when. A worker claims one in a short transaction, and works \

@@ -21,24 +21,23 @@
 mod server;
 mod words;
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, Span, ran};
+use faultline_sql::{Change, Condition, Isolation, Locking, Reply, SqlError, Statement, Value};
+
 use super::polling::{Misses, PATIENCE, POLL, Wait};
 use super::worker::{Context, Feed, Heard, IGNORED};
 use super::{AMOUNT, ARENA, Errand, Nodes, QUEUE, Workload, bank, short};
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::actor::{Member, Message};
+use crate::card::Machine;
+use crate::connection::{self, Connection, Numbering, Starts};
+use crate::descriptor::{Descriptor, Guarantee};
 use crate::ledger::PaymentId;
-use crate::protocols::actor::{Member, Message};
-use crate::protocols::card::Machine;
-use crate::protocols::connection::{self, Connection, Numbering, Starts};
-use crate::protocols::descriptor::{Descriptor, Guarantee};
-use crate::protocols::settings::{Knobs, Settings};
-use crate::protocols::simulation::Simulation;
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
-use crate::protocols::wording::{MessageWords, Phrase, Worded, says};
-use crate::protocols::{Entry, Role};
-use crate::ran;
-use crate::sql::{Change, Condition, Isolation, Locking, Reply, SqlError, Statement, Value};
-use crate::text::Text;
-
+use crate::settings::{Knobs, Settings};
+use crate::simulation::Simulation;
+use crate::weakness::{Remedy, SpotFault, weakness};
+use crate::wording::{MessageWords, Phrase, Worded, says};
+use crate::{Entry, Role};
 use server::Server;
 
 pub static ENTRIES: &[Entry] = &[Entry {

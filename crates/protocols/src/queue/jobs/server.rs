@@ -1,18 +1,18 @@
 //! The bank's database as a node: jobs and accounts.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Rule, Span, phrase, rule};
+use faultline_sql::{Database, Reply, Session, Statement, Table, Value, Waits};
+
 use super::super::bank::{self, Accounts};
 use super::super::{AMOUNT, Workload, cards, event, in_hand};
 use super::{Line, Say};
-use crate::kernel::{NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Machine};
+use crate::connection::{self, Ticket};
 use crate::ledger::{PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Machine};
-use crate::protocols::connection::{self, Ticket};
-use crate::protocols::wording::{self, Phrase, TimerWords, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::sql::{Database, Reply, Session, Statement, Table, Value, Waits};
-use crate::text::Text;
+use crate::wording::{self, Phrase, TimerWords};
+use crate::{Glance, Row};
 
 const JOB: Text = Text::new("job {}", "任务 {}");
 

@@ -1,9 +1,10 @@
-use crate::kernel::Span;
-use crate::protocols::Notes;
-use crate::protocols::entry::notes;
-use crate::protocols::queue::WORKLOAD;
-use crate::protocols::settings::{Quantity, Range, Switch, choice, mistake};
-use crate::text::Text;
+use faultline_kernel::Span;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::entry::notes;
+use crate::queue::WORKLOAD;
+use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const JOBS: Text = Text::new(
     "Jobs are rows. A worker locks the first free one with FOR UPDATE SKIP LOCKED, and keeps its transaction open while \

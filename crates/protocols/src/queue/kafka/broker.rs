@@ -1,17 +1,17 @@
 //! The broker: the partition's log, and the coordinator of its group.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule};
+
 use super::wire::{KafkaMessage, Membership, RecordOffset};
 use super::words::{ASSIGNS, COMMITS, EXPIRES, REFUSES};
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Item, Slip, Stamp};
 use crate::ledger::{PaymentId, Score};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Slip, Stamp};
-use crate::protocols::queue::worker::Token;
-use crate::protocols::queue::{AMOUNT, Workload, in_hand, short};
-use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::text::Text;
+use crate::queue::worker::Token;
+use crate::queue::{AMOUNT, Workload, in_hand, short};
+use crate::wording::{Phrase, Timed, TimerWords};
+use crate::{Glance, Row};
 
 const OWNER: Text = Text::new("owner", "分区归属");
 /// A card has room for so many records, around the committed offset.

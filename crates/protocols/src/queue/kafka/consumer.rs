@@ -1,15 +1,16 @@
 //! A consumer: the application's loop of poll, work and commit, and the client's thread beside it.
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Rule, Span, phrase};
+
 use super::wire::{KafkaMessage, Membership, RecordOffset};
 use super::words::LEAVES;
-use crate::kernel::{NodeId, Rule, Span};
+use crate::actor::Message;
+use crate::card::{Card, Item, Slip, Stamp};
 use crate::ledger::PaymentId;
-use crate::protocols::actor::Message;
-use crate::protocols::card::{Card, Item, Slip, Stamp};
-use crate::protocols::queue::worker::{self, Feed, Heard, IGNORED, Token};
-use crate::protocols::queue::{FIRST_WORKER, QUEUE, cards};
-use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
-use crate::text::Text;
+use crate::queue::worker::{self, Feed, Heard, IGNORED, Token};
+use crate::queue::{FIRST_WORKER, QUEUE, cards};
+use crate::wording::{Phrase, Timed, TimerWords};
 
 const AUTO_COMMIT_INTERVAL: Span = Span::s(5);
 
@@ -154,9 +155,9 @@ impl Feed for KafkaConsumer {
         cx: &mut Context,
     ) -> (Rule, Heard) {
         let rule = match timer {
-            ConsumerTimer::PollInterval => crate::rule!(state.leave(cx)),
-            ConsumerTimer::AutoCommit => crate::rule!(state.commit(cx)),
-            ConsumerTimer::Heartbeat => crate::rule!(self.heartbeat(state, cx)),
+            ConsumerTimer::PollInterval => faultline_kernel::rule!(state.leave(cx)),
+            ConsumerTimer::AutoCommit => faultline_kernel::rule!(state.commit(cx)),
+            ConsumerTimer::Heartbeat => faultline_kernel::rule!(self.heartbeat(state, cx)),
         };
         (rule, Heard::Nothing)
     }

@@ -20,16 +20,17 @@ mod consumer;
 mod wire;
 mod words;
 
+use faultline_kernel::Span;
+
 use super::{Errand, KEYED, Nodes, WORKLOAD, Workload, event};
-use crate::kernel::Span;
+use crate::actor::{Member, Message};
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee, shows};
+use crate::fault::Fault;
 use crate::ledger::Law;
-use crate::protocols::actor::{Member, Message};
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee, shows};
-use crate::protocols::fault::Fault;
-use crate::protocols::settings::Knobs;
-use crate::protocols::weakness::{Remedy, SpotFault, weakness};
-use crate::protocols::{Arena, Entry, Role};
+use crate::settings::Knobs;
+use crate::weakness::{Remedy, SpotFault, weakness};
+use crate::{Arena, Entry, Role};
 use broker::KafkaBroker;
 use consumer::{CommitMode, KafkaConsumer};
 use wire::KafkaMessage;

@@ -1,10 +1,11 @@
 //! The requests of producer and consumers, and the broker's replies.
 
-use crate::kernel::Dated;
+use faultline_kernel::{Dated, phrase};
+
 use crate::ledger::PaymentId;
-use crate::protocols::queue::short;
-use crate::protocols::queue::worker::Token;
-use crate::protocols::wording::{HEARTBEAT, MessageWords, Phrase, Worded, phrase, says};
+use crate::queue::short;
+use crate::queue::worker::Token;
+use crate::wording::{HEARTBEAT, MessageWords, Phrase, Worded, says};
 
 /// A record's place in the log, from 0.
 pub(super) type RecordOffset = u32;

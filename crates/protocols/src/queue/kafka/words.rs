@@ -1,18 +1,19 @@
 //! The settings and events of a consumer group.
 
-use crate::kernel::Span;
-use crate::protocols::Notes;
-use crate::protocols::entry::notes;
-use crate::protocols::event::{Verb, verbs};
-use crate::protocols::settings::{Quantity, Range, Switch, choice, mistake};
-use crate::text::Text;
+use faultline_kernel::Span;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::entry::notes;
+use crate::event::{Verb, verbs};
+use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
     "One worker owns the partition, and commits how far it has come. If it is silent or too slow, another starts again from there.",
     "分区同一时刻只归一个 worker，由它提交消费位点。它失联或太慢时，另一个就从这个位点重新开始。",
 );
 
-pub(in crate::protocols::queue) const NOTES: Notes = notes!("queue/kafka");
+pub(in crate::queue) const NOTES: Notes = notes!("queue/kafka");
 
 pub(super) const COMMIT: Switch = Switch {
     name: "commit",

@@ -15,24 +15,23 @@ mod reaper;
 mod server;
 mod words;
 
+use faultline_kernel::services::redis::{Bytes, Reply, Request};
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, ran};
+
 use super::keepalive::{Blocking, Keepalive, Silence};
 use super::worker::{Context, Feed, Heard, IGNORED};
 use super::{ARENA, Errand, KEYED, Nodes, QUEUE, WORKLOAD, Workload, short};
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::actor::{Member, Message};
+use crate::assumption::Assumption;
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee};
 use crate::ledger::PaymentId;
-use crate::protocols::actor::{Member, Message};
-use crate::protocols::assumption::Assumption;
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee};
-use crate::protocols::settings::{Knobs, Settings};
-use crate::protocols::simulation::Simulation;
-use crate::protocols::weakness::{Remedy, SpotFault, Weakness, weakness};
-use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase};
-use crate::protocols::{Entry, Role};
-use crate::ran;
-use crate::services::redis::{Bytes, Reply, Request};
-use crate::text::Text;
-
+use crate::settings::{Knobs, Settings};
+use crate::simulation::Simulation;
+use crate::weakness::{Remedy, SpotFault, Weakness, weakness};
+use crate::wording::{MessageWords, Phrase, Worded};
+use crate::{Entry, Role};
 use reaper::Reaper;
 use server::Server;
 

@@ -3,17 +3,17 @@
 //! A list does not say since when a task is there. So the reaper looks at it again and again, and returns what it has
 //! seen before. It pushes the task first and removes it then: in a crash between the two it is there twice, not lost.
 
+use faultline_kernel::services::redis::{Reply, Request};
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Rule, Span, rule};
+
 use super::super::{QUEUE, cards, event};
 use super::{Say, WORKING, push, remove, task};
-use crate::kernel::{NodeId, Rule, Span};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::{Card, Machine};
 use crate::ledger::PaymentId;
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Machine};
-use crate::protocols::wording::{Timed, TimerWords};
-use crate::protocols::{Glance, Row};
-use crate::rule;
-use crate::services::redis::{Reply, Request};
-use crate::text::Text;
+use crate::wording::{Timed, TimerWords};
+use crate::{Glance, Row};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Reaper {

@@ -1,17 +1,17 @@
 //! Redis as a node. At the start of a run all workers wait at the empty list.
 
+use faultline_kernel::services::redis::waiting::Waiting;
+use faultline_kernel::services::redis::{Calendar, Keyspace, Request};
+use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, Rule, rule};
+
 use super::super::keepalive::{announce_restart, answer_probe};
 use super::super::{AMOUNT, Workload, cards, in_hand};
 use super::{Asked, Lists, Say, WAITING, WORKING, task};
-use crate::kernel::{NodeId, Rule};
+use crate::actor::{Actor, Cx, Message, Seen};
+use crate::card::Card;
 use crate::ledger::Score;
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::Card;
-use crate::protocols::{Glance, Never, Row};
-use crate::rule;
-use crate::services::redis::waiting::Waiting;
-use crate::services::redis::{Calendar, Keyspace, Request};
-use crate::text::Text;
+use crate::{Glance, Never, Row};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Server {

@@ -1,9 +1,10 @@
-use crate::kernel::Span;
-use crate::protocols::Notes;
-use crate::protocols::entry::notes;
-use crate::protocols::queue::WORKLOAD;
-use crate::protocols::settings::{Quantity, Range};
-use crate::text::Text;
+use faultline_kernel::Span;
+use faultline_kernel::text::Text;
+
+use crate::Notes;
+use crate::entry::notes;
+use crate::queue::WORKLOAD;
+use crate::settings::{Quantity, Range};
 
 pub(super) const LIST: Text = Text::new(
     "Workers pop tasks from a list with BRPOP, as in Sidekiq. What a worker has popped is nowhere else: if it dies, the task is lost.",

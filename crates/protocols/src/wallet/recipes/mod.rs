@@ -2,21 +2,22 @@
 //!
 //! `tests/data/sql/truth.tsv` has what PostgreSQL 15.18 and MySQL 8.4.2 make of ten of them, in every interleaving.
 
+use faultline_kernel::text::Text;
+
 use super::books::{Books, Sum};
 use super::source::FILES;
 use super::words::{KNOBS, LOCKING_KNOBS, OWN_KNOBS};
 use super::{ARENA, open, own, refunds};
+use crate::assumption::Assumption;
+use crate::card::Machine;
+use crate::descriptor::{Descriptor, Guarantee};
+use crate::dialect::Dialect;
 use crate::ledger::{Cents, Law};
-use crate::protocols::assumption::Assumption;
-use crate::protocols::card::Machine;
-use crate::protocols::descriptor::{Descriptor, Guarantee};
-use crate::protocols::dialect::Dialect;
-use crate::protocols::program::Language;
-use crate::protocols::settings::Settings;
-use crate::protocols::waste::{EventLog, Waste};
-use crate::protocols::weakness::{Remedy, SpotFault, Weakness, weakness};
-use crate::protocols::{Entry, Notes};
-use crate::text::Text;
+use crate::program::Language;
+use crate::settings::Settings;
+use crate::waste::{EventLog, Waste};
+use crate::weakness::{Remedy, SpotFault, Weakness, weakness};
+use crate::{Entry, Notes};
 
 pub(super) const NOTES: Notes = Notes::NONE;
 

@@ -4,18 +4,19 @@ mod words;
 
 use std::sync::Arc;
 
-pub use words::{Exchange, Passage, Told, plain_markdown};
+use faultline_kernel::services::redis;
+use faultline_kernel::{Action, Fate, NodeId, Rng, Step};
+use faultline_sql::{Answer, Datum, Level, Recipe, Sql};
 
 use super::app::Request;
 use super::database::{Memory, Stored, app_of, session};
 use super::wire::{Locking, Query, Reply};
 use super::{ARENA, ROW_COUNT, disks, found, level, recipe_of};
-use crate::kernel::{Action, Fate, NodeId, Rng, Step};
-use crate::protocols::Entry;
-use crate::protocols::actor::{Message, World};
-use crate::protocols::settings::Settings;
-use crate::services::redis;
-use crate::sql::{Answer, Datum, Level, Recipe, Sql};
+use crate::Entry;
+use crate::actor::{Message, World};
+use crate::settings::Settings;
+
+pub use words::{Exchange, Passage, Told, plain_markdown};
 
 /// One thing that a call does, or that happens to it.
 enum Turn {

@@ -1,10 +1,10 @@
 //! A run of SQL for a code review: what to type into which session, and what comes back.
 
+use faultline_kernel::text::{Lang, Text, fill};
+use faultline_sql::{Answer, Datum, Engine, Sql, spelling};
 use serde::Serialize;
 
 use super::{Transcript, Turn};
-use crate::sql::{Answer, Datum, Engine, Sql, spelling};
-use crate::text::{Lang, Text, fill};
 
 const HEADING: Text = Text::new("Statement by statement: {} at {}", "逐条语句重现：{}，{}");
 const START: Text = Text::new(

@@ -9,12 +9,12 @@ mod notes;
 mod positional;
 mod usage;
 
-use examples::Argument;
+use faultline_kernel::text::{Lang, Text};
 
 use super::lexer::{self, Class, Lexeme, Section, is_any};
 use super::tree::{Engine, MAX_SQL_BYTES, Recipe};
 use super::{Findings, ddl, dump, paste, read, routine};
-use crate::text::{Lang, Text};
+use examples::Argument;
 
 type Statement<'l> = &'l [Lexeme];
 

@@ -1,9 +1,10 @@
 //! Says what the markers guess, and what the paste still lacks. Code stands between backticks.
 
+use faultline_kernel::text::{Short, Text, fill};
+
 use super::super::tree::{Action, Cause, Refusal};
 use super::layout::{begins, mentions};
 use super::{Argument, Draft, Recipe, Statement, is_any, lexer, usage};
-use crate::text::{Short, Text, fill};
 
 pub(super) const ROUTINE: Text = Text::new(
     "Each `-- run:` line is one client. The first calls `{}`.",

@@ -4,13 +4,14 @@
 
 use std::ops::Range;
 
+use faultline_kernel::text::Short;
+
 use super::super::lexer::{self, Class, Lexeme, directive, is_in_word, plain};
 use super::super::tree::{Datum, MAX_SQL_BYTES};
 use super::super::{refuse, tokens};
 use super::bound::{Bound, numbered};
 use super::scanner::{COMMENT, QUOTED, Scanner, items};
 use super::{Engine, Origins, Read, is_among};
-use crate::text::Short;
 
 struct Placeholder {
     place: Range<usize>,

@@ -15,14 +15,14 @@ mod unread;
 mod value;
 mod variables;
 
-use header::{Header, routine_name, title};
-use phrase::{Phrase, begins, eat, is_any, lexed, name_of, unexpected, until};
-pub(super) use value::query_for;
+use faultline_kernel::text::Short;
 
 use super::lexer::{self, Lexeme, Section, spelled};
 use super::tree::{Engine, Program, Refusal, Schema};
 use super::{Part, Read, compound, listing, program, refuse, unmodelled};
-use crate::text::Short;
+use header::{Header, routine_name, title};
+use phrase::{Phrase, begins, eat, is_any, lexed, name_of, unexpected, until};
+pub(super) use value::query_for;
 
 /// Returns the name of the routine that a statement creates, and the statement from its kind on.
 fn defined(statement: Phrase) -> Option<(String, Phrase)> {

@@ -3,9 +3,10 @@
 //! Each is written `name/counts`. The digits are the numbers of arguments that it takes. After the last one, `+` allows
 //! any more, and `:` any more pairs.
 
+use faultline_kernel::text::Short;
+
 use super::super::tree::Engine;
 use super::super::{Read, only_in, refuse};
-use crate::text::Short;
 
 const BOTH: &str = "current_timestamp/01 current_time/01 localtimestamp/01 localtime/01 date/1 extract/1 row/0+ \
     coalesce/1+ nullif/2 abs/1 ceil/1 ceiling/1 floor/1 round/12 mod/2 power/2 pow/2 sqrt/1 sign/1 exp/1 ln/1 \

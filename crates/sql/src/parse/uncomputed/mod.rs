@@ -7,17 +7,17 @@ mod functions;
 mod operators;
 mod types;
 
+use faultline_kernel::text::Short;
 use sqlparser::ast;
-
-pub(super) use functions::is_built_in;
-pub(super) use operators::with_plain_operators;
-pub(super) use types::{SetupNames, TypeFamily};
 
 use super::lexer::{Lexeme, unreadable};
 use super::lower::{line_of, lowercase};
 use super::tree::Engine;
 use super::{Read, only_in, refuse, tokens, unmodelled};
-use crate::text::Short;
+
+pub(super) use functions::is_built_in;
+pub(super) use operators::with_plain_operators;
+pub(super) use types::{SetupNames, TypeFamily};
 
 /// The server's values that are written like a name.
 const NILADIC: [&str; 5] =

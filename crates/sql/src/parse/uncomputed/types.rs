@@ -3,11 +3,12 @@
 use std::collections::BTreeSet;
 use std::net::IpAddr;
 
+use faultline_kernel::text::Short;
+
 use super::super::ddl::{group, items, name};
 use super::super::lexer::{Class, Lexeme, after, is_any, spelled, unexpected, word};
 use super::super::tree::{Engine, Refusal};
 use super::super::{Read, refuse};
-use crate::text::Short;
 
 /// Types that take the same constants.
 #[derive(Clone, Copy, PartialEq)]

@@ -3,12 +3,13 @@
 //! A read marks its table; or an index, as if that had one page, and the rows found through it.
 //! Source: `src/backend/storage/lmgr/README-SSI` and `predicate.c` of PostgreSQL 15.
 
+use faultline_kernel::Rare;
+
 use crate::Session;
 use crate::server::answer::Fault;
 use crate::server::plan::Plan;
 use crate::server::rows::{Row, Spot, add};
 use crate::server::run::{Attempt, Run, fail};
-use faultline_kernel::kernel::Rare;
 
 /// A predicate lock.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

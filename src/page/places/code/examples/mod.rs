@@ -1,17 +1,19 @@
 //! The texts that each editor offers to begin from.
 
-use crate::page::place::Editor;
-use crate::protocols::program::{recipes, transfer};
-use crate::protocols::wallet::{self, source::FILES};
-use crate::words::{Lang, Text, narrate};
+use faultline_engine::words::{Lang, Text, narrate};
+use faultline_protocols::program::{recipes, transfer};
+use faultline_protocols::wallet;
+use faultline_protocols::wallet::source::FILES;
+
+use crate::page::shell::place::Editor;
 
 const SQL: [&str; 4] = ["check-then-debit", "guarded-update", "ledger-sum", "unique-request"];
 
 const SCRIPTS: [(Text, &str); 4] = [
-    (Text::new("An expired lock", "锁过期"), include_str!("examples/expired-lock.script")),
-    (Text::new("A lost reply", "应答丢失"), include_str!("examples/lost-reply.script")),
-    (Text::new("A crashed leader", "leader 崩溃"), include_str!("examples/crashed-leader.script")),
-    (Text::new("A short lesson", "一节小课"), include_str!("examples/lesson.script")),
+    (Text::new("An expired lock", "锁过期"), include_str!("expired-lock.script")),
+    (Text::new("A lost reply", "应答丢失"), include_str!("lost-reply.script")),
+    (Text::new("A crashed leader", "leader 崩溃"), include_str!("crashed-leader.script")),
+    (Text::new("A short lesson", "一节小课"), include_str!("lesson.script")),
 ];
 
 pub(super) struct Example {

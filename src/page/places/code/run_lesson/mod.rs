@@ -4,20 +4,21 @@
 mod tests;
 pub(crate) mod view;
 
+use faultline_engine::explain::weak_spots::MOST_PLAYED;
+use faultline_engine::words::Text;
+use faultline_engine::{RunFault, Script, Timeline};
+use faultline_lab::Shown;
+use faultline_lab::run_text::RunTextAsk;
+use faultline_lessons::own;
+
 use super::Opened;
-use crate::engine::weak_spots::MOST_PLAYED;
-use crate::engine::{RunFault, Script, Timeline};
-use crate::lab::Shown;
-use crate::lab::run_text::RunTextAsk;
-use crate::lessons::{self, own};
-use crate::page::notice::Notice;
-use crate::page::place::{Editor, Place};
-use crate::page::route::Route;
-use crate::page::run::Run;
-use crate::page::scripts;
+use crate::page::player::run::Run;
+use crate::page::player::view::board::headline_law;
+use crate::page::shell::place::{Editor, Place};
+use crate::page::shell::route::Route;
+use crate::page::shell::scripts;
+use crate::page::state::notice::Notice;
 use crate::page::state::{Act, CourseAct, DisplayMode, State};
-use crate::page::view::board::headline_law;
-use crate::words::Text;
 
 const NO_LESSON: Text = Text::new(
     "No lesson could be made. Play the run to its end: a lesson needs damage that is still there.",
@@ -57,7 +58,8 @@ fn lesson_ask(run: &Run, kept: &[&str]) -> Option<RunTextAsk> {
     let shown =
         Shown { title: String::new(), script: scripts::whole(&whole), step: whole.len() as u32 };
     let fixed = fixed.map(|run| scripts::whole(&run.look())).unwrap_or_default();
-    let titles = kept.iter().filter_map(|id| Some(lessons::find(id)?.script.title.own.clone()));
+    let titles =
+        kept.iter().filter_map(|id| Some(faultline_lessons::find(id)?.script.title.own.clone()));
     Some(RunTextAsk::lesson(shown, law.name, fixed, titles.collect()))
 }
 

@@ -1,17 +1,17 @@
+use faultline_engine::catalog;
+use faultline_engine::words::Lang;
+use faultline_lab::Runner;
+use faultline_lessons::LessonState;
+use faultline_pictures::explanation::Explanation;
+use faultline_protocols::ARENAS;
 use faultline_tiers::sweep;
 
 use super::*;
-use crate::catalog;
-use crate::explanation::Explanation;
-use crate::lab::Runner;
-use crate::lessons::LessonState;
-use crate::page::code::CodeMessage;
-use crate::page::message::Message;
-use crate::page::playground::{self, stories};
+use crate::page::places::code::CodeMessage;
+use crate::page::places::playground::{self, stories};
+use crate::page::player::untested;
 use crate::page::state::PlayAct;
-use crate::page::untested;
-use crate::protocols::ARENAS;
-use crate::words::Lang;
+use crate::page::state::message::Message;
 
 const PAUSE: &str = "run lock/redis\nset fencing off\nat 0s submit order 42\nplay 6 steps\npause worker-a 40s\nplay until quiet";
 
@@ -90,7 +90,7 @@ fn the_suggested_failures_of_every_arena_become_true_lessons() {
 
 #[test]
 fn runs_whose_faults_are_rules_become_true_lessons() {
-    for closing in sweep(lessons::LESSONS.iter().filter_map(|lesson| lesson.closing())) {
+    for closing in sweep(faultline_lessons::LESSONS.iter().filter_map(|lesson| lesson.closing())) {
         assert_true_lesson(&Run::new(closing.solution.play().timeline));
     }
 }

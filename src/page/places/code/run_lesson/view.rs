@@ -1,16 +1,17 @@
 //! The button that makes a lesson of a run.
 
+use faultline_engine::words::Text;
 use yew::prelude::*;
 
 use super::{before_change_of_setup, has_damage, lesson_ask};
-use crate::page::code::CodeMessage;
-use crate::page::message::Message;
-use crate::page::notice::Notice;
-use crate::page::run::Run;
+use crate::page::places::code::CodeMessage;
+use crate::page::player::run::Run;
+use crate::page::shell::view::worker;
 use crate::page::state::Act;
-use crate::page::view::context::{use_lang, use_send};
-use crate::page::view::{busy, worker};
-use crate::words::Text;
+use crate::page::state::message::Message;
+use crate::page::state::notice::Notice;
+use crate::page::widgets::busy;
+use crate::page::widgets::context::{use_lang, use_send};
 
 /// The label for when the full label does not fit.
 const SHORT: Text = Text::new("+ Lesson", "做成一课");

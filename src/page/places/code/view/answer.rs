@@ -1,22 +1,22 @@
 //! The side next to the editor: a short guide, and then the laboratory's sheet or the script's run.
 
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text, Ui};
 use yew::prelude::*;
 
-use crate::page::cured_runs::cured_runs;
-use crate::page::diagram::use_size;
-use crate::page::place::Editor;
-use crate::page::route::Route;
+use crate::page::player::cured_runs::cured_runs;
+use crate::page::player::diagram::use_size;
+use crate::page::player::view::board::{BoardProps, board};
+use crate::page::player::view::stage::stage_place;
+use crate::page::player::view::steps::caption;
+use crate::page::player::view::transport::transport;
+use crate::page::questions::lab::sheet_blocks;
+use crate::page::shell::place::Editor;
+use crate::page::shell::route::Route;
 use crate::page::state::{Act, State};
-use crate::page::view::board::{BoardProps, board};
-use crate::page::view::context::{Link, use_act};
-use crate::page::view::icons::{Icon, icon};
-use crate::page::view::lab::sheet_blocks;
-use crate::page::view::on_click;
-use crate::page::view::stage::stage_place;
-use crate::page::view::steps::caption;
-use crate::page::view::transport::transport;
-use crate::words::text::fill;
-use crate::words::{Lang, Text, Ui};
+use crate::page::widgets::context::{Link, use_act};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::on_click;
 
 const TO_WRITE: Text = Text::new("What to write", "写什么");
 const TO_GET: Text = Text::new("What you get", "会得到什么");

@@ -10,7 +10,7 @@ use std::cell::Cell;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use crate::page::view::browser::run_script;
+use crate::page::widgets::browser::run_script;
 
 thread_local! {
     static IS_EDITOR_REQUESTED: Cell<bool> = const { Cell::new(false) };

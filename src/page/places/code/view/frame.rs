@@ -1,5 +1,8 @@
 //! The frame that the three editors share: tabs, examples, the text with its mistakes, and two buttons.
 
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text, Ui, narrate};
+use faultline_protocols::settings::Setting;
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlTextAreaElement};
@@ -11,23 +14,21 @@ use super::markers::Markers;
 use super::misplaced;
 use super::outline::Outline;
 use super::snippets::Snippets;
-use crate::page::code::examples::examples;
-use crate::page::code::texts::SpareText;
-use crate::page::code::{CodeMessage, Opened, own};
-use crate::page::learn::fix::FixMessage;
-use crate::page::message::Message;
-use crate::page::place::{Editor, Place};
-use crate::page::route::Route;
-use crate::page::scripts::{self, Trouble};
+use crate::page::places::code::examples::examples;
+use crate::page::places::code::texts::SpareText;
+use crate::page::places::code::{CodeMessage, Opened, own};
+use crate::page::places::learn::fix::FixMessage;
+use crate::page::player::untested::{self, Untested};
+use crate::page::shell::place::{Editor, Place};
+use crate::page::shell::route::Route;
+use crate::page::shell::scripts::{self, Trouble};
+use crate::page::shell::view::python::use_loaded;
+use crate::page::shell::view::storage;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, CourseAct};
-use crate::page::untested::{self, Untested};
-use crate::page::view::context::{Link, use_act, use_lang, use_send};
-use crate::page::view::icons::{Icon, icon};
-use crate::page::view::python::use_loaded;
-use crate::page::view::{memory, on_click};
-use crate::protocols::settings::Setting;
-use crate::words::text::fill;
-use crate::words::{Lang, Text, Ui, narrate};
+use crate::page::widgets::context::{Link, use_act, use_lang, use_send};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::on_click;
 
 const EDITORS: Text = Text::new("Editors", "编辑器");
 const EXAMPLES: Text = Text::new("Examples", "示例");
@@ -183,7 +184,7 @@ fn open(
         let Some(area) = area.cast::<HtmlTextAreaElement>() else { return };
         let text = area.value();
         // Save first: running the text may block the page for a moment.
-        memory::keep_changes();
+        storage::keep_changes();
         match Opened::new(editor, lang, &text, &settings) {
             Ok(opened) => {
                 refused.set(None);

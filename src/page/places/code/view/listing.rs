@@ -1,25 +1,25 @@
 //! The panel beside a run of the user's Python worker: buttons, errors and faults.
 
+use faultline_engine::judge::cannot_tell;
+use faultline_engine::own_code::program::gap;
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Text, Ui};
+use faultline_lab::Command;
+use faultline_protocols::ledger::Law;
 use yew::prelude::*;
 
-use crate::engine::program::gap;
-use crate::judge::cannot_tell;
-use crate::lab::Command;
-use crate::ledger::Law;
-use crate::page::code::own;
-use crate::page::hand::view::tray;
-use crate::page::learn::view::lesson::task;
-use crate::page::listing::CodePanel;
-use crate::page::playground::view::faults::faults;
-use crate::page::playground::view::tasks::Tasks;
+use crate::page::places::code::own;
+use crate::page::places::learn::view::lesson::task;
+use crate::page::places::playground::view::faults::faults;
+use crate::page::places::playground::view::tasks::Tasks;
+use crate::page::player::hand::view::tray;
+use crate::page::player::listing::CodePanel;
+use crate::page::player::view::laws::ask;
+use crate::page::questions::row::to_settings;
 use crate::page::state::{Act, Dialog, State};
-use crate::page::view::context::Shell;
-use crate::page::view::crumb::crumb;
-use crate::page::view::laws::ask;
-use crate::page::view::on_click;
-use crate::page::view::questions::to_settings;
-use crate::words::text::fill;
-use crate::words::{Text, Ui};
+use crate::page::widgets::context::Shell;
+use crate::page::widgets::crumb::crumb;
+use crate::page::widgets::on_click;
 
 const EDIT: Text = Text::new("Edit the program", "修改程序");
 const RECORDED: Text = Text::new(

@@ -1,10 +1,10 @@
 //! The status line for an interpreter or parser that is loading or has failed to load.
 
+use faultline_engine::words::{Lang, Text};
+use faultline_protocols::program::Language;
 use yew::prelude::*;
 
-use crate::page::view::toast::TRY_AGAIN;
-use crate::protocols::program::Language;
-use crate::words::{Lang, Text};
+use crate::page::shell::view::toast::TRY_AGAIN;
 
 const PYTHON_LOADS: Text =
     Text::new("The Python interpreter is loading …", "正在加载 Python 解释器……");

@@ -1,15 +1,15 @@
 //! The offer to add missing markers to pasted SQL, and the notes on what to check afterwards. The
 //! parser supplies the texts.
 
+use faultline_engine::words::Lang;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::answer::paragraph;
-use crate::page::code::CodeMessage;
-use crate::page::code::examples::is_built_in;
-use crate::page::place::Editor;
-use crate::page::view::python::sql_markers;
-use crate::words::Lang;
+use crate::page::places::code::CodeMessage;
+use crate::page::places::code::examples::is_built_in;
+use crate::page::shell::place::Editor;
+use crate::page::shell::view::python::sql_markers;
 
 pub(super) struct Markers<'f> {
     lang: Lang,

@@ -1,11 +1,11 @@
 //! The offer to take a text that does not run to the editor of its language.
 
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text};
 use yew::prelude::*;
 
-use crate::page::code::CodeMessage;
-use crate::page::place::Editor;
-use crate::words::text::fill;
-use crate::words::{Lang, Text};
+use crate::page::places::code::CodeMessage;
+use crate::page::shell::place::Editor;
 
 const BELONGS: Text =
     Text::new("This text seems to belong under “{}”.", "这段内容看起来应该放在“{}”里。");
@@ -47,7 +47,7 @@ fn editor_for(text: &str) -> Option<Editor> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::page::code::examples::examples;
+    use crate::page::places::code::examples::examples;
 
     #[test]
     fn each_example_is_recognised_as_its_own_editors() {

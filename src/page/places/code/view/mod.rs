@@ -12,13 +12,13 @@ mod snippets;
 pub(crate) mod sql;
 mod words;
 
+use faultline_protocols::program::transfer::is_transfer;
 use yew::prelude::*;
 
-use crate::page::place::Editor;
-use crate::page::repair::view::{line_marks, transfer_answer};
-use crate::page::route::Route;
+use crate::page::places::learn::repair::view::{line_marks, transfer_answer};
+use crate::page::shell::place::Editor;
+use crate::page::shell::route::Route;
 use crate::page::state::{Act, State};
-use crate::protocols::program::transfer::is_transfer;
 use frame::EditorFrame;
 
 pub(crate) fn home(editor: Editor, state: &State, act: &Callback<Act>) -> Html {

@@ -2,14 +2,14 @@
 
 use std::sync::Arc;
 
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Lang, Text, narrate};
+use faultline_lessons::{LessonState, Outlined};
 use yew::prelude::*;
 
-use crate::lessons::{LessonState, Outlined};
-use crate::page::scripts;
-use crate::page::view::context::use_lang;
-use crate::page::view::prose::prose;
-use crate::words::text::{fill, labelled};
-use crate::words::{Lang, Text, narrate};
+use crate::page::shell::scripts;
+use crate::page::widgets::context::use_lang;
+use crate::page::widgets::prose::prose;
 
 const TITLE: Text = Text::new("The lesson, part by part", "逐节查看这一课");
 const ANSWER: Text = Text::new("Answer", "答案");

@@ -1,17 +1,18 @@
 //! Snippets to insert into a script, each with a description.
 
+use faultline_engine::script::{Vocabulary, words};
+use faultline_engine::words::Text;
+use faultline_engine::words::text::fill;
+use faultline_engine::{Move, Script, Until};
+use faultline_kernel::Action;
+use faultline_protocols::{Entry, Role};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use crate::engine::script::{Vocabulary, words};
-use crate::engine::{Move, Script, Until};
-use crate::kernel::Action;
+use crate::page::places::playground;
+use crate::page::shell::opening;
 use crate::page::state::Act;
-use crate::page::view::context::{use_act, use_lang};
-use crate::page::{opening, playground};
-use crate::protocols::{Entry, Role};
-use crate::words::Text;
-use crate::words::text::fill;
+use crate::page::widgets::context::{use_act, use_lang};
 
 const TITLE: Text = Text::new("Make it a lesson: lines to insert", "写成一课：可插入的语句");
 
@@ -224,7 +225,7 @@ mod tests {
 
     #[test]
     fn every_protocol_can_read_the_lines_that_it_is_offered() {
-        for entry in crate::catalog::all() {
+        for entry in faultline_engine::catalog::all() {
             let lines = lines(entry);
             let all = |starts: &[&str]| -> String {
                 let of = |start| lines.iter().filter(move |it| it.0.starts_with(start));

@@ -1,19 +1,18 @@
 //! The buttons beside a run of SQL.
 
+use faultline_engine::run::turns::has_turn;
+use faultline_engine::script::Change;
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Text, anomaly, grid, narrate};
+use faultline_kernel::NodeId;
+use faultline_lab::Command;
+use faultline_lessons::LESSONS;
+use faultline_protocols::{Role, wallet};
 use yew::prelude::*;
 
-use crate::engine::script::Change;
-use crate::engine::turns::has_turn;
-use crate::kernel::NodeId;
-use crate::lab::Command;
-use crate::lessons::LESSONS;
+use crate::page::player::view::laws::ask;
 use crate::page::state::{Act, Dialog, PlayAct, State};
-use crate::page::view::laws::ask;
-use crate::page::view::on_click;
-use crate::protocols::Role;
-use crate::protocols::wallet;
-use crate::words::text::fill;
-use crate::words::{Text, anomaly, grid, narrate};
+use crate::page::widgets::on_click;
 
 const EDIT: Text = Text::new("Edit this SQL", "修改这段 SQL");
 const SCHEDULE: Text = Text::new(

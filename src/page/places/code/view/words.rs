@@ -1,7 +1,8 @@
 //! The words in which the three editors differ.
 
-use crate::page::place::Editor;
-use crate::words::{Lang, Text, Ui};
+use faultline_engine::words::{Lang, Text, Ui};
+
+use crate::page::shell::place::Editor;
 
 pub(super) struct EditorTexts {
     pub(super) tab: Text,

@@ -1,6 +1,6 @@
 //! Products and concepts that users search for, each with the closest protocol and a note on the differences.
 
-use crate::words::Text;
+use faultline_engine::words::Text;
 
 pub struct Known {
     pub names: &'static [&'static str],

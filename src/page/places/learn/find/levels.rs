@@ -1,9 +1,10 @@
 //! Finds the levels of Repair the code.
 
+use faultline_lessons::levels::{self, Level};
+
 use super::Found;
 use super::query::Query;
-use crate::lessons::levels::{self, Level};
-use crate::page::repair::TITLE;
+use crate::page::places::learn::repair::TITLE;
 
 /// Lists the levels whose title has the query's words, and the level of the best lesson found.
 #[inline(never)]
@@ -19,9 +20,10 @@ pub(crate) fn find_levels(words: &str, found: &Found) -> Vec<&'static Level> {
 
 #[cfg(test)]
 mod tests {
+    use faultline_engine::words::Lang;
+
     use super::*;
-    use crate::page::find::find;
-    use crate::words::Lang;
+    use crate::page::places::learn::find::find;
 
     fn ids(words: &str) -> Vec<&'static str> {
         find_levels(words, &find(words, Lang::En)).iter().map(|level| level.id).collect()

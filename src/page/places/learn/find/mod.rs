@@ -10,12 +10,12 @@ mod topics;
 
 use std::sync::Arc;
 
-use crate::catalog::{self, Entry, Name};
-use crate::engine::script::nearest;
-use crate::lessons::chapters::Chapter;
-use crate::lessons::{AS_PUBLISHED, Lesson};
-use crate::sorted;
-use crate::words::{Lang, terms};
+use faultline_engine::catalog::{self, Entry, Name};
+use faultline_engine::script::nearest;
+use faultline_engine::words::{Lang, terms};
+use faultline_kernel::sorted;
+use faultline_lessons::chapters::Chapter;
+use faultline_lessons::{AS_PUBLISHED, Lesson};
 
 pub use known::Known;
 pub(crate) use levels::find_levels;
@@ -244,7 +244,7 @@ mod tests {
         }
         let introductions = topics::INTRODUCTIONS.iter().map(|(_, id)| id);
         for id in topics::ALL.iter().flat_map(|(_, ids)| *ids).chain(introductions) {
-            assert!(crate::lessons::find(id).is_some(), "{id}");
+            assert!(faultline_lessons::find(id).is_some(), "{id}");
         }
     }
 
@@ -388,7 +388,7 @@ mod tests {
 
     #[test]
     fn a_title_finds_its_lesson_first() {
-        for lesson in sweep(crate::lessons::LESSONS.iter()) {
+        for lesson in sweep(faultline_lessons::LESSONS.iter()) {
             for title in Lang::ALL.map(|lang| lesson.title(lang)) {
                 assert_eq!(ranking::lessons(&Query::new(title))[0].id, lesson.id, "{title}");
             }

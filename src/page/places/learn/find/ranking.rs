@@ -3,11 +3,13 @@
 use std::cmp::Reverse;
 use std::sync::{Arc, LazyLock};
 
+use faultline_engine::catalog;
+use faultline_engine::words::Lang;
+use faultline_kernel::sorted;
+use faultline_lessons::{Lesson, chapters};
+
 use super::query::{NormalizedText, Query};
 use super::{tables, topics};
-use crate::lessons::{self, Lesson, chapters};
-use crate::words::Lang;
-use crate::{catalog, sorted};
 
 /// A lesson's texts in both languages, ready to be searched.
 struct Indexed {
@@ -31,7 +33,8 @@ static INDEX: LazyLock<Vec<Indexed>> = LazyLock::new(|| {
 
 impl Indexed {
     fn of(listed: &chapters::Listed) -> Option<Indexed> {
-        let (lesson, chapter) = (lessons::find(listed.id)?, chapters::position(listed.id)?.chapter);
+        let (lesson, chapter) =
+            (faultline_lessons::find(listed.id)?, chapters::position(listed.id)?.chapter);
         let subject = lesson.subject().entry;
         let (_, protocol) = catalog::entries().find(|(entry, _)| std::ptr::eq(*entry, subject))?;
         let heading =
@@ -68,7 +71,7 @@ pub(super) fn lessons(query: &Query) -> Vec<&'static Arc<Lesson>> {
     ]
     .concat();
     let first_mentions = ranks.iter().enumerate().filter(|(at, id)| !ranks[..*at].contains(id));
-    first_mentions.filter_map(|(_, id)| lessons::find(id)).collect()
+    first_mentions.filter_map(|(_, id)| faultline_lessons::find(id)).collect()
 }
 
 /// Lists the few lessons whose covers share most keywords with a sentence, and at least two.
@@ -92,7 +95,7 @@ pub(super) fn nearest_lessons(query: &Query) -> Vec<&'static Arc<Lesson>> {
         _ => true,
     });
     sorted::sort_by_key(&mut ids, |id| Reverse(shared(id).len()));
-    ids.into_iter().take(OFFERED).filter_map(lessons::find).collect()
+    ids.into_iter().take(OFFERED).filter_map(faultline_lessons::find).collect()
 }
 
 /// Lists the introductory lessons for a query that consists of one name, or that compares several names.

@@ -1,8 +1,9 @@
 //! Finds the chapters' tables for a query that compares designs.
 
+use faultline_lessons::chapters::{CHAPTERS, Chapter};
+
 use super::query::Query;
-use crate::lessons::chapters::{CHAPTERS, Chapter};
-use crate::page::table::DESIGNS;
+use crate::page::places::learn::table::DESIGNS;
 
 /// Comma-separated words that ask for a comparison.
 const COMPARING: &str = "difference, vs, versus, compare, comparison, choose, which one, which design, \

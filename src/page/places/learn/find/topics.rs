@@ -1,6 +1,6 @@
 //! Maps symptoms and technical terms to lessons that describe them in other words.
 
-use crate::words::Text;
+use faultline_engine::words::Text;
 
 /// The symptoms that the finder offers.
 pub(crate) const SYMPTOMS: &[Text] = &[

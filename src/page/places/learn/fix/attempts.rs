@@ -1,18 +1,18 @@
 //! The fixes that a learner has tried, with their answers, as a session stores them.
 
+use faultline_engine::catalog::Setup;
+use faultline_engine::fix::Grade;
+use faultline_engine::words::Lang;
+use faultline_lab::fix::FixAnswer;
+use faultline_lessons::listings::twin::twin;
+use faultline_lessons::{Lesson, LessonState, released};
+use faultline_protocols::program::Program;
 use serde::{Deserialize, Serialize};
 use xxhash_rust::xxh3::{xxh3_64, xxh3_64_with_seed};
 
 use super::class::Ballot;
 use super::staging::AttackResult;
-use crate::catalog::Setup;
-use crate::engine::fix::Grade;
-use crate::lab::fix::FixAnswer;
-use crate::lessons::{Lesson, LessonState, released};
-use crate::listings::twin::twin;
-use crate::page::place::{Editor, Place};
-use crate::protocols::program::Program;
-use crate::words::Lang;
+use crate::page::shell::place::{Editor, Place};
 
 /// The name of the learner's own fix, which no fix in a script can have.
 pub(super) const OWN: &str = "";

@@ -1,20 +1,21 @@
 //! Fix it in front of a class: the vote, then each fix in order of votes, then all verdicts.
 
+use faultline_engine::fix::Grade;
+use faultline_engine::script::Fix;
+use faultline_engine::script::fix_it::Expected;
+use faultline_engine::words::text::labelled;
+use faultline_engine::words::{Text, fix as words};
+use faultline_kernel::sorted;
+use faultline_lab::fix::FixAnswer;
+use faultline_lessons::listings;
 use serde::{Deserialize, Serialize};
 
 use super::Attempts;
 use super::attempts::Subject;
-use crate::engine::fix::Grade;
-use crate::engine::script::Fix;
-use crate::engine::script::fix_it::Expected;
-use crate::lab::fix::FixAnswer;
-use crate::page::notice::Notice;
+use crate::page::places::teach::class::{Bilingual, Phase, Shown};
+use crate::page::places::teach::results::Tally;
+use crate::page::state::notice::Notice;
 use crate::page::state::{DisplayMode, State};
-use crate::page::teach::class::{Bilingual, Phase, Shown};
-use crate::page::teach::results::Tally;
-use crate::words::text::labelled;
-use crate::words::{Text, fix as words};
-use crate::{listings, sorted};
 
 const QUESTION: Text = Text::new("Which fix do you trust?", "你信得过哪个修复方案？");
 

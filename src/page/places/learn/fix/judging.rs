@@ -2,8 +2,9 @@
 
 use std::rc::Rc;
 
+use faultline_lab::fix::{FixAsk, FixReport};
+
 use super::attempts::{Attempt, Subject};
-use crate::lab::fix::{FixAsk, FixReport};
 use crate::page::state::State;
 
 /// The page's side of the trial that the worker runs.

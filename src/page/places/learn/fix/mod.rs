@@ -15,13 +15,14 @@ mod staging;
 mod tests;
 pub(crate) mod view;
 
-use crate::engine::Timeline;
-use crate::lessons::{Lesson, LessonState, Side};
-use crate::listings::twin::twin;
-use crate::page::place::{Editor, Place};
-use crate::page::run::Run;
+use faultline_engine::Timeline;
+use faultline_lessons::listings::twin::twin;
+use faultline_lessons::{Lesson, LessonState, Side};
+
+use crate::page::places::teach::class::{Phase, Stage};
+use crate::page::player::run::Run;
+use crate::page::shell::place::{Editor, Place};
 use crate::page::state::State;
-use crate::page::teach::class::{Phase, Stage};
 pub(crate) use attempts::{Attempts, AttemptsByLesson};
 use attempts::{OWN, Subject};
 pub(crate) use class::FixSlide;

@@ -1,16 +1,16 @@
 //! Fix it and the ending, for a learner who has won the goal.
 
+use faultline_engine::fix::Grade;
+use faultline_engine::script::fix_it::Expected;
+use faultline_engine::words::Lang;
+use faultline_lessons::LESSONS;
 use faultline_tiers::sweep;
 
 use super::FixMessage::{Back, Choose};
 use super::staging::AttackResult::{Harms, Stopped};
 use super::tests::{NEXT, at, reloaded};
-use crate::engine::fix::Grade;
-use crate::engine::script::fix_it::Expected;
-use crate::lessons::LESSONS;
-use crate::page::scripts;
+use crate::page::shell::scripts;
 use crate::page::state::{Act, State};
-use crate::words::Lang;
 
 const LOCK: &str = "the-lock-that-expired";
 /// A lesson whose goal cuts a machine off permanently, which no fix survives.

@@ -1,10 +1,11 @@
 //! Chooses the run on the stage: the learner's attack, the lesson's run or the search's.
 
+use faultline_engine::fix::{Grade, same_run_up_to};
+use faultline_engine::script::Fix;
+use faultline_engine::{RunFault, Script, Timeline};
+use faultline_lessons::{LessonState, Side};
+
 use super::attempts::{Attempt, Attempts};
-use crate::engine::fix::{Grade, same_run_up_to};
-use crate::engine::script::Fix;
-use crate::engine::{RunFault, Script, Timeline};
-use crate::lessons::{LessonState, Side};
 
 /// The result of the learner's attack under a fix.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

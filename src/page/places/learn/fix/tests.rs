@@ -1,20 +1,20 @@
 use std::cell::Cell;
 
+use faultline_engine::Instruction;
+use faultline_engine::fix::Grade::{self, Broken, Fails, Holds, Undecided};
+use faultline_engine::words::Lang;
+use faultline_kernel::{Action, NodeId};
+use faultline_lab::Runner;
+use faultline_lessons::{LESSONS, own};
+use faultline_protocols::ledger::Law;
 use faultline_tiers::sweep;
 
 use super::FixMessage::{self, Attack, Bring, Choose, Stop, Write};
-use crate::engine::Instruction;
-use crate::engine::fix::Grade::{self, Broken, Fails, Holds, Undecided};
-use crate::kernel::{Action, NodeId};
-use crate::lab::Runner;
-use crate::ledger::Law;
-use crate::lessons::{LESSONS, own};
-use crate::page::message::Message;
-use crate::page::place::{Editor, Place};
-use crate::page::saved::{restore, save};
-use crate::page::scripts;
+use crate::page::shell::place::{Editor, Place};
+use crate::page::shell::saved::{restore, save};
+use crate::page::shell::scripts;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, LabAct, OpenRun, State};
-use crate::words::Lang;
 
 /// A lesson that ends with Fix it.
 const LESSON: &str = "\

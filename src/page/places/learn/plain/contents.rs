@@ -1,13 +1,13 @@
 //! The index of the plain pages.
 
+use faultline_engine::words::Text;
+use faultline_lessons::chapters::{CHAPTERS, Listed};
+use faultline_lessons::find;
 use yew::prelude::*;
 
 use super::files::{Content, PagePath};
-use crate::lessons::chapters::{CHAPTERS, Listed};
-use crate::lessons::find;
-use crate::page::view::crumb::ALL_LESSONS;
-use crate::page::view::prose::prose;
-use crate::words::Text;
+use crate::page::widgets::crumb::ALL_LESSONS;
+use crate::page::widgets::prose::prose;
 
 const ABOUT: Text = Text::new(
     "How locks, transactions and messages go wrong, and what cures them. Each lesson is a real run that you can take over.",

@@ -1,13 +1,13 @@
 //! The files of the plain pages: a complete HTML document for each page, and the sitemap.
 
+use faultline_engine::words::text::escaped;
+use faultline_engine::words::{Lang, Text};
+use faultline_lessons::{chapters, find};
 use yew::prelude::*;
 
 use super::{contents, lesson, path};
-use crate::lessons::{chapters, find};
-use crate::page::view::crumb::ALL_LESSONS;
-use crate::page::view::written;
-use crate::words::text::escaped;
-use crate::words::{Lang, Text};
+use crate::page::widgets::crumb::ALL_LESSONS;
+use crate::page::widgets::written;
 
 /// The size in pixels of the preview images that `tests/page/previews.mjs` captures.
 const PREVIEW: (u32, u32) = (1200, 630);

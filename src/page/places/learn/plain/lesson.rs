@@ -3,21 +3,21 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
+use faultline_engine::script::TryKind;
+use faultline_engine::words::text::labelled;
+use faultline_engine::words::{Lang, Text, narrate, stage};
+use faultline_lessons::{Lesson, LessonState, chapters, find};
+use faultline_pictures::explanation::Explanation;
 use yew::prelude::*;
 
 use super::files::{Content, PagePath};
-use crate::engine::script::TryKind;
-use crate::explanation::Explanation;
-use crate::lessons::{Lesson, LessonState, chapters, find};
-use crate::page::diagram::{ExplainedSteps, TimelineProps, TimelineView};
-use crate::page::run::Run;
-use crate::page::stage::{StageView, StageViewProps};
-use crate::page::teach::view::printed_code::{printed_blame, printed_cure, printed_fixes};
-use crate::page::view::board::headline_law;
-use crate::page::view::prose::prose;
-use crate::page::view::written;
-use crate::words::text::labelled;
-use crate::words::{Lang, Text, narrate, stage};
+use crate::page::places::teach::view::printed_code::{printed_blame, printed_cure, printed_fixes};
+use crate::page::player::diagram::{ExplainedSteps, TimelineProps, TimelineView};
+use crate::page::player::run::Run;
+use crate::page::player::stage::{StageView, StageViewProps};
+use crate::page::player::view::board::headline_law;
+use crate::page::widgets::prose::prose;
+use crate::page::widgets::written;
 
 const OPEN: Text = Text::new("Open the live lesson", "打开互动课程");
 const HAPPENS: Text = Text::new("What happens", "发生了什么");

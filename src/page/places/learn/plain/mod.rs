@@ -9,7 +9,7 @@ pub(crate) mod files;
 #[cfg(not(target_arch = "wasm32"))]
 mod lesson;
 
-use crate::words::Lang;
+use faultline_engine::words::Lang;
 
 /// The name of the `<meta>` by which index.html says that its site has these pages.
 pub(crate) const MARK: &str = "plain-pages";

@@ -2,13 +2,14 @@
 
 use std::rc::Rc;
 
-use crate::lab::repair::{RepairAsk, RepairReport};
-use crate::page::code::is_changed_by_hand;
-use crate::page::run::Run;
-use crate::page::scripts;
+use faultline_lab::repair::{RepairAsk, RepairReport};
+use faultline_protocols::program::Language;
+use faultline_protocols::program::transfer::{CALLS, MOST_ASKS, NEXT, REFUSES};
+
+use crate::page::places::code::is_changed_by_hand;
+use crate::page::player::run::Run;
+use crate::page::shell::scripts;
 use crate::page::state::State;
-use crate::protocols::program::Language;
-use crate::protocols::program::transfer::{CALLS, MOST_ASKS, NEXT, REFUSES};
 
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct Checks {

@@ -8,11 +8,12 @@ mod tests;
 pub(crate) mod view;
 mod work;
 
-use super::place::{Place, Screen};
-use super::route::Route;
-use super::state::State;
-use crate::lessons::levels::{self, Level};
-use crate::words::Text;
+use faultline_engine::words::Text;
+use faultline_lessons::levels::{self, Level};
+
+use crate::page::shell::place::{Place, Screen};
+use crate::page::shell::route::Route;
+use crate::page::state::State;
 pub(crate) use checks::Checks;
 pub(crate) use work::Repairs;
 

@@ -1,14 +1,15 @@
+use faultline_engine::fix::Grade;
+use faultline_engine::words::Lang;
+use faultline_lab::{Command, Runner};
+
 use super::RepairMessage::{BringBack, Check, Hint, StartOver, StepThrough, UseSolution, Write};
 use super::view::line_marks;
 use super::*;
-use crate::engine::fix::Grade;
-use crate::lab::{Command, Runner};
-use crate::page::code::{CodeMessage, Opened};
-use crate::page::message::Message;
-use crate::page::place::Editor;
-use crate::page::saved::{merge, restore, save};
+use crate::page::places::code::{CodeMessage, Opened};
+use crate::page::shell::place::Editor;
+use crate::page::shell::saved::{merge, restore, save};
+use crate::page::state::message::Message;
 use crate::page::state::{Act, Dialog, LabAct};
-use crate::words::Lang;
 
 impl State {
     /// Answers the latest request for checks, as the worker does.
@@ -160,7 +161,7 @@ fn a_run_with_other_retries_is_searched_with_them() {
     let mut page = at("playground");
     let script =
         "run commit/python\nset ask-again 700ms\nat 0s submit transfer 7\nplay until quiet";
-    page.open(crate::page::scripts::open(Lang::En, script).unwrap().0);
+    page.open(crate::page::shell::scripts::open(Lang::En, script).unwrap().0);
     page.act(Act::Lab(LabAct::Ask(Command::BreakAny, None)));
     assert!(page.lab.is_open() && page.checked_program().is_none());
 }

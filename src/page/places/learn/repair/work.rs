@@ -1,9 +1,8 @@
 //! A learner's drafts and ticks, as sessions and progress files store them.
 
+use faultline_engine::script::MOST_BYTES;
+use faultline_lessons::levels::Level;
 use serde::{Deserialize, Serialize};
-
-use crate::engine::script::MOST_BYTES;
-use crate::lessons::levels::Level;
 
 /// The count of hints that includes the solution.
 pub(super) const SOLUTION: u8 = 3;

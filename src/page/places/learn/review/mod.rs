@@ -4,10 +4,11 @@
 mod tests;
 pub(crate) mod view;
 
-use crate::lessons::{ReviewTask, chapters};
-use crate::listings::LineId;
-use crate::page::route::Route;
-use crate::page::run::Run;
+use faultline_lessons::listings::LineId;
+use faultline_lessons::{ReviewTask, chapters};
+
+use crate::page::player::run::Run;
+use crate::page::shell::route::Route;
 use crate::page::state::State;
 
 #[derive(Clone, Copy, Debug, PartialEq)]

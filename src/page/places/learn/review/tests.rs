@@ -1,26 +1,28 @@
+use faultline_engine::catalog::Setup;
+use faultline_engine::explore::{
+    Bounds, Fault, Outcome, Question, at_the_start, explore, for_good,
+};
+use faultline_engine::script::fix_it::Expected;
+use faultline_engine::words::{Lang, unspaced};
+use faultline_engine::{Instruction, Script};
+use faultline_kernel::{Action, NodeId, Span};
+use faultline_lab::Runner;
+use faultline_lessons::break_it::BreakIt;
+use faultline_lessons::chapters::CHAPTERS;
+use faultline_lessons::listings::{LineId, Listings};
+use faultline_lessons::{Lesson, Review};
 use faultline_tiers::{by_tier, sweep};
 
 use super::ReviewMessage::{self, GoToMoment, Hint, Mark, Restart};
-use crate::catalog::Setup;
-use crate::engine::explore::{Bounds, Fault, Outcome, Question, at_the_start, explore, for_good};
-use crate::engine::script::fix_it::Expected;
-use crate::engine::{Instruction, Script};
-use crate::kernel::{Action, NodeId, Span};
-use crate::lab::Runner;
-use crate::lessons::break_it::BreakIt;
-use crate::lessons::chapters::CHAPTERS;
-use crate::lessons::{self, Lesson, Review};
-use crate::listings::{LineId, Listings};
-use crate::page::learn::fix::FixMessage;
-use crate::page::message::Message;
-use crate::page::saved::{restore, save};
+use crate::page::places::learn::fix::FixMessage;
+use crate::page::shell::saved::{restore, save};
+use crate::page::state::message::Message;
 use crate::page::state::{Act, LabAct, PlayAct, State};
-use crate::words::{Lang, unspaced};
 
 const NEXT: Act = Act::Lesson { onward: true };
 
 fn reviews() -> impl Iterator<Item = &'static Lesson> {
-    CHAPTERS.iter().map(|chapter| &**lessons::find(chapter.review()).unwrap())
+    CHAPTERS.iter().map(|chapter| &**faultline_lessons::find(chapter.review()).unwrap())
 }
 
 struct Reviewer(State);
@@ -109,7 +111,7 @@ fn every_lesson_with_a_goal_opens_healthy_unless_its_requests_do_the_damage() {
         "the-job-that-ran-twice",
         "the-batch-that-took-too-long",
     ];
-    for lesson in sweep(lessons::LESSONS.iter()) {
+    for lesson in sweep(faultline_lessons::LESSONS.iter()) {
         let Some(fix_it) = lesson.fix_it() else { continue };
         let scripted = lesson.script.play().timeline;
         let task = BreakIt::new(&scripted, fix_it.goal.law);
@@ -208,7 +210,7 @@ fn no_lesson_and_none_of_its_fixes_shows_the_code_of_a_review() {
         lines.map(|line| line.code.replace(char::is_numeric, "")).collect()
     };
     let unseen: Vec<_> = reviews().map(|review| code(&review.script.setup)).collect();
-    for lesson in sweep(lessons::LESSONS.iter()) {
+    for lesson in sweep(faultline_lessons::LESSONS.iter()) {
         let mut shown = vec![lesson.script.setup.clone()];
         shown.extend(lesson.later_runs().into_iter().map(|run| run.setup));
         let fixes = lesson.fix_it().into_iter().flat_map(|fix_it| fix_it.fixes);

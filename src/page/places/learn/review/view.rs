@@ -1,19 +1,19 @@
 //! A review's story: its three steps, the task, and the answer to the learner's latest try.
 
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text, Ui, fix as words};
+use faultline_lessons::break_it::BreakIt;
+use faultline_lessons::listings::MarkAnswer;
+use faultline_lessons::{FIX_IT, LessonState, Review, ReviewTask};
 use yew::prelude::*;
 
 use super::ReviewMessage;
-use crate::lessons::break_it::BreakIt;
-use crate::lessons::{FIX_IT, LessonState, Review, ReviewTask};
-use crate::listings::MarkAnswer;
-use crate::page::learn::fix;
-use crate::page::message::Message;
-use crate::page::route::Route;
+use crate::page::places::learn::fix;
+use crate::page::shell::route::Route;
 use crate::page::state::State;
-use crate::page::view::context::{Link, use_lang, use_send};
-use crate::page::view::named::coloured;
-use crate::words::text::fill;
-use crate::words::{Lang, Text, Ui, fix as words};
+use crate::page::state::message::Message;
+use crate::page::widgets::context::{Link, use_lang, use_send};
+use crate::page::widgets::named::coloured;
 
 const STEPS: [(&str, Text); 3] = [
     ("mark", Text::new("Mark the line", "找出问题行")),

@@ -1,15 +1,15 @@
 //! A table with a row for each protocol. A protocol's variants with other settings are collapsed below its row.
 
+use faultline_engine::words::Text;
+use faultline_engine::words::text::fill;
+use faultline_lab::sheet::{Item, Line};
 use yew::prelude::*;
 
 use super::TableMessage;
-use crate::lab::sheet::{Item, Line};
-use crate::page::message::Message;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, LabAct};
-use crate::page::view::context::{use_act, use_lang, use_send};
-use crate::page::view::on_click;
-use crate::words::Text;
-use crate::words::text::fill;
+use crate::page::widgets::context::{use_act, use_lang, use_send};
+use crate::page::widgets::on_click;
 
 const VARIANT: Text = Text::new("1 variant", "1 种变体");
 const VARIANTS: Text = Text::new("{} variants", "{} 种变体");

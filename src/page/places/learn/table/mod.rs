@@ -9,16 +9,17 @@ pub(crate) mod view;
 
 use std::rc::Rc;
 
-use crate::catalog::Arena;
-use crate::lab::ask::Report;
-use crate::lab::sheet::{self, Sheet};
-use crate::lessons::chapters::{CHAPTERS, Chapter};
-use crate::page::place::{Place, Screen};
-use crate::page::route::Route;
-use crate::page::run::{self, Run};
-use crate::page::scripts;
+use faultline_engine::catalog::Arena;
+use faultline_engine::words::{Lang, Text};
+use faultline_lab::ask::Report;
+use faultline_lab::sheet::{self, Sheet};
+use faultline_lessons::chapters::{CHAPTERS, Chapter};
+
+use crate::page::player::run::{self, Run};
+use crate::page::shell::place::{Place, Screen};
+use crate::page::shell::route::Route;
+use crate::page::shell::scripts;
 use crate::page::state::{Act, State};
-use crate::words::{Lang, Text};
 
 pub(crate) const DESIGNS: Text = Text::new("Which design, when?", "方案怎么选？");
 

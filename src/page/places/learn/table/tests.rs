@@ -1,9 +1,10 @@
 //! Tests of the tables' addresses, their cells, and navigating back.
 
+use faultline_lab::Runner;
+
 use super::*;
-use crate::lab::Runner;
-use crate::page::message::Message;
 use crate::page::state::LabAct;
+use crate::page::state::message::Message;
 
 fn act(state: &mut State, act: Act) {
     state.update(Message::Act(act));
@@ -71,7 +72,7 @@ fn cells_share_one_run_and_only_another_language_asks_again() {
 #[test]
 fn every_arena_has_a_table_at_its_address_and_a_chapter_to_link_to() {
     let mut state = State::new(Lang::En, true);
-    for arena in crate::catalog::ARENAS {
+    for arena in faultline_engine::catalog::ARENAS {
         act(&mut state, Act::Follow(format!("playground/{}/table", arena.id)));
         begin(&mut state);
         assert_eq!(state.route(), Route::Protocols(arena));

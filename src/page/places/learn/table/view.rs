@@ -1,20 +1,20 @@
 //! A table's page: the back link, the title, the worker's sheet, and links to what comes next.
 
+use faultline_engine::words::{Text, Ui};
+use faultline_lab::sheet::Block;
+use faultline_lessons::chapters::{CHAPTERS, Chapter};
 use yew::prelude::*;
 
 use super::grid::{ProtocolGrid, legend};
 use super::{DESIGNS, Table, TableMessage, TableSubject};
-use crate::lab::sheet::Block;
-use crate::lessons::chapters::{CHAPTERS, Chapter};
-use crate::page::learn::view::progress;
-use crate::page::message::Message;
-use crate::page::place::Place;
-use crate::page::route::Route;
+use crate::page::places::learn::view::progress;
+use crate::page::questions::sheet::SheetBlock;
+use crate::page::shell::place::Place;
+use crate::page::shell::route::Route;
 use crate::page::state::State;
-use crate::page::view::context::Link;
-use crate::page::view::crumb::ALL_PROTOCOLS;
-use crate::page::view::sheet::SheetBlock;
-use crate::words::{Text, Ui};
+use crate::page::state::message::Message;
+use crate::page::widgets::context::Link;
+use crate::page::widgets::crumb::ALL_PROTOCOLS;
 
 const NEXT: Text = Text::new("Next chapter", "下一章");
 const END: Text = Text::new("The course ends with this chapter.", "这是课程的最后一章。");

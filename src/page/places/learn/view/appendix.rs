@@ -2,16 +2,16 @@
 
 use std::sync::Arc;
 
+use faultline_engine::words::Text;
+use faultline_engine::words::text::fill;
+use faultline_lessons::{AS_PUBLISHED, Lesson};
 use yew::prelude::*;
 
 use super::list::{fold, row};
-use crate::lessons::{AS_PUBLISHED, Lesson};
-use crate::page::place::Place;
-use crate::page::route::Route;
+use crate::page::shell::place::Place;
+use crate::page::shell::route::Route;
 use crate::page::state::State;
-use crate::page::view::context::Link;
-use crate::words::Text;
-use crate::words::text::fill;
+use crate::page::widgets::context::Link;
 
 const TITLE: Text = Text::new("As published", "网上常见的写法");
 const GLOSS: Text = Text::new("{} popular recipes that do not work", "{} 个广为流传却有问题的写法");

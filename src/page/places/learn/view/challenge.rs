@@ -1,15 +1,15 @@
 //! The banner above the diagram, with a challenge's goal and the user's progress.
 
+use faultline_engine::words::{Text, Ui};
+use faultline_lab::Command;
+use faultline_protocols::program::Language;
 use yew::prelude::*;
 
-use crate::lab::Command;
-use crate::page::challenge::broken_at_the_end;
+use crate::page::player::challenge::broken_at_the_end;
+use crate::page::player::view::laws::ask;
 use crate::page::state::{Act, Dialog, LabAct, State};
-use crate::page::view::icons::{Icon, icon};
-use crate::page::view::laws::ask;
-use crate::page::view::on_click;
-use crate::protocols::program::Language;
-use crate::words::{Text, Ui};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::on_click;
 
 const CURE: Text = Text::new(
     "Cure it: with which settings does every law hold?",

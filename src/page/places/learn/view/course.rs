@@ -1,17 +1,16 @@
 //! The card of the followed course on the map. Each finished lesson has its score, its rule, and an
 //! offer to retake it if answers were wrong.
 
+use faultline_engine::words::Text;
+use faultline_engine::words::text::fill;
 use yew::prelude::*;
 
 use super::list::row;
-use crate::lessons;
-use crate::page::learn::LearnMessage;
-use crate::page::message::Message;
+use crate::page::places::learn::LearnMessage;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, State};
-use crate::page::view::context::{use_lang, use_send};
-use crate::page::view::prose::prose;
-use crate::words::Text;
-use crate::words::text::fill;
+use crate::page::widgets::context::{use_lang, use_send};
+use crate::page::widgets::prose::prose;
 
 const COURSE: Text = Text::new("Your course", "你正在学的课程");
 const FINISHED: Text = Text::new("You have finished the course", "你已学完这套课程");
@@ -30,7 +29,7 @@ pub(super) fn course(state: &State) -> Html {
         }
     };
     let (mut rows, mut sum) = (Vec::new(), (0, 0));
-    for lesson in state.plan.lessons.iter().filter_map(|id| lessons::find(id)) {
+    for lesson in state.plan.lessons.iter().filter_map(|id| faultline_lessons::find(id)) {
         let (right, all) = state.score_in(lesson.id).unwrap_or_default();
         sum = (sum.0 + right, sum.1 + all);
         let again = (right < all).then(|| button(AGAIN, Message::Act(Act::OpenLesson(lesson.id))));

@@ -4,16 +4,16 @@
 use std::cell::RefCell;
 use std::sync::Arc;
 
+use faultline_engine::words::Lang;
+use faultline_lessons::chapters::Cover;
+use faultline_lessons::{LessonState, Side};
+use faultline_pictures::scene::digits::tenths;
+use faultline_pictures::stage::CloseUp;
 use yew::prelude::*;
 
-use crate::lessons::chapters::Cover;
-use crate::lessons::{self, LessonState, Side};
-use crate::page::stage::shapes::shapes;
-use crate::page::view::busy;
-use crate::page::view::context::use_lang;
-use crate::scene::digits::tenths;
-use crate::stage::CloseUp;
-use crate::words::Lang;
+use crate::page::player::stage::shapes::shapes;
+use crate::page::widgets::busy;
+use crate::page::widgets::context::use_lang;
 
 /// The time between two pictures, in which the browser paints and takes input.
 const TURN_MS: u32 = 30;
@@ -59,7 +59,7 @@ pub(crate) fn LessonPicture(
 }
 
 pub(crate) fn close_up(cover: &Cover, step: Option<usize>, lang: Lang) -> Option<CloseUp> {
-    let mut lecture = LessonState::new(Arc::clone(lessons::find(cover.lesson)?)).ok()?;
+    let mut lecture = LessonState::new(Arc::clone(faultline_lessons::find(cover.lesson)?)).ok()?;
     lecture.turn_to(0);
     lecture.arrive();
     if let Some(step) = step {
@@ -83,8 +83,9 @@ pub(super) fn drawing(CloseUp { size, wires, cards }: &CloseUp) -> Html {
 
 #[cfg(test)]
 mod tests {
+    use faultline_lessons::chapters::{CHAPTERS, Chapter};
+
     use super::*;
-    use crate::lessons::chapters::{CHAPTERS, Chapter};
 
     #[test]
     fn every_picture_has_its_machines_shows_damage_and_is_low_enough_to_be_read() {

@@ -1,24 +1,24 @@
 //! A lesson's last screen: the results before and after the cure, and the ways to continue.
 
+use faultline_engine::words::text::labelled;
+use faultline_engine::words::{Lang, Text, Ui, rush};
+use faultline_lessons::{LessonState, Outcome};
+use faultline_pictures::stage::CloseUp;
+use faultline_protocols::Arena;
 use yew::prelude::*;
 
 use super::cover::drawing;
 use super::lesson::{BREAK_IT, challenge, is_last, on_press};
-use crate::lessons::{LessonState, Outcome};
-use crate::page::comparison::CompareMessage;
-use crate::page::learn::LearnMessage;
-use crate::page::message::Message;
-use crate::page::repair::view::link_from_lesson;
-use crate::page::route::Route;
+use crate::page::places::learn::LearnMessage;
+use crate::page::places::learn::repair::view::link_from_lesson;
+use crate::page::player::view::board::marked_headline;
+use crate::page::questions::comparison::CompareMessage;
+use crate::page::shell::route::Route;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, PlayAct, State};
-use crate::page::view::board::marked_headline;
-use crate::page::view::context::{use_lang, use_send};
-use crate::page::view::icons::{Icon, icon};
-use crate::page::view::on_click;
-use crate::protocols::Arena;
-use crate::stage::CloseUp;
-use crate::words::text::labelled;
-use crate::words::{Lang, Text, Ui, rush};
+use crate::page::widgets::context::{use_lang, use_send};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::on_click;
 
 const SIDES: [Text; 2] = [Text::new("Before", "之前"), Text::new("After", "之后")];
 const SAME_FAULT: Text = Text::new("After, same fault", "之后，故障相同");

@@ -2,27 +2,27 @@
 
 use std::sync::Arc;
 
+use faultline_engine::catalog::{self, Entry, Name};
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Text, Ui};
+use faultline_lessons::Lesson;
+use faultline_lessons::chapters::{self, Chapter};
+use faultline_lessons::levels::Level;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::list::row;
 use super::table::found_row;
-use crate::catalog::{self, Entry, Name};
-use crate::lessons::Lesson;
-use crate::lessons::chapters::{self, Chapter};
-use crate::lessons::levels::Level;
-use crate::page::find::{Found, Known, SYMPTOMS, find, find_levels, find_tables};
-use crate::page::learn::LearnMessage;
-use crate::page::message::Message;
-use crate::page::place::Place;
-use crate::page::playground::choice::Choice;
-use crate::page::repair::{self, view::level_row};
-use crate::page::route::Route;
+use crate::page::places::learn::find::{Found, Known, SYMPTOMS, find, find_levels, find_tables};
+use crate::page::places::learn::repair::view::level_row;
+use crate::page::places::learn::{LearnMessage, repair};
+use crate::page::places::playground::choice::Choice;
+use crate::page::shell::place::Place;
+use crate::page::shell::route::Route;
 use crate::page::state::State;
-use crate::page::view::context::{Link, use_lang, use_send};
-use crate::page::view::prose::prose;
-use crate::words::text::fill;
-use crate::words::{Text, Ui};
+use crate::page::state::message::Message;
+use crate::page::widgets::context::{Link, use_lang, use_send};
+use crate::page::widgets::prose::prose;
 
 const LABEL: Text =
     Text::new("What went wrong, or what do you use?", "出了什么问题？或者你在用什么技术？");

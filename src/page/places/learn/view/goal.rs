@@ -1,22 +1,22 @@
 //! The words of a goal: the task, why an attempt has missed, and the help after two misses.
 
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text};
+use faultline_lessons::{FaultGoal, LessonState};
+use faultline_pictures::explanation::Explanation;
 use yew::prelude::*;
 
 use super::terms::narrated;
 use super::your_turn::{AGAIN, PLAYING};
-use crate::explanation::Explanation;
-use crate::lessons::{FaultGoal, LessonState};
-use crate::page::learn::LearnMessage;
-use crate::page::message::Message;
-use crate::page::playground::view::story::PlayProps;
+use crate::page::places::learn::LearnMessage;
+use crate::page::places::playground::view::story::PlayProps;
+use crate::page::player::view::board::headline_law;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, State};
-use crate::page::view::board::headline_law;
-use crate::page::view::context::{use_lang, use_send};
-use crate::page::view::icons::{Icon, icon};
-use crate::page::view::named::coloured;
-use crate::page::view::on_click;
-use crate::words::text::fill;
-use crate::words::{Lang, Text};
+use crate::page::widgets::context::{use_lang, use_send};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::named::coloured;
+use crate::page::widgets::on_click;
 
 const MAP: Text = Text::new("Show where it works", "标出能成功的位置");
 const IN_WORDS: Text = Text::new("Tell me how", "告诉我怎么做");

@@ -1,26 +1,27 @@
 //! A lesson's screen: its heading, its words, and the buttons that lead on.
 
+use faultline_lessons::{Lesson, LessonState};
 use yew::prelude::*;
 
 use super::ending::ways_on;
 use super::words::{only_asks, open_task, words};
-use crate::lessons::{Lesson, LessonState};
 #[expect(deprecated)]
 pub use crate::page::compat::{LessonProps, lesson_panel};
-use crate::page::film::{FILMS, Film};
-use crate::page::learn::fix::view::fix_it;
-use crate::page::learn::review::view as review;
-use crate::page::place::Place;
-use crate::page::route::Route;
+use faultline_engine::words::text::labelled;
+use faultline_engine::words::{Lang, Text, Ui, narrate};
+
+use crate::page::places::learn::film::{FILMS, Film};
+use crate::page::places::learn::fix::view::fix_it;
+use crate::page::places::learn::review::view as review;
+use crate::page::places::teach::homework::view::student::receipt;
+use crate::page::places::teach::view::class::class_here;
+use crate::page::shell::place::Place;
+use crate::page::shell::route::Route;
 use crate::page::state::{Act, PlayAct, State};
-use crate::page::teach::homework::view::student::receipt;
-use crate::page::teach::view::class::class_here;
-use crate::page::view::context::Link;
-use crate::page::view::crumb::{ALL_LESSONS, crumb};
-use crate::page::view::named::coloured;
-use crate::page::view::on_click;
-use crate::words::text::labelled;
-use crate::words::{Lang, Text, Ui, narrate};
+use crate::page::widgets::context::Link;
+use crate::page::widgets::crumb::{ALL_LESSONS, crumb};
+use crate::page::widgets::named::coloured;
+use crate::page::widgets::on_click;
 
 pub(super) const BREAK_IT: Text = Text::new("Break it yourself", "亲手试试");
 const NEXT: Text = Text::new("Next lesson", "下一课");

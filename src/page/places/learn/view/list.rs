@@ -1,16 +1,16 @@
 //! The lists of the map: a row for each lesson, and folds that remember whether they are open.
 
+use faultline_engine::words::text::labelled;
+use faultline_engine::words::{Lang, Text, Ui};
+use faultline_lessons::{Lesson, chapters};
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::lessons::{self, Lesson, chapters};
-use crate::page::learn::LearnMessage;
-use crate::page::message::Message;
+use crate::page::places::learn::LearnMessage;
 use crate::page::state::State;
-use crate::page::view::context::{Link, use_lang, use_send};
-use crate::page::view::icons::{Icon, icon};
-use crate::words::text::labelled;
-use crate::words::{Lang, Text, Ui};
+use crate::page::state::message::Message;
+use crate::page::widgets::context::{Link, use_lang, use_send};
+use crate::page::widgets::icons::{Icon, icon};
 
 const BEGUN: Text = Text::new("Begun", "学到一半");
 const START: Text = Text::new("Start here", "从这里开始");
@@ -18,7 +18,7 @@ const NEXT: Text = Text::new("Up next", "接下来学");
 const OPEN: Text = Text::new("Last opened", "上次打开");
 
 pub(super) fn rows(state: &State, ids: &[&'static str]) -> Html {
-    let lessons = ids.iter().filter_map(|id| lessons::find(id));
+    let lessons = ids.iter().filter_map(|id| faultline_lessons::find(id));
     html! { <ul class="map-list">{ for lessons.map(|lesson| row(state, lesson, Html::default())) }</ul> }
 }
 

@@ -1,5 +1,8 @@
 //! The map: the course that is followed, the chapters, own lessons and the appendix.
 
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text};
+use faultline_lessons::chapters::{CHAPTERS, Chapter};
 use yew::prelude::*;
 
 use super::advice::advice;
@@ -8,13 +11,9 @@ use super::course::course;
 use super::cover::LessonPicture;
 use super::list::{fold, rows};
 use super::{progress, table};
-use crate::lessons;
-use crate::lessons::chapters::{CHAPTERS, Chapter};
-use crate::page::repair;
+use crate::page::places::learn::repair;
 use crate::page::state::State;
-use crate::page::view::jump::jump_to;
-use crate::words::text::fill;
-use crate::words::{Lang, Text};
+use crate::page::widgets::jump::jump_to;
 
 const BY_CHAPTER: Text = Text::new("Chapters", "章节");
 const MORE: Text = Text::new("{} more", "还有 {} 节进阶课");
@@ -64,7 +63,7 @@ fn chapter(state: &State, chapter: &'static Chapter) -> Html {
     let [mut core, further] = [true, false]
         .map(|is_core| chapter.level(is_core).map(|lesson| lesson.id).collect::<Vec<_>>());
     core.push(chapter.review());
-    let label = lessons::find(chapter.cover.lesson).map(|lesson| lesson.teaser(lang));
+    let label = faultline_lessons::find(chapter.cover.lesson).map(|lesson| lesson.teaser(lang));
     let done = further.iter().filter(|id| state.has_done(id)).count();
     let summary = html! {
         <>

@@ -19,12 +19,12 @@ pub(crate) mod terms;
 pub(crate) mod words;
 pub(crate) mod your_turn;
 
+use faultline_engine::words::Text;
 use yew::prelude::*;
 
-use crate::page::repair;
+use crate::page::places::learn::repair;
+use crate::page::places::teach::homework::view::student;
 use crate::page::state::State;
-use crate::page::teach::homework::view::student;
-use crate::words::Text;
 
 const TITLE: Text = Text::new("Seven ways to lose money", "丢钱的七种方式");
 const GLOSS: Text = Text::new(

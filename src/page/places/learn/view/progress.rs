@@ -1,5 +1,8 @@
 //! Continue, the learner's progress, and its file.
 
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Text, Ui};
+use faultline_lessons::chapters::{self, CHAPTERS, Chapter, Listed};
 use gloo::events::{EventListener, EventListenerOptions};
 use js_sys::{Array, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
@@ -7,20 +10,17 @@ use web_sys::{Element, File, HtmlInputElement};
 use yew::prelude::*;
 
 use super::list::subtitle;
-use crate::lessons::chapters::{self, CHAPTERS, Chapter, Listed};
-use crate::page::learn::LearnMessage;
-use crate::page::learn::file::{self, Added, FileError};
-use crate::page::message::Message;
-use crate::page::place::Place;
-use crate::page::route::Route;
+use crate::page::places::learn::LearnMessage;
+use crate::page::places::learn::file::{self, Added, FileError};
+use crate::page::shell::place::Place;
+use crate::page::shell::route::Route;
+use crate::page::shell::view::storage_warning::StorageWarning;
 use crate::page::state::State;
-use crate::page::view::busy;
-use crate::page::view::context::{Link, use_lang, use_send};
-use crate::page::view::download::download;
-use crate::page::view::icons::{Icon, icon};
-use crate::page::view::storage_warning::StorageWarning;
-use crate::words::text::fill;
-use crate::words::{Text, Ui};
+use crate::page::state::message::Message;
+use crate::page::widgets::busy;
+use crate::page::widgets::context::{Link, use_lang, use_send};
+use crate::page::widgets::download::download;
+use crate::page::widgets::icons::{Icon, icon};
 
 const START: Text = Text::new("Start", "开始");
 const CONTINUE: Text = Text::new("Continue", "继续");

@@ -1,17 +1,17 @@
 //! A lesson's question and its result, for one learner or for a class that votes.
 
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Lang, Text, Ui};
+use faultline_lessons::{Asked, LessonState, Revealed, Votes};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::terms::{explained, terms_of};
-use crate::lessons::{Asked, LessonState, Revealed, Votes};
+use crate::page::places::teach::class::Phase;
 use crate::page::state::{Act, DisplayMode, State};
-use crate::page::teach::class::Phase;
-use crate::page::view::icons::{Icon, icon};
-use crate::page::view::on_click;
-use crate::page::view::prose::prose;
-use crate::words::text::{fill, labelled};
-use crate::words::{Lang, Text, Ui};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::on_click;
+use crate::page::widgets::prose::prose;
 
 const COUNT: Text = Text::new("Count hands", "统计举手人数");
 const HANDS: Text = Text::new("Hands", "举手人数");

@@ -1,14 +1,14 @@
 //! The links to a chapter's table of designs, on the map and in the finder.
 
+use faultline_engine::words::text::labelled;
+use faultline_engine::words::{Lang, Text};
+use faultline_lessons::chapters::Chapter;
 use yew::prelude::*;
 
-use crate::lessons::chapters::Chapter;
-use crate::page::route::Route;
+use crate::page::places::learn::table::DESIGNS;
+use crate::page::shell::route::Route;
 use crate::page::state::State;
-use crate::page::table::DESIGNS;
-use crate::page::view::context::Link;
-use crate::words::text::labelled;
-use crate::words::{Lang, Text};
+use crate::page::widgets::context::Link;
 
 const SUBTITLE: Text = Text::new("The designs under four faults", "各方案在四种故障下的表现");
 

@@ -1,12 +1,12 @@
 //! Marks a lesson's first use of each term.
 
+use faultline_engine::words::{Lang, Text};
+use faultline_lessons::LessonState;
 use yew::prelude::*;
 
 use super::term_card::TermMark;
-use crate::lessons::LessonState;
-use crate::page::view::named::coloured;
-use crate::page::view::prose::prose;
-use crate::words::{Lang, Text};
+use crate::page::widgets::named::coloured;
+use crate::page::widgets::prose::prose;
 
 const TERMS: Text = Text::new("Terms:", "术语：");
 

@@ -1,5 +1,8 @@
 //! The words of a lesson's screen: one sentence, its paragraph behind "More", and the question or task.
 
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text};
+use faultline_lessons::{Interlude, LessonState, ReviewTask};
 use yew::prelude::*;
 
 use super::goal::goal;
@@ -7,25 +10,22 @@ use super::lesson::title;
 use super::question::{question, revealed};
 use super::terms::narrated;
 use super::your_turn::{aside, own_try, your_turn};
-use crate::lessons::{Interlude, LessonState, ReviewTask};
-use crate::page::learn::review::view as review;
-use crate::page::message::Message;
-use crate::page::place::Place;
+use crate::page::places::learn::review::view as review;
+use crate::page::places::teach::class::Phase;
+use crate::page::places::teach::homework::view::student::receipt;
+use crate::page::places::teach::speaker::NOTES;
+use crate::page::places::teach::view::class::class_here;
+use crate::page::places::teach::view::presenting::variation_buttons;
+use crate::page::player::view::board::BoardProps;
+use crate::page::player::view::steps::step_caption;
+use crate::page::questions::why;
+use crate::page::shell::place::Place;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, DisplayMode, State};
-use crate::page::teach::class::Phase;
-use crate::page::teach::homework::view::student::receipt;
-use crate::page::teach::speaker::NOTES;
-use crate::page::teach::view::class::class_here;
-use crate::page::teach::view::presenting::variation_buttons;
-use crate::page::view::board::BoardProps;
-use crate::page::view::context::{Link, use_lang, use_send};
-use crate::page::view::named::coloured;
-use crate::page::view::on_click;
-use crate::page::view::prose::prose;
-use crate::page::view::steps::step_caption;
-use crate::page::why;
-use crate::words::text::fill;
-use crate::words::{Lang, Text};
+use crate::page::widgets::context::{Link, use_lang, use_send};
+use crate::page::widgets::named::coloured;
+use crate::page::widgets::on_click;
+use crate::page::widgets::prose::prose;
 
 const ABOUT_US: Text = Text::new(
     "Faultline runs real lock, commit and consensus protocols. Tap a machine to break one.",

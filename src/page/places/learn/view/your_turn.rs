@@ -1,24 +1,24 @@
 //! "Your turn": the task, the gesture or button that solves it, and the result of any other move.
 
+use faultline_engine::script::TryKind;
+use faultline_engine::words::{Text, Ui, gesture, narrate};
+use faultline_kernel::Span;
+use faultline_lessons::{LeaseSlider, LessonState};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use super::lesson::on_press;
 use super::terms::narrated;
-use crate::engine::script::TryKind;
-use crate::kernel::Span;
-use crate::lessons::{LeaseSlider, LessonState};
-use crate::page::learn::LearnMessage;
-use crate::page::learn::your_turn::Grip;
-use crate::page::message::Message;
-use crate::page::playground::view::no_harm::NoHarmNote;
+use crate::page::places::learn::LearnMessage;
+use crate::page::places::learn::your_turn::Grip;
+use crate::page::places::playground::view::no_harm::NoHarmNote;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, State};
-use crate::page::view::context::{use_lang, use_send};
-use crate::page::view::icons::{Icon, icon};
-use crate::page::view::named::coloured;
-use crate::page::view::on_click;
-use crate::page::view::prose::prose;
-use crate::words::{Text, Ui, gesture, narrate};
+use crate::page::widgets::context::{use_lang, use_send};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::named::coloured;
+use crate::page::widgets::on_click;
+use crate::page::widgets::prose::prose;
 
 const YOUR_TURN: Text = Text::new("Your turn: ", "轮到你了：");
 const HOW: Text = Text::new("How?", "怎么操作？");

@@ -1,7 +1,7 @@
 //! The clock of a rush hour. Its time is computed from the browser's clock, so drawing a frame
 //! needs no message.
 
-use crate::kernel::Span;
+use faultline_kernel::Span;
 
 /// The number of simulated seconds per real second.
 const SPEED: f64 = 4.0;

@@ -2,9 +2,8 @@
 
 use std::fmt::Write;
 
+use faultline_engine::measure::rush::DotKind;
 use yew::{Html, html};
-
-use crate::engine::rush::DotKind;
 
 /// The number of drawing units per pixel. Coordinates are integers, which are fast to format.
 pub(super) const UNITS: i32 = 10;

@@ -1,4 +1,4 @@
-//! Rush hour, which replaces the list of protocols on the Playground's home. `engine::rush`
+//! Rush hour, which replaces the list of protocols on the Playground's home. `measure::rush`
 //! simulates it in the worker.
 //!
 //! The dots are computed ahead, and the clock only reveals them. Injecting a fault recomputes the
@@ -14,22 +14,25 @@ pub(crate) mod view;
 
 use std::rc::Rc;
 
-use super::notice::Notice;
-use super::place::{Place, Screen};
-use super::playground;
-use super::route::Route;
-use super::run::Run;
-use super::scripts;
-use super::state::{Act, DisplayMode, LabAct, State};
-use crate::catalog::Setup;
-use crate::engine::Script;
-use crate::engine::rush::{Dot, DotKind, Fault, FaultEffect, RushDial, RushHour, RushRow};
-use crate::engine::script::Change;
-use crate::kernel::Span;
-use crate::lab::Command;
-use crate::lab::rush::{RushAsk, RushReport};
-use crate::words::text::fill;
-use crate::words::{Text, rush as words};
+use faultline_engine::Script;
+use faultline_engine::catalog::Setup;
+use faultline_engine::measure::rush::{
+    Dot, DotKind, Fault, FaultEffect, RushDial, RushHour, RushRow,
+};
+use faultline_engine::script::Change;
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Text, rush as words};
+use faultline_kernel::Span;
+use faultline_lab::Command;
+use faultline_lab::rush::{RushAsk, RushReport};
+
+use crate::page::places::playground;
+use crate::page::player::run::Run;
+use crate::page::shell::place::{Place, Screen};
+use crate::page::shell::route::Route;
+use crate::page::shell::scripts;
+use crate::page::state::notice::Notice;
+use crate::page::state::{Act, DisplayMode, LabAct, State};
 use clock::RushClock;
 
 const CUSTOMER: Text = Text::new("Customer {}", "第 {} 位用户");

@@ -1,11 +1,12 @@
 //! The suggested fault and fix for a protocol's rush hour, and the lessons that link to them.
 
+use faultline_engine::measure::rush::{DotKind, Fault, RushHour};
+use faultline_engine::words::Text;
+use faultline_kernel::Span;
+use faultline_lessons::LessonState;
+
 use super::{Rush, RushMessage};
-use crate::engine::rush::{DotKind, Fault, RushHour};
-use crate::kernel::Span;
-use crate::lessons::{self, LessonState};
-use crate::page::route::Route;
-use crate::words::Text;
+use crate::page::shell::route::Route;
 
 struct Preset {
     /// The lesson that provides the setup, and offers the rush hour at its end.
@@ -83,7 +84,8 @@ impl Route {
 impl Rush {
     fn preset(&self) -> Option<&'static Preset> {
         let runs_it = |preset: &&Preset| {
-            let entry = lessons::find(preset.lesson).map(|lesson| lesson.script.setup.entry);
+            let entry =
+                faultline_lessons::find(preset.lesson).map(|lesson| lesson.script.setup.entry);
             entry.is_some_and(|entry| std::ptr::eq(entry, self.plan.setup().entry))
         };
         PRESETS.iter().find(runs_it)

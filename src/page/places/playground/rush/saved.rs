@@ -1,12 +1,12 @@
 //! A rush hour in a saved session. Its dots are not stored: the worker recomputes them when the
 //! rush hour is shown.
 
+use faultline_engine::measure::rush::RushHour;
 use serde::{Deserialize, Serialize};
 
 use super::Rush;
-use crate::engine::rush::RushHour;
-use crate::page::route::Route;
-use crate::page::run::Run;
+use crate::page::player::run::Run;
+use crate::page::shell::route::Route;
 use crate::page::state::State;
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]

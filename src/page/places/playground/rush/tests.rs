@@ -1,13 +1,12 @@
+use faultline_engine::measure::rush::Counts;
+use faultline_engine::words::Lang;
+use faultline_lab::Runner;
 use proptest::prelude::*;
 
 use super::dot_layout::DotLayout;
 use super::*;
-use crate::engine::rush::Counts;
-use crate::lab::Runner;
-use crate::lessons;
 use crate::mutated::mutated;
-use crate::page::message::Message;
-use crate::words::Lang;
+use crate::page::state::message::Message;
 
 const LINK: &str = "playground/lock/redis/rush-hour?set=fencing=off&rate=2\
     &fault=at+20s+pause+worker-a+40s&fix=key=per-order";
@@ -26,7 +25,7 @@ impl RushPage {
     }
 
     fn at_end_of(lesson: &str, still: bool) -> RushPage {
-        let lesson = lessons::find(lesson).unwrap();
+        let lesson = faultline_lessons::find(lesson).unwrap();
         let mut visitor = RushPage::at(&format!("learn/{}", lesson.id), still);
         let last = visitor.page.run().lecture().unwrap().count();
         visitor.page.open_part(lesson.id, last);
@@ -229,7 +228,7 @@ proptest! {
 #[test]
 #[ignore = "thorough"]
 fn released_links_harm_as_many_as_they_did() {
-    let lines = include_str!("../../../tests/data/released/9e5a4c9/links.tsv").lines();
+    let lines = include_str!("../../../../../tests/data/released/9e5a4c9/links.tsv").lines();
     let mut links = lines.filter_map(|line| line.split_once("\trush\t")?.1.split('\t').next());
     let [lock, wallet] = [links.next(), links.next()].map(|link| RushPage::at(link.unwrap(), true));
     assert_eq!([lock.harmed(0), lock.harmed(1), wallet.harmed(0)], [0, 20, 172]);

@@ -1,11 +1,11 @@
 //! Tests of "Break it yourself": the lesson's setup, its tasks, and that playback wastes no time.
 
+use faultline_lessons::with_cures;
 use faultline_tiers::sweep;
 
 use super::*;
-use crate::lessons::with_cures;
-use crate::page::message::Message;
-use crate::page::notice::Notice;
+use crate::page::state::message::Message;
+use crate::page::state::notice::Notice;
 
 impl Page {
     fn from_cover(lesson: &'static str) -> Page {
@@ -97,7 +97,7 @@ fn a_flip_shows_the_cure_at_work_and_no_task_sets_it_back() {
 #[test]
 fn a_flip_outlasts_other_tasks_which_stay_with_the_protocol() {
     let mut page = Page::from_cover("in-doubt-for-ever");
-    let flip = crate::engine::cures::avoided_mistakes(page.run().setup()).remove(0);
+    let flip = faultline_engine::explain::cures::avoided_mistakes(page.run().setup()).remove(0);
     page.play(PlayAct::Risk(flip));
     let flipped = page.run().setup().clone();
     for task in [1, 0] {
@@ -110,7 +110,7 @@ fn a_flip_outlasts_other_tasks_which_stay_with_the_protocol() {
 fn the_task_of_an_own_lesson_may_ask_for_a_repair() {
     let script = "title Woken by hand\nrun lock/redis\nset fencing off\nset ask-again 25s\nat 0s submit order 42\n\
                   when worker-a acquires pause worker-a\nat 45s resume worker-a\nplay until quiet\nsay It woke up.";
-    let mut page = Page::from_cover(lessons::own::adopt(script).unwrap().id);
+    let mut page = Page::from_cover(faultline_lessons::own::adopt(script).unwrap().id);
     page.do_task(0);
     assert!(page.0.run().tasks()[0].is_done(&page.run()));
 }

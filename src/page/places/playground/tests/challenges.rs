@@ -1,13 +1,13 @@
 //! A lesson's one challenge, and its par.
 
+use faultline_engine::words::Lang;
+use faultline_lessons::LESSONS;
 use faultline_tiers::sweep;
 
-use crate::lessons::LESSONS;
-use crate::page::message::Message;
-use crate::page::place::Place;
-use crate::page::route::Route;
+use crate::page::shell::place::Place;
+use crate::page::shell::route::Route;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, PlayAct, State};
-use crate::words::Lang;
 
 #[test]
 fn the_solution_of_every_challenge_wins_at_par() {

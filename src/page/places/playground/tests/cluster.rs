@@ -1,13 +1,14 @@
 //! Tests of a live cluster: each effect must appear without a further press.
 
+use faultline_engine::Script;
+use faultline_pictures::stage::{GridDrawing, Layout, StageNeeds, StageState};
+use faultline_protocols::card::{Cell, Item};
+use faultline_protocols::ledger::Cents;
+
 use super::*;
-use crate::engine::Script;
-use crate::ledger::Cents;
-use crate::page::message::Message;
-use crate::page::playground::cluster::{self, Quorum};
-use crate::page::scripts;
-use crate::protocols::card::{Cell, Item};
-use crate::stage::{GridDrawing, Layout, StageNeeds, StageState};
+use crate::page::places::playground::cluster::{self, Quorum};
+use crate::page::shell::scripts;
+use crate::page::state::message::Message;
 
 impl Page {
     /// Opens a protocol with `replicas` replicas and with animation enabled.

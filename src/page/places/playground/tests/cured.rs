@@ -2,13 +2,14 @@
 
 use std::sync::Arc;
 
+use faultline_engine::explain::weak_spots::OpenFault;
+use faultline_engine::script::{FixableScript, Variation};
+use faultline_engine::{RunFault, Script, Until};
+use faultline_lessons::{Lesson, LessonState, Side};
+
 use super::*;
-use crate::engine::script::{FixableScript, Variation};
-use crate::engine::weak_spots::OpenFault;
-use crate::engine::{RunFault, Script, Until};
-use crate::lessons::{self, Lesson, LessonState, Side};
-use crate::page::place::Editor;
-use crate::page::untested;
+use crate::page::player::untested;
+use crate::page::shell::place::Editor;
 
 const PAUSED: &str = "run lock/redis\nset fencing off\n\nat 0s submit order 42\n\nplay 6 steps\npause worker-a 40s\n";
 
@@ -57,7 +58,7 @@ fn only_a_true_cure_survives_the_replayed_pause() {
     let text = Script::for_editing(PAUSED.into());
     let lesson = lesson(&text, "cure set lease 10s\ncure or set fencing on\ncure or set lease 20s");
     assert!(!lesson.rehearsed(Side::Cure).broken().is_empty());
-    let charges = |outcome: &lessons::Outcome| outcome.books.payments[0].times();
+    let charges = |outcome: &faultline_lessons::Outcome| outcome.books.payments[0].times();
     assert_eq!(lesson.other_outcomes(Lang::En).iter().map(charges).collect::<Vec<_>>(), [1, 2]);
     assert!(warnings(&lesson).is_empty() && lesson.ends_under_faults());
     let script = &lesson.lesson().script;
@@ -122,7 +123,7 @@ fn a_machine_stays_cut_off_under_another_protocol() {
 #[test]
 fn no_built_in_cure_omits_anything() {
     let mut wrong = Vec::new();
-    for lesson in sweep(lessons::with_cures()) {
+    for lesson in sweep(faultline_lessons::with_cures()) {
         let omissions = LessonState::new(lesson.clone()).unwrap().ending_omissions(Lang::En);
         wrong.extend(omissions.into_iter().flatten().map(|told| (lesson.id, told)));
     }

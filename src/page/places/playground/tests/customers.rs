@@ -1,11 +1,11 @@
 //! The customers' buttons: their order, their limits, and why they are disabled.
 
+use faultline_engine::Script;
 use faultline_tiers::sweep;
 
 use super::*;
-use crate::engine::Script;
-use crate::page::run::Run;
-use crate::page::say;
+use crate::page::player::run::Run;
+use crate::page::player::say;
 
 impl Page {
     fn of_script(text: &str) -> Page {
@@ -88,7 +88,7 @@ fn a_disabled_button_says_why() {
 
 #[test]
 fn every_button_works_up_to_its_limit_under_the_setup_of_every_lesson() {
-    for lesson in sweep(crate::lessons::LESSONS.iter()) {
+    for lesson in sweep(faultline_lessons::LESSONS.iter()) {
         let setup = &lesson.script.setup;
         for (nth, button) in RequestButton::all(setup).iter().enumerate() {
             let mut page = Page::of("lock/redis");

@@ -1,9 +1,10 @@
 //! The slider for a fault's length.
 
+use faultline_lab::Runner;
+
 use super::*;
-use crate::lab::Runner;
-use crate::page::message::Message;
-use crate::page::playground::length::{LengthMessage, LengthSlider, TrackState};
+use crate::page::places::playground::length::{LengthMessage, LengthSlider, TrackState};
+use crate::page::state::message::Message;
 use crate::page::state::{Dialog, LabAct};
 
 impl Page {

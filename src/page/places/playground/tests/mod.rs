@@ -10,17 +10,17 @@ mod lengths;
 mod suggestions;
 mod verdicts;
 
+use faultline_engine::explain::cures;
+use faultline_engine::run::partition::Partition;
+use faultline_engine::run::turns::has_turn;
+use faultline_engine::words::{Lang, narrate};
+use faultline_kernel::NodeId;
+use faultline_protocols::ledger::{Law, Settlement};
+use faultline_protocols::program::recipes;
 use faultline_tiers::sweep;
 
 use super::*;
-use crate::engine::cures;
-use crate::engine::partition::Partition;
-use crate::engine::turns::has_turn;
-use crate::kernel::NodeId;
-use crate::ledger::{Law, Settlement};
 use crate::page::state::{Act, PlayAct, State};
-use crate::protocols::program::recipes;
-use crate::words::{Lang, narrate};
 
 struct Page(State);
 
@@ -101,7 +101,7 @@ impl Page {
             self.0.begin_with(attack.opening.clone(), Guide::default());
         }
         let moment = task.moment(&self.run()).unwrap();
-        self.0.update(crate::page::message::Message::GoToStep(moment));
+        self.0.update(crate::page::state::message::Message::GoToStep(moment));
     }
 
     /// Opens the Redis lock, pauses the holder for 40 s, and plays to the end.
@@ -161,7 +161,7 @@ fn every_suggestion_does_what_it_promises_in_both_languages() {
 
 #[test]
 fn a_session_names_one_thing_to_try_by_its_id_or_its_english_text() {
-    for playground in crate::protocols::PLAYGROUNDS {
+    for playground in faultline_protocols::PLAYGROUNDS {
         for name in playground.tries.iter().flat_map(|to_try| [to_try.id, to_try.text.en]) {
             let guide = Guide { task: Some(name.into()), ..Guide::default() };
             let all = playground.tries.iter().map(Task::Try);
@@ -290,7 +290,7 @@ fn only_the_majority_takes_a_deposit() {
         books
             .payments
             .iter()
-            .flat_map(|it| it.booked(crate::ledger::Booked::Done))
+            .flat_map(|it| it.booked(faultline_protocols::ledger::Booked::Done))
             .all(|it| it.at != alone)
     );
 }

@@ -1,7 +1,8 @@
 //! One press performs a suggestion.
 
+use faultline_engine::RunFault;
+
 use super::*;
-use crate::engine::RunFault;
 
 #[test]
 fn a_suggestion_plays_from_before_its_fault_and_the_end_includes_it() {
@@ -28,11 +29,15 @@ fn each_task_is_one_undo_and_a_second_press_adds_no_fault() {
     for protocol in ["lock/redis", "wallet/read-check-write", "agree/raft"] {
         for nth in 0..Page::of(protocol).0.run().tasks().len() {
             let mut page = Page::of(protocol);
-            let before = crate::page::scripts::whole(&page.run());
+            let before = crate::page::shell::scripts::whole(&page.run());
             page.do_task(nth);
             let faults = page.faults();
             page.play(PlayAct::Undo);
-            assert_eq!(crate::page::scripts::whole(&page.run()), before, "{protocol}, {nth}");
+            assert_eq!(
+                crate::page::shell::scripts::whole(&page.run()),
+                before,
+                "{protocol}, {nth}"
+            );
             page.do_task(nth);
             page.do_task(nth);
             assert_eq!(page.faults(), faults, "{protocol}, {nth}");

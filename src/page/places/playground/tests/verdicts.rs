@@ -1,13 +1,14 @@
 //! Tests that verdicts, sliders and Compare keep the user's fault, and claim no more than the run shows.
 
+use faultline_engine::Script;
+use faultline_engine::explain::what_if::{Dial, Sweep};
+use faultline_engine::words::what_if::ending_among;
+
 use super::*;
-use crate::engine::Script;
-use crate::engine::what_if::{Dial, Sweep};
-use crate::page::comparison::CompareMessage;
-use crate::page::message::Message;
-use crate::page::run::Run;
-use crate::page::saved;
-use crate::words::what_if::ending_among;
+use crate::page::player::run::Run;
+use crate::page::questions::comparison::CompareMessage;
+use crate::page::shell::saved;
+use crate::page::state::message::Message;
 
 fn played(script: &str) -> Page {
     let mut page = Page::of("lock/redis");

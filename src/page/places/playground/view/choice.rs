@@ -1,25 +1,25 @@
 //! The Playground's home: the featured systems, then every protocol by chapter, with what it guarantees.
 
+use faultline_engine::catalog::{self, Entry, Setup};
+use faultline_engine::words::narrate::{self, protocol_title};
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text, Ui};
+use faultline_lessons::chapters::{CHAPTERS, Chapter};
 use web_sys::Element;
 use yew::prelude::*;
 
 use super::featured::featured;
-use crate::catalog::{self, Entry, Setup};
-use crate::lessons::chapters::{CHAPTERS, Chapter};
-use crate::page::find;
-use crate::page::learn::view::finder::SearchField;
-use crate::page::learn::view::map::chapter_jumps;
-use crate::page::message::Message;
-use crate::page::place::Place;
-use crate::page::playground::choice::{Choice, guarantee, protocols_in};
-use crate::page::route::Route;
-use crate::page::run::Run;
+use crate::page::places::learn::find;
+use crate::page::places::learn::view::finder::SearchField;
+use crate::page::places::learn::view::map::chapter_jumps;
+use crate::page::places::playground::choice::{Choice, guarantee, protocols_in};
+use crate::page::player::run::Run;
+use crate::page::shell::place::Place;
+use crate::page::shell::route::Route;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, State};
-use crate::page::view::context::Link;
-use crate::page::view::icons::{Icon, icon};
-use crate::words::narrate::{self, protocol_title};
-use crate::words::text::fill;
-use crate::words::{Lang, Text, Ui};
+use crate::page::widgets::context::Link;
+use crate::page::widgets::icons::{Icon, icon};
 
 const TITLE: Text = Text::new("Pick a system, then break it", "选一个系统，亲手把它弄坏");
 const LEAD: Text = Text::new(

@@ -1,20 +1,20 @@
 //! A cluster's controls: a bar above the stage for its majority, partition and size, and extra
 //! customer buttons.
 
+use faultline_engine::Instruction;
+use faultline_engine::words::Text;
+use faultline_engine::words::narrate::phrase;
+use faultline_engine::words::text::fill;
+use faultline_kernel::Action;
+use faultline_pictures::stage::Icon;
 use yew::prelude::*;
 
-use crate::engine::Instruction;
-use crate::kernel::Action;
-use crate::page::message::Message;
-use crate::page::playground::cluster::{self, Quorum};
-use crate::page::run::Run;
+use crate::page::places::playground::cluster::{self, Quorum};
+use crate::page::player::run::Run;
 use crate::page::state::Act;
-use crate::page::view::context::{use_act, use_lang, use_send};
-use crate::page::view::on_click;
-use crate::stage::Icon;
-use crate::words::Text;
-use crate::words::narrate::phrase;
-use crate::words::text::fill;
+use crate::page::state::message::Message;
+use crate::page::widgets::context::{use_act, use_lang, use_send};
+use crate::page::widgets::on_click;
 
 const SPLIT: Text = Text::new("Split", "制造分区");
 const HEAL: Text = Text::new("Heal", "恢复网络");

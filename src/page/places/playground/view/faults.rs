@@ -1,25 +1,25 @@
 //! The list of a run's faults: each can be changed or removed.
 
+use faultline_engine::Trigger;
+use faultline_engine::replay::interference::{self, Interference, Source};
+use faultline_engine::words::stage::HINT;
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Text, Ui, narrate};
+use faultline_kernel::Action;
 use yew::prelude::*;
 
 use super::length::FaultLength;
 use super::story::{PlayProps, use_in_sight};
-use crate::engine::Trigger;
-use crate::engine::interference::{self, Interference, Source};
-use crate::kernel::Action;
-use crate::page::hand::FaultSource;
-use crate::page::hand::view::placed::FaultPlace;
-use crate::page::learn::view::lesson::on_press;
-use crate::page::menu::FaultMenu;
-use crate::page::playground;
+use crate::page::places::learn::view::lesson::on_press;
+use crate::page::places::playground;
+use crate::page::player::hand::FaultSource;
+use crate::page::player::hand::view::placed::FaultPlace;
+use crate::page::player::menu::FaultMenu;
 use crate::page::state::{Act, PlayAct, State};
-use crate::page::view::context::{use_act, use_lang};
-use crate::page::view::icons::{Icon, icon};
-use crate::page::view::named::coloured;
-use crate::page::view::on_click;
-use crate::words::stage::HINT;
-use crate::words::text::{fill, labelled};
-use crate::words::{Text, Ui, narrate};
+use crate::page::widgets::context::{use_act, use_lang};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::named::coloured;
+use crate::page::widgets::on_click;
 
 const TITLE: Text = Text::new("My faults", "我制造的故障");
 const MOVES: Text = Text::new("My moves", "我的操作");

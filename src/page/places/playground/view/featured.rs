@@ -1,14 +1,14 @@
 //! The cards at the top of the Playground: the best-known systems, each with a close-up of a real run.
 
+use faultline_engine::words::{Lang, Text};
+use faultline_lessons::chapters::{CHAPTERS, Cover};
 use yew::prelude::*;
 
-use crate::lessons::chapters::{CHAPTERS, Cover};
-use crate::page::learn::view::cover::LessonPicture;
-use crate::page::place::Place;
-use crate::page::playground::find;
-use crate::page::route::Route;
-use crate::page::view::context::Link;
-use crate::words::{Lang, Text};
+use crate::page::places::learn::view::cover::LessonPicture;
+use crate::page::places::playground::find;
+use crate::page::shell::place::Place;
+use crate::page::shell::route::Route;
+use crate::page::widgets::context::Link;
 
 const LABEL: Text = Text::new("Well-known systems", "常见系统");
 
@@ -136,16 +136,19 @@ fn card(lang: Lang, system: &'static FeaturedSystem, turn: u32) -> Option<Html> 
 
 #[cfg(test)]
 mod tests {
+    use faultline_pictures::stage::CloseUp;
+
     use super::*;
-    use crate::lessons;
-    use crate::page::learn::view::cover::close_up;
-    use crate::page::playground::id;
-    use crate::stage::CloseUp;
+    use crate::page::places::learn::view::cover::close_up;
+    use crate::page::places::playground::id;
 
     #[test]
     fn every_picture_shows_its_cards_protocol_and_is_low_enough_to_be_read() {
         for FeaturedSystem { protocol, cover, step, .. } in &FEATURED {
-            assert_eq!(id(lessons::find(cover.lesson).unwrap().script.setup.entry), *protocol);
+            assert_eq!(
+                id(faultline_lessons::find(cover.lesson).unwrap().script.setup.entry),
+                *protocol
+            );
             let CloseUp { size, cards, .. } = close_up(cover, *step, Lang::En).unwrap();
             assert_eq!(cards.len(), cover.machines.concat().len(), "{protocol}");
             assert!(size.1 < 0.7 * size.0, "{protocol}: {size:?}");

@@ -1,17 +1,17 @@
 //! The length of a fault in its card: a slider with the protocol's time-outs above it and the outcomes below.
 
+use faultline_engine::words::stage::HOW_LONG;
+use faultline_engine::words::text::labelled;
+use faultline_engine::words::{Lang, Text, narrate};
+use faultline_kernel::Span;
+use faultline_lab::tracks::{LengthRange, TrackStretch};
 use yew::prelude::*;
 
 use super::story::use_in_sight;
-use crate::kernel::Span;
-use crate::lab::tracks::{LengthRange, TrackStretch};
-use crate::page::message::Message;
-use crate::page::playground::length::{LengthMessage, LengthSlider, TrackState};
-use crate::page::view::context::{use_lang, use_send};
-use crate::page::view::track_slider::TrackSlider;
-use crate::words::stage::HOW_LONG;
-use crate::words::text::labelled;
-use crate::words::{Lang, Text, narrate};
+use crate::page::places::playground::length::{LengthMessage, LengthSlider, TrackState};
+use crate::page::state::message::Message;
+use crate::page::widgets::context::{use_lang, use_send};
+use crate::page::widgets::track_slider::TrackSlider;
 
 const FOR_GOOD: Text = Text::new("for good", "永久");
 const UNTIL_BACK: Text = Text::new("until back", "直到恢复");

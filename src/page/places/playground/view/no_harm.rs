@@ -2,22 +2,21 @@
 //! cure off. After a harmless delay, the note offers to slow the whole wire if that does harm. If a
 //! machine is still paused, the note offers to wake the machine instead.
 
+use faultline_engine::Timeline;
+use faultline_engine::explain::cures::{self, Slowed};
+use faultline_engine::replay::interference::{Interference, Source};
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text, narrate, say};
+use faultline_pictures::explanation::HarmlessInquiry;
 use yew::prelude::*;
 
 use super::story::{PlayProps, use_in_sight};
-use crate::engine::Timeline;
-use crate::engine::cures::{self, Slowed};
-use crate::engine::interference::{Interference, Source};
-use crate::explanation::HarmlessInquiry;
-use crate::page::message::Message;
-use crate::page::playground;
-use crate::page::run::Run;
+use crate::page::places::playground;
+use crate::page::player::run::Run;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, PlayAct};
-use crate::page::view::busy;
-use crate::page::view::context::{use_act, use_lang, use_send};
-use crate::page::view::on_click;
-use crate::words::text::fill;
-use crate::words::{Lang, Text, narrate, say};
+use crate::page::widgets::context::{use_act, use_lang, use_send};
+use crate::page::widgets::{busy, on_click};
 
 const REPEATED: Text = Text::new(
     "No harm done, though a request comes twice: {}",

@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use faultline_engine::words::narrate::phrase;
+use faultline_engine::words::{Text, Ui};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -10,22 +12,20 @@ use super::faults::faults;
 use super::no_harm::NoHarmNote;
 use super::switches::switches;
 use super::tasks::Tasks;
-use crate::page::code::view::sql;
-use crate::page::cured_runs::cured_runs;
-use crate::page::hand::view::tray;
-use crate::page::learn::view::lesson::task;
-use crate::page::place::Place;
-use crate::page::playground;
-use crate::page::playground::{RequestButton, cluster};
-use crate::page::run::Run;
+use crate::page::places::code::view::sql;
+use crate::page::places::learn::view::lesson::task;
+use crate::page::places::playground;
+use crate::page::places::playground::{RequestButton, cluster};
+use crate::page::player::cured_runs::cured_runs;
+use crate::page::player::hand::view::tray;
+use crate::page::player::run::Run;
+use crate::page::questions::row::{to_search, to_settings};
+use crate::page::questions::weak_spots::view::watched_fix_note;
+use crate::page::shell::place::Place;
 use crate::page::state::{Act, PlayAct, State};
-use crate::page::view::context::{use_act, use_lang};
-use crate::page::view::crumb::crumb;
-use crate::page::view::on_click;
-use crate::page::view::questions::{to_search, to_settings};
-use crate::page::weak_spots::view::watched_fix_note;
-use crate::words::narrate::phrase;
-use crate::words::{Text, Ui};
+use crate::page::widgets::context::{use_act, use_lang};
+use crate::page::widgets::crumb::crumb;
+use crate::page::widgets::on_click;
 
 const DEFAULTS: Text = Text::new("Use the defaults", "改用默认设置");
 const CUSTOMERS: Text = Text::new("Customers", "用户");

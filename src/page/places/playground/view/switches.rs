@@ -1,17 +1,17 @@
 //! The switches most relevant to free play, and the list of cures in use. Flipping a switch replays
 //! the same faults.
 
+use faultline_engine::catalog::Setup;
+use faultline_engine::script::Change;
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Text, Ui, narrate};
+use faultline_lessons::Lesson;
+use faultline_protocols::settings::{Range, Switch, Value};
 use yew::prelude::*;
 
-use crate::catalog::Setup;
-use crate::engine::script::Change;
-use crate::lessons::Lesson;
-use crate::page::playground;
+use crate::page::places::playground;
 use crate::page::state::{Act, PlayAct, State};
-use crate::page::view::on_click;
-use crate::protocols::settings::{Range, Switch, Value};
-use crate::words::text::fill;
-use crate::words::{Text, Ui, narrate};
+use crate::page::widgets::on_click;
 
 const TITLE: Text =
     Text::new("Switches: a flip plays your faults again", "开关：切换后重放你的故障");

@@ -1,19 +1,19 @@
 //! The tasks of free play. One press performs a suggestion; a closing challenge waits for the learner.
 
+use faultline_engine::Timeline;
+use faultline_engine::catalog::Setup;
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text, Ui, narrate};
 use yew::prelude::*;
 
 use super::story::use_in_sight;
-use crate::catalog::Setup;
-use crate::engine::Timeline;
-use crate::page::learn::view::lesson::on_press;
-use crate::page::playground::{self, Attack, Task};
-use crate::page::run::Run;
+use crate::page::places::learn::view::lesson::on_press;
+use crate::page::places::playground::{self, Attack, Task};
+use crate::page::player::run::Run;
 use crate::page::state::{Act, PlayAct};
-use crate::page::view::context::{use_act, use_lang};
-use crate::page::view::icons::{Icon, icon};
-use crate::page::view::named::coloured;
-use crate::words::text::fill;
-use crate::words::{Lang, Text, Ui, narrate};
+use crate::page::widgets::context::{use_act, use_lang};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::named::coloured;
 
 const TITLE: Text = Text::new("Try this", "试一试");
 const AS_TAUGHT: Text = Text::new("As in the lesson: {}.", "照课上的做法：{}。");

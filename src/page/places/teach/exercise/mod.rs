@@ -6,20 +6,20 @@
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
+use faultline_engine::script::Variation;
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text};
+use faultline_engine::{Script, Timeline};
+use faultline_lessons::exercise::{Exercise, ExerciseKind};
+use faultline_lessons::plan::Slide;
 use serde::{Deserialize, Serialize};
 
 use super::class::Bilingual;
 use super::goal::{GoalCounts, PresentedGoal};
 use super::results::Tally;
 use super::turning::SlidePosition;
-use crate::engine::script::Variation;
-use crate::engine::{Script, Timeline};
-use crate::lessons::exercise::{Exercise, ExerciseKind};
-use crate::lessons::plan::Slide;
-use crate::page::run::Run;
+use crate::page::player::run::Run;
 use crate::page::state::{DisplayMode, State};
-use crate::words::text::fill;
-use crate::words::{Lang, Text};
 
 const COUNT: Text = Text::new("{} begun · {} solved", "{} 人已开始 · {} 人已完成");
 const SOLUTION: Text = Text::new("From the class: {}. {}", "学员的解法：{}。{}");

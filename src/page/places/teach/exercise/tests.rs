@@ -1,16 +1,17 @@
 //! An exercise as its trainer leads it.
 
+use faultline_engine::words::Lang;
+use faultline_lab::json;
+
 use super::*;
-use crate::json;
-use crate::page::message::Message;
-use crate::page::saved;
+use crate::page::places::teach::TeachMessage;
+use crate::page::places::teach::class::ClassReport;
+use crate::page::places::teach::course::built_in;
+use crate::page::places::teach::results::{cohorts, csv};
+use crate::page::places::teach::speaker::prompt;
+use crate::page::shell::saved;
 use crate::page::state::Act;
-use crate::page::teach::TeachMessage;
-use crate::page::teach::class::ClassReport;
-use crate::page::teach::course::built_in;
-use crate::page::teach::results::{cohorts, csv};
-use crate::page::teach::speaker::prompt;
-use crate::words::Lang;
+use crate::page::state::message::Message;
 
 fn turn(page: &mut State, onward: bool) {
     page.update(Message::Act(Act::Clicker { onward }));
@@ -21,7 +22,7 @@ fn at_the_end_of(lesson: &str) -> State {
     let mut page = State::new(Lang::En, true);
     page.act(Act::Class(json::write(&ClassReport::default())));
     page.update(Message::Teach(TeachMessage::Present(built_in().next().unwrap().1)));
-    page.open_part(lesson, crate::lessons::find(lesson).unwrap().script.task.parts.len());
+    page.open_part(lesson, faultline_lessons::find(lesson).unwrap().script.task.parts.len());
     page.dialog = None;
     page
 }
@@ -85,8 +86,8 @@ fn an_exercise_that_nobody_solves_gets_its_answer_with_the_next_press() {
 
 #[test]
 fn each_answer_solves_its_exercise() {
-    for review in crate::lessons::chapters::CHAPTERS.iter().map(|chapter| chapter.review()) {
-        let goal = crate::lessons::find(review).unwrap().fix_it().unwrap().goal.law;
+    for review in faultline_lessons::chapters::CHAPTERS.iter().map(|chapter| chapter.review()) {
+        let goal = faultline_lessons::find(review).unwrap().fix_it().unwrap().goal.law;
         for kind in ExerciseKind::ALL {
             let (run, _) = Exercise { kind, review }.answer().unwrap();
             let is_broken = run.broken().iter().any(|(law, _)| *law == goal);

@@ -3,20 +3,21 @@
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
+use faultline_engine::Timeline;
+use faultline_engine::explain::weak_spots::Spot;
+use faultline_engine::run::turns;
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text};
+use faultline_kernel::{NodeId, Refusal};
+use faultline_lab::json;
+use faultline_lessons::{FaultGoal, GoalRecord, GoalTry, LessonState};
+use faultline_protocols::wording::next_statement;
 use serde::{Deserialize, Serialize};
 
 use super::class::{Bilingual, Shown};
 use super::exercise::Work;
 use super::turning::SlidePosition;
-use crate::engine::weak_spots::Spot;
-use crate::engine::{Timeline, turns};
-use crate::json;
-use crate::kernel::{NodeId, Refusal};
-use crate::lessons::{FaultGoal, GoalRecord, GoalTry, LessonState};
 use crate::page::state::State;
-use crate::protocols::wording::next_statement;
-use crate::words::text::fill;
-use crate::words::{Lang, Text};
 
 const COUNT: Text =
     Text::new("On your phone. Tries: {} · Wins: {}", "请在手机上动手。已尝试 {} 次 · {} 人成功");

@@ -1,13 +1,14 @@
 //! A goal as its trainer leads it.
 
+use faultline_engine::explain::weak_spots::SpotTarget;
+
 use super::*;
-use crate::engine::weak_spots::SpotTarget;
-use crate::page::saved::{restore, save};
+use crate::page::places::teach::class::ClassReport;
+use crate::page::places::teach::exercise::SolutionCounts;
+use crate::page::places::teach::results::Tally;
+use crate::page::places::teach::speaker::prompt;
+use crate::page::shell::saved::{restore, save};
 use crate::page::state::Act;
-use crate::page::teach::class::ClassReport;
-use crate::page::teach::exercise::SolutionCounts;
-use crate::page::teach::results::Tally;
-use crate::page::teach::speaker::prompt;
 
 const BLOCKED: &str = "in-doubt-for-ever/votes/goal";
 const ON: Act = Act::Clicker { onward: true };

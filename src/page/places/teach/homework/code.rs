@@ -11,10 +11,10 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD_NO_PAD;
+use faultline_lab::json;
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::{Homework, LONGEST_NAME};
-use crate::json;
 
 const BEGIN: &str = "FAULTLINE1(";
 const END: char = ')';

@@ -1,20 +1,20 @@
 //! The trainer's side of homework: the tasks that are set, and a row for each hand-in.
 
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Lang, Text};
+use faultline_lessons::exercise::{Exercise, ExerciseKind};
+use faultline_lessons::find;
+use faultline_lessons::levels::{self, Level};
 use serde::{Deserialize, Serialize};
 
 use super::code::{Damaged, read_all};
 use super::programs::{ProgramVerdict, Submission};
 use super::{Homework, HomeworkTask};
-use crate::lessons::exercise::{Exercise, ExerciseKind};
-use crate::lessons::find;
-use crate::lessons::levels::{self, Level};
-use crate::page::scripts;
+use crate::page::places::teach::exercise::Work;
+use crate::page::places::teach::judge::{Solution, judge_on_page};
+use crate::page::places::teach::results::line;
+use crate::page::shell::scripts;
 use crate::page::state::State;
-use crate::page::teach::exercise::Work;
-use crate::page::teach::judge::{Solution, judge_on_page};
-use crate::page::teach::results::line;
-use crate::words::text::{fill, labelled};
-use crate::words::{Lang, Text};
 
 /// The maximum number of hand-ins, which equals a class's limit on phones.
 pub(super) const MOST_HAND_INS: usize = 500;

@@ -9,13 +9,13 @@ mod task;
 mod tests;
 pub(crate) mod view;
 
+use faultline_lessons::exercise::Exercise;
 use serde::{Deserialize, Serialize};
 
 use super::exercise::Work;
 use super::judge;
-use crate::lessons::exercise::Exercise;
-use crate::page::place::{Place, Screen};
-use crate::page::route::Route;
+use crate::page::shell::place::{Place, Screen};
+use crate::page::shell::route::Route;
 use crate::page::state::State;
 pub(crate) use code::has_code;
 use programs::{LONGEST_PROGRAM, ProgramVerdict};

@@ -1,14 +1,15 @@
 //! Levels as homework: the programs that a student hands in, and the verdicts that the trainer's worker gives them.
 
+use faultline_engine::fix::Grade;
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text};
+use faultline_lab::repair::{RepairAsk, RepairReport, Translations};
+use faultline_lessons::levels::{self, Level};
+
 use super::{Homework, HomeworkTask};
-use crate::engine::fix::Grade;
-use crate::lab::repair::{RepairAsk, RepairReport, Translations};
-use crate::lessons::levels::{self, Level};
-use crate::page::route::Route;
+use crate::page::places::teach::exercise::Work;
+use crate::page::shell::route::Route;
 use crate::page::state::State;
-use crate::page::teach::exercise::Work;
-use crate::words::text::fill;
-use crate::words::{Lang, Text};
 
 /// The maximum size of a program in a hand-in, in bytes.
 pub(super) const LONGEST_PROGRAM: usize = 8 << 10;

@@ -1,10 +1,11 @@
 //! What a trainer can set as homework.
 
-use crate::lessons::exercise::Exercise;
-use crate::lessons::levels::{self, Level};
-use crate::page::repair;
-use crate::words::Lang;
-use crate::words::text::labelled;
+use faultline_engine::words::Lang;
+use faultline_engine::words::text::labelled;
+use faultline_lessons::exercise::Exercise;
+use faultline_lessons::levels::{self, Level};
+
+use crate::page::places::learn::repair;
 
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum HomeworkTask {

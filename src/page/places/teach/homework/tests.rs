@@ -1,21 +1,21 @@
+use faultline_engine::words::Lang;
+use faultline_kernel::Span;
+use faultline_lab::Runner;
+use faultline_lab::message::FromWorker;
+use faultline_lessons::{LessonState, levels};
 use proptest::prelude::*;
 
 use super::code::{Damaged, read_all};
 use super::marking::{MOST_HAND_INS, Marking};
 use super::*;
-use crate::kernel::Span;
-use crate::lab::Runner;
-use crate::lab::message::FromWorker;
-use crate::lessons::{self, LessonState, levels};
 use crate::mutated::mutated;
-use crate::page::learn::fix::FixMessage;
-use crate::page::learn::review::ReviewMessage;
-use crate::page::message::Message;
-use crate::page::notice::Notice;
-use crate::page::repair::RepairMessage;
-use crate::page::saved;
+use crate::page::places::learn::fix::FixMessage;
+use crate::page::places::learn::repair::RepairMessage;
+use crate::page::places::learn::review::ReviewMessage;
+use crate::page::shell::saved;
+use crate::page::state::message::Message;
+use crate::page::state::notice::Notice;
 use crate::page::state::{Act, LabAct};
-use crate::words::Lang;
 
 const LINK: &str = "learn/homework/balance-fix.locks-break";
 const BREAK: &str = "review-locks/break";
@@ -98,7 +98,8 @@ fn troubles(marking: &Marking) -> Vec<String> {
 
 /// Makes a homework by following the hints of its one exercise.
 fn hinted(name: &str) -> Homework {
-    let review = LessonState::new(lessons::find("review-locks").unwrap().clone()).unwrap().review;
+    let review =
+        LessonState::new(faultline_lessons::find("review-locks").unwrap().clone()).unwrap().review;
     let task = review.unwrap().break_it;
     let (mut run, gesture) = (task.moment.clone(), task.gesture.clone().unwrap());
     run.give(Span::ZERO, &gesture.instructions[0], gesture.lasts).unwrap();

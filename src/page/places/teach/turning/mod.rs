@@ -4,8 +4,8 @@
 //! parts. A part has up to four kinds of slide: its text, Fix it, its question, and the votes.
 
 use super::class::{Phase, Stage};
-use crate::page::learn::fix::FixSlide;
-use crate::page::place::Place;
+use crate::page::places::learn::fix::FixSlide;
+use crate::page::shell::place::Place;
 use crate::page::state::{DisplayMode, State};
 
 /// The position of the shown slide, relative to the open lesson.

@@ -1,16 +1,16 @@
+use faultline_engine::words::Lang;
+use faultline_lessons::plan::{Plan, Slide};
 use faultline_tiers::by_tier;
 
-use crate::lessons::plan::{Plan, Slide};
-use crate::page::message::Message;
-use crate::page::notice::Notice;
-use crate::page::saved::{restore, save};
+use crate::page::places::teach::TeachMessage;
+use crate::page::places::teach::class::{Class, Phase};
+use crate::page::places::teach::course::{agenda, built_in};
+use crate::page::places::teach::results::ROWS_PER_SLIDE;
+use crate::page::places::teach::speaker::prompt;
+use crate::page::shell::saved::{restore, save};
+use crate::page::state::message::Message;
+use crate::page::state::notice::Notice;
 use crate::page::state::{Act, DisplayMode, State};
-use crate::page::teach::TeachMessage;
-use crate::page::teach::class::{Class, Phase};
-use crate::page::teach::course::{agenda, built_in};
-use crate::page::teach::results::ROWS_PER_SLIDE;
-use crate::page::teach::speaker::prompt;
-use crate::words::Lang;
 
 const ON: Act = Act::Clicker { onward: true };
 const BACK: Act = Act::Clicker { onward: false };

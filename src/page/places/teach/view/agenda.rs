@@ -1,20 +1,20 @@
 //! A presentation's agenda: on the slides that open the course and its lessons, and as a list to jump to.
 
+use faultline_engine::words::Text;
+use faultline_lessons::chapters;
+use faultline_lessons::exercise::ExerciseKind;
+use faultline_lessons::plan::Plan;
 use yew::prelude::*;
 
 use super::class::{class_code, class_here};
 use super::courses::{OPTIONAL, YOURS, clock};
 use super::presenting::remote;
 use super::sending;
-use crate::lessons::chapters;
-use crate::lessons::exercise::ExerciseKind;
-use crate::lessons::plan::Plan;
+use crate::page::places::teach::TeachMessage;
+use crate::page::places::teach::course::{agenda, built_in};
+use crate::page::places::teach::turning::{Item, SlidePosition};
 use crate::page::state::{Act, State};
-use crate::page::teach::TeachMessage;
-use crate::page::teach::course::{agenda, built_in};
-use crate::page::teach::turning::{Item, SlidePosition};
-use crate::page::view::context::{use_lang, use_send};
-use crate::words::Text;
+use crate::page::widgets::context::{use_lang, use_send};
 
 pub(crate) const GO_TO: Text = Text::new("Go to a slide", "跳转到幻灯片");
 const PARTS: Text = Text::new("Parts of this lesson:", "本课各部分：");

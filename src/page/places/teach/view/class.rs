@@ -2,19 +2,19 @@
 
 use std::cell::RefCell;
 
+use faultline_engine::words::Text;
+use faultline_engine::words::text::fill;
+use faultline_lab::json;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CustomEvent, CustomEventInit};
 use yew::prelude::*;
 
-use crate::json;
+use crate::page::places::teach::class::{Class, Phase, site_at};
+use crate::page::places::teach::goal::GoalSlide;
+use crate::page::shell::view::share::qr;
 use crate::page::state::{Act, Dialog, State};
-use crate::page::teach::class::{Class, Phase, site_at};
-use crate::page::teach::goal::GoalSlide;
-use crate::page::view::context::{use_act, use_lang};
-use crate::page::view::share::qr;
-use crate::page::view::{browser, on_click};
-use crate::words::Text;
-use crate::words::text::fill;
+use crate::page::widgets::context::{use_act, use_lang};
+use crate::page::widgets::{browser, on_click};
 
 pub(crate) const TITLE: Text = Text::new("Vote by phone", "用手机投票");
 const HERE: Text = Text::new("Phones here: {}", "已有 {} 部手机加入");

@@ -6,6 +6,8 @@ use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 use std::time::Duration;
 
+use faultline_engine::words::{Text, Ui};
+use faultline_lab::json;
 use gloo::timers::callback::Timeout;
 use gloo::utils::window;
 use js_sys::Reflect;
@@ -15,11 +17,9 @@ use yew::platform::spawn_local;
 use yew::platform::time::sleep;
 use yew::prelude::*;
 
-use crate::json;
+use crate::page::places::teach::class::{ClassReport, Shown};
 use crate::page::state::Act;
-use crate::page::teach::class::{ClassReport, Shown};
-use crate::page::view::context::{use_act, use_lang};
-use crate::words::{Text, Ui};
+use crate::page::widgets::context::{use_act, use_lang};
 
 /// The global in which `static/start.js` leaves the secret that it has taken out of the address.
 const SECRET: &str = "faultlineClassSecret";

@@ -1,15 +1,15 @@
 //! A slide's countdown, with the time at which the class goes on.
 
+use faultline_engine::words::Text;
+use faultline_engine::words::text::fill;
 use gloo::timers::callback::Interval;
 use js_sys::Date;
 use yew::prelude::*;
 
 use super::sending;
+use crate::page::places::teach::TeachMessage;
 use crate::page::state::State;
-use crate::page::teach::TeachMessage;
-use crate::page::view::context::{use_lang, use_send};
-use crate::words::Text;
-use crate::words::text::fill;
+use crate::page::widgets::context::{use_lang, use_send};
 
 const UNTIL: Text = Text::new("We go on at {}", "{} 继续");
 const OVER: Text = Text::new("Time is up", "时间到");

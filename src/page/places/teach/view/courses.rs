@@ -1,21 +1,21 @@
 //! Courses as cards: length, contents, and the buttons that present them.
 
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Lang, Text};
+use faultline_lessons::find;
+use faultline_lessons::plan::{Plan, Row, Slide};
 use yew::prelude::*;
 
 use super::materials::Materials;
 use super::{PLANNER, rehearsal, sending};
-use crate::lessons::find;
-use crate::lessons::plan::{Plan, Row, Slide};
-use crate::page::message::Message;
-use crate::page::route::Route;
+use crate::page::places::teach::TeachMessage;
+use crate::page::places::teach::course::built_in;
+use crate::page::shell::route::Route;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, State};
-use crate::page::teach::TeachMessage;
-use crate::page::teach::course::built_in;
-use crate::page::view::context::{Link, use_lang, use_send};
-use crate::page::view::icons::{Icon, icon};
-use crate::page::view::jump::jump;
-use crate::words::text::{fill, labelled};
-use crate::words::{Lang, Text};
+use crate::page::widgets::context::{Link, use_lang, use_send};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::jump::jump;
 
 pub(super) const YOURS: Text = Text::new("Your course", "你的课程");
 pub(super) const OPTIONAL: Text = Text::new("skip if late", "时间不够可跳过");

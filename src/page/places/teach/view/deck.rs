@@ -2,6 +2,9 @@
 
 use std::sync::Arc;
 
+use faultline_engine::words::{Lang, Text};
+use faultline_lessons::plan::{Plan, Slide};
+use faultline_lessons::{LessonState, find};
 use wasm_bindgen::JsValue;
 use web_sys::Element;
 use yew::prelude::*;
@@ -9,16 +12,13 @@ use yew::prelude::*;
 use super::fitting::fit;
 use super::printed_code::{exercise_code, printed_fixes, row};
 use super::slide::course_content;
-use crate::lessons::plan::{Plan, Slide};
-use crate::lessons::{LessonState, find};
-use crate::page::listing::CodePanel;
-use crate::page::run::Run;
-use crate::page::stage::StageView;
-use crate::page::teach::speaker::{ANSWER, HINTS, REASON, SOLUTION};
-use crate::page::view::context::Shell;
-use crate::page::view::prose::prose;
-use crate::page::view::{busy, dom};
-use crate::words::{Lang, Text};
+use crate::page::places::teach::speaker::{ANSWER, HINTS, REASON, SOLUTION};
+use crate::page::player::listing::CodePanel;
+use crate::page::player::run::Run;
+use crate::page::player::stage::StageView;
+use crate::page::widgets::context::Shell;
+use crate::page::widgets::prose::prose;
+use crate::page::widgets::{busy, dom};
 
 const NOTE: Text = Text::new("Note", "备注");
 const VARIATION: Text = Text::new("Variation", "变体");

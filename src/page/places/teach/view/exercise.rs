@@ -1,18 +1,18 @@
 //! An exercise on the projector: its slide, and a solution's story.
 
+use faultline_engine::words::Text;
+use faultline_engine::words::text::fill;
+use faultline_lessons::exercise::Exercise;
 use yew::prelude::*;
 
 use super::class::class_code;
-use crate::lessons::exercise::Exercise;
-use crate::page::message::Message;
+use crate::page::places::teach::TeachMessage;
+use crate::page::places::teach::exercise::SolutionCounts;
+use crate::page::places::teach::results::GROUP;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, State};
-use crate::page::teach::TeachMessage;
-use crate::page::teach::exercise::SolutionCounts;
-use crate::page::teach::results::GROUP;
-use crate::page::view::context::use_send;
-use crate::page::view::prose::prose;
-use crate::words::Text;
-use crate::words::text::fill;
+use crate::page::widgets::context::use_send;
+use crate::page::widgets::prose::prose;
 
 const UNNAMED: Text = Text::new("Solution {}", "解法 {}");
 const RETURN: Text = Text::new("Back to the lesson", "返回课程");

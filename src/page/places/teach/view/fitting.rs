@@ -3,7 +3,7 @@
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlElement};
 
-use crate::page::view::dom;
+use crate::page::widgets::dom;
 
 /// The smallest text size, in percent of the normal size.
 const SMALLEST: u32 = 40;

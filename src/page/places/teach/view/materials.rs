@@ -2,27 +2,26 @@
 
 use std::sync::Arc;
 
+use faultline_engine::link;
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Lang, Text};
+use faultline_lessons::plan::{Plan, Row, Slide};
+use faultline_lessons::{Lesson, LessonState, find};
 use yew::prelude::*;
 
 use super::class::{link_for_others, links_are_local};
 use super::courses::{OPTIONAL, clock};
 use super::printed_code::{exercise_code, printed_code, printed_cure, printed_fixes};
-use crate::engine::link;
-use crate::lessons::plan::{Plan, Row, Slide};
-use crate::lessons::{Lesson, LessonState, find};
-use crate::page::diagram::Diagram;
-use crate::page::route::Route;
-use crate::page::run::Run;
-use crate::page::teach::course::course_link;
-use crate::page::view::browser;
-use crate::page::view::busy;
-use crate::page::view::context::use_lang;
-use crate::page::view::export::{Export, use_exports};
-use crate::page::view::modal::Modal;
-use crate::page::view::prose::prose;
-use crate::page::view::share::{COPY_OF, Copied, LOCAL, qr};
-use crate::words::text::{fill, labelled};
-use crate::words::{Lang, Text};
+use crate::page::places::teach::course::course_link;
+use crate::page::player::diagram::Diagram;
+use crate::page::player::run::Run;
+use crate::page::shell::route::Route;
+use crate::page::shell::view::export::{Export, use_exports};
+use crate::page::shell::view::share::{COPY_OF, Copied, LOCAL, qr};
+use crate::page::widgets::context::use_lang;
+use crate::page::widgets::modal::Modal;
+use crate::page::widgets::prose::prose;
+use crate::page::widgets::{browser, busy};
 
 const TITLE: Text = Text::new("Link and hand-out", "链接与讲义");
 const GLOSS: Text = Text::new(

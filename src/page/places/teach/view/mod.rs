@@ -17,16 +17,16 @@ mod results;
 pub(crate) mod slide;
 pub(crate) mod speaker;
 
+use faultline_engine::words::Text;
 use yew::prelude::*;
 
 use super::TeachMessage;
 use super::homework::view::{self as homework, trainer::Trainer};
-use crate::page::message::Message;
-use crate::page::place::Place;
-use crate::page::route::Route;
+use crate::page::shell::place::Place;
+use crate::page::shell::route::Route;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, State};
-use crate::page::view::jump::jump;
-use crate::words::Text;
+use crate::page::widgets::jump::jump;
 use own_lessons::OwnLessons;
 use planner::Planner;
 

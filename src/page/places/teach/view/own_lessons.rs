@@ -1,26 +1,25 @@
 //! The trainer's own lessons: to write, rehearse, edit, save and remove them, and to add one from a file.
 
+use faultline_engine::words::Text;
+use faultline_lessons::find;
 use gloo::events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::CustomEvent;
 use yew::prelude::*;
 
 use super::{OWN_LESSONS, rehearsal, sending};
-use crate::lessons::find;
-use crate::page::code::run_lesson::view::MakeLesson;
-use crate::page::message::Message;
-use crate::page::run::Run;
+use crate::page::places::code::run_lesson::view::MakeLesson;
+use crate::page::places::teach::TeachMessage;
+use crate::page::player::run::Run;
+use crate::page::shell::view::storage_warning::StorageWarning;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, CourseAct};
-use crate::page::teach::TeachMessage;
-use crate::page::view::browser::run_script;
-use crate::page::view::busy;
-use crate::page::view::context::{Link, use_act, use_lang, use_send};
-use crate::page::view::download::download;
-use crate::page::view::jump::jump_to;
-use crate::page::view::on_click;
-use crate::page::view::prose::prose;
-use crate::page::view::storage_warning::StorageWarning;
-use crate::words::Text;
+use crate::page::widgets::browser::run_script;
+use crate::page::widgets::context::{Link, use_act, use_lang, use_send};
+use crate::page::widgets::download::download;
+use crate::page::widgets::jump::jump_to;
+use crate::page::widgets::prose::prose;
+use crate::page::widgets::{busy, on_click};
 
 pub(super) const TITLE: Text = Text::new("Your own lessons", "你自己写的课");
 const GLOSS: Text = Text::new(

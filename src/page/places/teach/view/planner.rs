@@ -1,19 +1,19 @@
 //! Plans the trainer's own course: the lessons of one chapter to tick, beside the course so far.
 
+use faultline_engine::words::{Lang, Text};
+use faultline_lessons::chapters::CHAPTERS;
+use faultline_lessons::find;
+use faultline_lessons::plan::{AS_NEEDED, Plan};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::courses::{CourseOutline, YOURS};
 use super::{OWN_LESSONS, own_lessons, rehearsal, sending};
-use crate::lessons::chapters::CHAPTERS;
-use crate::lessons::find;
-use crate::lessons::plan::{AS_NEEDED, Plan};
-use crate::page::message::Message;
-use crate::page::teach::TeachMessage;
-use crate::page::teach::course::{LESSON_MINUTES, built_in, paced};
-use crate::page::teach::titles::LONGEST_TITLE;
-use crate::page::view::context::{Link, use_lang, use_send};
-use crate::words::{Lang, Text};
+use crate::page::places::teach::TeachMessage;
+use crate::page::places::teach::course::{LESSON_MINUTES, built_in, paced};
+use crate::page::places::teach::titles::LONGEST_TITLE;
+use crate::page::state::message::Message;
+use crate::page::widgets::context::{Link, use_lang, use_send};
 
 const BY_CHAPTER: Text = Text::new("Chapters", "章节");
 const CORE: Text = Text::new("core", "核心");

@@ -1,21 +1,21 @@
 //! Presenting: the tips on Teach's home, and the Next, Previous and Exit buttons.
 
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Text, Ui, rush};
 use yew::prelude::*;
 
 use super::agenda::GO_TO;
 use super::class::{self, class_here};
 use super::exercise;
-use crate::page::message::Message;
-use crate::page::place::Place;
-use crate::page::route::Route;
-use crate::page::rush::view::BACK;
+use crate::page::places::playground::rush::view::BACK;
+use crate::page::places::teach::TeachMessage;
+use crate::page::places::teach::speaker::NOTES;
+use crate::page::shell::place::Place;
+use crate::page::shell::route::Route;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, Dialog, DisplayMode, State};
-use crate::page::teach::TeachMessage;
-use crate::page::teach::speaker::NOTES;
-use crate::page::view::icons::{Icon, chevron, icon};
-use crate::page::view::on_click;
-use crate::words::text::fill;
-use crate::words::{Text, Ui, rush};
+use crate::page::widgets::icons::{Icon, chevron, icon};
+use crate::page::widgets::on_click;
 
 const SLIDES: Text = Text::new("Slides that run", "会运行的幻灯片");
 const ON_SLIDES: Text = Text::new(

@@ -1,15 +1,15 @@
 //! The listings and fixes on paper and on slides.
 
+use faultline_engine::Timeline;
+use faultline_engine::catalog::Setup;
+use faultline_engine::script::fix_it::Expected;
+use faultline_engine::words::{Lang, Text, fix as words, narrate};
+use faultline_lessons::exercise::Exercise;
+use faultline_lessons::listings::{LineId, Listings, diff};
+use faultline_lessons::{LessonState, Side, find};
 use yew::prelude::*;
 
-use crate::catalog::Setup;
-use crate::engine::Timeline;
-use crate::engine::script::fix_it::Expected;
-use crate::lessons::exercise::Exercise;
-use crate::lessons::{LessonState, Side, find};
-use crate::listings::{LineId, Listings, diff};
-use crate::page::view::prose::prose;
-use crate::words::{Lang, Text, fix as words, narrate};
+use crate::page::widgets::prose::prose;
 
 const FIXES: Text = Text::new("The fixes, attacked", "修复方案与攻击结果");
 const TO_BLAME: Text = Text::new("▶ marks the line to blame.", "▶ 标出的是出问题的那一行。");

@@ -1,16 +1,16 @@
 //! The results of classes, as tables and as a file.
 
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text};
 use yew::prelude::*;
 
-use crate::page::state::{Act, CourseAct, State};
-use crate::page::teach::results::{
+use crate::page::places::teach::results::{
     Cohort, HEADS, ROWS_PER_SLIDE, Tally, cohorts, csv, hardest_first,
 };
-use crate::page::view::download::download;
-use crate::page::view::on_click;
-use crate::page::view::storage_warning::StorageWarning;
-use crate::words::text::fill;
-use crate::words::{Lang, Text};
+use crate::page::shell::view::storage_warning::StorageWarning;
+use crate::page::state::{Act, CourseAct, State};
+use crate::page::widgets::download::download;
+use crate::page::widgets::on_click;
 
 const PAGE: Text = Text::new("{} · page {} of {}", "{} · 第 {} 页，共 {} 页");
 const SAVE: Text = Text::new("Save as CSV", "保存为 CSV");

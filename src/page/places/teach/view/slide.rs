@@ -1,5 +1,8 @@
 //! The slides between the lessons of a course, and after them.
 
+use faultline_engine::words::Lang;
+use faultline_lessons::Lesson;
+use faultline_lessons::plan::{Plan, Slide};
 use yew::prelude::*;
 
 use super::class::link_for_others;
@@ -7,14 +10,11 @@ use super::countdown::countdown;
 use super::presenting::remote;
 use super::printed_code::exercise_code;
 use super::results;
-use crate::lessons::Lesson;
-use crate::lessons::plan::{Plan, Slide};
-use crate::page::learn::view::lesson::buttons;
+use crate::page::places::learn::view::lesson::buttons;
+use crate::page::shell::view::share::qr;
 use crate::page::state::{Act, DisplayMode, State};
-use crate::page::view::crumb::crumb;
-use crate::page::view::prose::prose;
-use crate::page::view::share::qr;
-use crate::words::Lang;
+use crate::page::widgets::crumb::crumb;
+use crate::page::widgets::prose::prose;
 
 pub(crate) fn slide(state: &State, slide: Slide, act: &Callback<Act>) -> Html {
     let lang = state.lang;

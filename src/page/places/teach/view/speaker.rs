@@ -2,20 +2,20 @@
 //!
 //! Both windows belong to the same browser, so neither needs a server.
 
+use faultline_engine::words::Text;
 use gloo::events::EventListener;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{BroadcastChannel, Event, MessageEvent};
 use yew::prelude::*;
 
 use super::courses::clock;
-use crate::page::keys::{self, Focus};
-use crate::page::message::Message;
+use crate::page::places::teach::TeachMessage;
+use crate::page::places::teach::course::agenda;
+use crate::page::places::teach::speaker::prompt;
+use crate::page::shell::keys::{self, Focus};
+use crate::page::state::message::Message;
 use crate::page::state::{DisplayMode, State};
-use crate::page::teach::TeachMessage;
-use crate::page::teach::course::agenda;
-use crate::page::teach::speaker::prompt;
-use crate::page::view::browser::run_script;
-use crate::words::Text;
+use crate::page::widgets::browser::run_script;
 
 const CHANNEL: &str = "faultline-notes";
 const PLANNED: Text = Text::new("Planned", "计划");

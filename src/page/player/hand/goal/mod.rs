@@ -6,14 +6,15 @@ mod tests;
 
 use std::rc::Rc;
 
+use faultline_engine::explain::weak_spots::SpotFault;
+use faultline_engine::script::View;
+use faultline_engine::words::{Lang, Text};
+use faultline_lessons::LessonState;
+
 use super::held::places_on_stage;
 use super::{FaultAim, FaultSource, HeldFault};
-use crate::engine::script::View;
-use crate::engine::weak_spots::SpotFault;
-use crate::lessons::LessonState;
-use crate::page::run::Run;
+use crate::page::player::run::Run;
 use crate::page::state::State;
-use crate::words::{Lang, Text};
 
 /// The minimum number of visible steps after the script's own solution, however narrow the window is.
 const STEPS_PAST_SOLUTION: usize = 8;

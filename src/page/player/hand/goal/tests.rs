@@ -1,12 +1,13 @@
 //! Tests of placing a goal's fault: the preview, the marks of attempts, and the screen after a win.
 
-use crate::engine::weak_spots::{Spot, SpotTarget};
-use crate::lessons::GoalTry;
-use crate::page::hand::{FaultAim, FaultSource, HandMessage};
-use crate::page::message::Message;
-use crate::page::saved::{restore, save};
+use faultline_engine::explain::weak_spots::{Spot, SpotTarget};
+use faultline_engine::words::Lang;
+use faultline_lessons::GoalTry;
+
+use crate::page::player::hand::{FaultAim, FaultSource, HandMessage};
+use crate::page::shell::saved::{restore, save};
+use crate::page::state::message::Message;
 use crate::page::state::{Act, State};
-use crate::words::Lang;
 
 /// The step in which the coordinator decides.
 const DECISION: usize = 6;

@@ -7,6 +7,7 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use faultline_pictures::scene::Point;
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use gloo::timers::callback::Interval;
 use gloo::utils::{document, document_element};
@@ -16,9 +17,8 @@ use yew::prelude::*;
 
 use super::ground::GroundLayout;
 use super::stage_code;
-use crate::page::diagram::shapes::px;
-use crate::page::hand::{FaultAim, FaultSource, HandMessage, HeldFault};
-use crate::scene::Point;
+use crate::page::player::diagram::shapes::px;
+use crate::page::player::hand::{FaultAim, FaultSource, HandMessage, HeldFault};
 
 /// The distance in pixels that a pointer must move before a tap becomes a drag.
 const SLACK: f64 = 8.0;

@@ -2,20 +2,20 @@
 
 use std::rc::Rc;
 
+use faultline_engine::explain::weak_spots::{Spot, SpotOutcome};
+use faultline_lessons::GoalTry;
+use faultline_pictures::scene::Point;
 use yew::prelude::*;
 
 use super::gestures::{room_for_steps, use_hand_gestures};
 use super::{HeldView, work_in_slices};
-use crate::engine::weak_spots::{Spot, SpotOutcome};
-use crate::lessons::GoalTry;
-use crate::page::diagram::shapes::{path, shift};
-use crate::page::hand::{HandMessage, HeldFault};
-use crate::page::message::Message;
-use crate::page::run::Run;
+use crate::page::player::diagram::shapes::{path, shift};
+use crate::page::player::hand::{HandMessage, HeldFault};
+use crate::page::player::run::Run;
 use crate::page::state::State;
-use crate::page::view::context::{use_lang, use_send};
-use crate::page::view::focus;
-use crate::scene::Point;
+use crate::page::state::message::Message;
+use crate::page::widgets::context::{use_lang, use_send};
+use crate::page::widgets::focus;
 
 /// The marks on a goal's lanes.
 #[derive(Clone, Default, PartialEq)]

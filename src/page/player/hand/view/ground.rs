@@ -2,18 +2,18 @@
 
 use std::rc::Rc;
 
+use faultline_engine::explain::weak_spots::{Spot, SpotOutcome, SpotTarget};
+use faultline_kernel::NodeId;
+use faultline_pictures::scene::labels::{Face, Rect, width};
+use faultline_pictures::scene::{Frame, Point, Scene, Viewport};
 use yew::prelude::*;
 
 use super::goal::GoalMarks;
-use crate::engine::weak_spots::{Spot, SpotOutcome, SpotTarget};
-use crate::kernel::NodeId;
-use crate::page::diagram::shapes::{path, px, rectangle, shift, way};
-use crate::page::diagram::under_and_over;
-use crate::page::hand::{FaultAim, HeldFault};
-use crate::page::weak_spots::drawing::{pin, stroke};
-use crate::page::weak_spots::geometry::SpotGeometry;
-use crate::scene::labels::{Face, Rect, width};
-use crate::scene::{Frame, Point, Scene, Viewport};
+use crate::page::player::diagram::shapes::{path, px, rectangle, shift, way};
+use crate::page::player::diagram::under_and_over;
+use crate::page::player::hand::{FaultAim, HeldFault};
+use crate::page::questions::weak_spots::drawing::{pin, stroke};
+use crate::page::questions::weak_spots::geometry::SpotGeometry;
 
 /// The height of the axis below the lanes, which is not drawn.
 const AXIS: f64 = 20.0;

@@ -7,26 +7,26 @@ pub(crate) mod placed;
 
 use std::rc::Rc;
 
+use faultline_engine::explain::weak_spots::{Spot, SpotTarget};
+use faultline_engine::replay::interference::Interference;
+use faultline_engine::words::Text;
+use faultline_engine::words::text::{fill, labelled};
+use faultline_kernel::Action;
+use faultline_lab::weak_spots::words::fault_at;
+use faultline_pictures::scene::duration;
 use yew::prelude::*;
 
 use super::goal::how_to_place;
 use super::place_name::place_name;
 use super::tray::{self, TRAY};
 use super::{FaultAim, FaultSource, HandMessage, HeldFault};
-use crate::engine::interference::Interference;
-use crate::engine::weak_spots::{Spot, SpotTarget};
-use crate::kernel::Action;
-use crate::lab::weak_spots::words::fault_at;
-use crate::page::diagram::use_size;
-use crate::page::message::Message;
+use crate::page::player::diagram::use_size;
+use crate::page::questions::weak_spots::view::legend;
 use crate::page::state::State;
-use crate::page::view::busy;
-use crate::page::view::context::use_send;
-use crate::page::view::focus::focus_without_scrolling;
-use crate::page::weak_spots::view::legend;
-use crate::scene::duration;
-use crate::words::Text;
-use crate::words::text::{fill, labelled};
+use crate::page::state::message::Message;
+use crate::page::widgets::busy;
+use crate::page::widgets::context::use_send;
+use crate::page::widgets::focus::focus_without_scrolling;
 use gestures::use_hand_gestures;
 use ground::GroundLayout;
 

@@ -3,18 +3,18 @@
 
 use std::rc::Rc;
 
+use faultline_engine::explain::weak_spots::SpotTarget;
+use faultline_engine::words::Text;
 use yew::prelude::*;
 
-use crate::engine::weak_spots::SpotTarget;
-use crate::page::hand::near_miss::NearMiss;
-use crate::page::hand::place_name::place_name;
-use crate::page::hand::{FaultAim, FaultSource, HandMessage};
-use crate::page::message::Message;
-use crate::page::playground;
-use crate::page::run::Run;
-use crate::page::view::busy;
-use crate::page::view::context::{use_lang, use_send};
-use crate::words::Text;
+use crate::page::places::playground;
+use crate::page::player::hand::near_miss::NearMiss;
+use crate::page::player::hand::place_name::place_name;
+use crate::page::player::hand::{FaultAim, FaultSource, HandMessage};
+use crate::page::player::run::Run;
+use crate::page::state::message::Message;
+use crate::page::widgets::busy;
+use crate::page::widgets::context::{use_lang, use_send};
 
 const MOVE: Text = Text::new("Move", "移动");
 const MOVE_THERE: Text = Text::new("Move it there", "移到那里");

@@ -1,22 +1,23 @@
 mod my_fault;
 
+use faultline_engine::catalog::{self, Setup};
+use faultline_engine::explain::weak_spots::{MOST_MAPPED, Reduction, SpotOutcome};
+use faultline_engine::link::End;
+use faultline_engine::{Script, Timeline};
+use faultline_kernel::Span;
+use faultline_lab::Runner;
+use faultline_lab::weak_spots::words;
+use faultline_protocols::weakness::Weakness;
 use faultline_tiers::{by_tier, sweep};
 use proptest::prelude::*;
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg32;
 
 use super::*;
-use crate::catalog::{self, Setup};
-use crate::engine::link::End;
-use crate::engine::weak_spots::{MOST_MAPPED, Reduction, SpotOutcome};
-use crate::engine::{Script, Timeline};
-use crate::kernel::Span;
-use crate::lab::Runner;
-use crate::lab::weak_spots::words;
-use crate::page::message::Message;
+use crate::page::places::playground;
+use crate::page::shell::scripts;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, LabAct, OpenRun};
-use crate::page::{playground, scripts};
-use crate::protocols::weakness::Weakness;
 
 /// The page and its worker, which paints the marks. Only [`Visitor::wait`] lets it judge the fixes.
 struct Visitor(State);
@@ -247,7 +248,7 @@ fn an_opened_run_has_the_outcome_that_was_painted() {
 
 #[test]
 fn released_links_open_their_maps() {
-    let links = include_str!("../../../tests/data/released/2819c9a/links.tsv");
+    let links = include_str!("../../../../../tests/data/released/2819c9a/links.tsv");
     let maps = links.lines().filter_map(|line| line.split_once("\tmap\t")?.1.split('\t').next());
     let hurts = maps.map(|link| {
         let shown = Visitor::at(link).shown();

@@ -1,10 +1,11 @@
 //! Tests that the map shows the user's own fault, and judges fixes as Fix it does.
 
+use faultline_engine::script::fix_it::Expected;
+use faultline_lab::weak_spots::{FixGrade, FixVerdict, SpotPainter};
+use faultline_lessons::scripts::BUILT_IN;
+
 use super::*;
-use crate::engine::script::fix_it::Expected;
-use crate::lab::weak_spots::{FixGrade, FixVerdict, SpotPainter};
-use crate::page::weak_spots::length_field::with_typed_length;
-use crate::scripts::BUILT_IN;
+use crate::page::questions::weak_spots::length_field::with_typed_length;
 
 const UNFENCED: &str = "run lock/redis\nset fencing off\nat 0s submit order 42\n";
 

@@ -2,20 +2,20 @@
 
 use std::sync::Arc;
 
+use faultline_engine::Timeline;
+use faultline_engine::words::{Lang, narrate};
+use faultline_lessons::{LessonState, chapters};
+use faultline_pictures::key_moments::KeyMoment;
 use js_sys::Promise;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 use yew::Callback;
 
 use super::picture::{download, import_module};
-use crate::engine::Timeline;
-use crate::key_moments::KeyMoment;
-use crate::lessons::{LessonState, chapters};
-use crate::page::film::Film;
-use crate::page::run::Run;
-use crate::page::stage::{MOVE_END, StageView, StageViewProps};
-use crate::page::view::{busy, dom};
-use crate::words::{Lang, narrate};
+use crate::page::places::learn::film::Film;
+use crate::page::player::run::Run;
+use crate::page::player::stage::{MOVE_END, StageView, StageViewProps};
+use crate::page::widgets::{busy, dom};
 
 #[wasm_bindgen]
 extern "C" {

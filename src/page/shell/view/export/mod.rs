@@ -8,17 +8,17 @@ mod text;
 
 use std::cell::Cell;
 
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text};
+use faultline_lab::run_text::RunTextAsk;
+use faultline_lessons::plan::Plan;
 use wasm_bindgen::JsValue;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::busy;
-use crate::lab::run_text::RunTextAsk;
-use crate::lessons::plan::Plan;
-use crate::page::run::Run;
-use crate::page::teach::view::deck::slides;
-use crate::words::text::fill;
-use crate::words::{Lang, Text};
+use crate::page::places::teach::view::deck::slides;
+use crate::page::player::run::Run;
+use crate::page::widgets::busy;
 pub(crate) use picture::Format;
 use text::Pasteable;
 

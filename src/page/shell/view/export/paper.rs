@@ -7,7 +7,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlElement};
 
 use super::picture::image;
-use crate::page::view::{busy, dom};
+use crate::page::widgets::{busy, dom};
 
 /// Loads a style sheet, builds the pages, and prints them, unless `source` has been removed from
 /// the document by then.

@@ -4,7 +4,7 @@ use js_sys::Promise;
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlElement};
 
-use crate::page::view::{busy, dom};
+use crate::page::widgets::{busy, dom};
 
 #[wasm_bindgen]
 extern "C" {

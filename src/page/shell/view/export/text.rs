@@ -1,13 +1,13 @@
 //! Exports to paste elsewhere: Mermaid, and the code that embeds a run.
 
+use faultline_engine::words::{Lang, Text};
+use faultline_lab::run_text::RunTextAsk;
 use wasm_bindgen::JsValue;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use crate::lab::run_text::RunTextAsk;
-use crate::page::view::browser;
-use crate::page::view::worker;
-use crate::words::{Lang, Text};
+use crate::page::shell::view::worker;
+use crate::page::widgets::browser;
 
 pub(super) const ON_MERMAID: Text = Text::new(
     "Paste it into a mermaid code block. It has at most 200 steps.",

@@ -1,17 +1,18 @@
 //! The beginning of a caption: the message, timer, customer or fault that made the step happen.
 
+use faultline_kernel::text::labelled;
+use faultline_kernel::{Action, Fate};
+use faultline_protocols::card::Machine;
+use faultline_protocols::commit::event::COMMITS;
+use faultline_protocols::lock::event::{ASKS, SUBMITS};
+use faultline_protocols::simulation::Arrival;
+use faultline_protocols::wording::{Subject, Worded};
+
 use super::CaptionedStep;
 use super::messages::Label;
-use crate::kernel::{Action, Fate};
-use crate::protocols::card::Machine;
-use crate::protocols::commit::event::COMMITS;
-use crate::protocols::lock::event::{ASKS, SUBMITS};
-use crate::protocols::simulation::Arrival;
-use crate::protocols::wording::{Subject, Worded};
 use crate::words::narrate::fragments::{name, subject};
 use crate::words::narrate::labels::{phrase, send_clause};
 use crate::words::narrate::steps::{cause_clause, event_clauses};
-use crate::words::text::labelled;
 
 /// The clause for a step's cause. The variant decides how the node's actions are joined to it.
 pub(super) enum Cause {

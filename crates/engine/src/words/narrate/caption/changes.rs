@@ -1,13 +1,12 @@
 //! The changes that a step makes to its node's card and to the books. No protocol has to put them into words.
 
-use faultline_kernel::phrase;
+use faultline_kernel::{Action, NodeId, phrase};
+use faultline_protocols::card::{Card, Cell, Item, Machine};
+use faultline_protocols::quorum::Count;
+use faultline_protocols::simulation::Health;
+use faultline_protocols::wording::{Phrase, Worded};
 
 use super::CaptionedStep;
-use crate::kernel::{Action, NodeId};
-use crate::protocols::card::{Card, Cell, Item, Machine};
-use crate::protocols::quorum::Count;
-use crate::protocols::simulation::Health;
-use crate::protocols::wording::{Phrase, Worded};
 use crate::words::{Text, narrate};
 
 /// Returns the card of a node that has handled a message or a timer, before and after.
@@ -132,7 +131,7 @@ pub(super) fn money(step: &CaptionedStep<'_>) -> Option<String> {
     let (_, moved) = old.iter().zip(&new).find(|(old, new)| {
         old.owner == new.owner
             && old.balance != new.balance
-            && new.owner != crate::ledger::Account::CLEARING
+            && new.owner != faultline_protocols::ledger::Account::CLEARING
     })?;
     let values = [moved.owner, &moved.balance.to_string()];
     Some(step.say("{} now has {}", "{} 的余额变为 {}", &values))

@@ -1,14 +1,15 @@
 //! The damage that a caption names, and the reason why a blocked run does not go on.
 
+use faultline_kernel::NodeId;
+use faultline_kernel::text::fill;
+use faultline_protocols::card::{Item, LockState};
+use faultline_protocols::ledger::{Claimed, Law};
+use faultline_protocols::simulation::{Health, Simulation};
+
 use super::changes::items;
-use crate::engine::Timeline;
-use crate::kernel::NodeId;
-use crate::ledger::{Claimed, Law};
-use crate::protocols::card::{Item, LockState};
-use crate::protocols::simulation::{Health, Simulation};
+use crate::Timeline;
 use crate::words::narrate::fragments::{list, name, spoken_names};
 use crate::words::narrate::{drift, news_of_run};
-use crate::words::text::fill;
 use crate::words::{Lang, Text, anomaly};
 
 /// Describes the law that the current step breaks, and what blocks the run. For an idle step, a liveness law that is

@@ -1,10 +1,11 @@
 //! Messages as a caption names them, and what a node sends.
 
+use faultline_kernel::{Action, NodeId};
+use faultline_protocols::card::Machine;
+use faultline_protocols::simulation::Sent;
+use faultline_protocols::wording::Phrase;
+
 use super::CaptionedStep;
-use crate::kernel::{Action, NodeId};
-use crate::protocols::card::Machine;
-use crate::protocols::simulation::Sent;
-use crate::protocols::wording::Phrase;
 use crate::words::Lang;
 use crate::words::narrate::fragments::{list, name};
 use crate::words::narrate::labels::{phrase, send_clause};

@@ -10,13 +10,14 @@ mod changes;
 pub(super) mod damage;
 mod messages;
 
+use faultline_kernel::Action;
+use faultline_kernel::text::labelled;
+use faultline_protocols::lock::event::GIVES_UP;
+use faultline_protocols::simulation::{Simulation, StepRecord};
+
 use super::fragments::{it, sentence, spoken_names, subject};
 use super::steps::{acting, event_clauses, ignored_clause, timer_clauses};
-use crate::engine::Timeline;
-use crate::kernel::Action;
-use crate::protocols::lock::event::GIVES_UP;
-use crate::protocols::simulation::{Simulation, StepRecord};
-use crate::words::text::labelled;
+use crate::Timeline;
 use crate::words::{Lang, say};
 use cause::Cause;
 

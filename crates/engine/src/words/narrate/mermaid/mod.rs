@@ -7,15 +7,16 @@
 mod tests;
 mod text;
 
+use faultline_kernel::text::fill;
+use faultline_kernel::{Action, Fate, InFlight, NodeId, Span};
+use faultline_protocols::ledger::Law;
+use faultline_protocols::simulation::{Arrival, Health, StepRecord};
+use faultline_protocols::wording::next_statement;
+
 use super::faults::fault_clause;
 use super::steps::{acting, cause_clause, crash_clause};
 use super::{event_sentence, news_of_run, protocol_title, span};
-use crate::engine::Timeline;
-use crate::kernel::{Action, Fate, InFlight, NodeId, Span};
-use crate::ledger::Law;
-use crate::protocols::simulation::{Arrival, Health, StepRecord};
-use crate::protocols::wording::next_statement;
-use crate::words::text::fill;
+use crate::Timeline;
 use crate::words::{Lang, Text};
 use text::{one_line, wrapped};
 

@@ -1,7 +1,7 @@
 //! Tests of the diagrams' text. `tests/page/export.test.mjs` checks the diagrams with Mermaid itself.
 
 use super::*;
-use crate::engine::Script;
+use crate::Script;
 
 fn diagram(script: &str) -> String {
     let played = Script::parse(script).unwrap().play();

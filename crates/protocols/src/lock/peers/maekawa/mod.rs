@@ -38,18 +38,18 @@ mod view;
 
 use std::collections::VecDeque;
 
+use faultline_kernel::text::Text;
+use faultline_kernel::{Dated, Delivery, Link, NodeId, Rule};
+
 use super::LATENCY;
 use super::clock::{Clock, Stamp};
 use super::quorum::quorum;
-use crate::kernel::{Dated, Delivery, Link, NodeId, Rule};
-use crate::protocols::actor;
-use crate::protocols::card::Item;
-use crate::protocols::lock::workload::WORKERS;
-use crate::protocols::lock::{IGNORED, Job, Lock, Progress, WORKLOAD};
-use crate::protocols::settings::{Knobs, Settings, Switch, choice, mistake};
-use crate::protocols::wording::{MessageWords, says};
-use crate::protocols::{Never, Row};
-use crate::text::Text;
+use crate::card::Item;
+use crate::lock::workload::WORKERS;
+use crate::lock::{IGNORED, Job, Lock, Progress, WORKLOAD};
+use crate::settings::{Knobs, Settings, Switch, choice, mistake};
+use crate::wording::{MessageWords, says};
+use crate::{Never, Row, actor};
 
 pub const KNOBS: Knobs = Knobs { switches: &SWITCHES, quantities: &WORKLOAD };
 
@@ -122,7 +122,7 @@ pub struct Message {
 
 impl Dated for Message {}
 
-impl crate::protocols::wording::Worded for Message {
+impl crate::wording::Worded for Message {
     fn as_vote(&self) -> Option<bool> {
         matches!(self.says, Says::Locked).then_some(true)
     }

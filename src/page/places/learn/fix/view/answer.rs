@@ -1,16 +1,15 @@
 //! The answers on a fix's card. The chosen card has them in full, with their buttons; the others only their headlines.
 
+use faultline_engine::fix::Grade;
+use faultline_engine::words::{Text, fix as words};
+use faultline_lab::fix::FixAnswer;
 use yew::prelude::*;
 
 use super::{Attempt, CardContext, FixMessage, OWN};
-use crate::engine::fix::Grade;
-use crate::lab::fix::FixAnswer;
-use crate::lessons;
-use crate::page::learn::fix::staging::AttackResult;
-use crate::page::route::Route;
-use crate::page::view::context::Link;
-use crate::page::view::icons::{Icon, icon};
-use crate::words::{Text, fix as words};
+use crate::page::places::learn::fix::staging::AttackResult;
+use crate::page::shell::route::Route;
+use crate::page::widgets::context::Link;
+use crate::page::widgets::icons::{Icon, icon};
 
 const ATTACKING: Text = Text::new("Trying to break it…", "正在注入故障来检验……");
 const NO_WORKER: Text = Text::new("The search could not start.", "搜索无法启动。");
@@ -126,7 +125,7 @@ impl CardContext<'_> {
                 if has_reason { <p class="fix-because">{ self.explained(because) }</p> }
                 if !is_small_print && !self.fails_on_lesson(answer) { <p class="fix-sentence">{ answer.sentence(lang) }</p> }
                 if let Some(law) = beside_goal { <p>{ words::remains(lang, law.breach.say(lang)) }</p> }
-                if let Some(lesson) = answer.lesson.as_deref().and_then(lessons::find) {
+                if let Some(lesson) = answer.lesson.as_deref().and_then(faultline_lessons::find) {
                     <p>
                         { LESSON.say(lang) }
                         <Link to={Route::Lesson { place, id: lesson.id.into(), part: String::new() }}>{ lesson.title(lang) }</Link>

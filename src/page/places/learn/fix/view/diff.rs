@@ -1,12 +1,12 @@
 //! A fix as removed and added lines.
 
+use faultline_engine::catalog::Setup;
+use faultline_engine::words::narrate::{phrase, protocol_title, setting};
+use faultline_lessons::listings::diff::{Edit, diff};
+use faultline_protocols::settings::Setting;
 use yew::prelude::*;
 
-use crate::catalog::Setup;
-use crate::listings::diff::{Edit, diff};
-use crate::page::view::context::use_lang;
-use crate::protocols::settings::Setting;
-use crate::words::narrate::{phrase, protocol_title, setting};
+use crate::page::widgets::context::use_lang;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct DiffProps {

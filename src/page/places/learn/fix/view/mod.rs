@@ -6,21 +6,21 @@ mod votes;
 
 use std::rc::Rc;
 
+use faultline_engine::catalog::Setup;
+use faultline_engine::words::{Lang, Text, fix as words};
+use faultline_lessons::listings::twin::twin;
 use web_sys::Element;
 use yew::prelude::*;
 
 use super::attempts::{Attempt, OWN, with_program};
 use super::{Attempts, FixMessage};
-use crate::catalog::Setup;
-use crate::listings::twin::twin;
-use crate::page::learn::view::question::turnout;
-use crate::page::learn::view::terms::{explained, terms_of};
-use crate::page::message::Message;
-use crate::page::run::Run;
+use crate::page::places::learn::view::question::turnout;
+use crate::page::places::learn::view::terms::{explained, terms_of};
+use crate::page::places::teach::class::Phase;
+use crate::page::player::run::Run;
+use crate::page::state::message::Message;
 use crate::page::state::{Act, State};
-use crate::page::teach::class::Phase;
-use crate::page::view::context::{use_lang, use_send};
-use crate::words::{Lang, Text, fix as words};
+use crate::page::widgets::context::{use_lang, use_send};
 pub(crate) use diff::CodeDiff;
 
 pub(crate) const TITLE: Text = Text::new("Fix it", "动手修复");

@@ -3,9 +3,9 @@
 use yew::prelude::*;
 
 use super::CardContext;
-use crate::page::learn::view::question::{bar, hands_field};
-use crate::page::message::Message;
-use crate::page::teach::class::Phase;
+use crate::page::places::learn::view::question::{bar, hands_field};
+use crate::page::places::teach::class::Phase;
+use crate::page::state::message::Message;
 
 impl CardContext<'_> {
     /// Draws the field for a fix's hands, or its votes once voting is over.

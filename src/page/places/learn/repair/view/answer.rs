@@ -3,20 +3,20 @@
 use std::cmp::Ordering;
 use std::rc::Rc;
 
+use faultline_engine::fix::Grade;
+use faultline_engine::words::repair::CHECKS;
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text, Ui};
+use faultline_lab::repair::RepairReport;
+use faultline_lessons::levels;
+use faultline_protocols::program::Language;
 use yew::prelude::*;
 
 use super::figure::FoundRun;
-use crate::engine::fix::Grade;
-use crate::lab::repair::RepairReport;
-use crate::lessons::levels;
-use crate::page::code::view::answer::OLDER;
+use crate::page::places::code::view::answer::OLDER;
 use crate::page::state::State;
-use crate::page::view::icons::{Icon, icon};
-use crate::page::view::prose::prose;
-use crate::protocols::program::Language;
-use crate::words::repair::CHECKS;
-use crate::words::text::fill;
-use crate::words::{Lang, Text, Ui};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::prose::prose;
 
 const OWN: Text = Text::new("Test your own transfer", "测试你自己的转账代码");
 const INVITATION: Text = Text::new(

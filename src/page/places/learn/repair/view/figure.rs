@@ -2,23 +2,23 @@
 
 use std::rc::Rc;
 
+use faultline_engine::words::{Lang, Text};
+use faultline_lab::repair::RepairReport;
+use faultline_pictures::explanation::Explanation;
+use faultline_pictures::scene::Scene;
+use faultline_protocols::program::Language;
 use yew::prelude::*;
 
-use crate::explanation::Explanation;
-use crate::lab::repair::RepairReport;
-use crate::page::code::view::loading::loading;
-use crate::page::diagram::shapes::px;
-use crate::page::diagram::{tone, under_and_over, use_size};
-use crate::page::message::Message;
-use crate::page::repair::RepairMessage;
-use crate::page::scripts;
-use crate::page::view::context::{use_lang, use_send};
-use crate::page::view::icons::{Icon, icon};
-use crate::page::view::named::coloured;
-use crate::page::view::python::use_loaded;
-use crate::protocols::program::Language;
-use crate::scene::Scene;
-use crate::words::{Lang, Text};
+use crate::page::places::code::view::loading::loading;
+use crate::page::places::learn::repair::RepairMessage;
+use crate::page::player::diagram::shapes::px;
+use crate::page::player::diagram::{tone, under_and_over, use_size};
+use crate::page::shell::scripts;
+use crate::page::shell::view::python::use_loaded;
+use crate::page::state::message::Message;
+use crate::page::widgets::context::{use_lang, use_send};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::named::coloured;
 
 const STEP_THROUGH: Text = Text::new("Step through this run", "单步查看这次运行");
 const STEP_THROUGH_PASS: Text = Text::new("Step through a run", "单步查看一次运行");

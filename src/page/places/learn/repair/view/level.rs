@@ -1,26 +1,26 @@
 //! A level's screen: the task, the editor with its hints and help, and the answer beside them.
 
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Lang, Text, Ui};
+use faultline_lab::repair::check_titles;
+use faultline_lessons::levels::{self, Level};
+use faultline_protocols::program::Language;
 use web_sys::{Element, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::answer::{AnswerFrame, answer, help, line_marks, paragraph};
-use crate::lab::repair::check_titles;
-use crate::lessons::levels::{self, Level};
-use crate::page::code::view::area::{CodeArea, use_line_marks};
-use crate::page::code::view::frame::{ANSWER, use_shortcut};
-use crate::page::message::Message;
-use crate::page::place::Place;
-use crate::page::repair::work::{LevelWork, SOLUTION};
-use crate::page::repair::{RepairMessage, TITLE};
-use crate::page::route::Route;
+use crate::page::places::code::view::area::{CodeArea, use_line_marks};
+use crate::page::places::code::view::frame::{ANSWER, use_shortcut};
+use crate::page::places::learn::repair::work::{LevelWork, SOLUTION};
+use crate::page::places::learn::repair::{RepairMessage, TITLE};
+use crate::page::places::teach::homework::view::student;
+use crate::page::shell::place::Place;
+use crate::page::shell::route::Route;
+use crate::page::shell::view::python::use_loaded;
 use crate::page::state::State;
-use crate::page::teach::homework::view::student;
-use crate::page::view::context::{Link, use_lang, use_send};
-use crate::page::view::crumb::way_back;
-use crate::page::view::python::use_loaded;
-use crate::protocols::program::Language;
-use crate::words::text::{fill, labelled};
-use crate::words::{Lang, Text, Ui};
+use crate::page::state::message::Message;
+use crate::page::widgets::context::{Link, use_lang, use_send};
+use crate::page::widgets::crumb::way_back;
 
 const LEVEL: Text = Text::new("Level {}", "第 {} 关");
 const SOLVED_LEVEL: Text = Text::new("Level {}, solved", "第 {} 关，已通过");
@@ -82,7 +82,7 @@ fn head(state: &State, level: &Level) -> Html {
             </Link>
         }
     };
-    let lesson = crate::lessons::find(level.lesson).map_or("", |lesson| lesson.title(lang));
+    let lesson = faultline_lessons::find(level.lesson).map_or("", |lesson| lesson.title(lang));
     html! {
         <div class="repair-head">
             <nav aria-label={TITLE.say(lang)}>{ back }{ for (1..).zip(levels::all()).map(link) }</nav>

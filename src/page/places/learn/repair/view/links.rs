@@ -1,15 +1,15 @@
 //! The ways into the levels: from the map, the finder, and a lesson's end.
 
+use faultline_engine::words::{Lang, Text};
+use faultline_lessons::levels::{self, Level};
+use faultline_protocols::program::Language;
 use yew::prelude::*;
 
-use crate::lessons::levels::{self, Level};
-use crate::page::learn::view::list::tick;
-use crate::page::repair::TITLE;
-use crate::page::route::Route;
+use crate::page::places::learn::repair::TITLE;
+use crate::page::places::learn::view::list::tick;
+use crate::page::shell::route::Route;
 use crate::page::state::State;
-use crate::page::view::context::Link;
-use crate::protocols::program::Language;
-use crate::words::{Lang, Text};
+use crate::page::widgets::context::Link;
 
 /// The id of the levels' section on the map.
 pub(crate) const SECTION: &str = "levels";

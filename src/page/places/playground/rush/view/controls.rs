@@ -1,16 +1,16 @@
 //! The controls of a rush hour: its clock, the machines' faults, the dials, and the choice of a fix.
 
+use faultline_engine::measure::rush::{Fault, FaultEffect, RushDial, RushHour};
+use faultline_engine::script::Change;
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Lang, Text, Ui, narrate, rush as words};
+use faultline_kernel::Span;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use super::{Moment, Sender};
-use crate::engine::rush::{Fault, FaultEffect, RushDial, RushHour};
-use crate::engine::script::Change;
-use crate::kernel::Span;
-use crate::page::rush::RushMessage;
-use crate::page::view::icons::{Icon, icon};
-use crate::words::text::{fill, labelled};
-use crate::words::{Lang, Text, Ui, narrate, rush as words};
+use crate::page::places::playground::rush::RushMessage;
+use crate::page::widgets::icons::{Icon, icon};
 
 const STOP: Text = Text::new("Stop the clock", "停止计时");
 const PLAY: Text = Text::new("Play", "播放");

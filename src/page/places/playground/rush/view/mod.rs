@@ -6,6 +6,11 @@ mod row;
 
 use std::rc::Rc;
 
+use faultline_engine::measure::rush::Counts;
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Lang, Text, Ui, narrate, rush as words};
+use faultline_kernel::Span;
+use faultline_lab::experiment;
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::timers::callback::Interval;
 use wasm_bindgen::JsCast;
@@ -13,20 +18,15 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::{Rush, RushMessage};
-use crate::engine::rush::Counts;
-use crate::kernel::Span;
-use crate::lab::experiment;
-use crate::page::message::Message;
-use crate::page::place::Place;
-use crate::page::route::Route;
+use crate::page::places::teach::view::class::{link_for_others, links_are_local};
+use crate::page::shell::place::Place;
+use crate::page::shell::route::Route;
+use crate::page::shell::view::share::{COPY_OF, Copied, LOCAL, qr};
+use crate::page::state::message::Message;
 use crate::page::state::{Act, DisplayMode, State};
-use crate::page::teach::view::class::{link_for_others, links_are_local};
-use crate::page::view::context::{Link, use_act, use_lang, use_send};
-use crate::page::view::icons::{Icon, icon};
-use crate::page::view::on_click;
-use crate::page::view::share::{COPY_OF, Copied, LOCAL, qr};
-use crate::words::text::{fill, labelled};
-use crate::words::{Lang, Text, Ui, narrate, rush as words};
+use crate::page::widgets::context::{Link, use_act, use_lang, use_send};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::on_click;
 
 pub(crate) const BACK: Text = Text::new("Back to Rush hour", "回到高峰时段");
 const TO_LESSON: Text = Text::new("Back to the lesson", "回到课程");

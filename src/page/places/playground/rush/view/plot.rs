@@ -3,17 +3,17 @@
 
 use std::rc::Rc;
 
+use faultline_engine::measure::rush::{DotKind, Fault, RushRow};
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Text, rush as words};
+use faultline_kernel::Span;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::engine::rush::{DotKind, Fault, RushRow};
-use crate::kernel::Span;
-use crate::page::diagram::use_size;
-use crate::page::rush::CUSTOMER;
-use crate::page::rush::dot_layout::{DotLayout, UNITS};
-use crate::page::view::context::use_lang;
-use crate::words::text::{fill, labelled};
-use crate::words::{Text, rush as words};
+use crate::page::places::playground::rush::CUSTOMER;
+use crate::page::places::playground::rush::dot_layout::{DotLayout, UNITS};
+use crate::page::player::diagram::use_size;
+use crate::page::widgets::context::use_lang;
 
 const XHTML: &str = "http://www.w3.org/1999/xhtml";
 const KEYS: Text = Text::new(

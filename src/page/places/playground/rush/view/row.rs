@@ -2,15 +2,15 @@
 
 use std::rc::Rc;
 
+use faultline_engine::measure::rush::{Counter, Counts, DotKind};
+use faultline_engine::words::{Text, rush as words};
+use faultline_protocols::ledger::Cents;
 use yew::prelude::*;
 
 use super::Moment;
 use super::plot::Plot;
-use crate::engine::rush::{Counter, Counts, DotKind};
-use crate::ledger::Cents;
-use crate::page::rush::RushMessage;
-use crate::page::rush::dot_layout::{CLASSES, class, legend};
-use crate::words::{Text, rush as words};
+use crate::page::places::playground::rush::RushMessage;
+use crate::page::places::playground::rush::dot_layout::{CLASSES, class, legend};
 
 const NOT_SAFE: Text =
     Text::new("None among these: that does not prove it safe.", "这批用户没出事，不等于安全。");

@@ -5,14 +5,14 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use faultline_lab::message::FromWorker;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
-use crate::lab::message::FromWorker;
+use crate::page::places::teach::homework::HomeworkMessage;
+use crate::page::places::teach::homework::programs::Submission;
+use crate::page::shell::view::worker::{WorkerConnection, post};
 use crate::page::state::{Act, LabAct};
-use crate::page::teach::homework::HomeworkMessage;
-use crate::page::teach::homework::programs::Submission;
-use crate::page::view::worker::{WorkerConnection, post};
 
 /// The time that one program may take. The search's own limits normally end it much sooner.
 const PATIENCE_MS: u32 = 60_000;

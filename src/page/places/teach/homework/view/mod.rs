@@ -4,6 +4,6 @@ mod judging;
 pub(crate) mod student;
 pub(crate) mod trainer;
 
-use crate::words::Text;
+use faultline_engine::words::Text;
 
 pub(crate) const TITLE: Text = Text::new("Homework", "作业");

@@ -1,25 +1,25 @@
 //! A student's homework: its tasks, and the code to hand in.
 
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Lang, Text};
+use faultline_lessons::exercise::Exercise;
+use faultline_lessons::levels;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::TITLE;
-use crate::lessons::exercise::Exercise;
-use crate::lessons::levels;
-use crate::page::message::Message;
-use crate::page::place::Place;
-use crate::page::route::Route;
-use crate::page::state::State;
-use crate::page::teach::homework::{
+use crate::page::places::teach::homework::{
     Homework, HomeworkMessage, HomeworkTask, LONGEST_NAME, TaskStatus,
 };
-use crate::page::view::context::{Link, use_lang, use_send};
-use crate::page::view::crumb::{ALL_LESSONS, way_back};
-use crate::page::view::download::download;
-use crate::page::view::prose::prose;
-use crate::page::view::share::Copied;
-use crate::words::text::{fill, labelled};
-use crate::words::{Lang, Text};
+use crate::page::shell::place::Place;
+use crate::page::shell::route::Route;
+use crate::page::shell::view::share::Copied;
+use crate::page::state::State;
+use crate::page::state::message::Message;
+use crate::page::widgets::context::{Link, use_lang, use_send};
+use crate::page::widgets::crumb::{ALL_LESSONS, way_back};
+use crate::page::widgets::download::download;
+use crate::page::widgets::prose::prose;
 
 pub(crate) const BACK: Text = Text::new("Back to the homework", "回到作业");
 const COUNTS: Text = Text::new("That counts. Back to the homework", "已计入。回到作业");

@@ -1,5 +1,10 @@
 //! The trainer's homework: the choice of tasks, their link, the place for hand-ins, and the table.
 
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Lang, Text};
+use faultline_lessons::chapters::{CHAPTERS, Chapter};
+use faultline_lessons::exercise::{Exercise, ExerciseKind};
+use faultline_lessons::levels::{self, Level};
 use gloo::events::EventListener;
 use js_sys::Array;
 use wasm_bindgen::JsCast;
@@ -7,24 +12,19 @@ use web_sys::{CustomEvent, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::judging::use_program_judge;
-use crate::lessons::chapters::{CHAPTERS, Chapter};
-use crate::lessons::exercise::{Exercise, ExerciseKind};
-use crate::lessons::levels::{self, Level};
-use crate::page::message::Message;
-use crate::page::repair;
-use crate::page::route::Route;
-use crate::page::teach::homework::marking::{Marking, NAME, SOLVED, TaskResult, solved};
-use crate::page::teach::homework::{HomeworkMessage, HomeworkTask};
-use crate::page::teach::view::class::{link_for_others, links_are_local};
-use crate::page::teach::view::own_lessons::read_files;
-use crate::page::view::busy;
-use crate::page::view::context::{use_lang, use_send};
-use crate::page::view::download::download;
-use crate::page::view::prose::prose;
-use crate::page::view::share::{COPY_OF, Copied, LOCAL};
-use crate::page::view::storage_warning::StorageWarning;
-use crate::words::text::{fill, labelled};
-use crate::words::{Lang, Text};
+use crate::page::places::learn::repair;
+use crate::page::places::teach::homework::marking::{Marking, NAME, SOLVED, TaskResult, solved};
+use crate::page::places::teach::homework::{HomeworkMessage, HomeworkTask};
+use crate::page::places::teach::view::class::{link_for_others, links_are_local};
+use crate::page::places::teach::view::own_lessons::read_files;
+use crate::page::shell::route::Route;
+use crate::page::shell::view::share::{COPY_OF, Copied, LOCAL};
+use crate::page::shell::view::storage_warning::StorageWarning;
+use crate::page::state::message::Message;
+use crate::page::widgets::busy;
+use crate::page::widgets::context::{use_lang, use_send};
+use crate::page::widgets::download::download;
+use crate::page::widgets::prose::prose;
 
 const SET: Text = Text::new("Set it", "布置");
 const PICK: Text = Text::new(

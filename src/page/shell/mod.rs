@@ -1,0 +1,14 @@
+//! The shell around the places: addresses, navigation, keys, and what the browser stores.
+//!
+//! [`saved`] is the format of a session with its progress, and [`view::storage`] writes it to the browser's storage.
+
+#[cfg(not(target_arch = "wasm32"))]
+pub mod first_screen;
+pub mod keys;
+pub(crate) mod layer;
+pub mod opening;
+pub(crate) mod place;
+pub(crate) mod route;
+pub mod saved;
+pub mod scripts;
+pub(crate) mod view;

@@ -1,0 +1,40 @@
+//! Small components and helpers for the browser, which every view may use.
+
+pub mod browser;
+pub(crate) mod busy;
+pub(crate) mod context;
+pub(crate) mod crumb;
+pub(crate) mod dom;
+pub(crate) mod download;
+pub(crate) mod focus;
+pub mod icons;
+pub(crate) mod jump;
+pub mod modal;
+pub mod named;
+pub mod names;
+pub(crate) mod prose;
+pub(crate) mod track_slider;
+
+use yew::{Callback, MouseEvent};
+
+use crate::page::state::Act;
+
+/// Returns a click handler that emits `does`. All buttons share this function, because each closure
+/// increases the code size.
+pub(crate) fn on_click(act: &Callback<Act>, does: Act) -> Callback<MouseEvent> {
+    act.reform(move |_| does.clone())
+}
+
+/// Renders a component's initial HTML without a browser.
+#[cfg(not(target_arch = "wasm32"))]
+pub fn written<C: yew::BaseComponent>(properties: C::Properties) -> String {
+    use std::task::{Context, Poll, Waker};
+    let writer = yew::LocalServerRenderer::<C>::with_props(properties).hydratable(false);
+    let mut writing = std::pin::pin!(writer.render());
+    loop {
+        // The future waits for nothing external, so polling in a loop completes it.
+        if let Poll::Ready(html) = writing.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
+            return html;
+        }
+    }
+}
