@@ -315,8 +315,8 @@ impl<'r> RunReport<'r> {
 fn questions(script: &Script) -> Vec<QuestionReport> {
     let asks = script.task.parts.iter().any(|part| part.question.is_some());
     let lesson = asks.then(|| Lesson::new("", script.to_string()).ok()).flatten();
-    let lecture = lesson.and_then(|lesson| LessonState::new(Arc::new(lesson)).ok());
-    let answers = lecture.map(|it| it.answers(Lang::En)).unwrap_or_default().into_iter();
+    let lesson_state = lesson.and_then(|lesson| LessonState::new(Arc::new(lesson)).ok());
+    let answers = lesson_state.map(|it| it.answers(Lang::En)).unwrap_or_default().into_iter();
     answers.map(|(step, question, answer)| QuestionReport { step, question, answer }).collect()
 }
 

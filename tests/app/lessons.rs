@@ -23,7 +23,11 @@ fn at_part(id: &str, part: usize) -> Session {
 fn side_by_side_shows_the_broken_run_beside_the_cured_one() {
     for lesson in sweep(LESSONS.iter().filter(|lesson| lesson.script.task.cure.is_some())) {
         let mut session = at_part(lesson.id, lesson.script.task.parts.len());
-        let outcomes = session.page.run().lecture().and_then(|lecture| lecture.outcomes(Lang::En));
+        let outcomes = session
+            .page
+            .run()
+            .lesson_state()
+            .and_then(|lesson_state| lesson_state.outcomes(Lang::En));
         session.ask("compare", None);
         let pictures = session.sheet().blocks.windows(3).filter_map(|blocks| match blocks {
             [Block::Heading(name), Block::Text(news), Block::Picture(_)] => {
@@ -40,9 +44,9 @@ fn side_by_side_shows_the_broken_run_beside_the_cured_one() {
 #[test]
 fn a_question_stands_over_the_run_that_answers_it() {
     let place = |page: &State| {
-        let lecture = page.run().lecture().expect("a lesson");
-        assert!(lecture.arrived(), "{}", lecture.lesson().id);
-        (lecture.number(), lecture.side(), lecture.position())
+        let lesson_state = page.run().lesson_state().expect("a lesson");
+        assert!(lesson_state.arrived(), "{}", lesson_state.lesson().id);
+        (lesson_state.number(), lesson_state.side(), lesson_state.position())
     };
     for lesson in sweep(LESSONS.iter()) {
         let parts = (1..).zip(&lesson.script.task.parts);
@@ -52,8 +56,8 @@ fn a_question_stands_over_the_run_that_answers_it() {
             let passes_recap = session
                 .page
                 .run()
-                .lecture()
-                .is_some_and(|lecture| lecture.screen_beside(true).is_some());
+                .lesson_state()
+                .is_some_and(|lesson_state| lesson_state.screen_beside(true).is_some());
             let passes_fix_it = lesson.source.contains("\ngoal ")
                 && text.1 == Side::Mistake
                 && lesson.script.task.parts[number].cured;

@@ -5,7 +5,7 @@ use faultline_tiers::sweep;
 
 use crate::*;
 
-fn lecture(id: &str) -> LessonState {
+fn lesson_state(id: &str) -> LessonState {
     LessonState::new(Arc::clone(find(id).unwrap())).unwrap()
 }
 
@@ -38,10 +38,10 @@ fn the_vote_that_wins_an_election_is_counted() {
 
 #[test]
 fn committed_almost_rests_on_the_wrong_commit() {
-    let mut lecture = lecture("committed-almost");
-    lecture.turn_to(3);
-    lecture.arrive();
-    let told = caption(Lang::En, lecture.timeline()).unwrap();
+    let mut lesson_state = lesson_state("committed-almost");
+    lesson_state.turn_to(3);
+    lesson_state.arrive();
+    let told = caption(Lang::En, lesson_state.timeline()).unwrap();
     assert!(told.contains("commits “deposit 1” of term 1, which a majority has"), "{told}");
 }
 
@@ -54,11 +54,11 @@ fn a_blocked_run_says_what_is_the_matter() {
 #[test]
 fn no_cover_says_that_nothing_happens() {
     for lesson in sweep(LESSONS.iter().filter(|lesson| lesson.has_cover())) {
-        let mut lecture = lecture(lesson.id);
-        lecture.turn_to(0);
-        lecture.arrive();
-        let [en, zh] = Lang::ALL.map(|lang| caption(lang, lecture.timeline()).unwrap());
-        println!("{} {}: {en}\n{zh}", lesson.id, lecture.position());
+        let mut lesson_state = lesson_state(lesson.id);
+        lesson_state.turn_to(0);
+        lesson_state.arrive();
+        let [en, zh] = Lang::ALL.map(|lang| caption(lang, lesson_state.timeline()).unwrap());
+        println!("{} {}: {en}\n{zh}", lesson.id, lesson_state.position());
         assert!(!en.contains("changes nothing") && !en.contains("nothing more to do"), "{en}");
     }
 }

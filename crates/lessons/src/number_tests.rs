@@ -134,10 +134,10 @@ fn unfounded(text: &str, shown: &RunNumbers) -> Vec<String> {
 fn every_time_and_amount_is_in_the_run() {
     let mut unfounded_in = Vec::new();
     for lesson in sweep(with_recipes()) {
-        let mut lecture = LessonState::new(Arc::clone(lesson)).unwrap();
+        let mut lesson_state = LessonState::new(Arc::clone(lesson)).unwrap();
         let parts = &lesson.script.task.parts;
         let mut shown = |at: usize| {
-            let rehearsal = &mut lecture.rehearsals[lecture.pages[at].run];
+            let rehearsal = &mut lesson_state.rehearsals[lesson_state.pages[at].run];
             let here = rehearsal.stop(parts[at].after);
             RunNumbers::of(rehearsal, here)
         };

@@ -26,7 +26,7 @@ pub struct Votes {
     pub right: bool,
 }
 
-/// The prediction, the hands and the phones' votes at each page of a lecture.
+/// The prediction, the hands and the phones' votes at each page of an open lesson.
 #[derive(Clone, PartialEq)]
 pub struct Responses(Vec<(Option<usize>, [Vec<u32>; 2])>);
 

@@ -129,11 +129,11 @@ mod tests {
         })
     }
 
-    fn answers(lecture: &LessonState) -> Vec<String> {
+    fn answers(lesson_state: &LessonState) -> Vec<String> {
         let chosen = |(page, choice): (usize, Option<usize>)| {
-            Some(lecture.asked(page, Lang::En)?.choices.swap_remove(choice?))
+            Some(lesson_state.asked(page, Lang::En)?.choices.swap_remove(choice?))
         };
-        lecture.predictions().enumerate().filter_map(chosen).collect()
+        lesson_state.predictions().enumerate().filter_map(chosen).collect()
     }
 
     #[test]
@@ -165,19 +165,25 @@ mod tests {
 
     #[test]
     fn a_stored_number_that_is_no_longer_offered_stays_a_wrong_answer() {
-        let mut lecture = today();
-        let page = lecture.lesson().released_part(7) - 1;
-        assert!(!lecture.choice_names(page).contains(&"500.00".to_owned()));
-        lecture.open_at(&bookmark(LOCK, 10, &[], &[(7, 0, 0)]));
-        assert_eq!((answers(&lecture), lecture.score().0), (vec!["500.00".to_owned()], 0));
+        let mut lesson_state = today();
+        let page = lesson_state.lesson().released_part(7) - 1;
+        assert!(!lesson_state.choice_names(page).contains(&"500.00".to_owned()));
+        lesson_state.open_at(&bookmark(LOCK, 10, &[], &[(7, 0, 0)]));
+        assert_eq!(
+            (answers(&lesson_state), lesson_state.score().0),
+            (vec!["500.00".to_owned()], 0)
+        );
     }
 
     #[test]
     fn old_and_new_votes_keep_their_question_in_a_lesson_that_has_grown() {
         let old = question_id("the-lock-that-expired/6.1");
         assert_eq!(old.as_deref(), Some("the-lock-that-expired/lease-check"));
-        for lecture in [today(), grown()] {
-            assert_eq!(lecture.question_id(lecture.lesson().part_named("wakes").unwrap()), old);
+        for lesson_state in [today(), grown()] {
+            assert_eq!(
+                lesson_state.question_id(lesson_state.lesson().part_named("wakes").unwrap()),
+                old
+            );
         }
     }
 
@@ -195,12 +201,14 @@ mod tests {
     }
 
     /// Opens a bookmark. Returns the bookmark that would then be saved, and the questions that are marked as new.
-    fn visit(mut lecture: LessonState, bookmark: &Bookmark) -> (Bookmark, Vec<String>) {
-        lecture.open_at(bookmark);
-        let (next, mut new) = (lecture.bookmark(), Vec::new());
-        for page in 0..lecture.names.len() {
-            lecture.turn_to(page + 1);
-            new.extend(lecture.asks_new_question().then(|| lecture.names[page].question.clone()));
+    fn visit(mut lesson_state: LessonState, bookmark: &Bookmark) -> (Bookmark, Vec<String>) {
+        lesson_state.open_at(bookmark);
+        let (next, mut new) = (lesson_state.bookmark(), Vec::new());
+        for page in 0..lesson_state.names.len() {
+            lesson_state.turn_to(page + 1);
+            new.extend(
+                lesson_state.asks_new_question().then(|| lesson_state.names[page].question.clone()),
+            );
         }
         (next, new)
     }
@@ -239,27 +247,28 @@ mod tests {
     #[test]
     fn everything_has_a_name_and_no_released_part_or_choice_has_lost_its_own() {
         for lesson in with_recipes() {
-            let (id, mut lecture) = (lesson.id, LessonState::new(Arc::clone(lesson)).unwrap());
+            let (id, mut lesson_state) = (lesson.id, LessonState::new(Arc::clone(lesson)).unwrap());
             for name in names(id) {
                 assert!(lesson.part_named(name).is_some(), "{id} has lost its part {name}");
             }
-            for page in 0..lecture.names.len() {
-                let named = &lecture.names[page];
-                let choices = lecture.choice_names(page);
+            for page in 0..lesson_state.names.len() {
+                let named = &lesson_state.names[page];
+                let choices = lesson_state.choice_names(page);
                 let question = (!choices.is_empty()).then_some(&named.question);
                 for name in choices.iter().chain(question).chain([&named.part]) {
                     assert!(name.parse::<usize>().is_err(), "{id}: {named:?} lacks a name");
                 }
                 let keys = TABLE.lines().filter_map(|line| line.split(' ').next());
                 let mut keys = keys.filter(|key| key.starts_with(id));
-                let released = keys.find(|key| question_id(key) == lecture.question_id(page + 1));
+                let released =
+                    keys.find(|key| question_id(key) == lesson_state.question_id(page + 1));
                 for name in released.into_iter().flat_map(names).skip(1) {
-                    let answer = (lecture.names[page].question.clone(), name.to_owned());
-                    lecture.open_at(&Bookmark {
+                    let answer = (lesson_state.names[page].question.clone(), name.to_owned());
+                    lesson_state.open_at(&Bookmark {
                         answers: vec![answer.clone()],
                         ..Bookmark::default()
                     });
-                    assert!(!lecture.has_retired_answers(), "{id} has lost {answer:?}");
+                    assert!(!lesson_state.has_retired_answers(), "{id} has lost {answer:?}");
                 }
             }
         }

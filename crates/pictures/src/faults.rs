@@ -7,7 +7,7 @@ use faultline_protocols::simulation::Health;
 
 /// A fault, or its repair.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct RunFault {
+pub(crate) struct ShownFault {
     /// The fault's last step.
     pub(crate) step: usize,
     /// The action of `step`. A crash in the middle of a step is stored as an ordinary crash.
@@ -16,9 +16,9 @@ pub(crate) struct RunFault {
     pub(crate) links: Vec<Cut>,
 }
 
-impl RunFault {
+impl ShownFault {
     /// Finds the fault that a step completes.
-    pub(crate) fn at(run: &Timeline, step: usize) -> Option<RunFault> {
+    pub(crate) fn at(run: &Timeline, step: usize) -> Option<ShownFault> {
         let log = run.branch().log();
         let entry = log.get(step.checked_sub(1)?)?;
         let action = match entry.step.action {
@@ -36,14 +36,17 @@ impl RunFault {
             (is_at_once && kind == link_change(action)?.0).then_some(link)
         };
         let links = || (1..=step).rev().map_while(alike).collect();
-        alike(step + 1).is_none().then(|| RunFault { step, action, links: links() })
+        alike(step + 1).is_none().then(|| ShownFault { step, action, links: links() })
     }
 
     /// Lists the faults and repairs up to a step.
-    pub(crate) fn up_to(run: &Timeline, last: usize) -> impl DoubleEndedIterator<Item = RunFault> {
+    pub(crate) fn up_to(
+        run: &Timeline,
+        last: usize,
+    ) -> impl DoubleEndedIterator<Item = ShownFault> {
         let news = run.index().news();
         let news = &news[..news.partition_point(|(step, _)| *step as usize <= last)];
-        news.iter().filter_map(|(step, _)| RunFault::at(run, *step as usize))
+        news.iter().filter_map(|(step, _)| ShownFault::at(run, *step as usize))
     }
 
     /// Finds the index of the one message that the fault loses, delays or duplicates.

@@ -30,3 +30,10 @@ pub mod view {
     pub use crate::page::widgets::written;
     pub use crate::page::widgets::{browser, icons, modal, named};
 }
+
+impl run::Run {
+    /// The released name of [`run::Run::lesson_state`].
+    pub fn lecture(&self) -> Option<std::cell::Ref<'_, faultline_lessons::LessonState>> {
+        self.lesson_state()
+    }
+}

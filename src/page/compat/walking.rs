@@ -8,12 +8,12 @@ use crate::page::state::{Act, State};
 
 impl State {
     /// Returns [`State::walk`], if one of its runs is shown.
-    #[deprecated(note = "a recipe is a lesson: use `run().lecture()`")]
+    #[deprecated(note = "a recipe is a lesson: use `run().lesson_state()`")]
     pub fn walk_shown(&self) -> Option<&Walk> {
         self.walk.as_ref().filter(|walk| walk.is_of(self.run()))
     }
 
-    #[deprecated(note = "a recipe is a lesson: use `run().lecture()`")]
+    #[deprecated(note = "a recipe is a lesson: use `run().lesson_state()`")]
     pub fn walks(&self) -> bool {
         self.walk_shown().is_some()
     }

@@ -41,12 +41,12 @@ impl Run {
         let script = &lesson.script;
         if !script.task.parts.is_empty() {
             let has_cover = lesson.has_cover();
-            let mut lecture = LessonState::new(Arc::new(lesson))?;
+            let mut lesson_state = LessonState::new(Arc::new(lesson))?;
             if has_cover {
-                lecture.turn_to(0);
-                lecture.arrive();
+                lesson_state.turn_to(0);
+                lesson_state.arrive();
             }
-            return Ok(Run::of_lesson(lecture));
+            return Ok(Run::of_lesson(lesson_state));
         }
         // Keep the script if a fault never happened, because the warning cites the fault's line.
         let says_all = script.title.is_empty()
@@ -67,8 +67,9 @@ impl Run {
 
     /// Returns the user's own script that the run was opened from.
     pub fn script(&self) -> Option<Arc<Lesson>> {
-        let lecture = self.lecture().map(|it| Arc::clone(it.lesson())).filter(|it| it.is_own());
-        lecture.or_else(|| self.origin.as_ref().map(|it| Arc::clone(&it.lesson)))
+        let lesson_state =
+            self.lesson_state().map(|it| Arc::clone(it.lesson())).filter(|it| it.is_own());
+        lesson_state.or_else(|| self.origin.as_ref().map(|it| Arc::clone(&it.lesson)))
     }
 
     /// Returns the run's script if its task is to find and cure a mistake.

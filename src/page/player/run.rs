@@ -65,8 +65,8 @@ impl Run {
         Run::of(TimelineOwner::Own(Rc::new(RefCell::new(timeline))))
     }
 
-    pub fn of_lesson(lecture: LessonState) -> Run {
-        Run::of(TimelineOwner::Lesson(Rc::new(RefCell::new(lecture))))
+    pub fn of_lesson(lesson_state: LessonState) -> Run {
+        Run::of(TimelineOwner::Lesson(Rc::new(RefCell::new(lesson_state))))
     }
 
     fn of(source: TimelineOwner) -> Run {
@@ -147,36 +147,41 @@ impl Run {
     pub fn look(&self) -> Ref<'_, Timeline> {
         match &self.source {
             TimelineOwner::Own(timeline) => timeline.borrow(),
-            TimelineOwner::Lesson(lecture) => Ref::map(lecture.borrow(), LessonState::timeline),
+            TimelineOwner::Lesson(lesson_state) => {
+                Ref::map(lesson_state.borrow(), LessonState::timeline)
+            }
         }
     }
 
     /// Returns the last step whose broken laws may be shown. Later steps could give away the answer
     /// to a lesson's question.
     pub fn seen(&self) -> usize {
-        let asks = self.lecture().filter(|lecture| lecture.number() < lecture.count());
-        asks.map_or(usize::MAX, |lecture| lecture.target().max(lecture.position()))
+        let asks =
+            self.lesson_state().filter(|lesson_state| lesson_state.number() < lesson_state.count());
+        asks.map_or(usize::MAX, |lesson_state| lesson_state.target().max(lesson_state.position()))
     }
 
     /// Returns the number that identifies the fix's run, if the lesson shows such a run.
     pub(crate) fn tryout_number(&self) -> Option<usize> {
-        self.lecture()?.tryout_number()
+        self.lesson_state()?.tryout_number()
     }
 
     /// Borrows the timeline, or returns `None` while it is being changed.
     pub fn try_look(&self) -> Option<Ref<'_, Timeline>> {
         match &self.source {
             TimelineOwner::Own(timeline) => timeline.try_borrow().ok(),
-            TimelineOwner::Lesson(lecture) => {
-                lecture.try_borrow().ok().map(|lecture| Ref::map(lecture, LessonState::timeline))
-            }
+            TimelineOwner::Lesson(lesson_state) => lesson_state
+                .try_borrow()
+                .ok()
+                .map(|lesson_state| Ref::map(lesson_state, LessonState::timeline)),
         }
     }
 
-    pub fn lecture(&self) -> Option<Ref<'_, LessonState>> {
+    /// Returns the lesson that this run belongs to, with the position in it.
+    pub fn lesson_state(&self) -> Option<Ref<'_, LessonState>> {
         match &self.source {
             TimelineOwner::Own(_) => None,
-            TimelineOwner::Lesson(lecture) => Some(lecture.borrow()),
+            TimelineOwner::Lesson(lesson_state) => Some(lesson_state.borrow()),
         }
     }
 
@@ -190,7 +195,7 @@ impl Run {
     pub fn teach_aside<T>(&self, teach: impl FnOnce(&mut LessonState) -> T) -> Option<T> {
         match &self.source {
             TimelineOwner::Own(_) => None,
-            TimelineOwner::Lesson(lecture) => Some(teach(&mut lecture.borrow_mut())),
+            TimelineOwner::Lesson(lesson_state) => Some(teach(&mut lesson_state.borrow_mut())),
         }
     }
 
@@ -198,7 +203,7 @@ impl Run {
     pub fn survey<T>(&self, survey: impl FnOnce(&mut Timeline) -> T) -> T {
         match &self.source {
             TimelineOwner::Own(timeline) => survey(&mut timeline.borrow_mut()),
-            TimelineOwner::Lesson(lecture) => survey(lecture.borrow_mut().timeline_mut()),
+            TimelineOwner::Lesson(lesson_state) => survey(lesson_state.borrow_mut().timeline_mut()),
         }
     }
 

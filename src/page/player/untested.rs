@@ -32,20 +32,21 @@ pub(crate) struct Untested {
 impl Run {
     /// Lists the faults that have not happened up to the current step.
     pub(crate) fn untested(&self, lang: Lang) -> Vec<Untested> {
-        let (run, lecture) = (self.look(), self.lecture());
+        let (run, lesson_state) = (self.look(), self.lesson_state());
         let mut omissions = Vec::new();
-        let (written, aftermath) = match (&lecture, &self.origin) {
-            (Some(lecture), _) => {
-                let lesson = lecture.lesson();
-                if !lesson.is_own() || lecture.tryout_number().is_some() {
+        let (written, aftermath) = match (&lesson_state, &self.origin) {
+            (Some(lesson_state), _) => {
+                let lesson = lesson_state.lesson();
+                if !lesson.is_own() || lesson_state.tryout_number().is_some() {
                     return Vec::new();
                 }
-                let is_cured = lecture.side() == Side::Cure && lesson.script.task.cure.is_some();
+                let is_cured =
+                    lesson_state.side() == Side::Cure && lesson.script.task.cure.is_some();
                 if is_cured {
-                    omissions = lecture.omissions(lang);
+                    omissions = lesson_state.omissions(lang);
                 }
-                let aftermath = is_cured.then(|| lecture.rehearsed(Side::Mistake).aftermath());
-                (lecture.rehearsed(lecture.side()).rules(), aftermath)
+                let aftermath = is_cured.then(|| lesson_state.rehearsed(Side::Mistake).aftermath());
+                (lesson_state.rehearsed(lesson_state.side()).rules(), aftermath)
             }
             (None, Some(origin)) => {
                 let script = &origin.lesson.script;

@@ -72,18 +72,18 @@ impl Route {
 
     /// Returns a shareable fragment for the lesson's current part, or `None` for the user's own
     /// lesson, whose text other browsers lack.
-    pub(crate) fn link_to(lecture: &LessonState) -> Option<String> {
-        let lesson = lecture.lesson();
-        let (id, part) = (lesson.id.into(), lecture.part_name());
+    pub(crate) fn link_to(lesson_state: &LessonState) -> Option<String> {
+        let lesson = lesson_state.lesson();
+        let (id, part) = (lesson.id.into(), lesson_state.part_name());
         (!lesson.is_own()).then(|| Route::Lesson { place: Place::Learn, id, part }.to_string())
     }
 
     /// Returns the route to `run`, including the current part if it is a lesson.
     pub(crate) fn of_run(place: Place, run: &Run) -> Route {
-        match run.lecture().filter(|lecture| !lecture.lesson().id.is_empty()) {
-            Some(lecture) => {
-                let lesson = lecture.lesson();
-                Route::Lesson { place, id: lesson.id.into(), part: lecture.part_name() }
+        match run.lesson_state().filter(|lesson_state| !lesson_state.lesson().id.is_empty()) {
+            Some(lesson_state) => {
+                let lesson = lesson_state.lesson();
+                Route::Lesson { place, id: lesson.id.into(), part: lesson_state.part_name() }
             }
             None => Route::Run(place, run.look().setup().entry),
         }

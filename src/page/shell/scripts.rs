@@ -33,7 +33,7 @@ pub fn whole(run: &Timeline) -> String {
 pub fn shared(run: &Run) -> (String, End) {
     let now = run.look();
     let Some(own) = run.script() else { return (text(&now), End::of(&now)) };
-    let is_lesson = run.lecture().is_some_and(|lecture| lecture.is_on_its_way());
+    let is_lesson = run.lesson_state().is_some_and(|lesson_state| lesson_state.is_on_its_way());
     let written = own.script.play().timeline;
     // A restored run's origin does not know whether the run was changed before the reload.
     let is_as_written = run.origin.is_some() && text(&written) == text(&now);

@@ -121,19 +121,22 @@ fn a_lease_that_runs_out_in_a_lesson_takes_at_least_4_seconds() {
         let mut page = at(&format!("learn/{}", lesson.id));
         page.open_part(lesson.id, 1);
         let (first, mut legs) = (position(&page), Vec::new());
-        while page.run().lecture().is_some_and(|it| it.shown_run() == 0 && it.number() < it.count())
+        while page
+            .run()
+            .lesson_state()
+            .is_some_and(|it| it.shown_run() == 0 && it.number() < it.count())
         {
             page.turn(true);
-            while page.run().lecture().unwrap().interlude().is_some() {
+            while page.run().lesson_state().unwrap().interlude().is_some() {
                 page.act(Act::Lesson { onward: true });
             }
             page.keep_flowing();
-            if page.run().lecture().is_some_and(|it| it.shown_run() == 0) {
+            if page.run().lesson_state().is_some_and(|it| it.shown_run() == 0) {
                 legs.extend(watch(&mut page));
             }
         }
-        let lecture = page.run().lecture().unwrap();
-        let run = &lecture.timelines()[0];
+        let lesson_state = page.run().lesson_state().unwrap();
+        let run = &lesson_state.timelines()[0];
         for end in first + 1..=legs.last().map_or(0, |leg| leg.1) {
             let record = run.record(end).unwrap();
             let Some(lease) = record.fired.as_ref().filter(|timer| timer.ends_lease) else {

@@ -136,7 +136,7 @@ fn a_link_to_a_part_of_the_open_lesson_only_turns_to_it() {
     let open = page.run().clone();
     page.act(Act::Follow("lesson-the-lock-that-expired-4".into()));
     assert!(page.run().is(&open) && page.runs.len() == 1);
-    assert_eq!(page.run().lecture().map(|it| it.number()), Some(3));
+    assert_eq!(page.run().lesson_state().map(|it| it.number()), Some(3));
     assert!(page.run().look().branches().len() >= done);
 }
 

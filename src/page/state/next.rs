@@ -50,8 +50,9 @@ impl State {
             return;
         }
         let was_warned = was_warned || presents && !self.leads();
-        let screen =
-            |state: &State| (state.run().lecture().map(|lecture| lecture.part_name()), state.stage);
+        let screen = |state: &State| {
+            (state.run().lesson_state().map(|lesson_state| lesson_state.part_name()), state.stage)
+        };
         let left = screen(self);
         let clicks_on = onward && by == PressedBy::Clicker;
         if presents && !onward {

@@ -100,10 +100,10 @@ impl State {
     }
 
     fn pacing(&self) -> Pacing {
-        let part = if self.to_beat { self.run().lecture() } else { None };
+        let part = if self.to_beat { self.run().lesson_state() } else { None };
         // An attack gets more time, because it is new to the learner and has no text.
         let most = if self.watches_attack() { 2.0 * TO_NEXT_PART_MS } else { TO_NEXT_PART_MS };
-        match (self.beat(), part.map(|lecture| lecture.steps())) {
+        match (self.beat(), part.map(|lesson_state| lesson_state.steps())) {
             (Some((_, steps, ms)), _) => Pacing::Timed { steps, ms },
             (_, Some(steps)) => {
                 Pacing::Timed { steps, ms: most.min(STEP_OF_PART_MS * steps as f64) }
@@ -120,8 +120,10 @@ impl State {
     }
 
     fn steps_to_beat(&self) -> usize {
-        match self.run().lecture() {
-            Some(lecture) if self.to_beat => lecture.target().saturating_sub(lecture.position()),
+        match self.run().lesson_state() {
+            Some(lesson_state) if self.to_beat => {
+                lesson_state.target().saturating_sub(lesson_state.position())
+            }
             _ => usize::MAX,
         }
     }
@@ -158,7 +160,9 @@ impl State {
         }
         // A reload may have interrupted the film.
         let is_before_damage = |it: &LessonState| it.is_on_its_way() && it.position() < it.target();
-        if self.film().is_some() && self.run().lecture().is_some_and(|it| is_before_damage(&it)) {
+        if self.film().is_some()
+            && self.run().lesson_state().is_some_and(|it| is_before_damage(&it))
+        {
             self.playing = true;
             self.to_beat = true;
         }
@@ -175,9 +179,11 @@ impl State {
 
     /// Resumes playback after a fault or a request, unless the action broke a law.
     pub(in crate::page) fn react(&mut self) {
-        let is_narrated =
-            self.run().lecture().is_some_and(|lecture| lecture.review_task().is_none())
-                && !self.run().look().world().interleaves();
+        let is_narrated = self
+            .run()
+            .lesson_state()
+            .is_some_and(|lesson_state| lesson_state.review_task().is_none())
+            && !self.run().look().world().interleaves();
         let may = !self.still && !self.playback.is_paused && (is_narrated || self.is_alive());
         self.to_beat = false;
         self.playing = may && !self.has_just_broken() && !self.has_ended();

@@ -34,8 +34,10 @@ pub(crate) fn crumb(state: &State) -> Html {
     if let Some(homework) = state.back_to_homework() {
         return way_back(homework, student::BACK.say(lang));
     }
-    let position =
-        state.run().lecture().and_then(|lecture| chapters::position(lecture.lesson().id));
+    let position = state
+        .run()
+        .lesson_state()
+        .and_then(|lesson_state| chapters::position(lesson_state.lesson().id));
     // A custom course has its own numbering of lessons.
     let follows_map = place == Place::Learn && state.plan.lessons.is_empty();
     if follows_map && let Some(Position { chapter, number, count, is_core }) = position {

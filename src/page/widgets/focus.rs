@@ -33,13 +33,14 @@ pub(crate) fn use_next(state: &State) {
         });
         move || drop(listener)
     });
-    let part = state
+    let part = state.run().lesson_state().map(|lesson_state| {
+        (lesson_state.lesson().id, lesson_state.number(), lesson_state.interlude())
+    });
+    let has_tried = state
         .run()
-        .lecture()
-        .map(|lecture| (lecture.lesson().id, lecture.number(), lecture.interlude()));
-    let has_tried =
-        state.run().lecture().is_some_and(|lecture| lecture.try_report(state.lang).is_some())
-            && !state.is_under_way();
+        .lesson_state()
+        .is_some_and(|lesson_state| lesson_state.try_report(state.lang).is_some())
+        && !state.is_under_way();
     let phase = (has_tried, state.shows_question(), state.is_at_fix(), state.top_screen());
     let screen = (state.screen, part, phase, state.run().look().setup().entry.id);
     let before = use_mut_ref(|| screen);

@@ -67,7 +67,7 @@ fn every_released_link_opens_without_a_complaint() {
             let mut page = fresh();
             page.act(Act::Follow(link.to_owned()));
             #[expect(deprecated, reason = "it writes the released form")]
-            let part = page.run().lecture().and_then(|lecture| lecture.link());
+            let part = page.run().lesson_state().and_then(|lesson_state| lesson_state.link());
             let setup = page.run().look().setup().clone();
             let protocol = format!("play-{}/{}", setup.entry.arena.id, setup.entry.id);
             // A course's link carries its own lessons after a `~`.
@@ -245,7 +245,7 @@ fn session_3(name: &str) -> State {
 
 #[test]
 fn an_answer_does_not_count_for_the_question_that_has_replaced_its_own() {
-    let answer = |page: &State| page.run().lecture().expect("a lesson").predictions().nth(2);
+    let answer = |page: &State| page.run().lesson_state().expect("a lesson").predictions().nth(2);
     let mut page = session_3("lesson-shipped-twice-answered");
     assert_eq!(answer(&page), Some(None));
     page.act(Act::Follow("lesson-shipped-twice-3".to_owned()));
@@ -296,7 +296,7 @@ fn a_truncated_released_session_keeps_what_comes_before_the_cut() {
     let parts = vec![Part::Run(1), Part::Rest];
     assert_eq!(page.notice, Some(Notice::Lost { parts, in_editor: None }));
     assert_eq!((page.lang, page.draft.is_some()), (Lang::Zh, true));
-    assert_eq!(page.run().lecture().map(|lecture| lecture.number()), Some(1));
+    assert_eq!(page.run().lesson_state().map(|lesson_state| lesson_state.number()), Some(1));
 }
 
 /// The fields of a session of version 2, to be compared in order with the page that it opened. Early releases wrote
@@ -318,7 +318,7 @@ impl Fields<'_> {
         self.is(page.tabs.iter().map(|tab| tab.name()).collect::<Vec<_>>().join(" "))?;
         self.is_option(page.draft.as_ref())?;
         // A recipe was two plain runs, and is one lesson now.
-        let recipe = page.run().lecture().map(|lecture| lecture.lesson().id);
+        let recipe = page.run().lesson_state().map(|lesson_state| lesson_state.lesson().id);
         let recipe = recipe.filter(|id| AS_PUBLISHED.iter().any(|recipe| recipe.id == *id));
         let is_recipe = |at| recipe.is_some() && at == page.at;
         self.is(page.runs.len() + usize::from(recipe.is_some()))?;
@@ -328,7 +328,7 @@ impl Fields<'_> {
                 sides.into_iter().try_for_each(|side| self.is("").and(self.is_timeline(side)))?;
                 continue;
             }
-            let id = run.lecture().map(|it| it.lesson().id).filter(|id| !id.is_empty());
+            let id = run.lesson_state().map(|it| it.lesson().id).filter(|id| !id.is_empty());
             self.is_option(id)?;
             if id.is_some() {
                 self.is_lesson(run)?;
@@ -379,22 +379,22 @@ impl Fields<'_> {
 
     /// Compares the part and the predictions. A lesson may have other parts by now, and a question may be retired.
     fn is_lesson(&mut self, run: &Run) -> Option<()> {
-        let Some(lecture) = run.lecture() else {
+        let Some(lesson_state) = run.lesson_state() else {
             self.is(1)?;
             return self.is(0);
         };
         #[expect(deprecated, reason = "it reads the released numbers")]
         let today = |part: usize| {
-            let link = format!("lesson-{}-{part}", lecture.lesson().id);
+            let link = format!("lesson-{}-{part}", lesson_state.lesson().id);
             Lecture::linked(&link).expect("a link").1
         };
-        assert_eq!(lecture.number(), today(self.0.number()?));
+        assert_eq!(lesson_state.number(), today(self.0.number()?));
         for part in 1..=self.0.number()? {
-            let choice = if lecture.lesson().is_own() {
-                lecture.predictions().nth(part - 1).flatten()
+            let choice = if lesson_state.lesson().is_own() {
+                lesson_state.predictions().nth(part - 1).flatten()
             } else {
                 // These sessions have answers only at the fourth part of the first lesson.
-                let answers = lecture.bookmark().answers;
+                let answers = lesson_state.bookmark().answers;
                 let said =
                     answers.iter().find(|(question, _)| question == "believers" && part == 4);
                 said.and_then(|(_, said)| BELIEVERS.iter().position(|released| released == said))

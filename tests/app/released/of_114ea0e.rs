@@ -45,7 +45,7 @@ fn every_session_keeps_all_that_it_had() {
 
 #[test]
 fn a_goal_stays_won() {
-    assert!(RELEASE.opened("goal-won-zh").run().lecture().expect("a lesson").has_won());
+    assert!(RELEASE.opened("goal-won-zh").run().lesson_state().expect("a lesson").has_won());
     assert_eq!(address(&RELEASE.opened("goal-why")), "learn/in-doubt-for-ever/votes/why");
 }
 

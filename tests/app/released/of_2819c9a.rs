@@ -53,7 +53,7 @@ fn a_goal_stays_won_or_missed() {
     ] {
         let page = RELEASE.opened(name);
         assert_eq!(address(&page), goal);
-        assert_eq!(page.run().lecture().expect(name).has_won(), is_won, "{name}");
+        assert_eq!(page.run().lesson_state().expect(name).has_won(), is_won, "{name}");
     }
 }
 

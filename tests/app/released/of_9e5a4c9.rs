@@ -87,7 +87,7 @@ fn a_live_cluster_keeps_its_deposits_and_its_crash() {
 fn a_rush_hour_has_left_progress_and_the_playground_as_they_were() {
     let page = opened("left-at-rush-hour-zh");
     assert_eq!(page.done.len(), 4);
-    let mut free_play = page.runs.iter().filter(|run| run.lecture().is_none());
+    let mut free_play = page.runs.iter().filter(|run| run.lesson_state().is_none());
     let run =
         free_play.find(|run| run.look().setup().entry.id == "two-phase").expect("its run").look();
     let script = scripts::text(&run);

@@ -111,7 +111,7 @@ impl LessonState {
         };
         let stages = rehearsals.iter().map(stage).collect();
         let pages = pages(script, &later, &mut rehearsals, lesson.is_own())?;
-        let mut lecture = LessonState {
+        let mut lesson_state = LessonState {
             cover: cover::telling_step(script, &rehearsals[0]),
             names: lesson.names(),
             shows: Show::of_script(&lesson.source, &script.task.parts),
@@ -140,10 +140,10 @@ impl LessonState {
             own_try: None,
             changed_tries: Vec::new(),
         };
-        lecture.review = review::Review::of(&lecture);
-        lecture.reset_review_run();
-        lecture.arrive();
-        Ok(lecture)
+        lesson_state.review = review::Review::of(&lesson_state);
+        lesson_state.reset_review_run();
+        lesson_state.arrive();
+        Ok(lesson_state)
     }
 
     pub fn lesson(&self) -> &Arc<Lesson> {

@@ -61,7 +61,7 @@ mod tests {
     use super::*;
     use crate::with_recipes;
 
-    fn lectures() -> impl Iterator<Item = LessonState> {
+    fn lesson_states() -> impl Iterator<Item = LessonState> {
         with_recipes().map(|lesson| LessonState::new(lesson.clone()).unwrap())
     }
 
@@ -72,8 +72,8 @@ mod tests {
     }
 
     /// Lists the strategies for guessing at a page's question, each with the indices from which it picks at random.
-    fn guesses(lecture: &LessonState, page: usize) -> Vec<(&'static str, Vec<usize>)> {
-        let names = lecture.choice_names(page);
+    fn guesses(lesson_state: &LessonState, page: usize) -> Vec<(&'static str, Vec<usize>)> {
+        let names = lesson_state.choice_names(page);
         let last = names.len() - 1;
         let places = [("first", 0), ("second", 1), ("third", last.min(2)), ("last", last)];
         let mut guesses = Vec::from(places.map(|(way, place)| (way, vec![place])));
@@ -88,7 +88,7 @@ mod tests {
         }
         for (lang, long, short) in [(Lang::En, "longest", "shortest"), (Lang::Zh, "最长", "最短")]
         {
-            let texts = lecture.asked(page, lang).unwrap().choices;
+            let texts = lesson_state.asked(page, lang).unwrap().choices;
             let lengths = texts.iter().map(|text| text.chars().count() as i64);
             guesses.push((long, best(lengths.clone())));
             guesses.push((short, best(lengths.map(|length| -length))));
@@ -99,13 +99,15 @@ mod tests {
     #[test]
     fn no_way_of_guessing_scores_clearly_above_or_below_chance() {
         let mut ways = std::collections::BTreeMap::<&str, [f64; 4]>::new();
-        for lecture in lectures() {
-            for page in (0..lecture.count()).filter(|page| !lecture.right_choices(*page).is_empty())
+        for lesson_state in lesson_states() {
+            for page in (0..lesson_state.count())
+                .filter(|page| !lesson_state.right_choices(*page).is_empty())
             {
-                let (right, names) = (lecture.right_choices(page), lecture.choice_names(page));
-                println!("{}: {right:?} of {names:?}", lecture.lesson.id);
+                let (right, names) =
+                    (lesson_state.right_choices(page), lesson_state.choice_names(page));
+                println!("{}: {right:?} of {names:?}", lesson_state.lesson.id);
                 let odds = right.len() as f64 / names.len() as f64;
-                for (way, places) in guesses(&lecture, page) {
+                for (way, places) in guesses(&lesson_state, page) {
                     let hits = places.iter().filter(|place| right.contains(place)).count();
                     let [questions, score, chance, variance] = ways.entry(way).or_default();
                     *questions += 1.0;
@@ -124,15 +126,15 @@ mod tests {
 
     #[test]
     fn a_written_choice_takes_its_name_its_translation_and_its_truth_to_its_place() {
-        for lecture in lectures() {
-            for (page, part) in lecture.lesson.script.task.parts.iter().enumerate() {
+        for lesson_state in lesson_states() {
+            for (page, part) in lesson_state.lesson.script.task.parts.iter().enumerate() {
                 let written = part.question.iter().flat_map(|question| &question.choices);
-                for (choice, name) in written.zip(&lecture.names[page].choices) {
-                    let offered = lecture.choice_names(page);
+                for (choice, name) in written.zip(&lesson_state.names[page].choices) {
+                    let offered = lesson_state.choice_names(page);
                     let place = offered.iter().position(|other| other == name).unwrap();
-                    assert_eq!(lecture.right_choices(page).contains(&place), choice.is_right);
+                    assert_eq!(lesson_state.right_choices(page).contains(&place), choice.is_right);
                     for lang in Lang::ALL {
-                        let asked = lecture.asked(page, lang).unwrap();
+                        let asked = lesson_state.asked(page, lang).unwrap();
                         assert_eq!(asked.choices[place], choice.text.say(lang));
                     }
                 }

@@ -1,4 +1,4 @@
-//! The stops of a lecture, and the answers that its runs give there.
+//! The stops of an open lesson, and the answers that its runs give there.
 
 use faultline_engine::script::{Halt, Lined, Vocabulary};
 use faultline_engine::{MoveError, PlayError, Script};

@@ -85,24 +85,24 @@ mod tests {
     use crate::listings::Listings;
     use crate::{with_cures, with_recipes};
 
-    fn lecture_at(lecture: &mut LessonState, number: usize) -> &LessonState {
-        lecture.turn_to(number);
-        lecture.arrive();
-        lecture
+    fn lesson_state_at(lesson_state: &mut LessonState, number: usize) -> &LessonState {
+        lesson_state.turn_to(number);
+        lesson_state.arrive();
+        lesson_state
     }
 
     #[test]
     fn every_lesson_with_damage_shows_the_line_to_blame_and_the_whole_timeline() {
         let mut lacking = Vec::new();
         for lesson in sweep(with_cures()) {
-            let mut lecture = LessonState::new(lesson.clone()).unwrap();
+            let mut lesson_state = LessonState::new(lesson.clone()).unwrap();
             let has_culprit = Listings::of(&lesson.script.setup).to_blame(lesson.id).is_some();
             let (mut blames, mut has_timeline) = (false, false);
-            for number in 1..=lecture.count() {
-                let part = lecture_at(&mut lecture, number);
+            for number in 1..=lesson_state.count() {
+                let part = lesson_state_at(&mut lesson_state, number);
                 blames |= part.show() == Show::Code(String::new()) && part.shows_its_damage();
-                lecture.open_named_screen("/recap");
-                has_timeline |= lecture.calls_timeline() && lecture.shows_its_damage();
+                lesson_state.open_named_screen("/recap");
+                has_timeline |= lesson_state.calls_timeline() && lesson_state.shows_its_damage();
             }
             if !(has_culprit && blames && has_timeline) {
                 lacking.push((lesson.id, has_culprit, blames, has_timeline));
@@ -115,9 +115,9 @@ mod tests {
     fn the_line_that_a_script_names_is_in_its_listing() {
         let mut named = 0;
         for lesson in with_recipes().filter(|lesson| lesson.source.contains("\nshow code ")) {
-            let mut lecture = LessonState::new(lesson.clone()).unwrap();
-            for number in 1..=lecture.count() {
-                let part = lecture_at(&mut lecture, number);
+            let mut lesson_state = LessonState::new(lesson.clone()).unwrap();
+            for number in 1..=lesson_state.count() {
+                let part = lesson_state_at(&mut lesson_state, number);
                 if let Show::Code(text) = part.show()
                     && !text.is_empty()
                 {

@@ -32,12 +32,12 @@ pub struct Review {
 }
 
 impl Review {
-    pub(super) fn of(lecture: &LessonState) -> Option<Review> {
-        let (lesson, goal) = (&lecture.lesson, lecture.fix_it()?.goal.law);
+    pub(super) fn of(lesson_state: &LessonState) -> Option<Review> {
+        let (lesson, goal) = (&lesson_state.lesson, lesson_state.fix_it()?.goal.law);
         lesson.is_review().then(|| Review {
             id: lesson.id,
             listings: Listings::of(&lesson.script.setup),
-            break_it: BreakIt::new(lecture.rehearsals[0].timeline(), goal),
+            break_it: BreakIt::new(lesson_state.rehearsals[0].timeline(), goal),
             marks: Vec::new(),
             hints: 0,
             has_broken: false,

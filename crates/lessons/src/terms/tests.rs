@@ -95,11 +95,11 @@ fn an_early_term_and_a_missing_explanation_are_reported_in_their_language() {
 
 #[test]
 fn only_the_first_use_is_marked() {
-    let mut lecture = LessonState::new(Arc::new(Lesson::new("", HASTY).unwrap())).unwrap();
+    let mut lesson_state = LessonState::new(Arc::new(Lesson::new("", HASTY).unwrap())).unwrap();
     let mut marked = |page, lang| -> Vec<_> {
-        lecture.turn_to(page);
-        let text = lecture.text(lang)[0];
-        let mentions = lecture.new_terms(lang, &[text]).into_iter();
+        lesson_state.turn_to(page);
+        let text = lesson_state.text(lang)[0];
+        let mentions = lesson_state.new_terms(lang, &[text]).into_iter();
         mentions.map(|mention| text[mention.bytes].to_owned()).collect()
     };
     assert_eq!(marked(2, Lang::En), ["watchdog"]);

@@ -30,29 +30,30 @@ const CONSEQUENCES: &[(&str, &str, bool)] = &[
 
 /// Gives an answer, and goes on to the next screen.
 fn answered(id: &str, answer: &str) -> LessonState {
-    let mut lecture = LessonState::new(find(id).unwrap().clone()).unwrap();
-    let offered =
-        |page| Some((page, lecture.choice_names(page).iter().position(|name| name == answer)?));
-    let (page, choice) = (0..lecture.count()).find_map(offered).expect(answer);
-    lecture.turn_to(page + 1);
-    lecture.arrive();
-    lecture.predict(choice);
-    lecture.next_page();
-    lecture.enter_page(true);
-    lecture
+    let mut lesson_state = LessonState::new(find(id).unwrap().clone()).unwrap();
+    let offered = |page| {
+        Some((page, lesson_state.choice_names(page).iter().position(|name| name == answer)?))
+    };
+    let (page, choice) = (0..lesson_state.count()).find_map(offered).expect(answer);
+    lesson_state.turn_to(page + 1);
+    lesson_state.arrive();
+    lesson_state.predict(choice);
+    lesson_state.next_page();
+    lesson_state.enter_page(true);
+    lesson_state
 }
 
 #[test]
 fn an_answer_plays_its_own_consequence_on_one_screen() {
     for &(id, answer, does_harm) in CONSEQUENCES {
-        let mut lecture = answered(id, answer);
+        let mut lesson_state = answered(id, answer);
         assert_eq!(
-            lecture.case_title().expect(answer).en,
+            lesson_state.case_title().expect(answer).en,
             "Your answer, played out:",
             "{id}: {answer}"
         );
-        assert_eq!(lecture.screen_beside(true), Some(None), "{id}: {answer}");
-        let run = lecture.interlude_run_mut().unwrap();
+        assert_eq!(lesson_state.screen_beside(true), Some(None), "{id}: {answer}");
+        let run = lesson_state.interlude_run_mut().unwrap();
         run.seek(run.len());
         run.play_out();
         assert_eq!(!run.broken().is_empty(), does_harm, "{id}: {answer}");
@@ -67,11 +68,11 @@ fn an_answer_that_no_setting_shows_is_told_whose_case_plays() {
 
 #[test]
 fn three_phase_commit_survives_its_coordinator_both_ways_before_the_goal() {
-    let mut lecture = answered("three-phases-and-a-partition", "none");
+    let mut lesson_state = answered("three-phases-and-a-partition", "none");
     for verb in ["drops", "applies"] {
-        let events = lecture.interlude_run_mut().unwrap().index().events();
+        let events = lesson_state.interlude_run_mut().unwrap().index().events();
         assert_eq!(events.iter().filter(|(_, event)| event.verb.name == verb).count(), 2);
-        lecture.open_screen(lecture.screen_beside(true).unwrap());
+        lesson_state.open_screen(lesson_state.screen_beside(true).unwrap());
     }
-    assert_eq!(lecture.interlude(), Some(Interlude::Goal));
+    assert_eq!(lesson_state.interlude(), Some(Interlude::Goal));
 }

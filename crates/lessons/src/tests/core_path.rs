@@ -23,15 +23,20 @@ fn screens(lesson: &Lesson) -> usize {
 fn the_learner_moves_on_one_screen_in_three_of_at_most_twelve() {
     assert_eq!(core().count(), 30);
     for lesson in core() {
-        let (mut lecture, mut moves) = (LessonState::new(Arc::clone(lesson)).unwrap(), 0);
+        let (mut lesson_state, mut moves) = (LessonState::new(Arc::clone(lesson)).unwrap(), 0);
         loop {
-            let can_move = lecture.solution().is_some() || lecture.lease_slider().is_some();
+            let can_move =
+                lesson_state.solution().is_some() || lesson_state.lease_slider().is_some();
             moves += usize::from(can_move);
-            let has_task = lecture.your_turn(Lang::En).is_some();
-            assert_eq!(has_task, can_move, "{}: {}", lesson.id, lecture.part_name());
+            let has_task = lesson_state.your_turn(Lang::En).is_some();
+            assert_eq!(has_task, can_move, "{}: {}", lesson.id, lesson_state.part_name());
             // A separate question screen would come between the learner's press and its effect.
-            assert!(lecture.try_kind() == TryKind::Plain || !lecture.asks_apart(), "{}", lesson.id);
-            if !lecture.next_page() {
+            assert!(
+                lesson_state.try_kind() == TryKind::Plain || !lesson_state.asks_apart(),
+                "{}",
+                lesson.id
+            );
+            if !lesson_state.next_page() {
                 break;
             }
         }
@@ -73,9 +78,13 @@ fn a_fix_has_a_short_title_and_needs_no_protocol_of_a_lesson_that_was_not_taken(
 #[test]
 fn each_ends_with_the_code_of_its_rule() {
     for lesson in core() {
-        let mut lecture = LessonState::new(Arc::clone(lesson)).unwrap();
-        lecture.turn_to(lecture.count());
-        assert!(matches!(lecture.show(), Show::Code(line) if !line.is_empty()), "{}", lesson.id);
+        let mut lesson_state = LessonState::new(Arc::clone(lesson)).unwrap();
+        lesson_state.turn_to(lesson_state.count());
+        assert!(
+            matches!(lesson_state.show(), Show::Code(line) if !line.is_empty()),
+            "{}",
+            lesson.id
+        );
     }
 }
 

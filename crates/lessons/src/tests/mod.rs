@@ -11,128 +11,130 @@ use faultline_tiers::sweep;
 
 use crate::*;
 
-fn lectures() -> impl Iterator<Item = LessonState> {
+fn lesson_states() -> impl Iterator<Item = LessonState> {
     sweep(with_recipes()).map(|lesson| match LessonState::new(Arc::clone(lesson)) {
-        Ok(lecture) => lecture,
+        Ok(lesson_state) => lesson_state,
         Err(halt) => panic!("{}: {halt:?}", lesson.id),
     })
 }
 
-/// Returns a lecture's page, side, step and fingerprint.
-fn place(lecture: &LessonState) -> (usize, Side, usize, Fingerprint) {
-    let fingerprint = lecture.timeline().fingerprint();
-    (lecture.number(), lecture.side(), lecture.position(), fingerprint)
+/// Returns an open lesson's page, side, step and fingerprint.
+fn place(lesson_state: &LessonState) -> (usize, Side, usize, Fingerprint) {
+    let fingerprint = lesson_state.timeline().fingerprint();
+    (lesson_state.number(), lesson_state.side(), lesson_state.position(), fingerprint)
 }
 
-fn forwards(lecture: &mut LessonState) -> Vec<(usize, Side, usize, Fingerprint)> {
-    let mut places = vec![place(lecture)];
-    while lecture.next_page() {
-        assert!(lecture.arrived());
-        places.push(place(lecture));
+fn forwards(lesson_state: &mut LessonState) -> Vec<(usize, Side, usize, Fingerprint)> {
+    let mut places = vec![place(lesson_state)];
+    while lesson_state.next_page() {
+        assert!(lesson_state.arrived());
+        places.push(place(lesson_state));
     }
     places
 }
 
 #[test]
 fn each_plays_to_its_end_and_back_and_to_its_end_again() {
-    for mut lecture in lectures() {
-        let first = forwards(&mut lecture);
-        assert_eq!(first.len(), lecture.count());
-        let mut back = vec![place(&lecture)];
-        while lecture.previous_page() {
-            assert!(lecture.arrived());
-            back.push(place(&lecture));
+    for mut lesson_state in lesson_states() {
+        let first = forwards(&mut lesson_state);
+        assert_eq!(first.len(), lesson_state.count());
+        let mut back = vec![place(&lesson_state)];
+        while lesson_state.previous_page() {
+            assert!(lesson_state.arrived());
+            back.push(place(&lesson_state));
         }
         back.reverse();
         assert_eq!(first, back);
-        assert_eq!(first, forwards(&mut lecture));
-        let stages = lecture.timelines();
+        assert_eq!(first, forwards(&mut lesson_state));
+        let stages = lesson_state.timelines();
         assert!(stages.iter().all(|timeline| timeline.branches().len() == 1), "nothing forked");
     }
 }
 
 #[test]
 fn each_can_be_walked_a_step_at_a_time() {
-    for mut lecture in lectures() {
-        let jumped = forwards(&mut lecture);
+    for mut lesson_state in lesson_states() {
+        let jumped = forwards(&mut lesson_state);
         for expected in jumped.iter().rev().chain(&jumped) {
-            assert!(lecture.turn_to(expected.0));
-            while lecture.approach() {}
-            assert_eq!(place(&lecture), *expected);
+            assert!(lesson_state.turn_to(expected.0));
+            while lesson_state.approach() {}
+            assert_eq!(place(&lesson_state), *expected);
         }
     }
 }
 
 #[test]
 fn each_comes_back_to_its_own_way_whatever_the_learner_does() {
-    for mut lecture in lectures() {
-        let expected = forwards(&mut lecture);
-        lecture.turn_to(1);
-        lecture.arrive();
+    for mut lesson_state in lesson_states() {
+        let expected = forwards(&mut lesson_state);
+        lesson_state.turn_to(1);
+        lesson_state.arrive();
         for place_expected in &expected {
-            lecture.turn_to(place_expected.0);
-            lecture.arrive();
-            assert_eq!(place(&lecture), *place_expected);
-            let log = lecture.timeline().branch().log();
+            lesson_state.turn_to(place_expected.0);
+            lesson_state.arrive();
+            assert_eq!(place(&lesson_state), *place_expected);
+            let log = lesson_state.timeline().branch().log();
             assert!(
                 log.iter().all(|entry| !matches!(entry.by, By::Hand { .. })),
                 "a way of its own"
             );
             // Interfere at the current step and at an earlier step, and then let time pass on the new branch.
-            let here = lecture.position();
-            let timeline = lecture.timeline_mut();
+            let here = lesson_state.position();
+            let timeline = lesson_state.timeline_mut();
             let _ = timeline.give(Span::ZERO, &Instruction::Do(Action::Pause(NodeId(1))), None);
             timeline.seek(here / 2);
             let crash = Instruction::Do(Action::Crash { node: NodeId(2), keep: 0 });
             // The node may be down already.
             let forks = timeline.give(Span::ZERO, &crash, Some(Span::s(3))).is_ok() && here > 0;
             let _ = timeline.play(Until::For(Span::ms(7)));
-            assert!(lecture.timeline().branches().len() > 1 || !forks);
+            assert!(lesson_state.timeline().branches().len() > 1 || !forks);
         }
-        assert!(lecture.turn_to(1));
-        lecture.arrive();
-        assert_eq!(forwards(&mut lecture), expected);
+        assert!(lesson_state.turn_to(1));
+        lesson_state.arrive();
+        assert_eq!(forwards(&mut lesson_state), expected);
     }
 }
 
 /// The golden runs check which law each mistake breaks.
 #[test]
 fn the_mistake_costs_something_and_the_cure_keeps_every_law() {
-    for mut lecture in lectures().filter(|lecture| !lecture.lesson().is_introduction()) {
-        let last = lecture.count();
-        lecture.turn_to(last);
+    for mut lesson_state in
+        lesson_states().filter(|lesson_state| !lesson_state.lesson().is_introduction())
+    {
+        let last = lesson_state.count();
+        lesson_state.turn_to(last);
         for lang in Lang::ALL {
-            let [mistake, cure] = lecture.outcomes(lang).expect("it has a cure");
+            let [mistake, cure] = lesson_state.outcomes(lang).expect("it has a cure");
             let costs = mistake.is_bad || mistake.messages > cure.messages;
-            assert!(costs && !cure.is_bad, "{}", lecture.lesson().id);
+            assert!(costs && !cure.is_bad, "{}", lesson_state.lesson().id);
             assert_ne!(mistake.label, cure.label);
         }
-        assert!(lecture.timeline_of(Side::Cure).index().misfires().is_empty());
+        assert!(lesson_state.timeline_of(Side::Cure).index().misfires().is_empty());
     }
 }
 
 /// This mistake breaks no law but costs messages, and the text must give the right numbers.
 #[test]
 fn the_herd_says_what_it_costs() {
-    let mut lecture = LessonState::new(Arc::clone(find("the-herd").unwrap())).unwrap();
-    forwards(&mut lecture);
+    let mut lesson_state = LessonState::new(Arc::clone(find("the-herd").unwrap())).unwrap();
+    forwards(&mut lesson_state);
     let mut told = Vec::new();
     for run in [Side::Mistake, Side::Cure] {
-        let timeline = lecture.timeline_of(run);
+        let timeline = lesson_state.timeline_of(run);
         let sent =
             (1..=timeline.len()).flat_map(|step| timeline.record(step).unwrap().sent.clone());
         let woken = sent.filter(|sent| sent.text.starts_with("WatchedEvent")).count();
         told.push((timeline.index().messages().len(), woken));
     }
-    lecture.previous_page();
-    let said = lecture.text(Lang::En).concat();
-    lecture.next_page();
+    lesson_state.previous_page();
+    let said = lesson_state.text(Lang::En).concat();
+    lesson_state.next_page();
     let [herd, one_each] = [told[0], told[1]];
     assert!(herd.0 > one_each.0 && herd.1 > one_each.1);
     let messages = format!("with {} messages instead of {}", one_each.0, herd.0);
     let woken = format!("{} notifications instead of {}", one_each.1, herd.1);
     assert!(said.contains(&messages) && said.contains(&woken), "{told:?}");
-    let sides = lecture.outcomes(Lang::En).unwrap();
+    let sides = lesson_state.outcomes(Lang::En).unwrap();
     assert_eq!([sides[0].messages, sides[1].messages], [herd.0, one_each.0]);
     assert_eq!(sides[0].books, sides[1].books);
 }
@@ -141,19 +143,20 @@ fn the_herd_says_what_it_costs() {
 fn each_question_has_its_truth_among_its_choices_and_is_answered_at_the_next_page() {
     for lesson in sweep(LESSONS.iter()) {
         let mut asked = 0;
-        let choices = |lecture: &LessonState| lecture.question(Lang::En).map(|asked| asked.choices);
+        let choices =
+            |lesson_state: &LessonState| lesson_state.question(Lang::En).map(|asked| asked.choices);
         for wanted in 0..9 {
-            let mut lecture = LessonState::new(Arc::clone(lesson)).unwrap();
+            let mut lesson_state = LessonState::new(Arc::clone(lesson)).unwrap();
             let mut right = 0;
             loop {
-                let prediction = choices(&lecture).filter(|choices| wanted < choices.len());
-                lecture.predict(wanted);
-                assert_eq!(lecture.prediction().is_some(), prediction.is_some());
-                let choices = choices(&lecture);
-                if !lecture.next_page() {
+                let prediction = choices(&lesson_state).filter(|choices| wanted < choices.len());
+                lesson_state.predict(wanted);
+                assert_eq!(lesson_state.prediction().is_some(), prediction.is_some());
+                let choices = choices(&lesson_state);
+                if !lesson_state.next_page() {
                     break;
                 }
-                let verdict = lecture.verdict(Lang::En);
+                let verdict = lesson_state.verdict(Lang::En);
                 assert_eq!(verdict.is_some(), prediction.is_some());
                 if let (Some(verdict), Some(choices)) = (verdict, choices) {
                     asked += usize::from(wanted == 0);
@@ -167,7 +170,7 @@ fn each_question_has_its_truth_among_its_choices_and_is_answered_at_the_next_pag
                     );
                 }
             }
-            assert_eq!(lecture.score().0, right);
+            assert_eq!(lesson_state.score().0, right);
         }
         assert!((1..=3).contains(&asked), "{}: {asked} questions", lesson.id);
     }
@@ -175,8 +178,8 @@ fn each_question_has_its_truth_among_its_choices_and_is_answered_at_the_next_pag
 
 #[test]
 fn each_question_names_its_moment_and_is_answered_no_sooner() {
-    for lecture in lectures() {
-        let lesson = lecture.lesson();
+    for lesson_state in lesson_states() {
+        let lesson = lesson_state.lesson();
         for (at, part) in lesson.script.task.parts.iter().enumerate() {
             let Some(question) = &part.question else { continue };
             let place = format!("{}, part {}", lesson.id, at + 1);
@@ -186,18 +189,18 @@ fn each_question_names_its_moment_and_is_answered_no_sooner() {
                     && !question.reason.is_empty(),
                 "{place}"
             );
-            assert!(lecture.pages[at].judged <= lecture.pages[at + 1].step, "{place}");
-            assert!(lecture.asked(at, Lang::En).unwrap().choices.len() <= 5, "{place}");
+            assert!(lesson_state.pages[at].judged <= lesson_state.pages[at + 1].step, "{place}");
+            assert!(lesson_state.asked(at, Lang::En).unwrap().choices.len() <= 5, "{place}");
         }
     }
 }
 
 #[test]
 fn each_part_has_short_paragraphs_and_none_is_an_empty_stage() {
-    for lecture in lectures() {
-        let lesson = lecture.lesson();
+    for lesson_state in lesson_states() {
+        let lesson = lesson_state.lesson();
         let learner_begins = !lesson.script.task.parts[0].exercise.is_empty();
-        assert!(lecture.pages[0].step > 0 || learner_begins, "{}", lesson.id);
+        assert!(lesson_state.pages[0].step > 0 || learner_begins, "{}", lesson.id);
         for Part { text, .. } in &lesson.script.task.parts {
             assert!(text.own.lines().all(|line| line.split(' ').count() <= 60), "{text:?}");
         }
@@ -210,11 +213,11 @@ fn each_part_has_short_paragraphs_and_none_is_an_empty_stage() {
 #[test]
 fn a_question_is_judged_at_its_moment_and_offers_what_the_other_run_would_say() {
     let asked = |judged: &str| {
-        let mut lecture = own(&format!(
+        let mut lesson_state = own(&format!(
             "run commit/card\nset key per-attempt\nat 0s submit transfer 7\nwhen bank-north applies drop bank-north -> transfers\n\
              ask balance alice\n{judged}\ncure set key per-order\nplay 1 step\nsay Cured."
         ));
-        lecture.outline(Lang::En).swap_remove(0)
+        lesson_state.outline(Lang::En).swap_remove(0)
     };
     assert_eq!(asked("").truth, "1000.00", "without a moment, that of the next part counts");
     let Outlined { truth, asked, .. } = asked("judged at the end");
@@ -224,11 +227,11 @@ fn a_question_is_judged_at_its_moment_and_offers_what_the_other_run_would_say() 
 
 #[test]
 fn the_deadlock_is_still_there_on_its_lessons_first_screen() {
-    let mut lecture =
+    let mut lesson_state =
         LessonState::new(Arc::clone(find("two-rows-opposite-order").unwrap())).unwrap();
-    lecture.turn_to(0);
-    lecture.arrive();
-    assert_eq!(lecture.timeline().world().books().payments[0].times(), 0);
+    lesson_state.turn_to(0);
+    lesson_state.arrive();
+    assert_eq!(lesson_state.timeline().world().books().payments[0].times(), 0);
 }
 
 #[test]
@@ -239,30 +242,30 @@ fn each_is_told_in_both_languages() {
         assert!(chinese(zh) && !zh.contains([',', ';', '?', '!']), "{zh}");
         assert_eq!(faultline_engine::words::unspaced(zh), None, "{zh}");
     };
-    for mut lecture in lectures() {
-        let lesson = Arc::clone(lecture.lesson());
+    for mut lesson_state in lesson_states() {
+        let lesson = Arc::clone(lesson_state.lesson());
         both(lesson.title(Lang::En), lesson.title(Lang::Zh));
         both(lesson.teaser(Lang::En), lesson.teaser(Lang::Zh));
         let most = if lesson.is_introduction() { 14 } else { 10 };
         let length = if lesson.is_recipe() { 5..=6 } else { 6..=most };
-        assert!(length.contains(&lecture.count()));
+        assert!(length.contains(&lesson_state.count()));
         loop {
-            both(&lecture.text(Lang::En).concat(), &lecture.text(Lang::Zh).concat());
-            for text in lecture.text(Lang::En) {
+            both(&lesson_state.text(Lang::En).concat(), &lesson_state.text(Lang::Zh).concat());
+            for text in lesson_state.text(Lang::En) {
                 assert!(text.matches(". ").count() <= 7, "{text}");
             }
-            let questions = Lang::ALL.map(|lang| lecture.question(lang));
+            let questions = Lang::ALL.map(|lang| lesson_state.question(lang));
             if let [Some(en), Some(zh)] = questions {
                 both(&en.text, &zh.text);
                 assert_eq!(en.choices.len(), zh.choices.len());
                 println!("{}\n  {:?}\n{}\n  {:?}", en.text, en.choices, zh.text, zh.choices);
-                lecture.predict(0);
+                lesson_state.predict(0);
             }
-            if !lecture.next_page() {
+            if !lesson_state.next_page() {
                 break;
             }
             for lang in Lang::ALL {
-                if let Some(revealed) = lecture.verdict(lang) {
+                if let Some(revealed) = lesson_state.verdict(lang) {
                     println!("    {} {}", revealed.truth, revealed.why);
                 }
             }

@@ -83,9 +83,9 @@ fn no_story_explains_the_screen() {
 #[test]
 fn the_line_before_a_later_run_names_no_setting() {
     for lesson in sweep(with_recipes()) {
-        let mut lecture = LessonState::new(Arc::clone(lesson)).unwrap();
-        while lecture.turn_to(lecture.number() + 1) {
-            let change = lecture.change(Lang::En).unwrap_or_default();
+        let mut lesson_state = LessonState::new(Arc::clone(lesson)).unwrap();
+        while lesson_state.turn_to(lesson_state.number() + 1) {
+            let change = lesson_state.change(Lang::En).unwrap_or_default();
             assert!(!change.contains([':', '“']) && change.len() < 50, "{change}");
         }
     }
@@ -154,12 +154,12 @@ fn advice_names_the_trap_of_a_real_system() {
 
 #[test]
 fn the_payments_summary_tells_that_the_job_has_shipped() {
-    let mut lecture =
+    let mut lesson_state =
         LessonState::new(find("how-an-online-payment-works").unwrap().clone()).unwrap();
-    lecture.turn_to(lecture.count());
-    let run = lecture.rehearsed(Side::Cure);
+    lesson_state.turn_to(lesson_state.count());
+    let run = lesson_state.rehearsed(Side::Cure);
     let has = |verb| run.index().events().iter().any(|(_, event)| event.verb.name == verb);
     assert!(has("ships") && !has("answers"));
-    assert!(lecture.text(Lang::En).concat().contains("every webhook was lost"));
-    assert!(lecture.text(Lang::Zh).concat().contains("回调全部丢失"));
+    assert!(lesson_state.text(Lang::En).concat().contains("every webhook was lost"));
+    assert!(lesson_state.text(Lang::Zh).concat().contains("回调全部丢失"));
 }

@@ -1,11 +1,11 @@
 //! Explains a broken law: by the first [pattern](super::patterns) that fits, or else by its faults and its damage.
 
-use faultline_engine::Timeline;
 use faultline_engine::explain::why::causes::{Causes, Tie};
 use faultline_engine::explain::why::{Account, Part};
 use faultline_engine::replay::played_within;
 use faultline_engine::replay::rerun::patience;
 use faultline_engine::words::{Lang, narrate};
+use faultline_engine::{RunFault, Timeline};
 use faultline_kernel::sorted;
 use faultline_protocols::card::Machine;
 use faultline_protocols::commit::event::ACKNOWLEDGES;
@@ -17,7 +17,7 @@ use super::Explanation;
 use super::facts::RunFacts;
 use super::outline::Outline;
 use super::patterns::PATTERNS;
-use crate::faults::RunFault;
+use crate::faults::ShownFault;
 use crate::key_moments::{KeyKind, KeyMoment};
 
 /// The number of sentences up to which an explanation is filled with steps that its pattern does not need.
@@ -36,7 +36,7 @@ pub(super) struct Damage<'a> {
     /// The steps that changed what the law checks. The last bookings are added if these steps explain too little.
     pub(super) decisive: Vec<usize>,
     /// The faults that are enough to break the law.
-    pub(super) faults: Vec<RunFault>,
+    pub(super) faults: Vec<ShownFault>,
     causes: Causes,
 }
 
@@ -86,13 +86,13 @@ impl<'a> Damage<'a> {
             sorted::sort(&mut decisive);
             decisive.dedup();
         }
-        let is_linked = |fault: &RunFault| {
+        let is_linked = |fault: &ShownFault| {
             let steps = fault.step + 1 - fault.links.len().max(1)..=fault.step;
             account.links.iter().any(|link| {
                 steps.contains(&(link.step as usize)) && !account.spare.contains(&link.step)
             })
         };
-        let faults = RunFault::up_to(facts.run, step);
+        let faults = ShownFault::up_to(facts.run, step);
         Damage {
             facts,
             account,
@@ -115,16 +115,14 @@ impl<'a> Damage<'a> {
     }
 
     /// Plays the run to its end without one of its faults.
-    pub(super) fn without(&self, fault: &RunFault) -> Option<Timeline> {
+    pub(super) fn without(&self, fault: &ShownFault) -> Option<Timeline> {
         let run = self.facts.run;
-        let made = faultline_engine::RunFault::all(run)
-            .into_iter()
-            .rfind(|made| made.strikes <= fault.step)?;
-        let list = faultline_engine::RunFault::list_without(run, &[made]);
+        let made = RunFault::all(run).into_iter().rfind(|made| made.strikes <= fault.step)?;
+        let list = RunFault::list_without(run, &[made]);
         Some(played_within(run, &list, run.setup().clone(), patience(self.step)).0)
     }
 
-    fn happens_without(&self, fault: &RunFault) -> bool {
+    fn happens_without(&self, fault: &ShownFault) -> bool {
         self.without(fault).is_some_and(|calm| self.is_in(&calm))
     }
 
@@ -179,8 +177,8 @@ impl<'a> Damage<'a> {
     }
 
     /// Lists all faults before the damage, whether or not they caused it.
-    pub(super) fn all_faults(&self) -> Vec<RunFault> {
-        RunFault::up_to(self.facts.run, self.step).filter(|fault| !fault.is_repair()).collect()
+    pub(super) fn all_faults(&self) -> Vec<ShownFault> {
+        ShownFault::up_to(self.facts.run, self.step).filter(|fault| !fault.is_repair()).collect()
     }
 
     /// Adds what every explanation has: the faults, the damage, and the most important steps between them.
@@ -226,7 +224,7 @@ impl<'a> Damage<'a> {
         for step in linked.chain(self.decisive.iter().copied()) {
             let kind = KeyMoment::at(facts.run, step).map(|moment| moment.kind);
             let is_telling = kind.is_some() || self.decisive.contains(&step);
-            if is_inside(step) && is_telling && RunFault::at(facts.run, step).is_none() {
+            if is_inside(step) && is_telling && ShownFault::at(facts.run, step).is_none() {
                 self.draw_with_votes(outline, step);
                 others.push((kind.unwrap_or(KeyKind::Premise), step));
             }

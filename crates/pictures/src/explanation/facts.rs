@@ -7,7 +7,7 @@ use faultline_protocols::card::Machine;
 use faultline_protocols::event::Verb;
 use faultline_protocols::simulation::{Event, Sent};
 
-use crate::faults::RunFault;
+use crate::faults::ShownFault;
 
 /// A run, and the language in which it is explained.
 pub(super) struct RunFacts<'a> {
@@ -65,12 +65,12 @@ impl<'a> RunFacts<'a> {
         let step = self.sent(message);
         match self.line(message).nth_send {
             Some(nth) => self.run.record(step)?.sent.get(usize::from(nth)).cloned(),
-            None => self.content(RunFault::at(self.run, step)?.message(self.run)?),
+            None => self.content(ShownFault::at(self.run, step)?.message(self.run)?),
         }
     }
 
     /// Finds the step that ends a lasting fault.
-    pub(super) fn end_of(&self, fault: &RunFault) -> Option<usize> {
+    pub(super) fn end_of(&self, fault: &ShownFault) -> Option<usize> {
         fault.end(self.run, fault.links.first().copied())
     }
 

@@ -4,7 +4,7 @@ use faultline_kernel::sorted;
 
 use super::facts::RunFacts;
 use super::{Explanation, NumberedSentence};
-use crate::faults::RunFault;
+use crate::faults::ShownFault;
 use crate::key_moments::{KeyKind, KeyMoment};
 
 /// A builder for an [`Explanation`].
@@ -45,7 +45,7 @@ impl<'a> Outline<'a> {
 
     /// Says what happens in a step, unless the step has a sentence already.
     pub(super) fn tell(&mut self, step: usize) {
-        if let Some(fault) = RunFault::at(self.facts.run, step) {
+        if let Some(fault) = ShownFault::at(self.facts.run, step) {
             self.tell_fault(&fault);
         } else if !self.tells(step)
             && let Some(text) = self.facts.happening(step)
@@ -56,7 +56,7 @@ impl<'a> Outline<'a> {
     }
 
     /// Says what a fault hits, and for how long.
-    pub(super) fn tell_fault(&mut self, fault: &RunFault) {
+    pub(super) fn tell_fault(&mut self, fault: &ShownFault) {
         let kind = if fault.is_repair() { KeyKind::Repair } else { KeyKind::Fault };
         self.say(fault.step, kind, &self.facts.fault(fault));
         if let Some(message) = fault.message(self.facts.run) {
@@ -86,7 +86,7 @@ impl<'a> Outline<'a> {
             steps.push(facts.sent(*message));
             steps.extend(facts.line(*message).ended.map(|(step, _)| step as usize));
         }
-        for fault in sentences.iter().filter_map(|told| RunFault::at(facts.run, told.step)) {
+        for fault in sentences.iter().filter_map(|told| ShownFault::at(facts.run, told.step)) {
             steps.extend(facts.end_of(&fault));
         }
         steps.retain(|step| *step <= last);

@@ -9,7 +9,7 @@ use faultline_protocols::simulation::Event;
 use faultline_protocols::wording::Phrase;
 
 use super::facts::RunFacts;
-use crate::faults::RunFault;
+use crate::faults::ShownFault;
 use crate::key_moments::{KeyKind, KeyMoment};
 
 impl RunFacts<'_> {
@@ -60,7 +60,7 @@ impl RunFacts<'_> {
     }
 
     /// Returns the clause for a fault or a repair, with its victim and its length.
-    pub(super) fn fault(&self, fault: &RunFault) -> String {
+    pub(super) fn fault(&self, fault: &ShownFault) -> String {
         if let Some(message) = fault.message(self.run) {
             let (en, zh, by) = match fault.action {
                 // The user may have delivered the message before its delay was over.
@@ -100,7 +100,7 @@ impl RunFacts<'_> {
         Some(self.index.time(ended as usize).minus(self.index.time(self.sent(message))))
     }
 
-    fn fault_without_length(&self, fault: &RunFault) -> String {
+    fn fault_without_length(&self, fault: &ShownFault) -> String {
         if let Action::Cut(from, to) = fault.action
             && fault.links.len() > 2
             && fault.partition(self.run).is_some()

@@ -11,7 +11,7 @@ use faultline_protocols::ledger::{Claim, Claimed, PaymentId};
 use faultline_protocols::simulation::Event;
 use faultline_protocols::{Role, agree, cache, commit, lock, queue, wallet};
 
-use crate::faults::RunFault;
+use crate::faults::ShownFault;
 
 /// The most key moments of a run.
 const MOST: usize = 8;
@@ -70,7 +70,7 @@ impl KeyMoment {
         let mut steps: Vec<_> = news.filter(|step| *step <= last).take(RECENT).collect();
         let claims = index.claim_changes()[1..].iter().rev().map(|(step, _)| *step as usize);
         steps.extend(events.take(RECENT).chain(claims.filter(|step| *step <= last).take(RECENT)));
-        steps.extend(RunFault::up_to(run, last).rev().take(2 * MOST).map(|fault| fault.step));
+        steps.extend(ShownFault::up_to(run, last).rev().take(2 * MOST).map(|fault| fault.step));
         steps.extend(index.standing_breaks(last).map(|(_, step)| *step as usize));
         sorted::sort(&mut steps);
         steps.dedup();
@@ -106,7 +106,7 @@ impl KeyMoment {
         let is_inside = |event: &&Event| run.world().role(event.node) != Some(Role::Gateway);
         let (kind, event) = if index.standing_breaks(later).any(|(_, at)| *at as usize == step) {
             (KeyKind::Damage, events().next_back())
-        } else if let Some(fault) = RunFault::at(run, step) {
+        } else if let Some(fault) = ShownFault::at(run, step) {
             (if fault.is_repair() { KeyKind::Repair } else { KeyKind::Fault }, None)
         } else if let Some(event) = among(&EXPIRIES).filter(is_inside) {
             // The servers of a quorum expire the same lease almost together, so only the first expiry counts.

@@ -6,7 +6,7 @@ use faultline_engine::words::{Lang, Text, narrate, stage};
 use faultline_kernel::{Action, NodeId};
 
 use super::{KeyKind, KeyMoment, claimants};
-use crate::faults::RunFault;
+use crate::faults::ShownFault;
 
 const RESULT: Text = Text::new("The result: {}.", "结果：{}。");
 const TWO_HOLD: Text =
@@ -64,7 +64,7 @@ impl KeyMoment {
     /// Returns the title and the sentence for the fault or repair at this step, if any.
     pub(crate) fn fault(&self, run: &Timeline, lang: Lang) -> Option<(Text, String)> {
         let (fault, names) =
-            (RunFault::at(run, self.step)?, narrate::spoken_names(lang, run.world()));
+            (ShownFault::at(run, self.step)?, narrate::spoken_names(lang, run.world()));
         if !fault.is_repair()
             && let Some(partition) = fault.partition(run)
         {

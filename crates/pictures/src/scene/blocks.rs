@@ -11,7 +11,7 @@ use faultline_kernel::{Action, Fate, NodeId, Span};
 use super::Plan;
 use super::labels::{Label, Rect};
 use super::repeats::Repeat;
-use crate::faults::RunFault;
+use crate::faults::ShownFault;
 
 const FOR: Text = Text::new("{} for {}", "{} {}");
 const SO_FAR: Text = Text::new("{}, {} so far", "{}，已 {}");
@@ -51,7 +51,7 @@ pub struct LaneBlock {
 /// Lays out the blocks in sight. Each takes a row of its lane that bars and earlier blocks leave free, if there is one.
 pub(super) fn blocks(plan: &mut Plan<'_>) -> Vec<LaneBlock> {
     let faults =
-        RunFault::up_to(plan.timeline, plan.track.last_drawn()).rev().filter(RunFault::lasts);
+        ShownFault::up_to(plan.timeline, plan.track.last_drawn()).rev().filter(ShownFault::lasts);
     let faults = faults.enumerate().filter(|(nth, fault)| match plan.causes {
         Some(causes) => causes.outages.contains(fault),
         None => *nth < MOST_FOLDED || plan.track.has(fault.step),
@@ -98,7 +98,7 @@ fn has_ended(plan: &Plan<'_>) -> bool {
     run.is_undisturbed_from_here() && (!run.is_unsettled() || run.is_quiet())
 }
 
-fn of_fault(plan: &Plan<'_>, fault: &RunFault) -> Vec<LaneBlock> {
+fn of_fault(plan: &Plan<'_>, fault: &ShownFault) -> Vec<LaneBlock> {
     let (run, lang) = (plan.timeline, plan.words.lang);
     let end = |link| fault.end(run, link).filter(|end| *end <= plan.position);
     let lasting = |kind, node, end: Option<usize>, full: &str, word: &str| {

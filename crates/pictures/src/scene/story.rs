@@ -13,7 +13,7 @@ use faultline_engine::{Index, News, Timeline};
 use faultline_kernel::sorted;
 
 use super::repeats::{LONG_RUN, Repeats};
-use crate::faults::RunFault;
+use crate::faults::ShownFault;
 use crate::key_moments::KeyMoment;
 
 /// The steps that the page is talking about. They get room and labels first.
@@ -60,12 +60,12 @@ impl<'a> Story<'a> {
     /// Chooses the steps to draw up to `last`, including the key moments and the latest faults.
     pub(super) fn of_run(run: &'a Timeline, last: usize, focus: &Focus, length: f64) -> Story<'a> {
         let faults: Vec<_> =
-            RunFault::up_to(run, last).rev().take(capacity(last, length) / 3).collect();
+            ShownFault::up_to(run, last).rev().take(capacity(last, length) / 3).collect();
         let numbered: Vec<_> =
             KeyMoment::up_to(run, last).iter().map(|moment| moment.step).collect();
         let key: Vec<_> =
             numbered.iter().copied().chain(faults.iter().map(|fault| fault.step)).collect();
-        let end = |fault: &RunFault| {
+        let end = |fault: &ShownFault| {
             fault.end(run, fault.links.first().copied()).unwrap_or(last).min(last)
         };
         let outages =

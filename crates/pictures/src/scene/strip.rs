@@ -8,7 +8,7 @@ use faultline_kernel::{Action, sorted};
 use super::labels::{Face, LINE, Label, Rect, width};
 use super::track::duration;
 use super::{Flag, Mark, MarkKind, Plan};
-use crate::faults::RunFault;
+use crate::faults::ShownFault;
 
 const LOST: Text = Text::new("message lost", "消息丢失");
 const DELAYED: Text = Text::new("delay {}", "延迟 {}");
@@ -153,7 +153,7 @@ fn wording(plan: &Plan<'_>, mark: &Mark) -> Option<(Priority, [String; 2])> {
     };
     if mark.kind == MarkKind::Link
         && let Some(fault) =
-            (mark.step..=plan.position).find_map(|step| RunFault::at(plan.timeline, step))
+            (mark.step..=plan.position).find_map(|step| ShownFault::at(plan.timeline, step))
         && fault.partition(plan.timeline).is_some()
     {
         let word = if priority == Priority::Fault { stage::PARTITION } else { MENDED };

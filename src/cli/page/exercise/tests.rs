@@ -162,7 +162,7 @@ fn winning_work(lesson: &str) -> Work {
     page.act(Act::Follow(format!("teach/{lesson}/{part}/goal")));
     page.class = Some(Class::default());
     page.show_goal_slide(GoalSlide::WinningRun, false);
-    assert!(page.run().lecture().unwrap().has_won(), "{lesson}");
+    assert!(page.run().lesson_state().unwrap().has_won(), "{lesson}");
     page.goal_work().unwrap()
 }
 

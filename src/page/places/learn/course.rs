@@ -10,13 +10,16 @@ pub(crate) type Score = (String, usize, usize);
 impl State {
     /// Records the score of the lesson whose end is shown. Rereading a lesson without answering keeps the old score.
     pub(super) fn note_score(&mut self, id: &str) {
-        let scored = self.run().lecture().map(|lecture| {
-            let asking =
-                (1..lecture.count()).filter(|page| !lecture.right_choices(page - 1).is_empty());
-            (lecture.score(), asking.count())
+        let scored = self.run().lesson_state().map(|lesson_state| {
+            let asking = (1..lesson_state.count())
+                .filter(|page| !lesson_state.right_choices(page - 1).is_empty());
+            (lesson_state.score(), asking.count())
         });
         let ((right, answered), questions) = scored.unwrap_or_default();
-        let has_changed = self.run().lecture().is_some_and(|lecture| lecture.has_retired_answers());
+        let has_changed = self
+            .run()
+            .lesson_state()
+            .is_some_and(|lesson_state| lesson_state.has_retired_answers());
         match self.learn.scores.iter_mut().find(|(lesson, ..)| lesson == id) {
             Some(_) if answered == 0 => {}
             // Keep the points for questions that have since been removed.
@@ -76,12 +79,14 @@ impl State {
 
     /// Returns whether the open lesson belongs to the course that the learner follows.
     pub(crate) fn follows_course(&self) -> bool {
-        self.run().lecture().is_some_and(|lecture| self.plan.number(lecture.lesson()).is_some())
+        self.run()
+            .lesson_state()
+            .is_some_and(|lesson_state| self.plan.number(lesson_state.lesson()).is_some())
     }
 
     /// Returns the route to the course's results, if a learner has its last lesson open.
     pub(crate) fn results_after_course(&self) -> Option<Route> {
-        let is_last = self.plan.lessons.last() == Some(&self.run().lecture()?.lesson().id);
+        let is_last = self.plan.lessons.last() == Some(&self.run().lesson_state()?.lesson().id);
         if is_last { self.course_overview() } else { None }
     }
 

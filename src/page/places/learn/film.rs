@@ -80,16 +80,16 @@ impl State {
         if self.guise == DisplayMode::Presented || self.screen.is_home {
             return None;
         }
-        Film::of(self.run().lecture().filter(|it| it.number() == 0)?.lesson().id)
+        Film::of(self.run().lesson_state().filter(|it| it.number() == 0)?.lesson().id)
     }
 
     /// Returns the film's current beat, its number of steps and its duration in milliseconds.
     pub(crate) fn beat(&self) -> Option<(&'static Beat, usize, f64)> {
-        let (beats, lecture) = (self.film()?.beats, self.run().lecture()?);
-        let next = beats.partition_point(|beat| beat.from <= lecture.position());
+        let (beats, lesson_state) = (self.film()?.beats, self.run().lesson_state()?);
+        let next = beats.partition_point(|beat| beat.from <= lesson_state.position());
         let (beat, end) =
-            (&beats[next - 1], beats.get(next).map_or(lecture.target(), |it| it.from));
-        let is_on = self.to_beat && lecture.position() < end;
+            (&beats[next - 1], beats.get(next).map_or(lesson_state.target(), |it| it.from));
+        let is_on = self.to_beat && lesson_state.position() < end;
         is_on.then(|| (beat, end - beat.from, beat.ms.into()))
     }
 
@@ -101,7 +101,7 @@ impl State {
     /// Plays the run from its start. In a lesson, playback stops at the current part.
     pub(crate) fn play_film(&mut self) {
         self.change(|run| run.seek(0));
-        let is_lesson = self.run().lecture().is_some();
+        let is_lesson = self.run().lesson_state().is_some();
         self.playing = true;
         self.to_beat = is_lesson;
     }

@@ -10,11 +10,11 @@ impl State {
     /// Handles Next or Previous at a run that the learner has made in an interlude. Returns whether
     /// the press was handled.
     pub(crate) fn turn_from_attempt(&mut self, onward: bool) -> bool {
-        let Some(lecture) = self.run().lecture() else { return false };
-        let has_tried = lecture.interlude().is_some() && lecture.shows_own_try();
-        let resumes =
-            lecture.interlude() == Some(Interlude::Win) && lecture.screen_beside(true).is_some();
-        drop(lecture);
+        let Some(lesson_state) = self.run().lesson_state() else { return false };
+        let has_tried = lesson_state.interlude().is_some() && lesson_state.shows_own_try();
+        let resumes = lesson_state.interlude() == Some(Interlude::Win)
+            && lesson_state.screen_beside(true).is_some();
+        drop(lesson_state);
         if has_tried && !onward {
             self.end_own_try();
         } else if has_tried && self.is_under_way() {
@@ -31,15 +31,18 @@ impl State {
     /// Goes to the part's next or previous screen. Returns `false` if the press leaves the part.
     pub(crate) fn turn_within_part(&mut self, onward: bool) -> bool {
         let is_covered = self.dialog.is_some() || self.slide_position != SlidePosition::Lesson;
-        let Some(lecture) = self.run().lecture() else { return false };
+        let Some(lesson_state) = self.run().lesson_state() else { return false };
         if is_covered || onward && self.is_under_way() {
             return false;
         }
-        let (screen, is_between, is_first) =
-            (lecture.screen_beside(onward), lecture.interlude().is_some(), lecture.number() == 1);
-        drop(lecture);
+        let (screen, is_between, is_first) = (
+            lesson_state.screen_beside(onward),
+            lesson_state.interlude().is_some(),
+            lesson_state.number() == 1,
+        );
+        drop(lesson_state);
         if screen.is_some() || is_between && onward {
-            self.runs[self.at].teach(|lecture| lecture.open_screen(screen.flatten()));
+            self.runs[self.at].teach(|lesson_state| lesson_state.open_screen(screen.flatten()));
             self.play_to_screen(onward && screen.is_some());
         }
         screen.is_some() || is_between && is_first && !onward && !self.shows_slides()
@@ -47,11 +50,11 @@ impl State {
 
     /// Goes to the last screen of the part that Previous has led to.
     pub(crate) fn enter_part_from_behind(&mut self) {
-        let has_more = self.run().lecture().is_some_and(|lecture| {
-            lecture.interlude().is_none() && lecture.screen_beside(true).is_some()
+        let has_more = self.run().lesson_state().is_some_and(|lesson_state| {
+            lesson_state.interlude().is_none() && lesson_state.screen_beside(true).is_some()
         });
         if has_more {
-            self.runs[self.at].teach(|lecture| lecture.enter_page(false));
+            self.runs[self.at].teach(|lesson_state| lesson_state.enter_page(false));
             self.play_to_screen(false);
         }
     }

@@ -28,18 +28,18 @@ fn has_no_fault(run: &Timeline) -> bool {
 
 /// Returns the part, the protocol and the step that the page shows.
 fn place(page: &State) -> (usize, &'static str, usize) {
-    let lecture = page.run().lecture().expect("a lesson");
-    (lecture.number(), lecture.timeline().setup().entry.id, lecture.position())
+    let lesson_state = page.run().lesson_state().expect("a lesson");
+    (lesson_state.number(), lesson_state.timeline().setup().entry.id, lesson_state.position())
 }
 
 #[test]
 fn the_protocol_first_runs_without_a_fault_and_always_keeps_every_law() {
     assert_eq!(introductions().count(), 10);
     for lesson in introductions() {
-        let lecture = LessonState::new(Arc::clone(lesson)).unwrap();
-        let has_problem = !lecture.rehearsed(Side::Mistake).broken().is_empty();
-        assert!(!has_problem || has_no_fault(lecture.rehearsed(Side::Cure)), "{}", lesson.id);
-        for mut run in lecture.timelines()[1..].iter().cloned() {
+        let lesson_state = LessonState::new(Arc::clone(lesson)).unwrap();
+        let has_problem = !lesson_state.rehearsed(Side::Mistake).broken().is_empty();
+        assert!(!has_problem || has_no_fault(lesson_state.rehearsed(Side::Cure)), "{}", lesson.id);
+        for mut run in lesson_state.timelines()[1..].iter().cloned() {
             run.seek(run.len());
             // An election alone has no deposit to settle.
             let is_fine = |verdict| {
@@ -49,7 +49,7 @@ fn the_protocol_first_runs_without_a_fault_and_always_keeps_every_law() {
             };
             assert!(judge(&run).iter().all(|law| is_fine(law.verdict)), "{}", lesson.id);
         }
-        assert!(lecture.count() <= 14, "{}", lesson.id);
+        assert!(lesson_state.count() <= 14, "{}", lesson.id);
     }
 }
 
@@ -63,7 +63,7 @@ fn each_opens_at_its_first_part_and_ends_with_its_healthy_system_to_break() {
             page.act(Act::Lesson { onward: true });
         }
         assert_eq!(page.done, [lesson.id]);
-        assert_eq!(page.run().lecture().unwrap().outcomes(Lang::En), None);
+        assert_eq!(page.run().lesson_state().unwrap().outcomes(Lang::En), None);
         page.act(Act::Play(PlayAct::BeginAgain));
         assert_eq!(*page.run().look().setup(), lesson.subject(), "{}", lesson.id);
         assert!(has_no_fault(&page.run().look()), "{}", lesson.id);
@@ -88,8 +88,8 @@ fn a_link_a_reload_and_previous_find_each_of_three_runs() {
 
 #[test]
 fn a_question_before_a_new_run_is_about_the_end_of_its_own() {
-    let lecture = LessonState::new(Arc::new(Lesson::new("", THREE_RUNS).unwrap())).unwrap();
-    assert_eq!(lecture.answers(Lang::En)[0].2, "once");
+    let lesson_state = LessonState::new(Arc::new(Lesson::new("", THREE_RUNS).unwrap())).unwrap();
+    assert_eq!(lesson_state.answers(Lang::En)[0].2, "once");
 }
 
 #[test]

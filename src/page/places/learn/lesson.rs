@@ -15,23 +15,24 @@ use crate::page::state::notice::Notice;
 /// Creates a lesson's run at its cover, or at its first part if it has no cover. With `still`, the
 /// run jumps to that screen's step.
 pub(crate) fn begin(id: &str, still: bool) -> Option<Run> {
-    let mut lecture = LessonState::new(Arc::clone(faultline_lessons::find(id)?)).ok()?;
-    lecture.turn_to(usize::from(!lecture.lesson().has_cover()));
+    let mut lesson_state = LessonState::new(Arc::clone(faultline_lessons::find(id)?)).ok()?;
+    lesson_state.turn_to(usize::from(!lesson_state.lesson().has_cover()));
     if still {
-        lecture.arrive();
+        lesson_state.arrive();
     }
-    Some(Run::of_lesson(lecture))
+    Some(Run::of_lesson(lesson_state))
 }
 
 impl State {
     /// Returns the index of the lesson's run, if a lesson is open.
     pub fn lesson_at(&self) -> Option<usize> {
-        if self.run().lecture().is_some() {
+        if self.run().lesson_state().is_some() {
             return Some(self.at);
         }
         let latest_first = self.desks.iter().rev().map(|desk| desk.screen.place);
-        let lesson_in =
-            |place| self.runs.iter().position(|run| run.place == place && run.lecture().is_some());
+        let lesson_in = |place| {
+            self.runs.iter().position(|run| run.place == place && run.lesson_state().is_some())
+        };
         [self.screen.place]
             .into_iter()
             .chain(latest_first)
@@ -42,22 +43,24 @@ impl State {
     /// Returns whether the lesson needs every message drawn. A timeline fitted to the whole run
     /// draws only notable steps.
     fn needs_messages_drawn(&self) -> bool {
-        self.run().lecture().is_some_and(|it| it.number() > 0 && it.lesson().is_about_messages())
+        self.run()
+            .lesson_state()
+            .is_some_and(|it| it.number() > 0 && it.lesson().is_about_messages())
             && !self.calls_timeline()
     }
 
     pub(crate) fn calls_timeline(&self) -> bool {
-        self.run().lecture().is_some_and(|lecture| lecture.calls_timeline())
+        self.run().lesson_state().is_some_and(|lesson_state| lesson_state.calls_timeline())
     }
 
     /// Returns whether the lesson has reached its last screen.
     pub(crate) fn is_at_end(&self) -> bool {
-        self.run().lecture().is_some_and(|it| it.arrived() && it.ends())
+        self.run().lesson_state().is_some_and(|it| it.arrived() && it.ends())
     }
 
     /// Returns whether the lesson is at its cover, which shows the damage to be explained.
     pub fn is_at_prologue(&self) -> bool {
-        self.run().lecture().is_some_and(|lecture| lecture.number() == 0)
+        self.run().lesson_state().is_some_and(|lesson_state| lesson_state.number() == 0)
     }
 
     /// Returns whether the current run is playing to the end of the lesson's beat.
@@ -67,7 +70,7 @@ impl State {
 
     /// Returns whether the run is away from the step at which its lesson stops.
     pub fn is_short_of_its_beat(&self) -> bool {
-        self.run().lecture().is_some_and(|lecture| !lecture.arrived())
+        self.run().lesson_state().is_some_and(|lesson_state| !lesson_state.arrived())
     }
 
     /// Tells whether the lesson's question is on the screen, if it has one.
@@ -79,7 +82,7 @@ impl State {
     }
 
     pub(crate) fn asks_apart(&self) -> bool {
-        self.run().lecture().is_some_and(|it| it.asks_apart())
+        self.run().lesson_state().is_some_and(|it| it.asks_apart())
     }
 
     /// Goes to the next or previous screen: a page's text, or its question.
@@ -102,12 +105,12 @@ impl State {
     pub(in crate::page) fn note_stage(&mut self, stage: Stage) {
         self.stage = stage;
         if let Some(at) = self.lesson_at().filter(|at| self.runs[*at].place == self.screen.place) {
-            self.runs[at].teach(|lecture| {
-                let side = lecture.side();
-                lecture.show_question(stage != Stage::Begun);
+            self.runs[at].teach(|lesson_state| {
+                let side = lesson_state.side();
+                lesson_state.show_question(stage != Stage::Begun);
                 // In sessions of earlier releases, the cured run has not started yet at its question.
-                if lecture.side() != side && lecture.position() == 0 {
-                    lecture.arrive();
+                if lesson_state.side() != side && lesson_state.position() == 0 {
+                    lesson_state.arrive();
                 }
             });
         }
@@ -123,11 +126,12 @@ impl State {
         self.show_run(at);
         self.stage = Stage::Begun;
         self.slide_position = SlidePosition::Lesson;
-        let plays = self.runs[at].teach(|lecture| {
-            let number = if onward { lecture.number() + 1 } else { lecture.number().max(2) - 1 };
-            let goes_on = lecture.turn_to(number) && onward;
+        let plays = self.runs[at].teach(|lesson_state| {
+            let number =
+                if onward { lesson_state.number() + 1 } else { lesson_state.number().max(2) - 1 };
+            let goes_on = lesson_state.turn_to(number) && onward;
             if goes_on {
-                lecture.enter_page(true);
+                lesson_state.enter_page(true);
             }
             goes_on && number > 1
         });
@@ -138,11 +142,11 @@ impl State {
     /// is visible, and jumps otherwise.
     pub(in crate::page) fn play_to_screen(&mut self, may_play: bool) {
         let may_play = may_play && !self.still;
-        let plays = self.runs[self.at].teach(|lecture| {
-            let is_hidden = lecture.is_at_ending() || !lecture.maps().is_empty();
-            let plays = may_play && !is_hidden && lecture.position() < lecture.target();
+        let plays = self.runs[self.at].teach(|lesson_state| {
+            let is_hidden = lesson_state.is_at_ending() || !lesson_state.maps().is_empty();
+            let plays = may_play && !is_hidden && lesson_state.position() < lesson_state.target();
             if !plays {
-                lecture.arrive();
+                lesson_state.arrive();
             }
             plays
         });
@@ -160,9 +164,11 @@ impl State {
 
     /// Marks the lesson as done if it has reached its end. Reviews are marked by `note_review`.
     pub(super) fn note_done(&mut self) {
-        let ended =
-            self.run().lecture().filter(|lecture| lecture.ends() && lecture.review.is_none());
-        let id = ended.map(|lecture| lecture.lesson().id).filter(|id| !id.is_empty());
+        let ended = self
+            .run()
+            .lesson_state()
+            .filter(|lesson_state| lesson_state.ends() && lesson_state.review.is_none());
+        let id = ended.map(|lesson_state| lesson_state.lesson().id).filter(|id| !id.is_empty());
         if let Some(id) = id.filter(|id| !self.done.iter().any(|done| done == id)) {
             self.done.push(id.to_owned());
         }
@@ -177,14 +183,14 @@ impl State {
 
     pub(crate) fn predict(&mut self, choice: usize) {
         if let Some(at) = self.lesson_at() {
-            self.runs[at].teach(|lecture| lecture.predict(choice));
+            self.runs[at].teach(|lesson_state| lesson_state.predict(choice));
             self.turn(true);
         }
     }
 
     pub(crate) fn vote(&mut self, choice: usize, count: u32) {
         if let Some(at) = self.lesson_at() {
-            self.runs[at].teach(|lecture| lecture.count_hands(choice, count));
+            self.runs[at].teach(|lesson_state| lesson_state.count_hands(choice, count));
             self.note_votes(at, None);
         }
     }
@@ -192,16 +198,16 @@ impl State {
     /// Takes one step towards the end of the beat.
     pub(crate) fn approach(&mut self) {
         let at = self.at;
-        let there = self.runs[at].teach(|lecture| {
-            let stepped = lecture.approach();
-            !stepped || lecture.arrived()
+        let there = self.runs[at].teach(|lesson_state| {
+            let stepped = lesson_state.approach();
+            !stepped || lesson_state.arrived()
         });
         self.playing = there == Some(false);
     }
 
     /// Returns whether the lesson shows an unanswered question.
     pub(crate) fn is_asking(&self) -> bool {
-        self.run().lecture().is_some_and(|it| {
+        self.run().lesson_state().is_some_and(|it| {
             let is_answered =
                 it.prediction().is_some() || it.votes().iter().any(|count| *count > 0);
             it.arrived()
@@ -223,9 +229,9 @@ impl State {
             }
         }
         let at = self.at;
-        self.runs[at].teach(|lecture| {
-            lecture.turn_to(number);
-            lecture.arrive();
+        self.runs[at].teach(|lesson_state| {
+            lesson_state.turn_to(number);
+            lesson_state.arrive();
         });
         self.stage = Stage::Begun;
         self.slide_position = SlidePosition::Lesson;
@@ -247,8 +253,8 @@ impl State {
         if self.screen.place != Place::Learn {
             return;
         }
-        let Some(lecture) = self.runs[at].lecture() else { return };
-        let (id, bookmark) = (lecture.lesson().id, lecture.bookmark());
+        let Some(lesson_state) = self.runs[at].lesson_state() else { return };
+        let (id, bookmark) = (lesson_state.lesson().id, lesson_state.bookmark());
         if !bookmark.answers.is_empty() {
             self.learn.answers.retain(|(older, _)| older != id);
             self.learn.answers.push((id.into(), bookmark));
@@ -261,7 +267,7 @@ impl State {
         if self.screen.place == Place::Learn
             && let Some((_, bookmark)) = kept
         {
-            self.runs[self.at].teach(|lecture| take(lecture, bookmark));
+            self.runs[self.at].teach(|lesson_state| take(lesson_state, bookmark));
         }
     }
 
@@ -277,7 +283,7 @@ impl State {
     /// have both a lesson and a recipe open; `wanted` is then preferred.
     pub(super) fn listed_lesson(&self, wanted: &str) -> Option<(usize, &'static str)> {
         let own = self.runs.iter().enumerate().filter(|(_, run)| run.place == self.screen.place);
-        own.filter_map(|(at, run)| Some((at, run.lecture()?.lesson().id)))
+        own.filter_map(|(at, run)| Some((at, run.lesson_state()?.lesson().id)))
             .filter(|(_, id)| !id.is_empty())
             .min_by_key(|(_, id)| *id != wanted)
     }
@@ -289,7 +295,9 @@ impl State {
         };
         // Playing the cover would reveal the goal's solution. The first screen's films are the exception.
         let is_film = Film::of(id).is_some() && self.film().is_some();
-        run.teach_aside(|lecture| (!is_film && lecture.tells_solution()).then(|| lecture.arrive()));
+        run.teach_aside(|lesson_state| {
+            (!is_film && lesson_state.tells_solution()).then(|| lesson_state.arrive())
+        });
         self.enter_lessons();
         self.learn.fixes.forget_votes(self.screen.place);
         if self.screen.place == Place::Teach {

@@ -97,16 +97,16 @@ impl State {
             LearnMessage::OpenProgress(bytes) => self.open_progress(bytes),
             LearnMessage::Grip(grip) => self.grip(grip),
             LearnMessage::DragLease(lease) => {
-                self.runs[self.at].teach(|lecture| lecture.drag_lease(lease));
+                self.runs[self.at].teach(|lesson_state| lesson_state.drag_lease(lease));
                 self.playing = false;
                 self.selected = None;
                 self.fit = true;
             }
             LearnMessage::Hint(is_shown) => {
-                self.runs[self.at].teach(|lecture| lecture.show_hint(is_shown));
+                self.runs[self.at].teach(|lesson_state| lesson_state.show_hint(is_shown));
             }
             LearnMessage::Mark(map, spot) => {
-                self.runs[self.at].teach(|lecture| lecture.try_mark(map, spot));
+                self.runs[self.at].teach(|lesson_state| lesson_state.try_mark(map, spot));
                 self.play_to_screen(true);
             }
             LearnMessage::TakeClosing => self.take_closing(),

@@ -60,11 +60,11 @@ impl Learner {
     }
 
     fn part(&self) -> String {
-        self.0.run().lecture().unwrap().part_name()
+        self.0.run().lesson_state().unwrap().part_name()
     }
 
     fn report(&self) -> Option<TryReport> {
-        self.0.run().lecture().unwrap().try_report(Lang::En)
+        self.0.run().lesson_state().unwrap().try_report(Lang::En)
     }
 }
 
@@ -73,7 +73,7 @@ const LEASE: &str = "the-lock-that-expired/lease";
 #[test]
 fn a_lease_that_is_dragged_below_the_gateways_patience_charges_twice() {
     let mut learner = Learner::at("how-a-redis-lock-works/too-short", false);
-    let slider = |page: &State| page.run().lecture().unwrap().lease_slider();
+    let slider = |page: &State| page.run().lesson_state().unwrap().lease_slider();
     assert_eq!(slider(&learner.0).unwrap().breaks, None);
     for (seconds, breaks) in [(40, false), (8, true), (13, false), (1, true)] {
         learner.sends(LearnMessage::DragLease(Span::s(seconds)));
@@ -163,7 +163,7 @@ fn a_fault_that_no_task_asks_for_plays_on_and_is_told() {
     let crash = Action::Crash { node: learner.node("worker-a"), keep: 0 };
     learner.acts(Act::Give(vec![Instruction::Do(crash)], None));
     learner.watches(999);
-    let story = learner.0.run().lecture().unwrap().story_of_change(Lang::En).unwrap();
+    let story = learner.0.run().lesson_state().unwrap().story_of_change(Lang::En).unwrap();
     assert!(story.starts_with("Your change") && story.ends_with("charged once."), "{story}");
 }
 
@@ -173,7 +173,7 @@ fn a_fault_is_not_blamed_for_what_happens_anyway() {
     let crash = Action::Crash { node: learner.node("redis"), keep: 0 };
     learner.acts(Act::Give(vec![Instruction::Do(crash)], None));
     learner.acts(Act::ToEnd);
-    let story = learner.0.run().lecture().unwrap().story_of_change(Lang::En).unwrap();
+    let story = learner.0.run().lesson_state().unwrap().story_of_change(Lang::En).unwrap();
     assert!(story.starts_with("That makes no difference") && story.ends_with("twice."), "{story}");
 }
 
@@ -189,14 +189,14 @@ fn an_election_without_a_deposit_is_judged_by_who_leads() {
     assert!(learner.0.run().look().now() > before);
 
     let ending = Learner::at("how-raft-works/summary", true);
-    let outcomes = ending.0.run().lecture().unwrap().before_and_after(Lang::En).unwrap();
+    let outcomes = ending.0.run().lesson_state().unwrap().before_and_after(Lang::En).unwrap();
     assert_eq!(outcomes[1].headline, "Deposit 1 credited; Deposit 2 credited");
 }
 
 #[test]
 fn the_last_screen_shows_the_same_two_machines_before_the_cure_and_after() {
     let learner = Learner::at("the-lock-that-expired/advice", true);
-    let stills = learner.0.run().lecture().unwrap().ending_stills();
+    let stills = learner.0.run().lesson_state().unwrap().ending_stills();
     for (close_up, balance) in
         faultline_pictures::stage::CloseUp::before_and_after(&stills, Lang::En)
             .iter()

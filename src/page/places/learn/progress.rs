@@ -101,7 +101,7 @@ impl State {
             self.learn.opened = None;
         }
         let Route::Lesson { place: Place::Learn, id, part } = self.route() else { return };
-        let ends = self.run().lecture().is_some_and(|lecture| lecture.ends());
+        let ends = self.run().lesson_state().is_some_and(|lesson_state| lesson_state.ends());
         if ends {
             // Clear the finder, whose results would hide the map with the new tick.
             self.learn.map.query.clear();
@@ -165,7 +165,7 @@ impl State {
     /// Returns the act that goes back to the lesson that the shown run came from, if any.
     pub(crate) fn back_to_lesson(&self) -> Option<Act> {
         let open = self.lesson_at().map(|at| &self.runs[at]);
-        let open_id = open.and_then(|run| Some(run.lecture()?.lesson().id));
+        let open_id = open.and_then(|run| Some(run.lesson_state()?.lesson().id));
         let challenged = self.challenge_shown().map(|challenge| challenge.lesson);
         match challenged.or(self.run().guide.lesson.as_deref()) {
             Some(id) if Some(id) == open_id => Some(Act::LessonHere),

@@ -36,7 +36,7 @@ fn every_recipe_leads_from_its_cover_to_the_damage_and_then_to_the_cure() {
             recipe.id
         );
         page.act(NEXT);
-        assert!(page.run().lecture().unwrap().calls_timeline());
+        assert!(page.run().lesson_state().unwrap().calls_timeline());
         page.act(NEXT);
         let mut direct = fresh();
         direct.act(Act::Recipe(recipe.id, true));
@@ -79,8 +79,10 @@ fn a_released_session_opens_its_recipe_as_a_lesson_at_the_same_run_and_step() {
                 (place(&page), &page.notice),
                 ((format!("learn/{RECIPE}/{part}"), step), &None)
             );
-            let lecture = page.run().lecture().unwrap();
-            assert!(scripts::whole(lecture.timeline_of(Side::Cure)).contains("crash worker-a"));
+            let lesson_state = page.run().lesson_state().unwrap();
+            assert!(
+                scripts::whole(lesson_state.timeline_of(Side::Cure)).contains("crash worker-a")
+            );
         }
     }
 }
@@ -89,6 +91,7 @@ fn a_released_session_opens_its_recipe_as_a_lesson_at_the_same_run_and_step() {
 fn the_lesson_beside_a_released_recipe_stays_open() {
     let mut page = saved::restore(&released_session(1), fresh()).unwrap();
     page.act(Act::Follow(format!("learn/{RECIPE}/damage")));
-    let open: Vec<_> = page.runs.iter().map(|run| run.lecture().unwrap().lesson().id).collect();
+    let open: Vec<_> =
+        page.runs.iter().map(|run| run.lesson_state().unwrap().lesson().id).collect();
     assert_eq!(open, ["the-herd", RECIPE]);
 }

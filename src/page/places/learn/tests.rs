@@ -99,8 +99,8 @@ fn take(state: &mut State, id: &'static str, rightly: bool) {
     state.update(Message::Act(Act::OpenLesson(id)));
     while !state.is_at_end() {
         let act = if state.is_asking() {
-            let lecture = state.run().lecture().unwrap();
-            let truths = lecture.right_choices(lecture.number() - 1);
+            let lesson_state = state.run().lesson_state().unwrap();
+            let truths = lesson_state.right_choices(lesson_state.number() - 1);
             Act::Predict((0..9).find(|choice| truths.contains(choice) == rightly).unwrap())
         } else {
             Act::Lesson { onward: true }
@@ -249,7 +249,7 @@ fn a_query_lasts_until_a_lesson_is_finished() {
     state.update(Message::Learn(LearnMessage::Find("overdraft".into())));
     stop_at(&mut state, "double-spend", 2);
     assert_eq!(state.learn.map.query, "overdraft");
-    let last = state.run().lecture().unwrap().count();
+    let last = state.run().lesson_state().unwrap().count();
     stop_at(&mut state, "double-spend", last);
     assert_eq!(state.learn.map.query, "");
 }

@@ -36,7 +36,7 @@ impl State {
                 self.playback.gripped_ms = (grip == Grip::Down).then_some(now);
             }
             Grip::Up if since.is_some_and(|since| now - since >= PRESS_MS) => {
-                self.runs[self.at].teach(|lecture| lecture.let_go(passed));
+                self.runs[self.at].teach(|lesson_state| lesson_state.let_go(passed));
                 self.playing = self.is_short_of_its_beat();
             }
             _ => {}
@@ -49,7 +49,9 @@ impl State {
 
     /// Ends a held fault once playback has stopped, at the next part or by the user.
     pub(crate) fn end_hold(&mut self) {
-        if !self.playing && self.run().lecture().is_some_and(|lecture| lecture.is_holding()) {
+        if !self.playing
+            && self.run().lesson_state().is_some_and(|lesson_state| lesson_state.is_holding())
+        {
             self.runs[self.at].teach(LessonState::end_hold);
             self.playback.gripped_ms = None;
             self.note_turn();
@@ -58,8 +60,10 @@ impl State {
 
     /// Judges the learner's order of statements once the remaining statements have run automatically.
     pub(crate) fn end_order(&mut self) {
-        if self.run().lecture().is_some_and(|lecture| lecture.is_scheduling()) && self.has_ended() {
-            self.runs[self.at].teach(|lecture| lecture.try_own(&|_| Ok(())));
+        if self.run().lesson_state().is_some_and(|lesson_state| lesson_state.is_scheduling())
+            && self.has_ended()
+        {
+            self.runs[self.at].teach(|lesson_state| lesson_state.try_own(&|_| Ok(())));
         }
     }
 
@@ -73,19 +77,26 @@ impl State {
             }
             _ => return false,
         };
-        if self.run().lecture().is_some_and(|lecture| lecture.is_solved_by(&gesture, lasts)) {
+        if self
+            .run()
+            .lesson_state()
+            .is_some_and(|lesson_state| lesson_state.is_solved_by(&gesture, lasts))
+        {
             self.come_back();
             self.perform(Act::Lesson { onward: true });
             return true;
         }
         // A goal's fault has its own length, and may be a request.
-        let of_goal = self.run().lecture().and_then(|lecture| Some(lecture.goal()?.fault.lasts));
+        let of_goal = self
+            .run()
+            .lesson_state()
+            .and_then(|lesson_state| Some(lesson_state.goal()?.fault.lasts));
         let lasts = of_goal.unwrap_or(lasts);
         if of_goal.is_none() && gesture.iter().all(Instruction::is_harmless) {
             return false;
         }
-        let is_tried = self.runs[self.at].teach(|lecture| {
-            lecture.try_own(&|run| match act {
+        let is_tried = self.runs[self.at].teach(|lesson_state| {
+            lesson_state.try_own(&|run| match act {
                 Act::Play(PlayAct::Turn(node)) => turns::take_turn(run, *node),
                 _ => gesture.iter().try_for_each(|one| run.give(Span::ZERO, one, lasts)),
             })
@@ -99,16 +110,21 @@ impl State {
 
     /// Moves tries that the learner has changed further into the Playground.
     pub(crate) fn keep_changed_try(&mut self) {
-        if self.run().lecture().is_some_and(|lecture| !lecture.changed_tries.is_empty()) {
-            let changed =
-                self.run().teach_aside(|lecture| std::mem::take(&mut lecture.changed_tries));
+        if self
+            .run()
+            .lesson_state()
+            .is_some_and(|lesson_state| !lesson_state.changed_tries.is_empty())
+        {
+            let changed = self
+                .run()
+                .teach_aside(|lesson_state| std::mem::take(&mut lesson_state.changed_tries));
             self.runs.extend(changed.into_iter().flatten().map(Run::new));
         }
     }
 
     /// Closes the learner's own try, if one is shown.
     pub(crate) fn end_own_try(&mut self) {
-        if self.run().lecture().is_some_and(|lecture| lecture.shows_own_try()) {
+        if self.run().lesson_state().is_some_and(|lesson_state| lesson_state.shows_own_try()) {
             self.runs[self.at].teach(LessonState::end_own_try);
             self.selected = None;
             self.playing = false;

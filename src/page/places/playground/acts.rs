@@ -67,8 +67,10 @@ impl State {
 
     /// Returns the guide for a new run that is derived from the shown run.
     pub(crate) fn guide(&self) -> Guide {
-        match self.run().lecture() {
-            Some(lecture) => Guide { lesson: Some(lecture.lesson().id.into()), ..Guide::default() },
+        match self.run().lesson_state() {
+            Some(lesson_state) => {
+                Guide { lesson: Some(lesson_state.lesson().id.into()), ..Guide::default() }
+            }
             None => self.run().guide.clone(),
         }
     }
@@ -220,7 +222,7 @@ impl State {
     /// Tells whether the run that is shown belongs to no lesson, recipe or challenge.
     pub(crate) fn is_free(&self) -> bool {
         let run = self.run();
-        run.lecture().is_none()
+        run.lesson_state().is_none()
             && run.script_to_cure().is_none()
             && self.challenge_shown().is_none()
     }

@@ -13,7 +13,7 @@ const OVER: Text = Text::new("The run is over after {}. {}.", "运行结束，�
 /// lesson, at a fault or the damage, and while a request or node is still waiting. Also returns
 /// `None` for a cluster, which never ends.
 pub(crate) fn summary(lang: Lang, run: &Run) -> Option<String> {
-    if run.lecture().is_some() {
+    if run.lesson_state().is_some() {
         return None;
     }
     let run = run.look();

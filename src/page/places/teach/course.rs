@@ -182,8 +182,8 @@ impl State {
 
     /// Returns the heading of the slide that opens the course or the lesson.
     pub(super) fn opening_title(&self, lang: Lang) -> String {
-        match self.run().lecture() {
-            Some(lecture) if !self.is_at_title() => lecture.lesson().title(lang).into(),
+        match self.run().lesson_state() {
+            Some(lesson_state) if !self.is_at_title() => lesson_state.lesson().title(lang).into(),
             _ => match self.teach.title_of(self.course()) {
                 "" => TITLE.say(lang).into(),
                 own => own.into(),
@@ -304,9 +304,9 @@ impl State {
 
     /// Lists the slides that follow the open lesson.
     pub(super) fn slides(&self) -> Vec<Slide> {
-        let mut slides = match self.run().lecture() {
-            Some(lecture) if self.guise == DisplayMode::Presented => {
-                self.course().slides_after(lecture.lesson())
+        let mut slides = match self.run().lesson_state() {
+            Some(lesson_state) if self.guise == DisplayMode::Presented => {
+                self.course().slides_after(lesson_state.lesson())
             }
             _ => Vec::new(),
         };
@@ -336,7 +336,7 @@ impl State {
         if let Some(route) = self.table_after_review().or_else(|| self.results_after_course()) {
             return self.go(&route);
         }
-        let here = self.run().lecture().map(|lecture| Arc::clone(lecture.lesson()));
+        let here = self.run().lesson_state().map(|lesson_state| Arc::clone(lesson_state.lesson()));
         match here.and_then(|here| self.lesson_after(&here)) {
             Some(next) => self.turn_to_lesson(next.id),
             None => self.notice = Some(Notice::LastLesson),

@@ -50,8 +50,8 @@ pub fn prompt(state: &State) -> Vec<String> {
     let at_the_exercise = state.without_solution();
     let state = at_the_exercise.as_ref().unwrap_or(state);
     let run = state.run();
-    let Some(lecture) = run.lecture() else { return head(NO_LESSON.say(lang)) };
-    let (lesson, slide) = (lecture.lesson(), state.slide());
+    let Some(lesson_state) = run.lesson_state() else { return head(NO_LESSON.say(lang)) };
+    let (lesson, slide) = (lesson_state.lesson(), state.slide());
     let mut texts = head(
         &slide.map_or_else(|| state.opening_title(lang), |slide| slide.title().say(lang).into()),
     );
@@ -61,7 +61,7 @@ pub fn prompt(state: &State) -> Vec<String> {
         }
     };
     if let Some(slide) = slide {
-        let (text, next) = (state.course().slide_text(slide, lang), next(state, &lecture));
+        let (text, next) = (state.course().slide_text(slide, lang), next(state, &lesson_state));
         if matches!(slide, Slide::Break | Slide::Lunch) {
             add(&text, next);
         } else {
@@ -95,25 +95,25 @@ pub fn prompt(state: &State) -> Vec<String> {
         return texts;
     }
     if state.is_at_opening() && !state.is_at_prologue() {
-        add(NEXT.say(lang), lecture.key(lang, false).into());
+        add(NEXT.say(lang), lesson_state.key(lang, false).into());
         return texts;
     }
     add(ON_PROJECTOR.say(lang), variation.clone().unwrap_or_default());
-    if let Some((status, goal)) = state.goal_status(lang).zip(lecture.goal_texts()) {
+    if let Some((status, goal)) = state.goal_status(lang).zip(lesson_state.goal_texts()) {
         add(CLASS.say(lang), status);
         add(SOLUTION.say(lang), goal.reason.say(lang).into());
     }
-    add(SO_FAR.say(lang), votes(state, &lecture));
-    if let Some(answer) = lecture.answer(lang)
-        && (!state.shows_question() || lecture.question(lang).is_none())
+    add(SO_FAR.say(lang), votes(state, &lesson_state));
+    if let Some(answer) = lesson_state.answer(lang)
+        && (!state.shows_question() || lesson_state.question(lang).is_none())
     {
         add(&labelled(lang, ANSWERED.say(lang), &answer.truth), answer.why);
     }
-    let part = match lecture.number() {
+    let part = match lesson_state.number() {
         0 => OPENING.say(lang).to_owned(),
-        number => fill(PART.say(lang), &[number.to_string(), lecture.count().to_string()]),
+        number => fill(PART.say(lang), &[number.to_string(), lesson_state.count().to_string()]),
     };
-    if let Some((fix_it, attempts)) = lecture.fix_it().zip(state.attempts()) {
+    if let Some((fix_it, attempts)) = lesson_state.fix_it().zip(state.attempts()) {
         add(
             FIX_IT.say(lang),
             [words::goal(lang, fix_it), words::attack(lang, fix_it, false)].join("\n"),
@@ -124,50 +124,50 @@ pub fn prompt(state: &State) -> Vec<String> {
             }
         }
     } else {
-        add(&part, lecture.text(lang).join("\n"));
+        add(&part, lesson_state.text(lang).join("\n"));
     }
     if state.attempts().is_none_or(|attempts| attempts.chosen.is_none()) {
-        add(NOTES.say(lang), lecture.notes(lang).join("\n"));
+        add(NOTES.say(lang), lesson_state.notes(lang).join("\n"));
     }
     for (number, one) in (1..).zip(state.variations()) {
         add(&fill(VARIATION.say(lang), &[format!("{number}")]), one.text.say(lang).into());
     }
-    if !lecture.is_before_fix()
-        && let Some(asked) = lecture.question(lang)
+    if !lesson_state.is_before_fix()
+        && let Some(asked) = lesson_state.question(lang)
     {
-        let answer = lecture.foretold(&asked, lang);
+        let answer = lesson_state.foretold(&asked, lang);
         add(QUESTION.say(lang), asked.text);
         add(ANSWER.say(lang), answer);
-        add(REASON.say(lang), lecture.foretold_reason(lang));
+        add(REASON.say(lang), lesson_state.foretold_reason(lang));
     }
     add(
         NEXT.say(lang),
-        variation.map_or_else(|| next(state, &lecture), |_| RETURNS.say(lang).into()),
+        variation.map_or_else(|| next(state, &lesson_state), |_| RETURNS.say(lang).into()),
     );
     texts
 }
 
 /// Lists each choice with its votes, while a class is at a question or at Fix it.
-fn votes(state: &State, lecture: &LessonState) -> String {
+fn votes(state: &State, lesson_state: &LessonState) -> String {
     let (lang, mut lines) = (state.lang, Vec::new());
     if !state.leads() || !state.shows_question() {
         return String::new();
     }
     let mut add = |choice: &str, count: u32| lines.push(labelled(lang, choice, &count.to_string()));
-    if let Some((fix_it, attempts)) = lecture.fix_it().zip(state.attempts()) {
+    if let Some((fix_it, attempts)) = lesson_state.fix_it().zip(state.attempts()) {
         for (nth, fix) in fix_it.fixes.iter().enumerate() {
             add(fix.title.say(lang), attempts.votes(nth));
         }
-    } else if let Some(asked) = lecture.question(lang) {
+    } else if let Some(asked) = lesson_state.question(lang) {
         for (nth, choice) in asked.choices.iter().enumerate() {
-            add(choice, lecture.votes().get(nth).copied().unwrap_or(0));
+            add(choice, lesson_state.votes().get(nth).copied().unwrap_or(0));
         }
     }
     lines.join("\n")
 }
 
 /// Tells what the next press shows.
-fn next(state: &State, lecture: &LessonState) -> String {
+fn next(state: &State, lesson_state: &LessonState) -> String {
     let lang = state.lang;
     let text = match state.fix_slide(true) {
         _ if let Some(next) = state.goal_slide().and_then(GoalSlide::next_in_words) => {
@@ -181,24 +181,24 @@ fn next(state: &State, lecture: &LessonState) -> String {
         Some(FixSlide::List(Phase::Answered)) => ALL_ANSWERS.say(lang),
         Some(FixSlide::List(_)) => VOTES.say(lang),
         Some(FixSlide::Fix(name)) => {
-            let fix = lecture
+            let fix = lesson_state
                 .fix_it()
                 .and_then(|fix_it| fix_it.fixes.iter().find(|fix| fix.name == name));
             fix.map_or("", |fix| fix.title.say(lang))
         }
-        None if lecture.screen_beside(true).is_some() => lecture.next_sentence(lang),
-        None if lecture.is_before_fix() => FIX_IT.say(lang),
+        None if lesson_state.screen_beside(true).is_some() => lesson_state.next_sentence(lang),
+        None if lesson_state.is_before_fix() => FIX_IT.say(lang),
         None if state.phase() == Some(Phase::Open) => VOTES.say(lang),
-        None if !state.shows_question() && lecture.question(lang).is_some()
-            || lecture.is_at_fix() && lecture.asks_apart() =>
+        None if !state.shows_question() && lesson_state.question(lang).is_some()
+            || lesson_state.is_at_fix() && lesson_state.asks_apart() =>
         {
             QUESTION.say(lang)
         }
-        None if lecture.number() < lecture.count() => lecture.next_sentence(lang),
+        None if lesson_state.number() < lesson_state.count() => lesson_state.next_sentence(lang),
         None if let Some(slide) = state.slides().get(state.slide_position.turned()) => {
             slide.title().say(lang)
         }
-        None => state.lesson_after(lecture.lesson()).map_or("", |next| next.title(lang)),
+        None => state.lesson_after(lesson_state.lesson()).map_or("", |next| next.title(lang)),
     };
     text.to_owned()
 }

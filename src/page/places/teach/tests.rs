@@ -66,7 +66,7 @@ fn a_course_has_its_break_its_exercise_and_its_results() {
         (&again.teach.results, &again.teach.own, &again.plan),
         (&page.teach.results, &page.teach.own, &page.plan)
     );
-    assert_eq!(again.plan.number(again.run().lecture().unwrap().lesson()), Some(5));
+    assert_eq!(again.plan.number(again.run().lesson_state().unwrap().lesson()), Some(5));
 }
 
 #[test]
@@ -112,9 +112,9 @@ fn a_question_has_its_own_screen_also_after_a_reload() {
     page.act(ON);
     let mut page = saved::restore(&saved::save(&page), State::new(Lang::En, true)).unwrap();
     assert!(page.shows_question());
-    assert_eq!(page.run().lecture().unwrap().key(Lang::En, true), "Nothing fails.");
+    assert_eq!(page.run().lesson_state().unwrap().key(Lang::En, true), "Nothing fails.");
     page.act(Act::Predict(1));
-    let verdict = page.run().lecture().unwrap().verdict(Lang::En).unwrap();
+    let verdict = page.run().lesson_state().unwrap().verdict(Lang::En).unwrap();
     assert_eq!((&*verdict.truth, &*verdict.why), ("once", "Only one worker is asked."));
 }
 
@@ -189,7 +189,7 @@ fn two_hours() -> Plan {
 }
 
 fn next_lesson(page: &State) -> Option<&'static str> {
-    page.lesson_after(page.run().lecture().unwrap().lesson()).map(|next| next.id)
+    page.lesson_after(page.run().lesson_state().unwrap().lesson()).map(|next| next.id)
 }
 
 #[test]
@@ -292,7 +292,7 @@ fn each_variation_ends_as_its_sentence_says_and_the_clicker_returns_to_its_part(
             }
             if !page.variations().is_empty() {
                 page.update(Message::Act(ON));
-                assert!(page.route() == part && page.run().lecture().is_some());
+                assert!(page.route() == part && page.run().lesson_state().is_some());
             }
         }
     }
@@ -374,12 +374,14 @@ fn every_built_in_lesson_can_be_copied_and_a_second_press_keeps_the_changed_copy
 fn the_outline_tells_what_the_run_does_and_names_the_cures_that_keep_it_whole() {
     let text = "run checkout/webhooks\nat 0s submit order 42\nwhen shop-b answers drop shop-b -> provider\n\
         play until quiet\nsay Two parcels.\n";
-    let lecture = |text: &str| {
+    let lesson_state = |text: &str| {
         faultline_lessons::LessonState::new(faultline_lessons::own::adopt(text).unwrap().clone())
             .unwrap()
     };
-    let (cured, broken) =
-        (lecture(text), lecture(&faultline_lessons::find("shipped-twice").unwrap().source));
+    let (cured, broken) = (
+        lesson_state(text),
+        lesson_state(&faultline_lessons::find("shipped-twice").unwrap().source),
+    );
     assert_eq!(cured.headlines(Lang::En), [("Order 42 paid and shipped".into(), false)]);
     assert!(cured.cures_in_the_way().unwrap().iter().any(|cure| cure.name == "duplicates"));
     assert_eq!(broken.cures_in_the_way(), None);

@@ -20,13 +20,13 @@ use crate::page::state::{Dialog, State};
 /// since the server accepts 64 KiB in all.
 const LONGEST_LINK: usize = 48 << 10;
 
-fn tally(lecture: &LessonState, page: usize, cohort: &Cohort) -> Option<Tally> {
+fn tally(lesson_state: &LessonState, page: usize, cohort: &Cohort) -> Option<Tally> {
     let at = page.checked_sub(1)?;
-    let (en, zh) = (lecture.asked(at, Lang::En)?, lecture.asked(at, Lang::Zh)?);
+    let (en, zh) = (lesson_state.asked(at, Lang::En)?, lesson_state.asked(at, Lang::Zh)?);
     Some(Tally {
         cohort: cohort.clone(),
-        question: lecture.question_id(page)?,
-        title: Bilingual::of(|lang| lecture.lesson().title(lang).to_owned()),
+        question: lesson_state.question_id(page)?,
+        title: Bilingual::of(|lang| lesson_state.lesson().title(lang).to_owned()),
         asks: Bilingual { en: en.text, zh: zh.text },
         choices: en
             .choices
@@ -34,8 +34,8 @@ fn tally(lecture: &LessonState, page: usize, cohort: &Cohort) -> Option<Tally> {
             .zip(zh.choices)
             .map(|(en, zh)| Bilingual { en, zh })
             .collect(),
-        truth: lecture.right_choices(at),
-        votes: lecture.votes_at(at),
+        truth: lesson_state.right_choices(at),
+        votes: lesson_state.votes_at(at),
     })
 }
 
@@ -61,14 +61,15 @@ impl State {
             return Some(attempts.phase());
         }
         let run = self.run();
-        if self.leads() && run.lecture()?.goal().is_some() {
+        if self.leads() && run.lesson_state()?.goal().is_some() {
             return Some(Phase::Reading);
         }
-        let lecture = run.lecture().filter(|lecture| self.leads() && lecture.arrived())?;
+        let lesson_state =
+            run.lesson_state().filter(|lesson_state| self.leads() && lesson_state.arrived())?;
         Some(match self.stage {
-            Stage::Begun if lecture.answer(self.lang).is_some() => Phase::Answered,
-            Stage::Begun if lecture.asks_apart() => Phase::Reading,
-            _ if lecture.question(self.lang).is_none() => Phase::Reading,
+            Stage::Begun if lesson_state.answer(self.lang).is_some() => Phase::Answered,
+            Stage::Begun if lesson_state.asks_apart() => Phase::Reading,
+            _ if lesson_state.question(self.lang).is_none() => Phase::Reading,
             Stage::Counted => Phase::Counted,
             Stage::Begun | Stage::Asked => Phase::Open,
         })
@@ -79,7 +80,7 @@ impl State {
         if self.dialog.take().is_some() {
             return; // the invitation
         }
-        let (asks, answers, votes) = self.run().lecture().map_or((false, false, 0), |it| {
+        let (asks, answers, votes) = self.run().lesson_state().map_or((false, false, 0), |it| {
             let (asks, answers) = (it.question(self.lang), it.answer(self.lang));
             (asks.is_some(), answers.is_some(), it.votes().iter().sum())
         });
@@ -120,7 +121,7 @@ impl State {
         }
         // Late votes may arrive while the run plays the answer. Ignore empty counts then: a
         // restarted server knows no votes.
-        let page = self.run().lecture().and_then(|it| {
+        let page = self.run().lesson_state().and_then(|it| {
             (1..=it.count()).find(|page| it.question_id(*page).as_ref() == Some(&asked))
         });
         let counts = self.phase() == Some(Phase::Open) || votes.iter().any(|count| *count > 0);
@@ -130,7 +131,7 @@ impl State {
         self.count_fix_phones(&asked, &votes);
         if let Some(page) = page {
             let at = self.at;
-            self.runs[at].teach(|lecture| lecture.count_phones(page, votes));
+            self.runs[at].teach(|lesson_state| lesson_state.count_phones(page, votes));
             self.note_votes(at, Some(page));
         }
     }
@@ -143,7 +144,7 @@ impl State {
             return;
         }
         // Restart only a finished course: the server may have lost its class partway through.
-        let lesson = self.run().lecture().map(|lecture| lecture.lesson().id);
+        let lesson = self.run().lesson_state().map(|lesson_state| lesson_state.lesson().id);
         if self.is_at_end() && lesson == self.course().lessons.last().copied() {
             self.open_lesson(self.course().lessons[0]);
         } else if self.screen.is_home {
@@ -168,8 +169,8 @@ impl State {
 
     /// Copies the votes on the question of `page` (from 1), or of the current page, into the results.
     pub(crate) fn note_votes(&mut self, run: usize, page: Option<usize>) {
-        let tally = self.runs[run].lecture().and_then(|lecture| {
-            tally(&lecture, page.unwrap_or(lecture.number()), &self.teach.cohort)
+        let tally = self.runs[run].lesson_state().and_then(|lesson_state| {
+            tally(&lesson_state, page.unwrap_or(lesson_state.number()), &self.teach.cohort)
         });
         if let Some(tally) = tally {
             self.note_tally(tally);
@@ -197,8 +198,8 @@ impl State {
     /// Returns what the phones are to show.
     pub fn shown(&self) -> Option<Shown> {
         let phase = self.phase()?;
-        let lecture = self.run().lecture()?;
-        let asked_at = lecture.number() - usize::from(phase == Phase::Answered);
+        let lesson_state = self.run().lesson_state()?;
+        let asked_at = lesson_state.number() - usize::from(phase == Phase::Answered);
         let course =
             Some(course_link(self.course(), self.teach.title_of(self.course()), link::stored))
                 .filter(|it| it.len() < LONGEST_LINK);
@@ -209,10 +210,10 @@ impl State {
             } else {
                 course.unwrap_or_else(|| self.course().link())
             },
-            link: Route::link_to(&lecture).unwrap_or_default(),
-            title: Bilingual::of(|lang| lecture.lesson().title(lang).to_owned()),
-            text: Bilingual::of(|lang| lecture.text(lang).join("\n")),
-            hands: lecture.hands(asked_at).to_vec(),
+            link: Route::link_to(&lesson_state).unwrap_or_default(),
+            title: Bilingual::of(|lang| lesson_state.lesson().title(lang).to_owned()),
+            text: Bilingual::of(|lang| lesson_state.text(lang).join("\n")),
+            hands: lesson_state.hands(asked_at).to_vec(),
             closed: self.class.as_ref().is_some_and(|class| class.closed),
             ..Shown::default()
         };
@@ -252,21 +253,21 @@ impl State {
             });
         }
         match phase {
-            _ if lecture.is_at_fix() => return self.shown_fixes(shown),
-            _ if lecture.goal().is_some() => return self.shown_goal(&lecture, shown),
+            _ if lesson_state.is_at_fix() => return self.shown_fixes(shown),
+            _ if lesson_state.goal().is_some() => return self.shown_goal(&lesson_state, shown),
             Phase::Reading => return Some(shown),
             Phase::Open | Phase::Counted => {
-                if lecture.asks_apart() {
-                    shown.text = Bilingual::of(|lang| lecture.key(lang, true).to_owned());
+                if lesson_state.asks_apart() {
+                    shown.text = Bilingual::of(|lang| lesson_state.key(lang, true).to_owned());
                 }
-                let (en, zh) = (lecture.question(Lang::En)?, lecture.question(Lang::Zh)?);
+                let (en, zh) = (lesson_state.question(Lang::En)?, lesson_state.question(Lang::Zh)?);
                 [shown.asks.en, shown.asks.zh] =
                     [&en, &zh].map(|it| format!("{}\n{}", it.text, it.moment));
                 let choices = en.choices.into_iter().zip(zh.choices);
                 shown.choices = choices.map(|(en, zh)| Bilingual { en, zh }).collect();
             }
             Phase::Answered => {
-                let (en, zh) = (lecture.answer(Lang::En)?, lecture.answer(Lang::Zh)?);
+                let (en, zh) = (lesson_state.answer(Lang::En)?, lesson_state.answer(Lang::Zh)?);
                 shown.asks = Bilingual { en: en.question, zh: zh.question };
                 shown.why = Bilingual { en: en.why, zh: zh.why };
                 shown.truth = (0..en.votes.len()).filter(|at| en.votes[*at].right).collect();
@@ -275,6 +276,6 @@ impl State {
                     choices.map(|(en, zh)| Bilingual { en: en.choice, zh: zh.choice }).collect();
             }
         }
-        Some(Shown { question: lecture.question_id(asked_at)?, ..shown })
+        Some(Shown { question: lesson_state.question_id(asked_at)?, ..shown })
     }
 }

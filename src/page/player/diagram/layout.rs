@@ -130,7 +130,7 @@ impl TimelineLayout {
             }
             None if props.is_live
                 && props.explained.is_none()
-                && props.run.lecture().is_none()
+                && props.run.lesson_state().is_none()
                 && last_drawn <= LONG_RUN
                 && viewport.height >= Frame::STRIP =>
             {
@@ -195,10 +195,9 @@ impl TimelineLayout {
         let course = RunIdentity {
             setup: run.setup().clone(),
             branch: run.current(),
-            part: props
-                .run
-                .lecture()
-                .map(|lecture| (lecture.number(), lecture.shown_run(), lecture.tryout_number())),
+            part: props.run.lesson_state().map(|lesson_state| {
+                (lesson_state.number(), lesson_state.shown_run(), lesson_state.tryout_number())
+            }),
             comparison: props.comparison.clone(),
             explained: props.explained.clone(),
             fit: props.fit,
@@ -277,13 +276,15 @@ fn focus(props: &TimelineProps) -> Focus {
         return Focus { part: None, named: explained.explanation.steps.clone() };
     }
     // The prologue, Fix it and the last part show a whole run, and describe no particular steps.
-    let lecture = props.run.lecture().filter(|lecture| {
-        lecture.is_on_its_way()
-            && lecture.number() > 0
-            && !lecture.is_at_fix()
-            && !lecture.ends()
-            && lecture.review_task().is_none()
+    let lesson_state = props.run.lesson_state().filter(|lesson_state| {
+        lesson_state.is_on_its_way()
+            && lesson_state.number() > 0
+            && !lesson_state.is_at_fix()
+            && !lesson_state.ends()
+            && lesson_state.review_task().is_none()
     });
-    let part = lecture.map(|lecture| lecture.target() + 1 - lecture.steps()..lecture.target() + 1);
+    let part = lesson_state.map(|lesson_state| {
+        lesson_state.target() + 1 - lesson_state.steps()..lesson_state.target() + 1
+    });
     Focus { part, named: props.causes.clone().unwrap_or_default() }
 }

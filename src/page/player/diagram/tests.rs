@@ -9,10 +9,11 @@ use super::*;
 use crate::page::widgets::written;
 
 fn part(lesson: &str, number: usize) -> Run {
-    let mut lecture = LessonState::new(faultline_lessons::find(lesson).unwrap().clone()).unwrap();
-    lecture.turn_to(number);
-    lecture.arrive();
-    Run::of_lesson(lecture)
+    let mut lesson_state =
+        LessonState::new(faultline_lessons::find(lesson).unwrap().clone()).unwrap();
+    lesson_state.turn_to(number);
+    lesson_state.arrive();
+    Run::of_lesson(lesson_state)
 }
 
 fn laid_out(layout: &mut TimelineLayout, run: &Run) -> Rc<Scene> {

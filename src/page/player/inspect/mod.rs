@@ -56,7 +56,7 @@ impl State {
     /// review hides all tabs.
     pub(crate) fn inspected(&self) -> Option<InspectTab> {
         let run = self.run();
-        if run.lecture().is_some() && !self.shows_tools || run.review_task().is_some() {
+        if run.lesson_state().is_some() && !self.shows_tools || run.review_task().is_some() {
             return None;
         }
         self.inspect_tab.or(self.tabs.iter().rev().copied().find_map(InspectTab::of_released))
@@ -64,14 +64,15 @@ impl State {
 
     /// Opens Inspect at a tab, or closes it.
     pub(crate) fn inspect(&mut self, tab: Option<InspectTab>) {
-        self.shows_tools = tab.is_some() && (self.shows_tools || self.run().lecture().is_some());
+        self.shows_tools =
+            tab.is_some() && (self.shows_tools || self.run().lesson_state().is_some());
         self.inspect_tab = tab;
         self.tabs.clear();
     }
 
     /// Opens or closes a `Tab` of the released API. Inspect shows the tab that was opened last.
     pub(crate) fn toggle_tab(&mut self, tab: Tab) {
-        let is_lesson = self.run().lecture().is_some();
+        let is_lesson = self.run().lesson_state().is_some();
         let was_open = self.tabs.contains(&tab) && (self.shows_tools || !is_lesson);
         self.shows_tools |= is_lesson;
         self.inspect_tab = None;

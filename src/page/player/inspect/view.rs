@@ -50,7 +50,7 @@ pub(crate) fn drawer(
     };
     html! {
         <section class="drawer" aria-label={INSPECT.say(lang)}>
-            if state.run().lecture().is_some() && state.comparison.is_none() {
+            if state.run().lesson_state().is_some() && state.comparison.is_none() {
                 <div class="lesson-tools">
                     { questions(state, &facts.act) }
                     { to_search(lang, &facts.act) }

@@ -92,20 +92,23 @@ impl Change {
 }
 
 fn lesson_of(run: &Run) -> Option<&'static str> {
-    run.lecture().map(|lecture| lecture.lesson().id)
+    run.lesson_state().map(|lesson_state| lesson_state.lesson().id)
 }
 
 impl ListingTracker {
     pub(super) fn new(run: &Run) -> ListingTracker {
         let tracker = Tracker::new(&run.look());
-        let uncured = run.lecture().map(|lecture| {
+        let uncured = run.lesson_state().map(|lesson_state| {
             // An introduction's runs cure nothing, so none of their lines counts as changed.
-            let side =
-                if lecture.lesson().is_introduction() { lecture.side() } else { Side::Mistake };
+            let side = if lesson_state.lesson().is_introduction() {
+                lesson_state.side()
+            } else {
+                Side::Mistake
+            };
             // A fix that the learner tries may be wrong.
-            let is_cure = lecture.side() == Side::Cure && !lecture.is_at_fix();
+            let is_cure = lesson_state.side() == Side::Cure && !lesson_state.is_at_fix();
             let change = if is_cure { Change::Cure } else { Change::Other };
-            (Rc::new(Listings::of(lecture.timeline_of(side).setup())), change)
+            (Rc::new(Listings::of(lesson_state.timeline_of(side).setup())), change)
         });
         ListingTracker { tracker, lesson: lesson_of(run), before: uncured }
     }
@@ -127,8 +130,9 @@ impl ListingTracker {
         if is_behind {
             return rows;
         }
-        if let Some(lecture) = run.lecture()
-            && let Some((review, task)) = lecture.review.as_ref().zip(lecture.review_task())
+        if let Some(lesson_state) = run.lesson_state()
+            && let Some((review, task)) =
+                lesson_state.review.as_ref().zip(lesson_state.review_task())
         {
             for line in &review.marks {
                 let row = &mut rows.of_roles[line.role][line.line];
@@ -140,12 +144,13 @@ impl ListingTracker {
             }
         }
         // In a review's task, even scrolling to the culprit would give it away.
-        let lecture = (run.lecture())
-            .filter(|lecture| lecture.side() == Side::Mistake && lecture.review_task().is_none());
-        let culprit = lecture
+        let lesson_state = (run.lesson_state()).filter(|lesson_state| {
+            lesson_state.side() == Side::Mistake && lesson_state.review_task().is_none()
+        });
+        let culprit = lesson_state
             .as_ref()
-            .and_then(|lecture| self.tracker.listings().to_blame(lecture.lesson().id));
-        if lecture.is_some_and(|lecture| lecture.shows_its_damage())
+            .and_then(|lesson_state| self.tracker.listings().to_blame(lesson_state.lesson().id));
+        if lesson_state.is_some_and(|lesson_state| lesson_state.shows_its_damage())
             && let Some(line) = culprit
         {
             let row = rows.want(line);
@@ -153,9 +158,9 @@ impl ListingTracker {
             row.is_in_doubt =
                 Claimed::InDoubt.among(&run.look().world().score().claims).next().is_some();
         }
-        if let Some(lecture) = run.lecture()
-            && (lecture.begins_a_run() || lecture.ends() && !lecture.is_at_fix())
-            && lecture.arrived()
+        if let Some(lesson_state) = run.lesson_state()
+            && (lesson_state.begins_a_run() || lesson_state.ends() && !lesson_state.is_at_fix())
+            && lesson_state.arrived()
         {
             rows.want_changes();
         }

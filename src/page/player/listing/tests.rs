@@ -20,9 +20,9 @@ impl LessonWithCode {
     }
 
     fn turn_to(&mut self, part: usize) {
-        self.run.teach(|lecture| {
-            lecture.turn_to(part);
-            lecture.arrive();
+        self.run.teach(|lesson_state| {
+            lesson_state.turn_to(part);
+            lesson_state.arrive();
         });
     }
 
@@ -82,7 +82,7 @@ fn a_removed_cure_is_marked_as_a_mistake_and_no_mark_enters_a_lesson() {
 fn a_cure_opens_and_closes_with_its_changed_line_in_sight() {
     let id = "did-the-charge-go-through";
     let mut reader = LessonWithCode::of(id);
-    let last = reader.run.lecture().unwrap().count();
+    let last = reader.run.lesson_state().unwrap().count();
     for part in [faultline_lessons::find(id).unwrap().part_named("cure").unwrap(), last] {
         reader.turn_to(part);
         let rows = reader.follower.rows(&reader.run, &[]);

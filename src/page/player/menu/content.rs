@@ -38,7 +38,7 @@ impl FaultMenu<'_> {
     /// Returns a menu that only explains how to place the goal's fault, or `None` if no such goal is open.
     fn goal_content(&self) -> Option<MenuContent> {
         const ONE_FAULT: Text = Text::new("You have one fault here", "本题只有一个故障可用");
-        let how = how_to_place(self.run.lecture()?.goal_in_hand()?.fault.kind);
+        let how = how_to_place(self.run.lesson_state()?.goal_in_hand()?.fault.kind);
         let (title, remarks) = (ONE_FAULT.say(self.lang).into(), vec![how.say(self.lang).into()]);
         Some(MenuContent { title, remarks, ..MenuContent::default() })
     }

@@ -85,7 +85,7 @@ impl FaultMenu<'_> {
 
     /// Returns the action that a lesson waits for.
     fn wanted(&self) -> Option<Action> {
-        self.run.lecture()?.solution()
+        self.run.lesson_state()?.solution()
     }
 
     /// Returns the default duration of a fault.

@@ -97,8 +97,10 @@ pub(in crate::page) fn MenuView(props: &MenuViewProps) -> Html {
 /// click.
 fn button(props: &MenuViewProps, choice: &MenuChoice, is_spent: &Rc<Cell<bool>>) -> Html {
     let acts = choice.acts(props.run.look().position());
-    let is_asked = match (&acts[..], props.run.lecture()) {
-        ([Act::Give(gesture, lasts)], Some(lecture)) => lecture.is_solved_by(gesture, *lasts),
+    let is_asked = match (&acts[..], props.run.lesson_state()) {
+        ([Act::Give(gesture, lasts)], Some(lesson_state)) => {
+            lesson_state.is_solved_by(gesture, *lasts)
+        }
         _ => false,
     };
     let (act, close, is_spent) = (props.act.clone(), props.close.clone(), Rc::clone(is_spent));

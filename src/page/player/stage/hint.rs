@@ -20,12 +20,12 @@ pub(super) fn your_turn(run: &Run, layout: &Layout, picture: &Picture) -> Option
         let mut wires = layout.wires.iter();
         wires.position(|wire| wire.directions().contains(&(from, to))).map(Target::Wire)
     };
-    let lecture = run.lecture()?;
-    match lecture.solution()? {
-        Action::Fire { node, .. } if has_turn(lecture.timeline().world(), node) => {
+    let lesson_state = run.lesson_state()?;
+    match lesson_state.solution()? {
+        Action::Fire { node, .. } if has_turn(lesson_state.timeline().world(), node) => {
             Some(Target::Turn(node))
         }
-        Action::Command(_) => lecture.wanted_node().map(Target::Node),
+        Action::Command(_) => lesson_state.wanted_node().map(Target::Node),
         Action::Pause(node)
         | Action::Resume(node)
         | Action::Restart(node)

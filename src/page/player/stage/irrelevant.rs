@@ -8,26 +8,26 @@ use crate::page::widgets::names::{Part, parts, with_spoken};
 
 /// Lists the machines that the part does not name, and that do nothing in it.
 pub(super) fn machines(run: &Run, needs: &StageNeeds, moment: &StageState) -> Vec<NodeId> {
-    let Some(lecture) = run.lecture() else { return Vec::new() };
-    let steps = lecture
+    let Some(lesson_state) = run.lesson_state() else { return Vec::new() };
+    let steps = lesson_state
         .narrated_steps()
         .filter(|steps| (steps.start().saturating_sub(1)..=*steps.end()).contains(&moment.step));
     let Some(steps) = steps else { return Vec::new() };
     let lang = needs.lang;
-    let question = lecture.question(lang).map(|asked| asked.text + &asked.choices.join(" "));
+    let question = lesson_state.question(lang).map(|asked| asked.text + &asked.choices.join(" "));
     let said = [
-        lecture.key(lang, false),
-        lecture.key(lang, true),
-        lecture.your_turn(lang).unwrap_or_default(),
+        lesson_state.key(lang, false),
+        lesson_state.key(lang, true),
+        lesson_state.your_turn(lang).unwrap_or_default(),
     ];
     let said = said.join(" ") + " " + &question.unwrap_or_default();
     let named = parts(&with_spoken(run.look().world()), &said);
     let matters = |node: NodeId| {
         named.iter().any(
             |part| matches!(part, Part::Name(nth, _) if nth % needs.names.len() == node.index()),
-        ) || steps.clone().any(|step| lecture.timeline().index().node(step) == Some(node))
+        ) || steps.clone().any(|step| lesson_state.timeline().index().node(step) == Some(node))
             || !moment.is_uneventful(node)
-            || lecture.solution().is_some() && lecture.wanted_node() == Some(node)
+            || lesson_state.solution().is_some() && lesson_state.wanted_node() == Some(node)
     };
     (0..needs.names.len() as u8).map(NodeId).filter(|node| !matters(*node)).collect()
 }

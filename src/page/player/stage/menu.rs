@@ -41,11 +41,14 @@ pub(super) fn a_while(motion: &Motion) -> Span {
 /// Returns the action of a lesson's button as a menu choice, if it applies to `target` and the menu
 /// does not already have it.
 pub(super) fn for_move(motion: &Motion, target: Target) -> Option<MenuChoice> {
-    let lecture = motion.run.lecture().filter(|lecture| lecture.try_kind() == TryKind::Next)?;
-    let is_offered = matches!(lecture.solution()?, Action::Resume(_) | Action::Restart(_));
+    let lesson_state = motion
+        .run
+        .lesson_state()
+        .filter(|lesson_state| lesson_state.try_kind() == TryKind::Next)?;
+    let is_offered = matches!(lesson_state.solution()?, Action::Resume(_) | Action::Restart(_));
     let is_target = hint::your_turn(&motion.run, &motion.layout, &motion.now) == Some(target);
     let text =
-        lecture.your_turn(motion.survey.lang)?.trim_end_matches(['.', '。']).replace('`', "");
+        lesson_state.your_turn(motion.survey.lang)?.trim_end_matches(['.', '。']).replace('`', "");
     let act = Act::Lesson { onward: true };
     (is_target && !is_offered).then_some(MenuChoice::of_act(Icon::RESUME, text, act))
 }
@@ -53,7 +56,7 @@ pub(super) fn for_move(motion: &Motion, target: Target) -> Option<MenuChoice> {
 /// Tells whether free play can send a deposit to this node.
 fn takes_deposit(motion: &Motion, run: &Timeline, node: NodeId) -> bool {
     let buttons = || RequestButton::all(run.setup());
-    motion.run.lecture().is_none()
+    motion.run.lesson_state().is_none()
         && cluster::replicas(run.world()).contains(&node)
         && buttons().first().is_some_and(|button| button.adds() && button.press(run).is_ok())
 }

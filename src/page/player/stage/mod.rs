@@ -83,7 +83,7 @@ pub(crate) fn StageView(props: &StageViewProps) -> Html {
     }
     let send = use_send();
     let frame = motion.borrow_mut().frame(props.held_at, redraw);
-    let viewpoint = props.run.lecture().and_then(|lecture| lecture.viewpoint());
+    let viewpoint = props.run.lesson_state().and_then(|lesson_state| lesson_state.viewpoint());
     let hold = if props.is_playing { touch.hold(&frame) } else { None };
     use_effect_with((hold, send.clone()), |(hold, send)| {
         let held = hold.map(|_| send.clone());

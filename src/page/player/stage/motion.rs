@@ -108,9 +108,9 @@ fn lay_out(cast: &Cast, props: &StageViewProps, before: Option<&Motion>) -> Layo
             // Restore the usual shapes of a lesson's cards when the stage grows again or a tryout ends.
             let has_grown = props.size.0 > size.0 || props.size.1 > size.1;
             let is_back = tryout.is_some() && props.run.tryout_number().is_none();
-            match props.run.lecture() {
+            match props.run.lesson_state() {
                 Some(_) if has_grown || is_back => layout.reshaped(cast, room(props.size)),
-                Some(lecture) if lecture.is_at_fix() && *size == props.size => {
+                Some(lesson_state) if lesson_state.is_at_fix() && *size == props.size => {
                     layout.rearranged_briefly(cast, room(props.size))
                 }
                 _ => layout.rearranged(cast, room(props.size)),

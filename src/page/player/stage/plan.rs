@@ -8,13 +8,13 @@ use crate::page::player::run::Run;
 /// Computes the space that the stage needs for a run, and for the other runs of its lesson.
 pub(super) fn survey(run: &Run, lang: Lang) -> StageNeeds {
     let now = run.look();
-    let mut survey = if run.lecture().is_some() {
+    let mut survey = if run.lesson_state().is_some() {
         StageNeeds::of(&now, lang)
     } else {
         StageNeeds::with_sql(&now, lang)
     };
-    if let Some(lecture) = run.lecture() {
-        for other in lecture.timelines().iter().filter(|other| !std::ptr::eq(*other, &*now)) {
+    if let Some(lesson_state) = run.lesson_state() {
+        for other in lesson_state.timelines().iter().filter(|other| !std::ptr::eq(*other, &*now)) {
             if other.world().names() == survey.names {
                 survey.cast.include(&StageNeeds::of(other, lang).cast);
             }
@@ -30,5 +30,5 @@ pub(super) fn continues(before: &Run, run: &Run) -> bool {
     let (old, new) = (old.setup(), new.setup());
     let is_same_system =
         std::ptr::eq(old.entry, new.entry) && old.settings.program() == new.settings.program();
-    before.is(run) || is_same_system && run.lecture().is_none() && run.script().is_none()
+    before.is(run) || is_same_system && run.lesson_state().is_none() && run.script().is_none()
 }

@@ -95,7 +95,7 @@ fn cards_take_their_shapes_again_after_a_smaller_stage() {
 fn a_veil_hides_the_promises_that_are_on_their_way() {
     let mut state = State::new(Lang::En, true);
     state.act(Act::Follow("learn/how-paxos-works/proposer".into()));
-    let own = state.run().lecture().unwrap().viewpoint().unwrap();
+    let own = state.run().lesson_state().unwrap().viewpoint().unwrap();
     let motion = Motion::new(&props(state.run(), DESKTOP));
     let incoming = motion.now.envelopes.iter().filter(|envelope| envelope.at.to == own);
     assert_eq!(Vec::from_iter(incoming.map(|envelope| envelope.delivery)), [Delivery::Unread]);

@@ -13,10 +13,10 @@ const UNKNOWN: Text = Text::new("unknown", "状态未知");
 /// Returns the stage's state, without what the lesson hides from the viewpoint machine.
 pub(super) fn moment(run: &Run, survey: &mut StageNeeds) -> StageState {
     let mut moment = StageState::of(&run.look(), survey);
-    if let Some(lecture) = run.lecture()
-        && let Some(own) = lecture.viewpoint()
+    if let Some(lesson_state) = run.lesson_state()
+        && let Some(own) = lesson_state.viewpoint()
     {
-        moment.veil(own, lecture.scripted_run());
+        moment.veil(own, lesson_state.scripted_run());
     }
     moment
 }

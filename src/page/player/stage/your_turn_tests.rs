@@ -47,13 +47,15 @@ fn pause(page: &mut State, name: &str, lasts: Option<Span>) {
 }
 
 fn report(page: &State) -> TryReport {
-    page.run().lecture().unwrap().try_report(Lang::En).expect("a try has ended")
+    page.run().lesson_state().unwrap().try_report(Lang::En).expect("a try has ended")
 }
 
 fn has_gone_on(page: &State, task: usize) -> bool {
-    let lecture = page.run().lecture().unwrap();
-    let is_further = lecture.number() == task + 1 || lecture.asks_apart() && page.shows_question();
-    is_further && lecture.arrived() && !lecture.shows_own_try() || lecture.is_scheduling()
+    let lesson_state = page.run().lesson_state().unwrap();
+    let is_further =
+        lesson_state.number() == task + 1 || lesson_state.asks_apart() && page.shows_question();
+    is_further && lesson_state.arrived() && !lesson_state.shows_own_try()
+        || lesson_state.is_scheduling()
 }
 
 /// Returns the act for pressing the stage's hinted target and choosing the menu item that "How?"
@@ -81,7 +83,7 @@ fn scripted_gesture(page: &State, size: (i32, i32)) -> Option<Act> {
         Target::Wall(_) => return None,
     };
     let names = faultline_engine::words::narrate::spoken_names(Lang::En, page.run().look().world());
-    let how = gesture::how(Lang::En, &names, page.run().lecture()?.solution()?);
+    let how = gesture::how(Lang::En, &names, page.run().lesson_state()?.solution()?);
     let button = how.as_ref().map_or(Some("Res"), |how| how.split(['“', '”']).nth(1))?;
     Some(choices.into_iter().find(|choice| choice.text.starts_with(button))?.act)
 }
@@ -89,10 +91,10 @@ fn scripted_gesture(page: &State, size: (i32, i32)) -> Option<Act> {
 #[test]
 fn the_learner_makes_the_fault_in_every_lesson_whose_damage_needs_one() {
     let lacks_task = |id: &&str| {
-        let lecture = LessonState::new(faultline_lessons::find(id).unwrap().clone()).unwrap();
-        let run = lecture.rehearsed(Side::Mistake);
+        let lesson_state = LessonState::new(faultline_lessons::find(id).unwrap().clone()).unwrap();
+        let run = lesson_state.rehearsed(Side::Mistake);
         let mut faultless = crate::page::places::playground::begun_again(run);
-        lecture.lesson().script.task.cure.is_some()
+        lesson_state.lesson().script.task.cure.is_some()
             && tasks(id).is_empty()
             && run.branch().log().iter().any(|entry| is_fault_or_repair(entry.step.action))
             && faultless.play_out_within(run.len()).is_none()
@@ -109,7 +111,7 @@ fn each_task_is_solved_through_the_menus_of_the_stage() {
         for task in tasks(id) {
             for size in [DESKTOP, PHONE[1]] {
                 page.open_part(id, task);
-                if page.run().lecture().unwrap().lease_slider().is_some() {
+                if page.run().lesson_state().unwrap().lease_slider().is_some() {
                     continue;
                 }
                 scripted_gesture(&page, size).into_iter().for_each(|act| page.act(act));
@@ -125,9 +127,9 @@ fn each_task_is_solved_through_the_menus_of_the_stage() {
 #[test]
 fn the_stage_offers_the_gesture_that_the_hints_of_each_review_name() {
     for chapter in chapters::CHAPTERS {
-        let lecture =
+        let lesson_state =
             LessonState::new(faultline_lessons::find(chapter.review()).unwrap().clone()).unwrap();
-        let task = lecture.review.unwrap().break_it;
+        let task = lesson_state.review.unwrap().break_it;
         let (gesture, run) = (task.gesture.unwrap(), Run::new(task.moment));
         let motion = Motion::new(&props(&run, PHONE[1]));
         let (moment, length) = (&motion.now.moment, Span::s(40));
@@ -167,10 +169,10 @@ fn every_kind_of_scripted_fault_has_a_gesture() {
             "run commit/tcc\nat 0s submit transfer 7\nwhen bank-north reserves {fault}\n\
              play until bank-north reserves\nsay Before.\ntry Do it.\nplay until quiet\nsay After."
         );
-        let lecture =
+        let lesson_state =
             LessonState::new(faultline_lessons::Lesson::new("", script).unwrap().into()).unwrap();
         let mut page = State::new(Lang::En, true);
-        page.runs[0] = Run::of_lesson(lecture);
+        page.runs[0] = Run::of_lesson(lesson_state);
         page.act(scripted_gesture(&page, PHONE[1]).expect(fault));
         assert!(has_gone_on(&page, 1), "{fault}");
     }

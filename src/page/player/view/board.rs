@@ -124,7 +124,7 @@ pub(crate) fn verdict(props: &BoardProps, has_why: bool) -> Html {
     let lacks_logic = !grid::missing_logic(run.setup()).is_empty();
     let is_inconclusive = run.lacks_a_result()
         || props.run.lacks_a_fault
-        || props.run.lecture().is_none() && !run.left_paused().is_empty();
+        || props.run.lesson_state().is_none() && !run.left_paused().is_empty();
     let (class, drawing) = if bad {
         ("panel board bad", Icon::Bad)
     } else if waste.is_some() {

@@ -50,19 +50,22 @@ pub(crate) struct Panes {
 #[hook]
 pub(crate) fn use_panes(state: &State) -> Panes {
     let (run, send) = (state.run(), use_send());
-    let lecture = run.lecture();
-    let lesson = lecture.as_ref().map(|lecture| lecture.lesson().clone()).or_else(|| run.script());
+    let lesson_state = run.lesson_state();
+    let lesson = lesson_state
+        .as_ref()
+        .map(|lesson_state| lesson_state.lesson().clone())
+        .or_else(|| run.script());
     let source = lesson.map(|lesson| lesson.source.clone());
     let of_script = *use_memo(source, |source| View::of_script(source.as_ref()?));
     // The lesson part whose timeline the learner has closed.
     let dismissed = use_state_eq(|| None);
-    let part = lecture
-        .as_ref()
-        .map(|lecture| (lecture.lesson().id, lecture.number(), lecture.interlude()));
-    let needs_stage = lecture.as_ref().is_some_and(|lecture| {
-        lecture.number() <= 1
-            || lecture.interlude().is_some()
-            || lecture.your_turn(state.lang).is_some()
+    let part = lesson_state.as_ref().map(|lesson_state| {
+        (lesson_state.lesson().id, lesson_state.number(), lesson_state.interlude())
+    });
+    let needs_stage = lesson_state.as_ref().is_some_and(|lesson_state| {
+        lesson_state.number() <= 1
+            || lesson_state.interlude().is_some()
+            || lesson_state.your_turn(state.lang).is_some()
     });
     let reset = (state.shows_code == Some(true)).then(|| send.clone());
     // On a phone the code replaces the stage, so close the code when a lesson begins or asks for a move.
@@ -74,15 +77,16 @@ pub(crate) fn use_panes(state: &State) -> Panes {
             send.emit(Message::ResetCode);
         }
     });
-    let is_narrated = lecture.is_some() && state.shows_story();
-    let show = match &lecture {
-        Some(lecture) if is_narrated => lecture.show(),
+    let is_narrated = lesson_state.is_some() && state.shows_story();
+    let show = match &lesson_state {
+        Some(lesson_state) if is_narrated => lesson_state.show(),
         _ => Show::Stage,
     };
 
     let chosen = state.view.or(of_script);
-    let lacks_timeline = lecture.is_some() && chosen.is_none_or(|view| view == View::Stage);
-    let calls = is_narrated && lecture.as_ref().is_some_and(|lecture| lecture.calls_timeline());
+    let lacks_timeline = lesson_state.is_some() && chosen.is_none_or(|view| view == View::Stage);
+    let calls = is_narrated
+        && lesson_state.as_ref().is_some_and(|lesson_state| lesson_state.calls_timeline());
     let is_called = lacks_timeline && calls && *dismissed != part;
     let view = match lacks_timeline {
         _ if state.comparison.is_some() || state.asked_why().is_some() => Some(View::Timeline),
@@ -95,11 +99,13 @@ pub(crate) fn use_panes(state: &State) -> Panes {
         true => Some(View::Stage),
         false => chosen,
     };
-    let is_at_ending =
-        is_narrated && lecture.as_ref().is_some_and(|lecture| lecture.is_at_ending());
+    let is_at_ending = is_narrated
+        && lesson_state.as_ref().is_some_and(|lesson_state| lesson_state.is_at_ending());
     let is_ending = is_at_ending && view == Some(View::Stage) && state.is_at_end();
-    let is_summary = lecture.as_ref().is_some_and(|lecture| {
-        lecture.ends() && !lecture.lesson().is_own() && lecture.lesson().is_introduction()
+    let is_summary = lesson_state.as_ref().is_some_and(|lesson_state| {
+        lesson_state.ends()
+            && !lesson_state.lesson().is_own()
+            && lesson_state.lesson().is_introduction()
     });
     let code = match show {
         _ if state.shows_whole_code() => CodeExtent::Whole,
@@ -132,7 +138,8 @@ impl State {
     /// Returns whether a goal's lanes replace the timeline. After an attempt, the user can switch
     /// to that attempt's timeline.
     pub(crate) fn shows_goal_lanes(&self) -> bool {
-        let has_tried = || self.run().lecture().is_some_and(|lecture| lecture.shows_own_try());
+        let has_tried =
+            || self.run().lesson_state().is_some_and(|lesson_state| lesson_state.shows_own_try());
         self.hands_out_fault() && !(self.view == Some(View::Timeline) && has_tried())
     }
 
@@ -143,9 +150,12 @@ impl State {
             || self.run().look().setup().entry.knobs.language() == Some(Language::Python);
         self.shows_code.unwrap_or_else(|| {
             matches!(self.screen.place, Place::Code(_))
-                || self.run().lecture().is_none() && is_python()
+                || self.run().lesson_state().is_none() && is_python()
                 || self.is_at_fix()
-                    && self.run().lecture().is_some_and(|lecture| lecture.review.is_some())
+                    && self
+                        .run()
+                        .lesson_state()
+                        .is_some_and(|lesson_state| lesson_state.review.is_some())
         })
     }
 }
@@ -160,7 +170,7 @@ impl Panes {
             && state.comparison.is_none();
         let compare = if offers_compare { comparison::button(state) } else { Html::default() };
         html! {
-            <PaneButtons has_code={state.shows_whole_code()} view={self.view} {has_timeline} is_lesson={state.run().lecture().is_some()}
+            <PaneButtons has_code={state.shows_whole_code()} view={self.view} {has_timeline} is_lesson={state.run().lesson_state().is_some()}
                 has_other_picture={state.comparison.is_some() || state.asked_why().is_some()} {compare}
                 is_inspecting={can_inspect.then(|| state.inspected().is_some())} hide_timeline={self.hide_timeline.clone()} />
         }

@@ -73,7 +73,7 @@ pub(crate) fn Player(props: &PlayerProps) -> Html {
 
     let (run, lang) = (state.run().clone(), state.lang);
     let facts = BoardProps { run: run.clone(), lang, act: act.clone() };
-    let has_sentence = run.lecture().is_some()
+    let has_sentence = run.lesson_state().is_some()
         && state.shows_story()
         && !state.is_at_fix()
         && state.comparison.is_none();
@@ -106,18 +106,19 @@ pub(crate) fn Player(props: &PlayerProps) -> Html {
         }
         CodeExtent::Whole => html! { <CodePanel run={run.clone()} {causes} /> },
     };
-    let is_outside_lesson = run.lecture().is_none() && !panes.has_band;
+    let is_outside_lesson = run.lesson_state().is_none() && !panes.has_band;
     let has_head = state.guise != DisplayMode::Embedded
         && (is_outside_lesson || state.comparison.is_some())
         || state.map_behind_undo().is_some();
     let has_lanes = f64::from(size.1) >= Frame::STRIP;
-    let has_maps = has_sentence && run.lecture().is_some_and(|lecture| !lecture.maps().is_empty());
+    let has_maps = has_sentence
+        && run.lesson_state().is_some_and(|lesson_state| !lesson_state.maps().is_empty());
     let class = classes!(
         "page",
         state.guise.name(),
         format!("view-{}", panes.view.map_or("auto", |it| it.name())),
         if panes.has_band { "banded" } else { "sided" },
-        (run.lecture().is_some() && state.shows_story()).then_some("told"),
+        (run.lesson_state().is_some() && state.shows_story()).then_some("told"),
         state.comparison.is_some().then_some("comparing"),
         state.why.as_ref().map(|why| if why.shows_all { "explained" } else { "explained causes" }),
         state.asked_why().map(|_| "why-open"),
@@ -135,7 +136,7 @@ pub(crate) fn Player(props: &PlayerProps) -> Html {
         state.is_at_fix().then_some("fixing"),
         panes.is_ending.then_some("ending"),
         has_maps.then_some("mapped"),
-        run.lecture().and_then(|lecture| lecture.viewpoint()).map(|_| "veiled"),
+        run.lesson_state().and_then(|lesson_state| lesson_state.viewpoint()).map(|_| "veiled"),
         state.shows_goal_lanes().then_some("at-goal"),
         state.has_tray().then_some("has-tray"),
         state.hand.as_deref().map(HeldFault::classes),
@@ -181,11 +182,11 @@ pub(crate) fn Player(props: &PlayerProps) -> Html {
 
 /// Draws the story: the lesson, a program's story, or free play.
 pub(crate) fn story(state: &State, act: &Callback<Act>) -> Html {
-    let lecture = state.run().lecture();
+    let lesson_state = state.run().lesson_state();
     html! {
         <section class="panel lesson" aria-labelledby="lesson-title">
-            if let Some(lecture) = lecture {
-                { lesson(state, &lecture, act) }
+            if let Some(lesson_state) = lesson_state {
+                { lesson(state, &lesson_state, act) }
             } else if let Some(solution) = exercise::solution(state) {
                 { solution }
             } else if state.run().look().setup().entry.knobs.language() == Some(Language::Python) {

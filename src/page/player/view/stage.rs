@@ -39,7 +39,7 @@ pub(crate) fn stage_place(
 /// Estimates the size that the stage would have with a lesson's story below it. Returns `None`
 /// unless the story is currently beside the stage.
 fn usual_size(state: &State, (width, height): (i32, i32)) -> Option<(i32, i32)> {
-    let is_sided = state.run().lecture().is_some() && state.shows_whole_code();
+    let is_sided = state.run().lesson_state().is_some() && state.shows_whole_code();
     let is_measurable = cfg!(target_arch = "wasm32") && !state.screen.is_home;
     let window =
         (is_sided && is_measurable).then(|| gloo::utils::document_element().client_width());

@@ -155,15 +155,16 @@ impl State {
 
     /// Returns the title and the script of the run as it was before the last change or the lesson's fix.
     pub(super) fn run_before(&self) -> Option<(Text, RivalScript)> {
-        let Some(lecture) = self.run().lecture() else {
+        let Some(lesson_state) = self.run().lesson_state() else {
             let saved = self.run().earlier.last()?;
             return Some((
                 BEFORE,
                 RivalScript::Begun(saved.branches.get(saved.current)?.script.clone()),
             ));
         };
-        let unfixed = scripts::whole(lecture.unfixed_run());
-        let is_shown = lecture.is_on_its_way() && unfixed == scripts::whole(lecture.scripted_run());
+        let unfixed = scripts::whole(lesson_state.unfixed_run());
+        let is_shown =
+            lesson_state.is_on_its_way() && unfixed == scripts::whole(lesson_state.scripted_run());
         (!is_shown).then_some((UNFIXED, RivalScript::Finished(unfixed)))
     }
 
@@ -172,10 +173,10 @@ impl State {
         for (at, run) in self.runs.iter().enumerate() {
             let mut title = say::run_title(self.lang, rows.len(), &run.look());
             let mut script = RivalScript::Begun(scripts::whole(&run.look()));
-            if let Some(lecture) = run.lecture() {
-                let lesson = lecture.lesson();
+            if let Some(lesson_state) = run.lesson_state() {
+                let lesson = lesson_state.lesson();
                 // Every visit begins with a lesson at its cover, which the user may never have seen.
-                if lecture.number() == 0 && !lesson.is_own() && at != self.at {
+                if lesson_state.number() == 0 && !lesson.is_own() && at != self.at {
                     continue;
                 }
                 if !lesson.title(self.lang).is_empty() {

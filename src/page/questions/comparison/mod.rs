@@ -202,8 +202,10 @@ impl State {
 
     /// Copies the shown run and plays the copy to its end. A lesson's run ends where the lesson does.
     fn finished_copy(&self) -> Timeline {
-        let mut copy = match self.run().lecture() {
-            Some(lecture) if lecture.is_on_its_way() => lecture.scripted_run().clone(),
+        let mut copy = match self.run().lesson_state() {
+            Some(lesson_state) if lesson_state.is_on_its_way() => {
+                lesson_state.scripted_run().clone()
+            }
             _ => self.run().look().clone(),
         };
         copy.seek(copy.len());
@@ -216,7 +218,7 @@ impl State {
 
     /// Returns whether the shown run belongs to a lesson and the learner has added no fault.
     fn follows_lesson(&self) -> bool {
-        self.run().lecture().is_some_and(|lecture| lecture.is_on_its_way())
+        self.run().lesson_state().is_some_and(|lesson_state| lesson_state.is_on_its_way())
     }
 
     /// Moves the shown run to its last step, and displays `rival` above it.

@@ -22,9 +22,13 @@ const SIDES: [Text; 2] =
 #[component]
 pub(crate) fn LessonMaps(PlayProps { run }: &PlayProps) -> Html {
     let (lang, send) = (use_lang(), use_send());
-    let screen = run.lecture().map(|lecture| (lecture.lesson().id, lecture.part_name()));
+    let screen =
+        run.lesson_state().map(|lesson_state| (lesson_state.lesson().id, lesson_state.part_name()));
     let maps = use_memo((screen, lang), |_| {
-        let plans = run.lecture().map_or(Vec::new(), |lecture| lecture.maps().to_vec()).into_iter();
+        let plans = run
+            .lesson_state()
+            .map_or(Vec::new(), |lesson_state| lesson_state.maps().to_vec())
+            .into_iter();
         let painted = plans.map(|plan| {
             let map = SpotPainter::new(plan.clone(), lang).without_fixes();
             ShownMap { link: None, run: run.clone(), lang, map: Rc::new(map), plan: Rc::new(plan) }

@@ -235,11 +235,11 @@ impl State {
         if self.why.is_some() {
             self.renew_open_why();
         }
-        let is_at_recap = self.run().lecture().is_some_and(|lecture| {
+        let is_at_recap = self.run().lesson_state().is_some_and(|lesson_state| {
             matches!(
-                lecture.interlude(),
+                lesson_state.interlude(),
                 Some(Interlude::Recap | Interlude::Win | Interlude::Solution)
-            ) && lecture.arrived()
+            ) && lesson_state.arrived()
         });
         if is_at_recap && self.why.is_none() {
             self.open_recap();

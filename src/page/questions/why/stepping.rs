@@ -67,7 +67,7 @@ impl State {
         let here = self.run().look().position();
         match self.why.as_ref().and_then(|why| why.sentence_beside(here, onward)) {
             Some(step) => self.perform(Act::Seek(step)),
-            None if onward && self.run().lecture().is_some() => self.close_why(),
+            None if onward && self.run().lesson_state().is_some() => self.close_why(),
             None => self.perform(if onward { Act::ToEnd } else { Act::ToStart }),
         }
     }

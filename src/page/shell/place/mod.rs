@@ -124,7 +124,10 @@ impl State {
     pub(crate) fn title_of_run(&self) -> String {
         let (run, lang) = (self.run(), self.lang);
         let entry = run.look().setup().entry;
-        let lesson = run.lecture().map(|lecture| lecture.lesson().clone()).or_else(|| run.script());
+        let lesson = run
+            .lesson_state()
+            .map(|lesson_state| lesson_state.lesson().clone())
+            .or_else(|| run.script());
         let title =
             lesson.as_ref().map(|lesson| lesson.title(lang)).filter(|title| !title.is_empty());
         title.unwrap_or(protocol_title(lang, entry.arena, entry.id)).into()
@@ -147,8 +150,9 @@ impl State {
                 let run =
                     desk.and_then(|desk| Some(&self.runs[self.index_of(desk.run.as_ref()?)?]));
                 // A lesson that is still at its cover has no progress to resume.
-                let is_begun =
-                    |run: &&Run| run.lecture().is_none_or(|lecture| lecture.number() > 0);
+                let is_begun = |run: &&Run| {
+                    run.lesson_state().is_none_or(|lesson_state| lesson_state.number() > 0)
+                };
                 let is_left = place == Place::Playground && place != self.screen.place;
                 let rush = if is_left { self.rush_route() } else { None };
                 let run = run.filter(is_begun).map(|run| Route::of_run(place, run));
@@ -191,7 +195,7 @@ impl State {
             Route::Lesson { place, id, part } => match faultline_lessons::find(id) {
                 Some(lesson) => {
                     self.open_part(lesson.id, lesson.part_named(part).unwrap_or(0));
-                    self.runs[self.at].teach(|lecture| lecture.open_named_screen(part));
+                    self.runs[self.at].teach(|lesson_state| lesson_state.open_named_screen(part));
                     self.fit |= self.calls_timeline();
                     if part == faultline_lessons::FIX_IT {
                         self.open_fix();

@@ -109,7 +109,7 @@ fn the_bar_leads_to_a_place_as_it_was_left_and_then_to_its_home() {
 
 #[test]
 fn back_from_another_lesson_finds_the_answer_that_was_given() {
-    let bookmark = |page: &State| page.run().lecture().unwrap().bookmark();
+    let bookmark = |page: &State| page.run().lesson_state().unwrap().bookmark();
     let mut page = at("learn/double-spend");
     to_question(&mut page);
     page.act(Act::Predict(1));

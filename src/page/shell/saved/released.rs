@@ -53,12 +53,13 @@ impl Session {
         } else {
             (Side::Mistake, published, cured)
         };
-        let lecture = LessonState::new(Arc::clone(faultline_lessons::find(&id)?)).ok()?;
+        let lesson_state = LessonState::new(Arc::clone(faultline_lessons::find(&id)?)).ok()?;
         let run = self.records.iter_mut().find_map(|record| match record {
             Record::Run(at, run) if *at == current && current != other => Some(run),
             _ => None,
         })?;
-        let part = lecture.lesson().part_name(lecture.page_at(side, run.timeline.position)?);
+        let part =
+            lesson_state.lesson().part_name(lesson_state.page_at(side, run.timeline.position)?);
         run.lesson = Some(SavedLesson { id, bookmark: Bookmark { part, ..Bookmark::default() } });
         for record in &mut self.records {
             if let Record::Run(at, run) = record

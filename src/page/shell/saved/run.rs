@@ -74,11 +74,11 @@ pub(crate) enum Replayed {
 
 impl SavedRun {
     pub(super) fn of(run: &Run) -> SavedRun {
-        let lesson = run.lecture().map(|lecture| SavedLesson {
-            id: lecture.lesson().id.to_owned(),
-            bookmark: lecture.bookmark(),
+        let lesson = run.lesson_state().map(|lesson_state| SavedLesson {
+            id: lesson_state.lesson().id.to_owned(),
+            bookmark: lesson_state.bookmark(),
         });
-        let of_lesson = run.teach_aside(|lecture| save_timeline(lecture.narrated_mut()));
+        let of_lesson = run.teach_aside(|lesson_state| save_timeline(lesson_state.narrated_mut()));
         SavedRun {
             lesson,
             timeline: of_lesson.unwrap_or_else(|| run.saved()),
@@ -86,14 +86,22 @@ impl SavedRun {
             place: Some(run.place),
             undo: save_undo(run),
             interlude: run
-                .teach_aside(|lecture| lecture.interlude_run_mut().map(save_timeline))
+                .teach_aside(|lesson_state| lesson_state.interlude_run_mut().map(save_timeline))
                 .flatten(),
-            tries: run.teach_aside(|lecture| lecture.goal_record.tries.clone()).unwrap_or_default(),
+            tries: run
+                .teach_aside(|lesson_state| lesson_state.goal_record.tries.clone())
+                .unwrap_or_default(),
             win: run
-                .teach_aside(|lecture| lecture.goal_record.win.as_mut().map(save_timeline))
+                .teach_aside(|lesson_state| {
+                    lesson_state.goal_record.win.as_mut().map(save_timeline)
+                })
                 .flatten(),
-            own_try: run.teach_aside(|lecture| lecture.own_try_mut().map(save_timeline)).flatten(),
-            tryout: run.teach_aside(|lecture| lecture.tryout_mut().map(save_timeline)).flatten(),
+            own_try: run
+                .teach_aside(|lesson_state| lesson_state.own_try_mut().map(save_timeline))
+                .flatten(),
+            tryout: run
+                .teach_aside(|lesson_state| lesson_state.tryout_mut().map(save_timeline))
+                .flatten(),
         }
     }
 
@@ -113,32 +121,33 @@ impl SavedRun {
     ) -> Option<(Run, Replayed)> {
         let (timeline, mut fit) = restore_timeline(&self.timeline)?;
         let mut undo = &self.undo[..];
-        let mut lecture = self.restore_lesson(own.as_ref());
-        let lesson_setup = lecture.as_mut().map(|lecture| lecture.narrated_mut().setup().clone());
+        let mut lesson_state = self.restore_lesson(own.as_ref());
+        let lesson_setup =
+            lesson_state.as_mut().map(|lesson_state| lesson_state.narrated_mut().setup().clone());
         // A run whose lesson no longer exists is restored without the lesson.
-        let mut run = match (lecture, own) {
-            (Some(mut lecture), _) if lesson_setup.as_ref() != Some(timeline.setup()) => {
-                if has_own_moves(&timeline, lecture.timeline()) {
+        let mut run = match (lesson_state, own) {
+            (Some(mut lesson_state), _) if lesson_setup.as_ref() != Some(timeline.setup()) => {
+                if has_own_moves(&timeline, lesson_state.timeline()) {
                     displaced.push(timeline);
                 } else {
                     fit = Replayed::Whole;
                 }
                 undo = &[];
-                lecture.arrive();
-                Run::of_lesson(lecture)
+                lesson_state.arrive();
+                Run::of_lesson(lesson_state)
             }
-            (Some(mut lecture), _) => {
-                *lecture.narrated_mut() = timeline;
-                if let Some(run) = lecture.interlude_run_mut()
+            (Some(mut lesson_state), _) => {
+                *lesson_state.narrated_mut() = timeline;
+                if let Some(run) = lesson_state.interlude_run_mut()
                     && let Some((saved, _)) = self.interlude.as_ref().and_then(restore_timeline)
                     && saved.setup() == run.setup()
                 {
                     *run = saved;
                 }
                 if let Some((own_try, _)) = self.own_try.as_ref().and_then(restore_timeline) {
-                    lecture.restore_own_try(own_try);
+                    lesson_state.restore_own_try(own_try);
                 }
-                Run::of_lesson(lecture)
+                Run::of_lesson(lesson_state)
             }
             (None, Some(own)) => Run::with_origin(own, timeline),
             (None, None) => Run::new(timeline),
@@ -154,13 +163,13 @@ impl SavedRun {
         let SavedLesson { id, bookmark } = self.lesson.as_ref()?;
         let lesson =
             faultline_lessons::find(id).or(own).filter(|it| !it.script.task.parts.is_empty())?;
-        let mut lecture = LessonState::new(Arc::clone(lesson)).ok()?;
-        lecture.goal_record.tries.clone_from(&self.tries);
+        let mut lesson_state = LessonState::new(Arc::clone(lesson)).ok()?;
+        lesson_state.goal_record.tries.clone_from(&self.tries);
         if let Some((win, Replayed::Whole)) = self.win.as_ref().and_then(restore_timeline) {
-            lecture.goal_record.win = Some(win);
+            lesson_state.goal_record.win = Some(win);
         }
-        lecture.open_at(bookmark);
-        Some(lecture)
+        lesson_state.open_at(bookmark);
+        Some(lesson_state)
     }
 }
 
@@ -185,7 +194,7 @@ fn save_undo(run: &Run) -> Vec<SavedTimeline> {
 
 /// Saves the lesson's other run, which the current part is not about.
 pub(super) fn save_other_side(run: &Run) -> Option<SavedTimeline> {
-    run.teach_aside(|lecture| lecture.aside_mut().map(save_timeline))?
+    run.teach_aside(|lesson_state| lesson_state.aside_mut().map(save_timeline))?
 }
 
 pub(super) fn restore_other_side(
@@ -194,7 +203,7 @@ pub(super) fn restore_other_side(
     displaced: &mut Vec<Timeline>,
 ) -> Option<()> {
     let (kept, Replayed::Whole) = restore_timeline(saved)? else { return None };
-    run.teach_aside(|lecture| match lecture.aside_mut() {
+    run.teach_aside(|lesson_state| match lesson_state.aside_mut() {
         Some(other) if other.setup() == kept.setup() => *other = kept,
         Some(other) if has_own_moves(&kept, other) => displaced.push(kept),
         _ => {}

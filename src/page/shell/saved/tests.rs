@@ -96,10 +96,10 @@ fn a_lesson_to_be_cured_gives_nothing_away_and_comes_back_at_its_page() {
     page.act(Act::Lesson { onward: true });
     let restored = |page: &State| restore(&save(page), State::new(Lang::En, true)).unwrap();
     let again = restored(&page);
-    assert_eq!(again.run().lecture().map(|it| it.number()), Some(2), "at the cure");
+    assert_eq!(again.run().lesson_state().map(|it| it.number()), Some(2), "at the cure");
     page.act(Act::Set("work", "5s".into()));
     let again = restored(&page);
-    assert!(again.run().lecture().is_none() && again.run().script_to_cure().is_some());
+    assert!(again.run().lesson_state().is_none() && again.run().script_to_cure().is_some());
     assert_eq!(again.run().look().setup(), page.run().look().setup());
 }
 
@@ -108,7 +108,7 @@ fn a_lesson_whose_settings_have_changed_keeps_its_part_its_answers_and_the_learn
     let mut page = State::new(Lang::En, true);
     page.act(Act::Follow("learn/the-lock-that-expired/expiry".into()));
     page.act(Act::Predict(1));
-    let bookmark = |page: &State| page.run().lecture().unwrap().bookmark();
+    let bookmark = |page: &State| page.run().lesson_state().unwrap().bookmark();
     let upgraded = |page: &State| {
         let earlier = save(page).replace("set ask-again 25s", "set ask-again 26s");
         restore(&earlier, State::new(Lang::En, true)).unwrap()
@@ -121,7 +121,7 @@ fn a_lesson_whose_settings_have_changed_keeps_its_part_its_answers_and_the_learn
     page.act(give(CRASH));
     let again = upgraded(&page);
     assert_eq!((bookmark(&again), &again.notice), (bookmark(&page), &None));
-    assert!(again.runs[1].lecture().is_none() && again.runs[1].look().branches().len() == 2);
+    assert!(again.runs[1].lesson_state().is_none() && again.runs[1].look().branches().len() == 2);
 }
 
 #[test]
@@ -154,13 +154,13 @@ fn both_runs_of_a_lesson_are_kept() {
     page.act(give(CUT));
     assert_eq!(page.notice, None);
     let branches = |page: &State| page.run().look().branches().len();
-    let shows = |page: &State| page.run().lecture().map(|lecture| lecture.side());
+    let shows = |page: &State| page.run().lesson_state().map(|lesson_state| lesson_state.side());
     let (mistake, branched) = (shows(&page), branches(&page));
     while shows(&page) == mistake {
         page.act(Act::Lesson { onward: true });
         let again = restore(&save(&page), State::new(Lang::En, true)).unwrap();
         assert_eq!(branches(&again), branches(&page), "of the run that is shown");
-        assert!(again.run().lecture().is_some_and(|lecture| lecture.arrived()));
+        assert!(again.run().lesson_state().is_some_and(|lesson_state| lesson_state.arrived()));
     }
     let mut again = restore(&save(&page), State::new(Lang::En, true)).unwrap();
     while shows(&again) != mistake {
@@ -174,7 +174,7 @@ fn both_runs_of_a_lesson_are_kept() {
 fn a_reload_comes_back_to_the_damage_and_the_lesson_still_begins() {
     let page = State::new(Lang::En, true);
     let mut again = restore(&save(&page), State::new(Lang::Zh, false)).unwrap();
-    let number = |page: &State| page.run().lecture().map(|lecture| lecture.number());
+    let number = |page: &State| page.run().lesson_state().map(|lesson_state| lesson_state.number());
     assert_eq!(
         (number(&again), again.run().look().position()),
         (Some(0), page.run().look().position())
@@ -335,7 +335,7 @@ fn no_tab_deletes_what_another_has_saved() {
 fn answers_scores_and_fixes_outlive_a_tab_that_never_had_their_lesson() {
     let mut shared = save(&State::new(Lang::En, true));
     let (mut first, mut second) = (BrowserTab::open(&shared), BrowserTab::open(&shared));
-    let bookmark = first.0.run().lecture().unwrap().bookmark();
+    let bookmark = first.0.run().lesson_state().unwrap().bookmark();
     first.0.learn.answers.push(("the-herd".into(), bookmark));
     first.0.learn.scores.push(("the-herd".into(), 1, 2));
     first.does(Act::Follow("learn/double-spend/fix".into()), &mut shared);

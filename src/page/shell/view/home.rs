@@ -23,7 +23,7 @@ pub(super) fn use_home(state: &State, act: &Callback<Act>) -> Html {
     let mut key = format!("faultline-scroll-{home}");
     if home == Route::Home(Place::Learn) && state.follows_course() {
         // Use a new key for each lesson, so that the map opens at the top, where the course's card is.
-        key += state.run().lecture().map_or("", |lecture| lecture.lesson().id);
+        key += state.run().lesson_state().map_or("", |lesson_state| lesson_state.lesson().id);
     }
     let was_at_level = use_mut_ref(|| false);
     let is_at_level = matches!(home, Route::Repair(_));

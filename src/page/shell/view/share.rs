@@ -75,14 +75,15 @@ pub fn SharePanel(props: &BoardProps) -> Html {
         ShareLink::Made(link) => link,
         ShareLink::Awaited | ShareLink::TooLong => String::new(),
     };
-    let lecture = props.run.lecture();
-    let part =
-        lecture.as_ref().and_then(|lecture| Some(link_for_others(&Route::link_to(lecture)?)));
-    let page = lecture.as_ref().and_then(|lecture| plain_page(lang, lecture));
+    let lesson_state = props.run.lesson_state();
+    let part = lesson_state
+        .as_ref()
+        .and_then(|lesson_state| Some(link_for_others(&Route::link_to(lesson_state)?)));
+    let page = lesson_state.as_ref().and_then(|lesson_state| plain_page(lang, lesson_state));
     // For a user-written lesson, the run's link opens the lesson at its start.
-    let is_own = lecture.as_ref().is_some_and(|it| it.lesson().is_own() && it.is_on_its_way());
+    let is_own = lesson_state.as_ref().is_some_and(|it| it.lesson().is_own() && it.is_on_its_way());
     // The short link is enough only if the learner has not changed the run.
-    let is_part = lecture.is_some_and(|lecture| lecture.is_on_its_way());
+    let is_part = lesson_state.is_some_and(|lesson_state| lesson_state.is_on_its_way());
     let shortest = match &part {
         Some(part) if is_part => part,
         _ => &link,
@@ -150,9 +151,9 @@ fn titled(props: &BoardProps, drawing: Html) -> Html {
 }
 
 /// Returns the address of a lesson's plain page, if the lesson is at its start and this site has such pages.
-fn plain_page(lang: Lang, lecture: &LessonState) -> Option<String> {
-    let lesson = lecture.lesson();
-    let is_at_start = lecture.number() == usize::from(!lesson.has_cover());
+fn plain_page(lang: Lang, lesson_state: &LessonState) -> Option<String> {
+    let lesson = lesson_state.lesson();
+    let is_at_start = lesson_state.number() == usize::from(!lesson.has_cover());
     if !is_at_start || !cfg!(target_arch = "wasm32") {
         return None;
     }
@@ -178,7 +179,10 @@ fn mermaid_ask(props: &BoardProps) -> RunTextAsk {
 
 /// Returns the title of the run's lesson or script, or else its protocol's.
 fn title(BoardProps { run, lang, .. }: &BoardProps) -> String {
-    let lesson = run.lecture().map(|lecture| lecture.lesson().clone()).or_else(|| run.script());
+    let lesson = run
+        .lesson_state()
+        .map(|lesson_state| lesson_state.lesson().clone())
+        .or_else(|| run.script());
     let entry = run.look().setup().entry;
     match lesson.as_ref().map_or("", |lesson| lesson.title(*lang)) {
         "" => narrate::protocol_title(*lang, entry.arena, entry.id).into(),
@@ -189,11 +193,13 @@ fn title(BoardProps { run, lang, .. }: &BoardProps) -> String {
 /// Draws the hand-out: the question, but not its answer.
 fn handout(props: &BoardProps, code: Html, link: &str) -> Html {
     let (run, lang) = (&props.run, props.lang);
-    let (lecture, script) = (run.lecture(), run.script());
-    let lesson = lecture.as_ref().map(|it| it.lesson()).or(script.as_ref());
+    let (lesson_state, script) = (run.lesson_state(), run.script());
+    let lesson = lesson_state.as_ref().map(|it| it.lesson()).or(script.as_ref());
     let task = lesson.into_iter().flat_map(|it| &it.script.task.text).map(|line| line.say(lang));
-    let text = lecture.as_ref().map_or_else(|| task.collect(), |lecture| lecture.text(lang));
-    let asked = lecture.as_ref().and_then(|lecture| lecture.question(lang));
+    let text = lesson_state
+        .as_ref()
+        .map_or_else(|| task.collect(), |lesson_state| lesson_state.text(lang));
+    let asked = lesson_state.as_ref().and_then(|lesson_state| lesson_state.question(lang));
     let report = format!("{}\n{link}\n", incident_report(lang, &run.look()));
     // Drop the report's heading, which gives away how the run ends.
     let (_, report) = report.split_once('\n').unwrap_or_default();

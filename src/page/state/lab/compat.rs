@@ -63,10 +63,10 @@ impl State {
 
     /// Returns both runs of a lesson that has come to its end, without the learner's changes.
     fn lesson_runs(&self) -> Option<Vec<Slot>> {
-        let lecture = self.run().lecture()?;
-        let sides = [Side::Mistake, Side::Cure].into_iter().zip(lecture.outcomes(self.lang)?);
+        let lesson_state = self.run().lesson_state()?;
+        let sides = [Side::Mistake, Side::Cure].into_iter().zip(lesson_state.outcomes(self.lang)?);
         let slots = sides.map(|(side, outcome)| {
-            let run = lecture.rehearsed(side);
+            let run = lesson_state.rehearsed(side);
             let (script, step) = (scripts::whole(run), run.len() as u32);
             Slot { shown: Shown { title: outcome.label, script, step }, home: None }
         });

@@ -64,7 +64,7 @@ fn after_every_lesson_every_protocol_opens_with_its_own_work() {
             if is_carried || (nth + other) % 10 == 0 {
                 reloaded(&page);
             }
-            if page.run().lecture().is_none() {
+            if page.run().lesson_state().is_none() {
                 page.act(Act::CloseRun(OpenRun(page.run().clone())));
             }
         }

@@ -76,28 +76,31 @@ const ATTEMPTS: &[(&str, &str, &str, Text)] = &[
     ),
 ];
 
-fn lecture(id: &str) -> LessonState {
+fn lesson_state(id: &str) -> LessonState {
     LessonState::new(find(id).unwrap().clone()).unwrap()
 }
 
 fn at_goal(id: &str) -> LessonState {
-    let mut lecture = lecture(id);
-    lecture.turn_to(
-        (0..lecture.count()).position(|page| lecture.goal_lines(page).is_some()).expect(id) + 1,
+    let mut lesson_state = lesson_state(id);
+    lesson_state.turn_to(
+        (0..lesson_state.count())
+            .position(|page| lesson_state.goal_lines(page).is_some())
+            .expect(id)
+            + 1,
     );
-    lecture.open_named_screen("/goal");
-    lecture
+    lesson_state.open_named_screen("/goal");
+    lesson_state
 }
 
-fn verdict_on(lecture: &mut LessonState, attempt: &str) -> Option<Text> {
-    lecture.end_own_try();
-    let names = lecture.timeline().world().names();
+fn verdict_on(lesson_state: &mut LessonState, attempt: &str) -> Option<Text> {
+    lesson_state.end_own_try();
+    let names = lesson_state.timeline().world().names();
     let nodes: Vec<_> = attempt
         .split(' ')
         .filter_map(|name| Some(NodeId(names.iter().position(|known| known == name)? as u8)))
         .collect();
     if let Ok(step) = attempt.split(' ').next()?.parse() {
-        let FaultGoal { baseline, fault, .. } = lecture.goal()?;
+        let FaultGoal { baseline, fault, .. } = lesson_state.goal()?;
         let is_meant = |spot: &Spot| match spot.target {
             SpotTarget::Message(number) => {
                 let line = baseline.run.index().messages()[number as usize];
@@ -106,26 +109,29 @@ fn verdict_on(lecture: &mut LessonState, attempt: &str) -> Option<Text> {
             _ => *spot == Spot::new(step, nodes[0].0, SpotTarget::Lane),
         };
         let spot = baseline.places(fault.kind, 1..=step).into_iter().rfind(is_meant);
-        lecture.place_fault(spot.expect(attempt));
+        lesson_state.place_fault(spot.expect(attempt));
     } else {
         let first_ready = |run: &Timeline| {
             run.world().world().node_ids().find(|node| turns::has_turn(run.world(), *node))
         };
         let mut named = nodes.into_iter();
-        while let Some(node) = named.next().or_else(|| first_ready(lecture.timeline())) {
-            assert!(lecture.try_own(&|run| turns::take_turn(run, node)), "{attempt}");
+        while let Some(node) = named.next().or_else(|| first_ready(lesson_state.timeline())) {
+            assert!(lesson_state.try_own(&|run| turns::take_turn(run, node)), "{attempt}");
         }
     }
-    lecture.own_try.as_ref()?.verdict
+    lesson_state.own_try.as_ref()?.verdict
 }
 
 #[test]
 fn each_goal_is_won_by_one_attempt_and_missed_by_another() {
     for &(id, win, miss, why) in sweep(ATTEMPTS.iter()) {
-        let mut lecture = at_goal(id);
-        assert!(lecture.goal().unwrap().fault.without.broken().is_empty(), "{id} needs its fault");
+        let mut lesson_state = at_goal(id);
+        assert!(
+            lesson_state.goal().unwrap().fault.without.broken().is_empty(),
+            "{id} needs its fault"
+        );
         assert_eq!(
-            [win, miss].map(|attempt| verdict_on(&mut lecture, attempt)),
+            [win, miss].map(|attempt| verdict_on(&mut lesson_state, attempt)),
             [Some(WON), Some(why)],
             "{id}"
         );
@@ -160,47 +166,48 @@ fn core_lock_and_commit_lessons_with_damage_have_a_goal_fix_it_and_a_challenge()
 
 #[test]
 fn help_comes_with_the_second_miss_and_each_place_of_the_hint_wins() {
-    let mut lecture = at_goal("in-doubt-for-ever");
+    let mut lesson_state = at_goal("in-doubt-for-ever");
     for (attempt, is_helped) in [("1 transfers", false), ("3 bank-north", true)] {
-        verdict_on(&mut lecture, attempt);
-        assert_eq!(lecture.goal_record.needs_help(), is_helped);
+        verdict_on(&mut lesson_state, attempt);
+        assert_eq!(lesson_state.goal_record.needs_help(), is_helped);
     }
-    lecture.show_hint(true);
-    while lecture.paint_hint().is_some() {}
-    let winning = lecture.goal().unwrap().hint.as_ref().unwrap().winning.clone();
+    lesson_state.show_hint(true);
+    while lesson_state.paint_hint().is_some() {}
+    let winning = lesson_state.goal().unwrap().hint.as_ref().unwrap().winning.clone();
     assert!(winning.len() >= 4);
     for spot in winning {
-        lecture.place_fault(spot);
-        assert!(lecture.has_won(), "{spot:?}");
+        lesson_state.place_fault(spot);
+        assert!(lesson_state.has_won(), "{spot:?}");
     }
 }
 
 /// Goes from a goal to the lesson's end. Lists the questions and new terms on the way, and counts the screens.
-fn taught_from_goal(mut lecture: LessonState) -> (Vec<String>, usize) {
+fn taught_from_goal(mut lesson_state: LessonState) -> (Vec<String>, usize) {
     let (mut taught, mut screens) = (Vec::new(), 0);
     loop {
-        match lecture.screen_beside(true) {
-            Some(None) if lecture.interlude() == Some(crate::Interlude::Win) => {
-                lecture.resume_after_win()
+        match lesson_state.screen_beside(true) {
+            Some(None) if lesson_state.interlude() == Some(crate::Interlude::Win) => {
+                lesson_state.resume_after_win()
             }
-            Some(screen) => lecture.open_screen(screen),
+            Some(screen) => lesson_state.open_screen(screen),
             None => {
-                lecture.open_screen(None);
+                lesson_state.open_screen(None);
                 for lang in Lang::ALL {
-                    let texts = [lecture.text(lang), vec![lecture.key(lang, false)]].concat();
+                    let texts =
+                        [lesson_state.text(lang), vec![lesson_state.key(lang, false)]].concat();
                     taught.extend(
-                        lecture
+                        lesson_state
                             .new_terms(lang, &texts)
                             .iter()
                             .map(|new| new.term.name.en.to_owned()),
                     );
-                    taught.extend(lecture.question(lang).map(|asked| asked.text));
-                    taught.extend(lecture.answer(lang).map(|answer| answer.truth));
+                    taught.extend(lesson_state.question(lang).map(|asked| asked.text));
+                    taught.extend(lesson_state.answer(lang).map(|answer| answer.truth));
                 }
-                if !lecture.next_page() {
+                if !lesson_state.next_page() {
                     return (taught, screens);
                 }
-                lecture.enter_page(true);
+                lesson_state.enter_page(true);
             }
         }
         screens += 1;
@@ -221,9 +228,9 @@ fn a_winner_meets_every_question_and_term_on_a_path_that_is_no_longer() {
 #[test]
 fn the_goals_of_xa_zookeeper_and_redlock_hand_out_another_fault_than_their_story() {
     for id in ["the-transaction-nobody-ended", "the-sleeping-client", "a-majority-asleep"] {
-        let lecture = at_goal(id);
-        let story = OpenFault::of(lecture.rehearsed(Side::Mistake)).unwrap();
-        assert_ne!(lecture.goal().unwrap().fault.kind, story.kind, "{id}");
+        let lesson_state = at_goal(id);
+        let story = OpenFault::of(lesson_state.rehearsed(Side::Mistake)).unwrap();
+        assert_ne!(lesson_state.goal().unwrap().fault.kind, story.kind, "{id}");
     }
 }
 
@@ -233,9 +240,13 @@ fn a_miss_quotes_the_answer_that_kept_the_money_safe() {
         ("the-lock-that-expired", "4 worker-a bank", "“paid”."),
         ("double-spend", "app-a", "“balance = 20”."),
     ] {
-        let mut lecture = at_goal(id);
-        verdict_on(&mut lecture, miss);
-        let told = lecture.goal().unwrap().new_answer(lecture.scripted_run(), Lang::En).expect(id);
+        let mut lesson_state = at_goal(id);
+        verdict_on(&mut lesson_state, miss);
+        let told = lesson_state
+            .goal()
+            .unwrap()
+            .new_answer(lesson_state.scripted_run(), Lang::En)
+            .expect(id);
         assert!(told.ends_with(answer), "{told}");
     }
 }
@@ -245,33 +256,33 @@ fn a_replaced_goal_stays_won() {
     for (id, address) in
         [("the-sleeping-client", "pause/goal"), ("the-transaction-nobody-ended", "prepared/goal")]
     {
-        let mut lecture = lecture(id);
-        let old = OpenFault::of(lecture.rehearsed(Side::Mistake)).unwrap();
-        lecture.open_at(&crate::Bookmark { part: address.into(), ..Default::default() });
-        lecture.restore_own_try(old.placed(old.after, &[old.action]).unwrap());
-        assert!(lecture.has_won() && lecture.goal_record.win.is_some(), "{id}");
+        let mut lesson_state = lesson_state(id);
+        let old = OpenFault::of(lesson_state.rehearsed(Side::Mistake)).unwrap();
+        lesson_state.open_at(&crate::Bookmark { part: address.into(), ..Default::default() });
+        lesson_state.restore_own_try(old.placed(old.after, &[old.action]).unwrap());
+        assert!(lesson_state.has_won() && lesson_state.goal_record.win.is_some(), "{id}");
     }
 }
 
 #[test]
 fn another_kind_of_fault_does_not_win() {
-    let mut lecture = at_goal("in-doubt-for-ever");
-    let Action::Crash { node, .. } = lecture.goal().unwrap().fault.action else { panic!() };
-    lecture.timeline_mut().seek(4);
-    lecture.try_own(&|run| run.give(Span::ZERO, &Instruction::Do(Action::Pause(node)), None));
-    assert_eq!(lecture.own_try.unwrap().verdict, Some(OTHER_KIND));
+    let mut lesson_state = at_goal("in-doubt-for-ever");
+    let Action::Crash { node, .. } = lesson_state.goal().unwrap().fault.action else { panic!() };
+    lesson_state.timeline_mut().seek(4);
+    lesson_state.try_own(&|run| run.give(Span::ZERO, &Instruction::Do(Action::Pause(node)), None));
+    assert_eq!(lesson_state.own_try.unwrap().verdict, Some(OTHER_KIND));
 }
 
 #[test]
 fn a_bank_in_doubt_cannot_tell_the_run_that_commits_from_the_one_that_aborts() {
-    let mut lecture = lecture("how-two-phase-commit-works");
-    lecture.turn_to(lecture.lesson.part_named("in-doubt").unwrap());
-    let bank = lecture.viewpoint().unwrap();
-    lecture.next_page();
+    let mut lesson_state = lesson_state("how-two-phase-commit-works");
+    lesson_state.turn_to(lesson_state.lesson.part_named("in-doubt").unwrap());
+    let bank = lesson_state.viewpoint().unwrap();
+    lesson_state.next_page();
     let [committed, aborted] = ["/case-1", "/case-2"].map(|case| {
-        lecture.open_named_screen(case);
-        assert_eq!(lecture.viewpoint(), None, "the veil has lifted");
-        let run = lecture.timeline();
+        lesson_state.open_named_screen(case);
+        assert_eq!(lesson_state.viewpoint(), None, "the veil has lifted");
+        let run = lesson_state.timeline();
         let own = (1..=run.position())
             .filter_map(|step| run.record(step))
             .filter(|record| record.node == Some(bank));
@@ -289,9 +300,9 @@ fn four_lessons_show_a_window_that_their_fix_closes() {
     for id in
         ["the-lock-that-expired", "double-spend", "did-the-charge-go-through", "in-doubt-for-ever"]
     {
-        let mut lecture = lecture(id);
-        lecture.turn_to(lecture.count());
-        lecture.enter_page(true);
+        let mut lesson_state = lesson_state(id);
+        lesson_state.turn_to(lesson_state.count());
+        lesson_state.enter_page(true);
         let hurts = |SpotPlan { baseline, fault, steps, .. }: &SpotPlan| {
             let runs = baseline
                 .spots(*fault, steps.clone())
@@ -299,17 +310,21 @@ fn four_lessons_show_a_window_that_their_fix_closes() {
                 .filter_map(|spot| baseline.struck(*fault, spot));
             runs.map(|run| baseline.judge(*fault, &run).0).any(|outcome| outcome.hurts())
         };
-        assert_eq!(lecture.maps().iter().map(hurts).collect::<Vec<_>>(), [true, false], "{id}");
+        assert_eq!(
+            lesson_state.maps().iter().map(hurts).collect::<Vec<_>>(),
+            [true, false],
+            "{id}"
+        );
     }
 }
 
 #[test]
 fn every_ending_compares_two_runs_under_the_same_faults() {
     for lesson in sweep(LESSONS.iter().filter(|lesson| lesson.is_introduction())) {
-        let mut lecture = lecture(lesson.id);
-        lecture.turn_to(lecture.count());
+        let mut lesson_state = lesson_state(lesson.id);
+        lesson_state.turn_to(lesson_state.count());
         let [before, after] = [Side::Mistake, Side::Cure].map(|side| {
-            let run = lecture.rehearsed(side);
+            let run = lesson_state.rehearsed(side);
             let faults = run.rules().iter().filter(|rule| !rule.instruction.is_harmless());
             faults
                 .map(|rule| {
@@ -317,7 +332,7 @@ fn every_ending_compares_two_runs_under_the_same_faults() {
                 })
                 .collect::<Vec<_>>()
         });
-        assert!(before == after || !lecture.is_at_ending(), "{}", lesson.id);
+        assert!(before == after || !lesson_state.is_at_ending(), "{}", lesson.id);
     }
 }
 
@@ -326,16 +341,18 @@ fn a_goals_condition_covers_a_win_without_the_reaper() {
     let script = "run queue/redis-reliable\nset effect unkeyed\nset dead-after 600s\nat 0s submit top-ups\n\
         when worker-a takes pause bank 90s\nplay until quiet";
     let run = faultline_engine::Script::parse(script).unwrap().play().timeline;
-    let lecture = at_goal("slow-is-not-dead");
-    assert!(lecture.goal().unwrap().is_met_by(&run));
-    assert!(lecture.goal_texts().unwrap().reason.say(Lang::En).contains("or its worker retries"));
+    let lesson_state = at_goal("slow-is-not-dead");
+    assert!(lesson_state.goal().unwrap().is_met_by(&run));
+    assert!(
+        lesson_state.goal_texts().unwrap().reason.say(Lang::En).contains("or its worker retries")
+    );
 }
 
 #[test]
 fn a_goals_condition_covers_a_deadlock_by_a_cut_of_the_database() {
-    let mut lecture = at_goal("two-rows-opposite-order");
-    assert_eq!(verdict_on(&mut lecture, "2 database"), Some(WON));
-    assert!(lecture.goal_texts().unwrap().reason.say(Lang::En).contains("each worker must"));
+    let mut lesson_state = at_goal("two-rows-opposite-order");
+    assert_eq!(verdict_on(&mut lesson_state, "2 database"), Some(WON));
+    assert!(lesson_state.goal_texts().unwrap().reason.say(Lang::En).contains("each worker must"));
 }
 
 #[test]

@@ -18,6 +18,7 @@ use faultline_protocols::settings::Setting;
 
 use super::Explanation;
 use super::facts::RunFacts;
+use crate::faults::ShownFault;
 
 /// The latest step at which a run's last fault may come for reasons to be tried.
 const MOST_STEPS: usize = 2_000;
@@ -127,7 +128,7 @@ impl Explanation {
     /// Explains why the faults up to the playhead did no harm. Returns `None` if there is no fault, or there is damage.
     #[inline(never)]
     pub fn of_harmless(run: &Timeline, lang: Lang) -> Option<Explanation> {
-        let mut faults: Vec<_> = crate::faults::RunFault::up_to(run, run.position()).collect();
+        let mut faults: Vec<_> = ShownFault::up_to(run, run.position()).collect();
         faults.retain(|fault| !fault.is_repair());
         if faults.is_empty() || !run.broken().is_empty() {
             return None;

@@ -10,7 +10,7 @@ use super::HarmlessInquiry;
 use crate::explanation::Explanation;
 use crate::explanation::facts::RunFacts;
 use crate::explanation::outline::Outline;
-use crate::faults::RunFault;
+use crate::faults::ShownFault;
 use crate::key_moments::{KeyKind, KeyMoment};
 
 const MOST_SENTENCES: usize = 4;
@@ -19,7 +19,7 @@ const MOST_SENTENCES: usize = 4;
 /// `inquiry` is `Some` if the run has ended well. Without a reason, the headline states only the fault and the outcome.
 pub(super) fn explanation(
     facts: &RunFacts<'_>,
-    faults: &[RunFault],
+    faults: &[ShownFault],
     inquiry: Option<HarmlessInquiry>,
 ) -> Explanation {
     let (run, mut outline) = (facts.run, Outline::new(facts));

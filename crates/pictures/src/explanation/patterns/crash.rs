@@ -4,10 +4,10 @@ use faultline_engine::explain::why::Part;
 use faultline_kernel::{Action, NodeId};
 
 use super::{Damage, Outline};
-use crate::faults::RunFault;
+use crate::faults::ShownFault;
 use crate::key_moments::KeyKind;
 
-fn crashed(fault: &RunFault) -> Option<(usize, NodeId)> {
+fn crashed(fault: &ShownFault) -> Option<(usize, NodeId)> {
     let Action::Crash { node, .. } = fault.action else { return None };
     Some((fault.step, node))
 }

@@ -7,7 +7,7 @@ use faultline_protocols::ledger::Claimed;
 use faultline_protocols::lock::event::WAITS;
 
 use super::{Damage, Outline};
-use crate::faults::RunFault;
+use crate::faults::ShownFault;
 use crate::key_moments::KeyKind;
 
 /// Lists the waits for locks when the law breaks, each as `[waiter, holder, server]`.
@@ -82,7 +82,7 @@ pub(super) fn for_a_machine_that_is_gone(
 
 fn waiting_after(
     damage: &Damage<'_>,
-    fault: &RunFault,
+    fault: &ShownFault,
     outline: &mut Outline<'_>,
 ) -> Option<String> {
     let (facts, index) = (damage.facts, damage.facts.index);

@@ -4,7 +4,7 @@ use faultline_kernel::{Action, NodeId};
 use faultline_protocols::card::Machine;
 
 use super::Causes;
-use crate::faults::RunFault;
+use crate::faults::ShownFault;
 use crate::scene::plan::short_phrase;
 use crate::scene::track::LONG;
 
@@ -49,7 +49,7 @@ impl Causes<'_> {
         let index = self.run.index();
         let history = |node: NodeId| {
             let (mut faults, mut claims) = (Vec::new(), Vec::new());
-            for fault in RunFault::up_to(self.run, self.last) {
+            for fault in ShownFault::up_to(self.run, self.last) {
                 let is_on_link = match fault.action {
                     Action::Drop(at) | Action::Delay(at, _) | Action::Duplicate(at) => {
                         at.from == node || at.to == node

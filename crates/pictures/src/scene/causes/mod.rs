@@ -17,7 +17,7 @@ use faultline_protocols::damage;
 use super::frame::Rows;
 use super::{Bar, BarKind, Frame, Plan, Scene, Sight, Viewport, lanes, order};
 use crate::explanation::Explanation;
-use crate::faults::RunFault;
+use crate::faults::ShownFault;
 use crate::key_moments::KeyKind;
 
 /// The parts of a run that the figure of an explanation draws.
@@ -28,7 +28,7 @@ pub(super) struct Causes<'a> {
     pub(super) steps: Vec<usize>,
     pub(super) messages: Vec<usize>,
     /// The faults that get a block.
-    pub(super) outages: Vec<RunFault>,
+    pub(super) outages: Vec<ShownFault>,
     /// The nodes of each lane, from the top. A lane's first node represents the others.
     lanes: Vec<Vec<NodeId>>,
     damage: Vec<damage::Mark>,
@@ -171,7 +171,7 @@ impl<'a> Causes<'a> {
     fn add_faults(&mut self) {
         let (run, told) = (self.run, self.steps.clone());
         self.steps.extend(told.iter().filter_map(|step| run.strikes_at(*step)));
-        for fault in RunFault::up_to(run, self.last) {
+        for fault in ShownFault::up_to(run, self.last) {
             let hit = fault.message(run);
             let own = fault.step + 1 - fault.links.len().max(1)..=fault.step;
             let end = fault.end(run, fault.links.first().copied());
@@ -210,7 +210,7 @@ impl<'a> Causes<'a> {
             nodes.extend([line.from, line.to]);
         }
         // A link's block is drawn at the node that has more of the fault's links.
-        for RunFault { links, .. } in &self.outages {
+        for ShownFault { links, .. } in &self.outages {
             let count = |node| links.iter().filter(|link| link.0 == node || link.1 == node).count();
             for &(from, to) in links {
                 nodes.extend((count(from) >= count(to)).then_some(from));

@@ -9,7 +9,7 @@ use faultline_kernel::Span;
 use faultline_lessons::LessonState;
 use faultline_tiers::sweep;
 
-use crate::faults::RunFault;
+use crate::faults::ShownFault;
 use crate::key_moments::KeyKind;
 use crate::scene::labels::{Face, Label, Rect, TEXT, width};
 use crate::scene::*;
@@ -108,15 +108,15 @@ fn no_two_labels_touch_in_any_part() {
 
 /// Lists the faults and the damage that a scene does not name.
 fn unnamed(run: &Timeline, scene: &Scene) -> Vec<String> {
-    let is_named = |fault: &RunFault| {
+    let is_named = |fault: &ShownFault| {
         let mut blocks = scene.blocks.iter().filter(|block| block.kind != BlockKind::Repeat);
         match fault.lasts() {
             true => blocks.any(|block| block.steps.0 == fault.step && block.label.is_some()),
             false => scene.marks.iter().any(|mark| mark.step == fault.step && mark.label.is_some()),
         }
     };
-    let faults =
-        RunFault::up_to(run, scene.position).filter(|fault| !fault.is_repair() && !is_named(fault));
+    let faults = ShownFault::up_to(run, scene.position)
+        .filter(|fault| !fault.is_repair() && !is_named(fault));
     let mut damage = scene.badges.iter().filter(|badge| badge.kind == KeyKind::Damage);
     let lacks_damage = !scene.flags.is_empty() && damage.all(|badge| badge.label.is_none());
     faults

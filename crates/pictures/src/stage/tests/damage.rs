@@ -9,11 +9,11 @@ use super::*;
 
 impl Show {
     fn cover(id: &str) -> Show {
-        let mut lecture =
+        let mut lesson_state =
             LessonState::new(Arc::clone(faultline_lessons::find(id).unwrap())).unwrap();
-        lecture.turn_to(0);
-        lecture.arrive();
-        Show::of_run(lecture.timeline().clone())
+        lesson_state.turn_to(0);
+        lesson_state.arrive();
+        Show::of_run(lesson_state.timeline().clone())
     }
 
     fn of_run(run: Timeline) -> Show {
@@ -58,8 +58,8 @@ fn every_cover_marks_the_damage_if_its_lesson_breaks_a_law() {
 #[test]
 fn the_stage_is_red_exactly_when_the_ledger_is() {
     for lesson in sweep(with_recipes()) {
-        let lecture = LessonState::new(Arc::clone(lesson)).unwrap();
-        for (nth, run) in lecture.timelines().iter().enumerate() {
+        let lesson_state = LessonState::new(Arc::clone(lesson)).unwrap();
+        for (nth, run) in lesson_state.timelines().iter().enumerate() {
             let mut show = Show::of_run(run.clone());
             let news = show.run.index().news().iter().map(|(step, _)| *step as usize);
             for step in news.chain([show.run.len()]).collect::<Vec<_>>() {

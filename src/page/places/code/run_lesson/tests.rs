@@ -31,9 +31,9 @@ fn assert_true_lesson(run: &Run) -> bool {
     let (law, damage) = headline_law(&whole).unwrap();
     let (mut opened, unmet) = scripts::open(Lang::En, &text).unwrap();
     assert_eq!(unmet, []);
-    let has_cure = opened.teach(|lecture| {
-        assert_tells_why(lecture, &whole);
-        let lesson = lecture.lesson().clone();
+    let has_cure = opened.teach(|lesson_state| {
+        assert_tells_why(lesson_state, &whole);
+        let lesson = lesson_state.lesson().clone();
         let (script, first) = (&lesson.script, lesson.script.play());
         let parts = &script.task.parts;
         let asks = parts.iter().position(|part| part.question.is_some()).unwrap();
@@ -57,15 +57,18 @@ fn assert_true_lesson(run: &Run) -> bool {
     has_cure.expect("it opens as a lesson")
 }
 
-fn assert_tells_why(lecture: &mut LessonState, run: &Timeline) {
+fn assert_tells_why(lesson_state: &mut LessonState, run: &Timeline) {
     for lang in [Lang::En, Lang::Zh] {
         let why = Explanation::of_law(run, headline_law(run).unwrap().0, lang).unwrap();
         for (number, sentence) in (2..).zip(why.sentences) {
-            lecture.turn_to(number);
-            lecture.arrive();
-            assert_eq!(lecture.key(lang, false), sentence.text);
-            assert_eq!(lecture.position(), sentence.step);
-            assert_eq!(lecture.timeline().fingerprint(), run.until(sentence.step).fingerprint());
+            lesson_state.turn_to(number);
+            lesson_state.arrive();
+            assert_eq!(lesson_state.key(lang, false), sentence.text);
+            assert_eq!(lesson_state.position(), sentence.step);
+            assert_eq!(
+                lesson_state.timeline().fingerprint(),
+                run.until(sentence.step).fingerprint()
+            );
         }
     }
 }
@@ -119,7 +122,7 @@ fn a_new_lesson_loses_neither_a_draft_nor_a_kept_lesson() {
         assert_eq!(state.text_in(state.editor_shown().unwrap()), text);
         state.update(Message::Code(CodeMessage::Present));
         assert!(state.guise == DisplayMode::Presented);
-        assert_eq!(state.run().lecture().unwrap().lesson().source, text);
+        assert_eq!(state.run().lesson_state().unwrap().lesson().source, text);
     }
     assert_eq!(state.teach.own.len(), 2);
     assert_eq!(state.offers(Editor::Script)[0].own_line, "title Half done");

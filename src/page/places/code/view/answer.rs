@@ -116,7 +116,7 @@ struct ScriptRunProps {
 #[component]
 fn ScriptRun(ScriptRunProps { state }: &ScriptRunProps) -> Html {
     let (act, place) = (use_act(), use_node_ref());
-    let onward = if state.run().lecture().is_some() { LESSON } else { PLAYER };
+    let onward = if state.run().lesson_state().is_some() { LESSON } else { PLAYER };
     let size = use_size(&place, (0, 0));
     let facts = BoardProps { run: state.run().clone(), lang: state.lang, act: act.clone() };
     html! {

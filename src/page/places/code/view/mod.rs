@@ -36,11 +36,15 @@ pub(crate) fn home(editor: Editor, state: &State, act: &Callback<Act>) -> Html {
         )
     };
     let lesson = fixed.and_then(|run| {
-        Some((run.lecture()?.lesson().title(state.lang).to_owned(), Route::of_run(run.place, run)))
+        Some((
+            run.lesson_state()?.lesson().title(state.lang).to_owned(),
+            Route::of_run(run.place, run),
+        ))
     });
     let [learn, ..] = state.ways();
     let way_back = matches!(learn, Route::Lesson { .. }).then_some(learn);
-    let is_first_run = state.run().lecture().is_none_or(|lecture| lecture.shown_run() == 0);
+    let is_first_run =
+        state.run().lesson_state().is_none_or(|lesson_state| lesson_state.shown_run() == 0);
     let shows_script = editor == Editor::Script && state.shows_answered_script() && is_first_run;
     let step = if shows_script { state.run().look().position() } else { 0 };
     html! {

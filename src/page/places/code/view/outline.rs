@@ -44,14 +44,17 @@ pub(super) fn Outline(props: &OutlineProps) -> Html {
     let parts = use_memo((*is_open, props.text.clone(), lang), |(is_open, text, lang)| {
         let lesson = is_open.then(|| scripts::read(*lang, text).ok()).flatten();
         let lesson = lesson.filter(|lesson| !lesson.script.task.parts.is_empty());
-        let lecture = lesson.and_then(|lesson| LessonState::new(Arc::new(lesson)).ok());
-        let Some(mut lecture) = lecture else { return (Vec::new(), None) };
-        let headlines = lecture
+        let lesson_state = lesson.and_then(|lesson| LessonState::new(Arc::new(lesson)).ok());
+        let Some(mut lesson_state) = lesson_state else { return (Vec::new(), None) };
+        let headlines = lesson_state
             .headlines(*lang)
             .into_iter()
-            .map(|headline| if lecture.lesson().is_text() { None } else { Some(headline) });
+            .map(|headline| if lesson_state.lesson().is_text() { None } else { Some(headline) });
         let headlines: Vec<_> = headlines.collect();
-        (lecture.outline(*lang).into_iter().zip(headlines).collect(), lecture.cures_in_the_way())
+        (
+            lesson_state.outline(*lang).into_iter().zip(headlines).collect(),
+            lesson_state.cures_in_the_way(),
+        )
     });
     let (parts, cures) = &*parts;
     let cures = cures.as_ref().map(|cures| {

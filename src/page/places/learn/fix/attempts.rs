@@ -116,10 +116,10 @@ impl AttemptsByLesson {
 
     /// Returns a lesson's attempts, creating them or migrating them to its current edition, and
     /// marks them as the most recent.
-    pub(super) fn open(&mut self, place: Place, lecture: &LessonState) -> &mut Attempts {
-        let subject = Subject::new(place, lecture.lesson());
+    pub(super) fn open(&mut self, place: Place, lesson_state: &LessonState) -> &mut Attempts {
+        let subject = Subject::new(place, lesson_state.lesson());
         let known = self.0.iter().position(|old| old.subject.is_edition_of(&subject));
-        let fixes = lecture.fix_it().into_iter().flat_map(|fix_it| &fix_it.fixes);
+        let fixes = lesson_state.fix_it().into_iter().flat_map(|fix_it| &fix_it.fixes);
         let offered: Vec<String> = fixes.map(|fix| fix.name.clone()).collect();
         let mut attempts = match known {
             Some(at) => self.0.remove(at),
@@ -139,7 +139,7 @@ impl AttemptsByLesson {
         };
         if attempts.subject != subject {
             attempts.follow_fixes(&offered);
-            attempts.judge_again(lecture);
+            attempts.judge_again(lesson_state);
         }
         attempts.subject = subject;
         attempts.offered = offered;
@@ -232,8 +232,8 @@ impl Attempts {
 
     /// Resets the verdicts of the tried fixes that a changed lesson still offers. The stage keeps
     /// its run until the new verdict arrives.
-    fn judge_again(&mut self, lecture: &LessonState) {
-        let gone = self.tried.iter().filter(|attempt| attempt.setup(lecture).is_none());
+    fn judge_again(&mut self, lesson_state: &LessonState) {
+        let gone = self.tried.iter().filter(|attempt| attempt.setup(lesson_state).is_none());
         self.retired = gone.map(|attempt| attempt.name.clone()).collect();
         self.chosen.take_if(|chosen| self.retired.contains(chosen));
         // The harder attack is not repeated, so its run cannot stay.
@@ -287,14 +287,14 @@ impl Attempt {
     }
 
     /// Applies the fix to the lesson's setup, if the lesson offers it.
-    pub(super) fn setup(&self, lecture: &LessonState) -> Option<Setup> {
-        self.applied_to(&lecture.lesson().script.setup, lecture)
+    pub(super) fn setup(&self, lesson_state: &LessonState) -> Option<Setup> {
+        self.applied_to(&lesson_state.lesson().script.setup, lesson_state)
     }
 
-    pub(super) fn applied_to(&self, setup: &Setup, lecture: &LessonState) -> Option<Setup> {
+    pub(super) fn applied_to(&self, setup: &Setup, lesson_state: &LessonState) -> Option<Setup> {
         match &self.program {
             Some(program) => Some(with_program(twin(setup, Lang::En)?, program)),
-            None => Some(lecture.offered_fix(&self.name)?.setup(setup)),
+            None => Some(lesson_state.offered_fix(&self.name)?.setup(setup)),
         }
     }
 }

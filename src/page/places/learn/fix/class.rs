@@ -117,7 +117,7 @@ impl State {
             return None;
         }
         let attempts = self.attempts()?;
-        let slides = attempts.slides(&self.run().lecture()?.fix_it()?.fixes);
+        let slides = attempts.slides(&self.run().lesson_state()?.fix_it()?.fixes);
         let here = slides.iter().position(|slide| *slide == attempts.slide()).unwrap_or(0);
         slides.get(if onward { here + 1 } else { here.checked_sub(1)? }).cloned()
     }
@@ -154,10 +154,10 @@ impl State {
 
     fn change_attempts(&mut self, change: &dyn Fn(&mut Attempts, &[Fix])) {
         let run = &self.runs[self.at];
-        if let Some(lecture) = run.lecture()
-            && let Some(fix_it) = lecture.fix_it()
+        if let Some(lesson_state) = run.lesson_state()
+            && let Some(fix_it) = lesson_state.fix_it()
             && let Some(attempts) =
-                self.learn.fixes.get_mut(&Subject::new(run.place, lecture.lesson()))
+                self.learn.fixes.get_mut(&Subject::new(run.place, lesson_state.lesson()))
         {
             change(attempts, &fix_it.fixes);
         }
@@ -192,8 +192,8 @@ impl State {
     /// Tallies the vote. Every fix that works is a right answer, but no answer is marked right
     /// until all verdicts are known.
     fn fix_tally(&self) -> Option<Tally> {
-        let (attempts, lecture) = (self.attempts()?, self.run().lecture()?);
-        let (lesson, fixes) = (lecture.lesson(), &lecture.fix_it()?.fixes);
+        let (attempts, lesson_state) = (self.attempts()?, self.run().lesson_state()?);
+        let (lesson, fixes) = (lesson_state.lesson(), &lesson_state.fix_it()?.fixes);
         let works = |fix: &Fix| match attempts.answer(fix) {
             Some(answer) => Some(answer.grade.works()),
             None if lesson.is_own() => None,
@@ -205,7 +205,7 @@ impl State {
         Some(Tally {
             cohort: self.teach.cohort.clone(),
             // No question of a script can have this name.
-            question: lecture.vote_id("#fix"),
+            question: lesson_state.vote_id("#fix"),
             title: Bilingual::of(|lang| lesson.title(lang).to_owned()),
             asks: Bilingual::of(|lang| QUESTION.say(lang).to_owned()),
             choices: fixes
@@ -221,8 +221,8 @@ impl State {
 
     /// Fills in the phones' screen. While they vote, each choice has its diff below its first line.
     pub(crate) fn shown_fixes(&self, shown: Shown) -> Option<Shown> {
-        let (attempts, lecture) = (self.attempts()?, self.run().lecture()?);
-        let (setup, fix_it) = (&lecture.lesson().script.setup, lecture.fix_it()?);
+        let (attempts, lesson_state) = (self.attempts()?, self.run().lesson_state()?);
+        let (setup, fix_it) = (&lesson_state.lesson().script.setup, lesson_state.fix_it()?);
         let Tally { question, asks, choices, truth, .. } = self.fix_tally()?;
         let text = Bilingual::of(|lang| {
             [

@@ -71,13 +71,13 @@ impl State {
     }
 
     fn request_for(&self, attempt: &Attempt, number: u32) -> Option<String> {
-        let lecture = self.run().lecture()?;
+        let lesson_state = self.run().lesson_state()?;
         let is_harder = attempt.rounds.len() > 1;
         Some(FixAsk::judge(
             number,
-            &lecture.lesson().source,
+            &lesson_state.lesson().source,
             &attempt.name,
-            &attempt.setup(&lecture)?,
+            &attempt.setup(&lesson_state)?,
             is_harder,
         ))
     }
@@ -99,7 +99,8 @@ impl State {
             }
             // A verdict changes the results only in the user's own lessons. In other lessons, this
             // would count an earlier day's ballot again.
-            if self.run().lecture().is_some_and(|lecture| lecture.lesson().is_own()) {
+            if self.run().lesson_state().is_some_and(|lesson_state| lesson_state.lesson().is_own())
+            {
                 self.note_fix_votes();
             }
         }

@@ -47,7 +47,7 @@ pub(crate) enum FixMessage {
 
 impl State {
     pub(crate) fn is_at_fix(&self) -> bool {
-        self.run().lecture().is_some_and(|lecture| lecture.is_at_fix())
+        self.run().lesson_state().is_some_and(|lesson_state| lesson_state.is_at_fix())
     }
 
     /// Returns the attempts in the current lesson, while it is at Fix it.
@@ -56,8 +56,8 @@ impl State {
     }
 
     fn attempts_in(&self, run: &Run) -> Option<&Attempts> {
-        let lecture = run.lecture().filter(|lecture| lecture.is_at_fix())?;
-        self.learn.fixes.get(&Subject::new(run.place, lecture.lesson()))
+        let lesson_state = run.lesson_state().filter(|lesson_state| lesson_state.is_at_fix())?;
+        self.learn.fixes.get(&Subject::new(run.place, lesson_state.lesson()))
     }
 
     /// Returns whether any fix tried in `lesson` has withstood the attack.
@@ -73,12 +73,19 @@ impl State {
     /// Returns the name of the learner's fix with which a built-in lesson continues after Fix it.
     /// Applies only in Learn, because a class tries all fixes.
     fn working_fix(&self, at: usize) -> Option<String> {
-        let (place, lecture) = (self.runs[at].place, self.runs[at].lecture()?);
-        let is_told = !lecture.lesson().is_own() && lecture.review.is_none();
-        if place != Place::Learn || !is_told || lecture.side() != Side::Cure {
+        let (place, lesson_state) = (self.runs[at].place, self.runs[at].lesson_state()?);
+        let is_told = !lesson_state.lesson().is_own() && lesson_state.review.is_none();
+        if place != Place::Learn || !is_told || lesson_state.side() != Side::Cure {
             return None;
         }
-        Some(self.learn.fixes.get(&Subject::new(place, lecture.lesson()))?.working()?.name.clone())
+        Some(
+            self.learn
+                .fixes
+                .get(&Subject::new(place, lesson_state.lesson()))?
+                .working()?
+                .name
+                .clone(),
+        )
     }
 
     /// Updates the staged run from the verdicts: within Fix it, to the run that shows the verdict;
@@ -86,7 +93,8 @@ impl State {
     #[inline(never)]
     pub(crate) fn follow_fix_answers(&mut self) {
         let working = self.working_fix(self.at);
-        if self.run().lecture().is_some_and(|lecture| lecture.working_fix != working) {
+        if self.run().lesson_state().is_some_and(|lesson_state| lesson_state.working_fix != working)
+        {
             let changed = self.stage_attempt(self.at);
             self.runs.extend(changed.map(Run::new));
         }
@@ -97,13 +105,14 @@ impl State {
         if attempts.is_attack_out_of_bounds()
             && self
                 .run()
-                .lecture()
-                .is_some_and(|lecture| lecture.replays_attack && lecture.arrived())
+                .lesson_state()
+                .is_some_and(|lesson_state| lesson_state.replays_attack && lesson_state.arrived())
         {
             return self.show_attempt(true);
         }
-        let round = self.run().lecture().filter(|lecture| lecture.arrived());
-        let Some(round) = round.and_then(|lecture| attempts.attack_to_come(lecture.timeline()))
+        let round = self.run().lesson_state().filter(|lesson_state| lesson_state.arrived());
+        let Some(round) =
+            round.and_then(|lesson_state| attempts.attack_to_come(lesson_state.timeline()))
         else {
             return;
         };
@@ -116,12 +125,12 @@ impl State {
 
     /// Tells whether Next or Previous leads to Fix it, or away from it.
     pub(crate) fn passes_fix(&self, onward: bool) -> bool {
-        let lecture = self.lesson_at().and_then(|at| self.runs[at].lecture());
+        let lesson_state = self.lesson_at().and_then(|at| self.runs[at].lesson_state());
         self.dialog.is_none()
-            && lecture.is_some_and(|lecture| match onward {
-                _ if lecture.is_at_fix() => !(onward && lecture.ends()),
-                true => lecture.is_before_fix() && !self.is_under_way(),
-                false => lecture.is_after_fix() && self.stage != Stage::Counted,
+            && lesson_state.is_some_and(|lesson_state| match onward {
+                _ if lesson_state.is_at_fix() => !(onward && lesson_state.ends()),
+                true => lesson_state.is_before_fix() && !self.is_under_way(),
+                false => lesson_state.is_after_fix() && self.stage != Stage::Counted,
             })
     }
 
@@ -134,7 +143,7 @@ impl State {
             }
             return;
         }
-        self.runs[self.at].teach(|lecture| lecture.turn_to(lecture.number()));
+        self.runs[self.at].teach(|lesson_state| lesson_state.turn_to(lesson_state.number()));
         self.enter(Stage::Begun);
         if onward {
             self.go_on(true);
@@ -162,12 +171,15 @@ impl State {
             self.make_way();
         }
         let run = self.run().clone();
-        let Some(lecture) = run.lecture().filter(|lecture| lecture.is_at_fix()) else { return };
-        let attempts = self.learn.fixes.open(run.place, &lecture);
-        let fixes = lecture.fix_it().map_or(&[][..], |fix_it| &fix_it.fixes);
+        let Some(lesson_state) = run.lesson_state().filter(|lesson_state| lesson_state.is_at_fix())
+        else {
+            return;
+        };
+        let attempts = self.learn.fixes.open(run.place, &lesson_state);
+        let fixes = lesson_state.fix_it().map_or(&[][..], |fix_it| &fix_it.fixes);
         let mut names: Vec<String> = fixes.iter().map(|fix| fix.name.clone()).collect();
         names.extend(attempts.named(OWN).map(|own| own.name.clone()));
-        drop(lecture);
+        drop(lesson_state);
         let plays = message != FixMessage::Back;
         self.judging.has_failed = false;
         match (message, attempts.on_stage().cloned()) {
@@ -210,9 +222,9 @@ impl State {
     fn stage_attempt(&mut self, at: usize) -> Option<Timeline> {
         let working = self.working_fix(at);
         let (place, notebook) = (self.runs[at].place, &mut self.learn.fixes);
-        self.runs[at].teach(|lecture| {
-            lecture.working_fix = working;
-            notebook.open(place, lecture).stage(lecture)
+        self.runs[at].teach(|lesson_state| {
+            lesson_state.working_fix = working;
+            notebook.open(place, lesson_state).stage(lesson_state)
         })?
     }
 
@@ -226,24 +238,29 @@ impl State {
 
     /// Brings back the run of a fix after a reload. `saved` has its playhead, and the learner's changes.
     pub(crate) fn restore_attempt(&mut self, at: usize, saved: Option<Timeline>) {
-        if saved.is_none() && self.runs[at].lecture().is_none_or(|lecture| !lecture.is_at_fix()) {
+        if saved.is_none()
+            && self.runs[at].lesson_state().is_none_or(|lesson_state| !lesson_state.is_at_fix())
+        {
             return;
         }
         self.stage_attempt(at);
-        let displaced = self.runs[at].teach(|lecture| match (lecture.tryout_mut(), saved) {
-            (Some(run), Some(saved)) if run.setup() == saved.setup() => {
-                *run = saved;
-                None
-            }
-            // The fix has changed or is gone. The learner's own branches go to the Playground.
-            (_, saved) => saved.filter(|saved| saved.branches().len() > 1),
-        });
+        let displaced =
+            self.runs[at].teach(|lesson_state| match (lesson_state.tryout_mut(), saved) {
+                (Some(run), Some(saved)) if run.setup() == saved.setup() => {
+                    *run = saved;
+                    None
+                }
+                // The fix has changed or is gone. The learner's own branches go to the Playground.
+                (_, saved) => saved.filter(|saved| saved.branches().len() > 1),
+            });
         self.runs.extend(displaced.flatten().map(Run::new));
     }
 
     /// Opens the lesson's program in its editor, unless the editor already has the learner's draft.
     fn write_own(&mut self) {
-        let Some(lesson) = self.run().lecture().map(|lecture| lecture.lesson().clone()) else {
+        let Some(lesson) =
+            self.run().lesson_state().map(|lesson_state| lesson_state.lesson().clone())
+        else {
             return;
         };
         let Some(twin) = twin(&lesson.script.setup, self.lang) else { return };

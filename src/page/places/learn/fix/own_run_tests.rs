@@ -20,13 +20,13 @@ const CUT_FOR_GOOD: &str = "found-the-next-morning";
 /// the goal has no fault to place.
 fn winner(id: &str) -> Option<State> {
     let mut page = at(&format!("learn/{id}/fix"));
-    page.runs[page.at].teach(|lecture| {
-        lecture.turn_to(1);
-        lecture.open_named_screen("/goal");
-        lecture.show_hint(true);
-        while lecture.goal_record.win.is_none() {
-            let spot = lecture.paint_hint()?;
-            lecture.place_fault(spot);
+    page.runs[page.at].teach(|lesson_state| {
+        lesson_state.turn_to(1);
+        lesson_state.open_named_screen("/goal");
+        lesson_state.show_hint(true);
+        while lesson_state.goal_record.win.is_none() {
+            let spot = lesson_state.paint_hint()?;
+            lesson_state.place_fault(spot);
         }
         Some(())
     })??;
@@ -35,12 +35,12 @@ fn winner(id: &str) -> Option<State> {
 }
 
 fn pick(page: &mut State, name: &str) {
-    let fixes = page.run().lecture().unwrap().fix_it().unwrap().fixes.clone();
+    let fixes = page.run().lesson_state().unwrap().fix_it().unwrap().fixes.clone();
     page.fix(Choose(fixes.iter().position(|fix| fix.name == name).unwrap()));
 }
 
 fn replays_attack(page: &State) -> bool {
-    page.run().lecture().unwrap().replays_attack
+    page.run().lesson_state().unwrap().replays_attack
 }
 
 #[test]
@@ -64,7 +64,7 @@ fn no_right_fix_falls_to_a_winning_attack() {
 #[test]
 fn a_fix_that_stops_only_the_learners_attack_goes_on_to_fail_on_the_lessons_run() {
     let mut page = winner(LOCK).unwrap();
-    let win = page.run().lecture().unwrap().goal_record.win.as_ref().unwrap().fingerprint();
+    let win = page.run().lesson_state().unwrap().goal_record.win.as_ref().unwrap().fingerprint();
     assert_eq!(page.run().look().fingerprint(), win);
     pick(&mut page, "watchdog");
     assert!(replays_attack(&page) && !page.charges_twice());
@@ -90,13 +90,16 @@ fn the_ending_has_the_learners_fix_only_if_it_works_and_is_not_the_cure() {
         page.await_answer();
         let tried = scripts::whole(&page.run().look());
         page.act(NEXT);
-        assert!(page.run().lecture().unwrap().change(Lang::En).unwrap().contains(told), "{fix}");
+        assert!(
+            page.run().lesson_state().unwrap().change(Lang::En).unwrap().contains(told),
+            "{fix}"
+        );
         page.act(Act::Follow(format!("learn/{LOCK}/advice")));
 
         for page in [reloaded(&page), page] {
             assert!(page.is_at_end(), "{fix}");
             assert_eq!(scripts::whole(&page.run().look()) == tried, is_own, "{fix}");
-            let sides = page.run().lecture().unwrap().before_and_after(Lang::En).unwrap();
+            let sides = page.run().lesson_state().unwrap().before_and_after(Lang::En).unwrap();
             assert!(sides[0].is_bad && !sides[1].is_bad, "{fix}");
             assert!(sides[1 + usize::from(is_own)].label.contains("Fencing"), "{fix}");
         }

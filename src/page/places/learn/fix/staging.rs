@@ -30,26 +30,26 @@ impl Attempts {
     /// Stages the run of the lesson's working fix, or else of the chosen fix. Returns the replaced
     /// run if the learner had changed it.
     #[inline(never)]
-    pub(super) fn stage(&mut self, lecture: &mut LessonState) -> Option<Timeline> {
-        let working = lecture.working_fix.as_ref().and_then(|name| self.named(name));
+    pub(super) fn stage(&mut self, lesson_state: &mut LessonState) -> Option<Timeline> {
+        let working = lesson_state.working_fix.as_ref().and_then(|name| self.named(name));
         let attempt = working.or(self.on_stage());
         let (result, own) = match attempt {
-            Some(attempt) => attempt.under_own_attack(lecture),
-            None => (None, lecture.own_attack().cloned()),
+            Some(attempt) => attempt.under_own_attack(lesson_state),
+            None => (None, lesson_state.own_attack().cloned()),
         };
         let is_watched = working.is_none() && self.watched.is_some();
-        lecture.replays_attack = own.is_some()
+        lesson_state.replays_attack = own.is_some()
             && !is_watched
             && (!attempt.is_some_and(Attempt::works) || result == Some(AttackResult::Stopped));
-        let run = if lecture.replays_attack {
+        let run = if lesson_state.replays_attack {
             own
         } else if is_watched {
             self.watched_run().and_then(|text| Some(Script::parse(text).ok()?.play().timeline))
         } else {
-            attempt.and_then(|attempt| attempt.under_lessons_faults(lecture))
+            attempt.and_then(|attempt| attempt.under_lessons_faults(lesson_state))
         };
         self.own_attack = result;
-        lecture.try_out(run)
+        lesson_state.try_out(run)
     }
 
     /// Returns whether the chosen fix works but the learner's attack still does damage, because its
@@ -76,13 +76,17 @@ impl Attempts {
 
 impl Attempt {
     /// Plays the learner's attack, if they have one, up to its damage or else to its end.
-    fn under_own_attack(&self, lecture: &LessonState) -> (Option<AttackResult>, Option<Timeline>) {
-        let Some((win, fix_it)) = lecture.own_attack().zip(lecture.fix_it()) else {
+    fn under_own_attack(
+        &self,
+        lesson_state: &LessonState,
+    ) -> (Option<AttackResult>, Option<Timeline>) {
+        let Some((win, fix_it)) = lesson_state.own_attack().zip(lesson_state.fix_it()) else {
             return (None, None);
         };
-        let restart = lecture.offered_fix(&self.name).and_then(Fix::restart);
-        let setup = self.applied_to(win.setup(), lecture);
-        let Some(mut run) = setup.and_then(|setup| lecture.own_attack_under(setup, restart)) else {
+        let restart = lesson_state.offered_fix(&self.name).and_then(Fix::restart);
+        let setup = self.applied_to(win.setup(), lesson_state);
+        let Some(mut run) = setup.and_then(|setup| lesson_state.own_attack_under(setup, restart))
+        else {
             return (Some(AttackResult::Misses), None);
         };
         let of_goal = run.broken().into_iter().find(|(law, _)| *law == fix_it.goal.law);
@@ -90,19 +94,19 @@ impl Attempt {
             of_goal.map(|(law, step)| (law, step as usize)).or(run.first_damage(run.len()));
         let Some((_, step)) = damage else { return (Some(AttackResult::Stopped), Some(run)) };
         run.seek(step);
-        let told = lecture.rehearsed(Side::Mistake);
+        let told = lesson_state.rehearsed(Side::Mistake);
         let is_like_lesson = told.setup() == win.setup() && RunFault::missing(told, win).is_empty();
         (Some(AttackResult::Harms { is_like_lesson }), Some(run))
     }
 
     /// Plays the lesson's faults, up to their damage or else to the end.
-    fn under_lessons_faults(&self, lecture: &LessonState) -> Option<Timeline> {
-        let (lesson, fix_it) = (&lecture.lesson().script, lecture.fix_it()?);
-        let terms = lecture.offered_fix(&self.name).map(|fix| fix.terms(lesson, fix_it).0);
+    fn under_lessons_faults(&self, lesson_state: &LessonState) -> Option<Timeline> {
+        let (lesson, fix_it) = (&lesson_state.lesson().script, lesson_state.fix_it()?);
+        let terms = lesson_state.offered_fix(&self.name).map(|fix| fix.terms(lesson, fix_it).0);
         Some(same_run_up_to(
             fix_it.goal.law,
             terms.as_ref().unwrap_or(lesson),
-            &self.setup(lecture)?,
+            &self.setup(lesson_state)?,
         ))
     }
 }

@@ -88,7 +88,7 @@ fn fix_it_lies_between_the_damage_and_the_cure_in_both_directions() {
     for lesson in sweep(LESSONS.iter().filter(|lesson| lesson.fix_it().is_some())) {
         let address = format!("learn/{}/fix", lesson.id);
         let mut page = at(&address);
-        assert!(page.run().lecture().unwrap().question(Lang::En).is_none(), "{address}");
+        assert!(page.run().lesson_state().unwrap().question(Lang::En).is_none(), "{address}");
         for (away, back) in [(PREVIOUS, NEXT), (NEXT, PREVIOUS)] {
             page.fix(Choose(0));
             let tried = page.run().look().fingerprint();
@@ -115,7 +115,7 @@ fn a_longer_lease_survives_the_same_run_and_its_attack_follows_and_lasts_through
     assert_eq!((page.watches_attack(), page.run().look().position()), (true, 3));
     page.act(Act::Escape);
     assert_eq!(page.grades(), [Some(Broken)]);
-    assert!(page.run().lecture().unwrap().shows_its_damage());
+    assert!(page.run().lesson_state().unwrap().shows_its_damage());
 }
 
 #[test]

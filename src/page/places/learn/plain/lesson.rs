@@ -40,7 +40,7 @@ pub(super) fn content(address: PagePath, lesson: &Arc<Lesson>) -> Option<Content
     let mut listed = chapters::all().skip_while(|listed| listed.id != id);
     let subject = [chapters::position(id)?.chapter.title, listed.next()?.subtitle];
     let next = listed.next().and_then(|next| find(next.id));
-    let count = run.lecture()?.count();
+    let count = run.lesson_state()?.count();
     // The last part is the advice. The other parts are grouped by the run that they describe.
     let mut parts = Vec::new();
     for number in 1..count {
@@ -48,18 +48,19 @@ pub(super) fn content(address: PagePath, lesson: &Arc<Lesson>) -> Option<Content
     }
     let mut sections = Vec::new();
     for (nth, of_run) in parts.chunk_by(|one, next| one.0 == next.0).enumerate() {
-        let lecture = run.lecture()?;
-        let (blame, fixes) = (printed_blame(lang, &lecture), printed_fixes(lang, &lecture));
+        let lesson_state = run.lesson_state()?;
+        let (blame, fixes) =
+            (printed_blame(lang, &lesson_state), printed_fixes(lang, &lesson_state));
         let (heading, before, after) = match nth {
             0 if lesson.is_introduction() => (Some(WORKS), None, None),
             0 => {
                 let blame = blame.map(|code| html! { <><h2>{ BLAME.say(lang) }</h2>{ code }</> });
                 (Some(HAPPENS), None, Some(html! { <>{ blame }{ fixes }</> }))
             }
-            1 if !lesson.is_introduction() => (Some(CURE), printed_cure(lang, &lecture), None),
+            1 if !lesson.is_introduction() => (Some(CURE), printed_cure(lang, &lesson_state), None),
             _ => (None, None, None),
         };
-        drop(lecture);
+        drop(lesson_state);
         let scenes: Option<Html> = of_run
             .rchunks(PARTS_OF_SCENE)
             .rev()
@@ -70,7 +71,7 @@ pub(super) fn content(address: PagePath, lesson: &Arc<Lesson>) -> Option<Content
         });
     }
     turn_to(&mut run, count)?;
-    let advice = words(lang, &*run.lecture()?);
+    let advice = words(lang, &*run.lesson_state()?);
     // An introduction has no damage to show, so its header shows the end of the run.
     turn_to(&mut run, if lesson.has_cover() { 0 } else { count })?;
     let open = html! { <a class="open" href={address.to_live(id)}>{ OPEN.say(lang) }</a> };
@@ -102,10 +103,10 @@ pub(super) fn content(address: PagePath, lesson: &Arc<Lesson>) -> Option<Content
 
 /// Goes to the end of a part, and returns the number of its run.
 fn turn_to(run: &mut Run, number: usize) -> Option<usize> {
-    run.teach(|lecture| {
-        lecture.turn_to(number);
-        lecture.arrive();
-        lecture.shown_run()
+    run.teach(|lesson_state| {
+        lesson_state.turn_to(number);
+        lesson_state.arrive();
+        lesson_state.shown_run()
     })
 }
 
@@ -114,22 +115,22 @@ fn scene(lang: Lang, run: &mut Run, parts: &[(usize, usize)]) -> Option<Html> {
     let mut texts = Vec::new();
     for (_, number) in parts {
         turn_to(run, *number)?;
-        texts.push(words(lang, &*run.lecture()?));
+        texts.push(words(lang, &*run.lesson_state()?));
     }
     Some(html! { <div class="scene"><div>{ texts }</div>{ picture(lang, run, NARROW) }</div> })
 }
 
 /// Draws a part's event and its text, without the sentences that repeat the event.
-fn words(lang: Lang, lecture: &LessonState) -> Html {
-    let event = if lecture.has_slide() { lecture.key(lang, false) } else { "" };
+fn words(lang: Lang, lesson_state: &LessonState) -> Html {
+    let event = if lesson_state.has_slide() { lesson_state.key(lang, false) } else { "" };
     let news = |paragraph: &str| -> String {
         let sentences = paragraph.split_inclusive('。').flat_map(|rest| rest.split_inclusive(". "));
         sentences.filter(|sentence| !event.contains(sentence.trim())).collect()
     };
-    let paragraphs = lecture.text(lang).into_iter().map(news).filter(|text| !text.is_empty());
+    let paragraphs = lesson_state.text(lang).into_iter().map(news).filter(|text| !text.is_empty());
     // Some faults are mentioned only in the task that asks the learner to inject them.
-    let fault = match lecture.try_kind() {
-        TryKind::Plain | TryKind::Hold => lecture.your_turn(lang),
+    let fault = match lesson_state.try_kind() {
+        TryKind::Plain | TryKind::Hold => lesson_state.your_turn(lang),
         _ => None,
     };
     html! {

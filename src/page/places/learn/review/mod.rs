@@ -23,25 +23,25 @@ pub(crate) enum ReviewMessage {
 
 impl Run {
     pub(crate) fn review_task(&self) -> Option<ReviewTask> {
-        self.lecture()?.review_task()
+        self.lesson_state()?.review_task()
     }
 
     pub(crate) fn breaks_review(&self) -> bool {
-        self.lecture().is_some_and(|lecture| lecture.breaks_review())
+        self.lesson_state().is_some_and(|lesson_state| lesson_state.breaks_review())
     }
 }
 
 impl State {
     #[inline(never)]
     pub(crate) fn update_review(&mut self, message: ReviewMessage) {
-        self.runs[self.at].teach(|lecture| {
-            let review = lecture.review_task().and(lecture.review.as_mut())?;
+        self.runs[self.at].teach(|lesson_state| {
+            let review = lesson_state.review_task().and(lesson_state.review.as_mut())?;
             match message {
                 ReviewMessage::Mark(line) => review.mark(line),
                 ReviewMessage::Hint => review.hints = review.hints.saturating_add(1),
-                ReviewMessage::Restart => lecture.reset_review_run(),
+                ReviewMessage::Restart => lesson_state.reset_review_run(),
                 ReviewMessage::GoToMoment => {
-                    *lecture.timeline_mut() = review.break_it.moment.clone()
+                    *lesson_state.timeline_mut() = review.break_it.moment.clone()
                 }
             }
             Some(())
@@ -54,14 +54,14 @@ impl State {
 
     /// Tells which of the open review's steps are won: mark, break and fix.
     fn review_wins(&self) -> Option<[bool; 3]> {
-        let lecture = self.run().lecture()?;
-        let review = lecture.review.as_ref()?;
-        Some([review.has_marked(), review.has_broken, self.has_fixed(lecture.lesson())])
+        let lesson_state = self.run().lesson_state()?;
+        let review = lesson_state.review.as_ref()?;
+        Some([review.has_marked(), review.has_broken, self.has_fixed(lesson_state.lesson())])
     }
 
     /// Returns the route to the chapter's table, if a review is open outside a course.
     pub(crate) fn table_after_review(&self) -> Option<Route> {
-        let id = self.run().lecture()?.lesson().id;
+        let id = self.run().lesson_state()?.lesson().id;
         let chapter = chapters::examined_by(id)?;
         (!self.course().lessons.contains(&id)).then_some(Route::Table(chapter))
     }
@@ -70,11 +70,11 @@ impl State {
     pub(crate) fn note_review(&mut self) {
         let Some([_, has_broken, _]) = self.review_wins() else { return };
         if !has_broken && self.run().breaks_review() {
-            self.runs[self.at].teach(|lecture| {
-                lecture.review.iter_mut().for_each(|review| review.has_broken = true)
+            self.runs[self.at].teach(|lesson_state| {
+                lesson_state.review.iter_mut().for_each(|review| review.has_broken = true)
             });
         }
-        let id = self.run().lecture().map_or("", |lecture| lecture.lesson().id);
+        let id = self.run().lesson_state().map_or("", |lesson_state| lesson_state.lesson().id);
         if self.review_wins() == Some([true; 3]) && !self.has_done(id) {
             self.done.push(id.into());
         }

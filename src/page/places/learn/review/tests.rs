@@ -43,7 +43,7 @@ impl Reviewer {
     }
 
     fn sees<T>(&self, look: impl Fn(&Review) -> T) -> T {
-        look(self.0.run().lecture().unwrap().review.as_ref().unwrap())
+        look(self.0.run().lesson_state().unwrap().review.as_ref().unwrap())
     }
 
     fn follows_the_hints(&mut self) {
@@ -94,7 +94,7 @@ fn no_review_is_won_by_doing_nothing() {
         assert!(learner.0.run().look().is_quiet(), "{}", review.id);
         assert_eq!(learner.0.run().look().broken(), [], "{}", review.id);
         learner.acts([NEXT]);
-        assert!(learner.0.run().lecture().unwrap().shows_its_damage(), "{}", review.id);
+        assert!(learner.0.run().lesson_state().unwrap().shows_its_damage(), "{}", review.id);
         learner.acts([NEXT, Act::Follow(format!("learn/{}/break", review.id)), Act::ToEnd]);
         assert_eq!((learner.0.review_wins(), learner.0.done.len()), (Some([false; 3]), 0));
     }

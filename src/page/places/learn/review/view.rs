@@ -52,20 +52,20 @@ const RESTART: Text = Text::new("Start again", "重新开始");
 const TO_MOMENT: Text = Text::new("Go to that step", "跳到那一步");
 
 /// Draws a review's steps as links, each with its tick.
-pub(crate) fn steps(state: &State, lecture: &LessonState) -> Option<Html> {
+pub(crate) fn steps(state: &State, lesson_state: &LessonState) -> Option<Html> {
     let (wins, lang, place) = (state.review_wins()?, state.lang, state.screen.place);
-    let current = if lecture.is_at_fix() { 2 } else { usize::from(lecture.number() > 1) };
+    let current = if lesson_state.is_at_fix() { 2 } else { usize::from(lesson_state.number() > 1) };
     let step = |nth: usize| {
         let (part, title) = STEPS[nth];
-        let to = Route::Lesson { place, id: lecture.lesson().id.into(), part: part.into() };
+        let to = Route::Lesson { place, id: lesson_state.lesson().id.into(), part: part.into() };
         let sign = if wins[nth] { "✓".into() } else { (nth + 1).to_string() };
         html! { <Link {to} is_current={nth == current}>{ format!("{sign} {}", title.say(lang)) }</Link> }
     };
     Some(html! { <p class="review-steps">{ for (0..STEPS.len()).map(step) }</p> })
 }
 
-fn is_unsolved(lecture: &LessonState) -> bool {
-    match lecture.review_task().zip(lecture.review.as_ref()) {
+fn is_unsolved(lesson_state: &LessonState) -> bool {
+    match lesson_state.review_task().zip(lesson_state.review.as_ref()) {
         Some((ReviewTask::Mark, review)) => !review.has_marked(),
         Some((ReviewTask::Break, review)) => !review.has_broken,
         None => false,
@@ -73,23 +73,23 @@ fn is_unsolved(lecture: &LessonState) -> bool {
 }
 
 /// Names the button that leads on: Next, or Skip while a review's task is open.
-pub(crate) fn next_label(lang: Lang, lecture: &LessonState) -> &'static str {
-    if is_unsolved(lecture) { SKIP.say(lang) } else { Ui::of(lang).next }
+pub(crate) fn next_label(lang: Lang, lesson_state: &LessonState) -> &'static str {
+    if is_unsolved(lesson_state) { SKIP.say(lang) } else { Ui::of(lang).next }
 }
 
 /// Draws a review's open task. The task takes the focus, so that an extra Enter does not skip it.
 ///
 /// `is_stepping` means that a step's caption has replaced the sentence with the goal.
-pub(crate) fn task(lang: Lang, lecture: &LessonState, is_stepping: bool) -> Option<Html> {
-    let (review, task) = (lecture.review.as_ref()?, lecture.review_task()?);
+pub(crate) fn task(lang: Lang, lesson_state: &LessonState, is_stepping: bool) -> Option<Html> {
+    let (review, task) = (lesson_state.review.as_ref()?, lesson_state.review_task()?);
     let (mut said, mut buttons) = (Vec::new(), Vec::new());
     if task == ReviewTask::Mark {
-        said.push(("", fill(WHICH.say(lang), &[words::goal(lang, lecture.fix_it()?)])));
-        said.extend(answer_to_mark(lang, lecture.lesson().id, review));
-    } else if lecture.breaks_review() {
+        said.push(("", fill(WHICH.say(lang), &[words::goal(lang, lesson_state.fix_it()?)])));
+        said.extend(answer_to_mark(lang, lesson_state.lesson().id, review));
+    } else if lesson_state.breaks_review() {
         said.push(("won", WON.say(lang).into()));
     } else {
-        said.extend(is_stepping.then(|| ("goal", lecture.key(lang, false).into())));
+        said.extend(is_stepping.then(|| ("goal", lesson_state.key(lang, false).into())));
         let hints = review.break_it.hints(lang);
         let given = &hints[..review.hints.min(hints.len())];
         // The last hint repeats the hints before `MOMENT_HINT`, so omit them once it is shown.
@@ -97,10 +97,10 @@ pub(crate) fn task(lang: Lang, lecture: &LessonState, is_stepping: bool) -> Opti
         if !given.is_empty() {
             said.push(("hinted", given[first..].join(Text::new(" ", "").say(lang))));
         }
-        if lecture.timeline().is_quiet() {
+        if lesson_state.timeline().is_quiet() {
             said.push(("missed", HELD.say(lang).into()));
         } else if given.is_empty() {
-            let how = if lecture.timeline().world().interleaves() { HOW_IN_SQL } else { HOW };
+            let how = if lesson_state.timeline().world().interleaves() { HOW_IN_SQL } else { HOW };
             said.push(("", how.say(lang).into()));
         }
         buttons.extend((given.len() < hints.len()).then_some((HINT, ReviewMessage::Hint)));
@@ -111,9 +111,9 @@ pub(crate) fn task(lang: Lang, lecture: &LessonState, is_stepping: bool) -> Opti
         buttons.insert(0, (RESTART, ReviewMessage::Restart));
     }
     Some(html! {
-        <div class="review-task" tabindex="-1" data-next={is_unsolved(lecture).then_some("")}>
+        <div class="review-task" tabindex="-1" data-next={is_unsolved(lesson_state).then_some("")}>
             <div aria-live="polite">
-                for (class, text) in said { <p {class}>{ coloured(lecture.timeline().world(), &text) }</p> }
+                for (class, text) in said { <p {class}>{ coloured(lesson_state.timeline().world(), &text) }</p> }
             </div>
             for (label, message) in buttons { <ReviewButton {label} {message} /> }
         </div>

@@ -144,7 +144,7 @@ impl State {
     /// Returns whether `run` was neither opened from a cell nor is a lesson at its cover.
     fn is_users_own(&self, run: &Run) -> bool {
         self.tables.of_run(run).is_none()
-            && run.lecture().is_none_or(|lecture| lecture.number() > 0)
+            && run.lesson_state().is_none_or(|lesson_state| lesson_state.number() > 0)
     }
 
     pub(crate) fn open_table(&mut self, subject: TableSubject) {

@@ -59,13 +59,14 @@ pub(crate) fn LessonPicture(
 }
 
 pub(crate) fn close_up(cover: &Cover, step: Option<usize>, lang: Lang) -> Option<CloseUp> {
-    let mut lecture = LessonState::new(Arc::clone(faultline_lessons::find(cover.lesson)?)).ok()?;
-    lecture.turn_to(0);
-    lecture.arrive();
+    let mut lesson_state =
+        LessonState::new(Arc::clone(faultline_lessons::find(cover.lesson)?)).ok()?;
+    lesson_state.turn_to(0);
+    lesson_state.arrive();
     if let Some(step) = step {
-        lecture.timeline_mut().seek(step);
+        lesson_state.timeline_mut().seek(step);
     }
-    Some(CloseUp::of(lecture.timeline_of(Side::Mistake), cover.machines, lang))
+    Some(CloseUp::of(lesson_state.timeline_of(Side::Mistake), cover.machines, lang))
 }
 
 pub(super) fn drawing(CloseUp { size, wires, cards }: &CloseUp) -> Html {

@@ -33,33 +33,37 @@ const MESSAGES: Text = Text::new("messages", "消息");
 #[hook]
 pub(crate) fn use_before_and_after(state: &State, is_calm: bool) -> Option<Html> {
     let lang = state.lang;
-    let lecture =
-        state.run().lecture().filter(|lecture| lecture.is_at_ending() && !state.lab.is_open());
-    let shown = lecture
-        .as_ref()
-        .map(|lecture| (lecture.lesson().source.clone(), state.run().untested(lang).is_empty()));
-    let own_fix = lecture.as_ref().and_then(|lecture| lecture.working_fix.clone());
+    let lesson_state = state
+        .run()
+        .lesson_state()
+        .filter(|lesson_state| lesson_state.is_at_ending() && !state.lab.is_open());
+    let shown = lesson_state.as_ref().map(|lesson_state| {
+        (lesson_state.lesson().source.clone(), state.run().untested(lang).is_empty())
+    });
+    let own_fix = lesson_state.as_ref().and_then(|lesson_state| lesson_state.working_fix.clone());
     let drawn = use_memo((shown, lang, is_calm, own_fix), |(shown, ..)| {
-        let (lecture, (_, is_tested)) = lecture.as_ref().zip(shown.as_ref())?;
-        let close_ups = is_calm.then(|| CloseUp::before_and_after(&lecture.ending_stills(), lang));
-        let after = match lecture.working_fix {
+        let (lesson_state, (_, is_tested)) = lesson_state.as_ref().zip(shown.as_ref())?;
+        let close_ups =
+            is_calm.then(|| CloseUp::before_and_after(&lesson_state.ending_stills(), lang));
+        let after = match lesson_state.working_fix {
             Some(_) => OWN_FIX,
-            None if lecture.ends_under_faults() => SAME_FAULT,
+            None if lesson_state.ends_under_faults() => SAME_FAULT,
             None => SIDES[1],
         };
-        let titles =
-            [SIDES[0], after].into_iter().chain(lecture.ends_with_own_fix().then_some(ANOTHER_WAY));
+        let titles = [SIDES[0], after]
+            .into_iter()
+            .chain(lesson_state.ends_with_own_fix().then_some(ANOTHER_WAY));
         let heads = Vec::from_iter(titles.enumerate().map(|(nth, title)| html! {
             <><b>{ title.say(lang) }</b>{ close_ups.as_ref().and_then(|both| both.get(nth)).map(drawing) }</>
         }));
-        let arena = lecture.timeline().setup().entry.arena;
+        let arena = lesson_state.timeline().setup().entry.arena;
         Some(comparison(
             lang,
             arena,
-            &lecture.before_and_after(lang)?,
+            &lesson_state.before_and_after(lang)?,
             *is_tested,
             &heads,
-            &lecture.ending_omissions(lang),
+            &lesson_state.ending_omissions(lang),
         ))
     });
     (*drawn).clone()
@@ -106,13 +110,13 @@ pub(crate) fn comparison(
 /// Draws the closing challenge, or else another way to go on with the lesson's system. `next` names the next lesson.
 pub(super) fn ways_on(
     state: &State,
-    lecture: &LessonState,
+    lesson_state: &LessonState,
     next: Option<String>,
     act: &Callback<Act>,
 ) -> Option<Html> {
-    let (lang, lesson) = (state.lang, lecture.lesson());
-    let has_cure = lecture.is_cured_at_end();
-    let invites = is_last(state, lecture) && lesson.is_introduction();
+    let (lang, lesson) = (state.lang, lesson_state.lesson());
+    let has_cure = lesson_state.is_cured_at_end();
+    let invites = is_last(state, lesson_state) && lesson.is_introduction();
     let is_alone = state.course_overview().is_some();
     let level = if is_alone { link_from_lesson(lang, lesson.id) } else { None };
     (next.is_some() || has_cure || invites).then(|| html! {
@@ -126,7 +130,7 @@ pub(super) fn ways_on(
                     } else {
                         { challenge(lang, lesson, act) }
                     }
-                    if let Some(route) = Route::rush_after(lecture) {
+                    if let Some(route) = Route::rush_after(lesson_state) {
                         <button type="button" class="link" name="to-rush" onclick={on_click(act, Act::Follow(route.to_string()))}>{ rush::TITLE.say(lang) }</button>
                     }
                     { level }

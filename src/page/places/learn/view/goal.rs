@@ -29,19 +29,19 @@ const OTHER_HARM: Text = Text::new("It does harm, but not the goalâ€™s. {}", "å‡
 #[inline(never)]
 pub(super) fn goal(
     state: &State,
-    lecture: &LessonState,
+    lesson_state: &LessonState,
     goal: &FaultGoal,
     act: &Callback<Act>,
 ) -> Html {
     let (lang, is_order, has_hint) = (state.lang, goal.is_order(), goal.hint.is_some());
-    let Some(texts) = lecture.goal_texts() else { return Html::default() };
-    let say = |text| narrated(lecture, lang, text);
+    let Some(texts) = lesson_state.goal_texts() else { return Html::default() };
+    let say = |text| narrated(lesson_state, lang, text);
     let again = |is_next: bool| {
         is_order.then(|| html! {
             <button type="button" class={if is_next { "" } else { "link" }} data-next={is_next.then_some("")} onclick={on_click(act, Act::LessonHere)}>{ AGAIN.say(lang) }</button>
         })
     };
-    let report = if state.is_under_way() { None } else { lecture.try_report(lang) };
+    let report = if state.is_under_way() { None } else { lesson_state.try_report(lang) };
     if let Some(report) = report.as_ref().filter(|report| report.counts) {
         return html! {
             <div class="goal won">
@@ -49,7 +49,8 @@ pub(super) fn goal(
             </div>
         };
     }
-    let is_playing = report.is_none() && lecture.shows_own_try() && !lecture.is_scheduling();
+    let is_playing =
+        report.is_none() && lesson_state.shows_own_try() && !lesson_state.is_scheduling();
     let (help, button) = match (has_hint, is_order) {
         (true, true) => (texts.reason.say(lang), NO_HINT),
         (true, false) => (ON_MAP.say(lang), NO_HINT),
@@ -66,7 +67,7 @@ pub(super) fn goal(
             } else {
                 <p>{ say(texts.premise.say(lang)) }{ " " }{ is_order.then(|| IN_TURNS.say(lang)) }</p>
             }
-            if (lecture.goal_record.needs_help() || has_hint) && !is_playing {
+            if (lesson_state.goal_record.needs_help() || has_hint) && !is_playing {
                 <p class="goal-help">{ say(help) }{ " " }<Hint is_shown={has_hint} label={button.say(lang)} /></p>
             }
         </div>
@@ -74,24 +75,26 @@ pub(super) fn goal(
 }
 
 /// Says why the shown attempt was safe, or what else it broke. Without a confirmed cause, it says what the attempt changed.
-fn miss_reason(lecture: &LessonState, lang: Lang) -> Option<String> {
-    let mut run = lecture.scripted_run().clone();
+fn miss_reason(lesson_state: &LessonState, lang: Lang) -> Option<String> {
+    let mut run = lesson_state.scripted_run().clone();
     run.seek(run.len());
     if let Some((law, _)) = headline_law(&run) {
         return Some(fill(OTHER_HARM.say(lang), &[Explanation::of_law(&run, law, lang)?.headline]));
     }
     match Explanation::of_harmless(&run, lang) {
         Some(why) if why.has_cause => Some(why.headline),
-        _ => {
-            lecture.goal()?.new_answer(&run, lang).or_else(|| Some(lecture.try_report(lang)?.story))
-        }
+        _ => lesson_state
+            .goal()?
+            .new_answer(&run, lang)
+            .or_else(|| Some(lesson_state.try_report(lang)?.story)),
     }
 }
 
 #[component]
 fn MissReason(PlayProps { run }: &PlayProps) -> Html {
     let lang = use_lang();
-    let reason = use_memo((run.tryout_number(), lang), |_| miss_reason(&*run.lecture()?, lang));
+    let reason =
+        use_memo((run.tryout_number(), lang), |_| miss_reason(&*run.lesson_state()?, lang));
     coloured(run.look().world(), reason.as_deref().unwrap_or_default())
 }
 

@@ -53,28 +53,28 @@ pub(crate) fn task(state: &State, otherwise: &str) -> Html {
     }
 }
 
-pub(crate) fn lesson(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
-    let next = next_lesson(state, lecture)
+pub(crate) fn lesson(state: &State, lesson_state: &LessonState, act: &Callback<Act>) -> Html {
+    let next = next_lesson(state, lesson_state)
         .map(|next| labelled(state.lang, NEXT.say(state.lang), next.title(state.lang)));
     let story = match fix_it(state, act) {
         // The key keeps the next screen from inheriting the list's scroll position.
         Some(fixes) => {
-            html! { <div class="story" key="fix">{ review::steps(state, lecture) }{ receipt(state) }{ fixes }{ class_here(state, act) }</div> }
+            html! { <div class="story" key="fix">{ review::steps(state, lesson_state) }{ receipt(state) }{ fixes }{ class_here(state, act) }</div> }
         }
         // The story is focusable so that the keyboard can scroll it even if it has no button.
         None => html! {
-            <div class="story" tabindex={(lecture.number() > 0).then_some("0")}>
-                { words(state, lecture, act) }
-                { ways_on(state, lecture, next, act) }
+            <div class="story" tabindex={(lesson_state.number() > 0).then_some("0")}>
+                { words(state, lesson_state, act) }
+                { ways_on(state, lesson_state, next, act) }
             </div>
         },
     };
-    html! { <>{ heading(state, lecture, act) }{ story }{ buttons(state, lecture, act) }</> }
+    html! { <>{ heading(state, lesson_state, act) }{ story }{ buttons(state, lesson_state, act) }</> }
 }
 
 /// Draws the back link and the lesson's title. On a cover, `words` draws the title.
-fn heading(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
-    let (lang, lesson, is_cover) = (state.lang, lecture.lesson(), lecture.number() == 0);
+fn heading(state: &State, lesson_state: &LessonState, act: &Callback<Act>) -> Html {
+    let (lang, lesson, is_cover) = (state.lang, lesson_state.lesson(), lesson_state.number() == 0);
     let is_new = is_cover && state.screen.place != Place::Teach && state.done.is_empty();
     html! {
         <div class="story-head">
@@ -84,7 +84,7 @@ fn heading(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
                 { crumb(state) }
             }
             if !is_cover {
-                <h2 id={(!lecture.is_at_fix()).then_some("lesson-title")} class="lesson-title">{ title(lang, lesson) }</h2>
+                <h2 id={(!lesson_state.is_at_fix()).then_some("lesson-title")} class="lesson-title">{ title(lang, lesson) }</h2>
             }
         </div>
     }
@@ -94,25 +94,25 @@ pub(super) fn title(lang: Lang, lesson: &Lesson) -> &str {
     Some(lesson.title(lang)).filter(|title| !title.is_empty()).unwrap_or(TASK.say(lang))
 }
 
-pub(super) fn is_last(state: &State, lecture: &LessonState) -> bool {
-    lecture.ends() && state.fix_slide(true).is_none()
+pub(super) fn is_last(state: &State, lesson_state: &LessonState) -> bool {
+    lesson_state.ends() && state.fix_slide(true).is_none()
 }
 
 /// Returns the label and route of the chapter's table or the course's results, if either follows the last screen.
-fn closing(state: &State, lecture: &LessonState) -> Option<(&'static str, Route)> {
+fn closing(state: &State, lesson_state: &LessonState) -> Option<(&'static str, Route)> {
     let results = state.results_after_course().map(|route| (RESULTS.say(state.lang), route));
     let table = state.table_after_review().map(|route| (Ui::of(state.lang).next, route));
-    if is_last(state, lecture) { table.or(results) } else { None }
+    if is_last(state, lesson_state) { table.or(results) } else { None }
 }
 
-fn next_lesson(state: &State, lecture: &LessonState) -> Option<&'static Lesson> {
-    let goes_on = is_last(state, lecture) && closing(state, lecture).is_none();
-    Some(goes_on.then(|| state.lesson_after(lecture.lesson()))??)
+fn next_lesson(state: &State, lesson_state: &LessonState) -> Option<&'static Lesson> {
+    let goes_on = is_last(state, lesson_state) && closing(state, lesson_state).is_none();
+    Some(goes_on.then(|| state.lesson_after(lesson_state.lesson()))??)
 }
 
-pub(crate) fn buttons(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
+pub(crate) fn buttons(state: &State, lesson_state: &LessonState, act: &Callback<Act>) -> Html {
     let (lang, ui, go_on) = (state.lang, Ui::of(state.lang), Act::Lesson { onward: true });
-    if lecture.number() == 0 {
+    if lesson_state.number() == 0 {
         return html! {
             <div class="lesson-nav">
                 <button type="button" class="primary" data-next="" onclick={on_press(act, go_on)}>{ ui.how }</button>
@@ -120,42 +120,43 @@ pub(crate) fn buttons(state: &State, lecture: &LessonState, act: &Callback<Act>)
             </div>
         };
     }
-    let (next, closing) = (next_lesson(state, lecture), closing(state, lecture));
-    let ends = is_last(state, lecture);
+    let (next, closing) = (next_lesson(state, lesson_state), closing(state, lesson_state));
+    let ends = is_last(state, lesson_state);
     let stops = [
-        !only_asks(state, lecture)
-            && !lecture.is_at_fix()
-            && lecture.screen_beside(false).is_none(),
+        !only_asks(state, lesson_state)
+            && !lesson_state.is_at_fix()
+            && lesson_state.screen_beside(false).is_none(),
         ends && next.is_none() && closing.is_none(),
     ];
     let onward = match (next, closing) {
         (Some(next), _) => (NEXT.say(lang), Act::OpenLesson(next.id)),
         (_, Some((label, route))) => (label, Act::Follow(route.to_string())),
-        _ if lecture.goal().is_some()
-            && (lecture.goal_record.win.is_none() || lecture.has_won() && state.is_under_way()) =>
+        _ if lesson_state.goal().is_some()
+            && (lesson_state.goal_record.win.is_none()
+                || lesson_state.has_won() && state.is_under_way()) =>
         {
             (FOR_ME.say(lang), go_on)
         }
-        _ if open_task(state, lecture).is_some()
-            && !lecture.is_at_solution()
-            && lecture.lease_slider().is_none() =>
+        _ if open_task(state, lesson_state).is_some()
+            && !lesson_state.is_at_solution()
+            && lesson_state.lease_slider().is_none() =>
         {
             (FOR_ME.say(lang), go_on)
         }
-        _ if is_undone(state, lecture) => (SKIP.say(lang), go_on),
-        _ => (review::next_label(lang, lecture), go_on),
+        _ if is_undone(state, lesson_state) => (SKIP.say(lang), go_on),
+        _ => (review::next_label(lang, lesson_state), go_on),
     };
     html! {
-        if lecture.count() > 1 || !ends || !stops[1] { { navigation(ui, (lecture.number(), lecture.count()), stops, onward, act) } }
+        if lesson_state.count() > 1 || !ends || !stops[1] { { navigation(ui, (lesson_state.number(), lesson_state.count()), stops, onward, act) } }
     }
 }
 
 /// Returns whether the screen has an unanswered question, an unfinished task, or a Fix it without a working fix.
-fn is_undone(state: &State, lecture: &LessonState) -> bool {
+fn is_undone(state: &State, lesson_state: &LessonState) -> bool {
     state.is_asking()
-        || lecture.is_scheduling()
-        || lecture.lease_slider().is_some_and(|slider| slider.breaks.is_none())
-        || lecture.is_at_fix() && !state.has_fixed(lecture.lesson())
+        || lesson_state.is_scheduling()
+        || lesson_state.lease_slider().is_some_and(|slider| slider.breaks.is_none())
+        || lesson_state.is_at_fix() && !state.has_fixed(lesson_state.lesson())
 }
 
 /// Offers the scenarios of the first screen beside each other, and the map.

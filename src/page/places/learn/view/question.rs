@@ -27,12 +27,12 @@ const WERE_RIGHT: Text =
 /// Draws a question. Clicking a choice answers it and plays on. A class sees its votes once voting has closed.
 pub(crate) fn question(
     state: &State,
-    lecture: &LessonState,
+    lesson_state: &LessonState,
     asked: &Asked,
     act: &Callback<Act>,
 ) -> Html {
     let (lang, ui) = (state.lang, Ui::of(state.lang));
-    let (votes, hands) = (lecture.votes(), lecture.hands(lecture.number()));
+    let (votes, hands) = (lesson_state.votes(), lesson_state.hands(lesson_state.number()));
     let voters = votes.iter().sum();
     let phase = state.phase();
     let (is_open, is_over) = (phase == Some(Phase::Open), phase == Some(Phase::Counted));
@@ -41,7 +41,7 @@ pub(crate) fn question(
         let count = votes.get(at).copied().unwrap_or_default();
         html! {
             <div class="choice">
-                <button type="button" aria-pressed={(lecture.prediction() == Some(at)).to_string()}
+                <button type="button" aria-pressed={(lesson_state.prediction() == Some(at)).to_string()}
                     aria-keyshortcuts={(!types && at < 9).then(|| (at + 1).to_string())}
                     tabindex={types.then_some("-1")} onclick={on_click(act, Act::Predict(at))}>{ text }</button>
                 if types {
@@ -58,13 +58,13 @@ pub(crate) fn question(
     html! {
         <div class="question" key={asked.text.clone()} role="group" aria-labelledby="asked" tabindex="-1" data-next="">
             <h3>{ ui.predict }</h3>
-            if lecture.asks_new_question() { <p class="gloss changed">{ NEW.say(lang) }</p> }
-            <p id="asked">{ explained(lecture, lang, &asked.text) }</p>
+            if lesson_state.asks_new_question() { <p class="gloss changed">{ NEW.say(lang) }</p> }
+            <p id="asked">{ explained(lesson_state, lang, &asked.text) }</p>
             if !asked.moment.is_empty() { <p class="gloss">{ &asked.moment }</p> }
             <div class={classes!("choices", (types || is_over).then_some("counted"))} role="group" aria-label={ui.predict}>
                 { for asked.choices.iter().enumerate().map(choice) }
             </div>
-            { terms_of(lecture, lang, &labels) }
+            { terms_of(lesson_state, lang, &labels) }
             if !is_over { { turnout(state, voters, act) } }
         </div>
     }
@@ -109,7 +109,7 @@ pub(crate) fn bar(count: u32, voters: u32) -> Html {
     html! { <progress aria-hidden="true" max={voters.max(1).to_string()} value={count.to_string()} /> }
 }
 
-pub(crate) fn revealed(lecture: &LessonState, lang: Lang, verdict: &Revealed) -> Html {
+pub(crate) fn revealed(lesson_state: &LessonState, lang: Lang, verdict: &Revealed) -> Html {
     let ui = Ui::of(lang);
     let Revealed { question, predicted, votes, truth, why } = verdict;
     let is_right = predicted.as_ref().map(|(_, right)| *right);
@@ -144,7 +144,7 @@ pub(crate) fn revealed(lecture: &LessonState, lang: Lang, verdict: &Revealed) ->
                 </p>
             }
             if voters > 0 { <ul class="votes">{ for votes.iter().map(voted) }</ul> }
-            if !why.is_empty() { <p class="why">{ explained(lecture, lang, why) }</p> }
+            if !why.is_empty() { <p class="why">{ explained(lesson_state, lang, why) }</p> }
             if let Some((said, false)) = predicted { <p class="said mistaken">{ (ui.you_said)(said) }</p> }
         </div>
     }

@@ -11,19 +11,19 @@ use crate::page::widgets::prose::prose;
 const TERMS: Text = Text::new("Terms:", "术语：");
 
 /// Draws a paragraph of the story, with its new terms marked and its machines in their colours.
-pub(crate) fn narrated(lecture: &LessonState, lang: Lang, text: &str) -> Html {
-    marked(lecture, lang, text, &|piece| coloured(lecture.timeline().world(), piece))
+pub(crate) fn narrated(lesson_state: &LessonState, lang: Lang, text: &str) -> Html {
+    marked(lesson_state, lang, text, &|piece| coloured(lesson_state.timeline().world(), piece))
 }
 
 /// Draws a paragraph with its new terms marked.
-pub(crate) fn explained(lecture: &LessonState, lang: Lang, text: &str) -> Html {
-    marked(lecture, lang, text, &prose)
+pub(crate) fn explained(lesson_state: &LessonState, lang: Lang, text: &str) -> Html {
+    marked(lesson_state, lang, text, &prose)
 }
 
 /// Draws the new terms in buttons' labels as a separate list, because buttons cannot be nested.
-pub(crate) fn terms_of(lecture: &LessonState, lang: Lang, labels: &[&str]) -> Html {
+pub(crate) fn terms_of(lesson_state: &LessonState, lang: Lang, labels: &[&str]) -> Html {
     let mut marks = Vec::new();
-    for mention in lecture.new_terms(lang, labels) {
+    for mention in lesson_state.new_terms(lang, labels) {
         marks.push(
             html! { <TermMark term={mention.term} {lang}>{ mention.term.name.say(lang) }</TermMark> },
         );
@@ -34,9 +34,9 @@ pub(crate) fn terms_of(lecture: &LessonState, lang: Lang, labels: &[&str]) -> Ht
     html! { <p class="terms">{ TERMS.say(lang) }{ marks }</p> }
 }
 
-fn marked(lecture: &LessonState, lang: Lang, text: &str, draw: &dyn Fn(&str) -> Html) -> Html {
+fn marked(lesson_state: &LessonState, lang: Lang, text: &str, draw: &dyn Fn(&str) -> Html) -> Html {
     let (mut pieces, mut drawn) = (Vec::new(), 0);
-    for mention in lecture.new_terms(lang, &[text]) {
+    for mention in lesson_state.new_terms(lang, &[text]) {
         pieces.push(draw(&text[drawn..mention.bytes.start]));
         drawn = mention.bytes.end;
         pieces

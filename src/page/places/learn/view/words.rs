@@ -48,44 +48,44 @@ const RETIRED: Text = Text::new(
 );
 
 /// Tells whether the screen has only the part's question, after its text.
-pub(super) fn only_asks(state: &State, lecture: &LessonState) -> bool {
-    state.shows_question() && lecture.asks_apart()
+pub(super) fn only_asks(state: &State, lesson_state: &LessonState) -> bool {
+    state.shows_question() && lesson_state.asks_apart()
 }
 
 /// Returns whether the result of the learner's try replaces the part's text. With a slider it does
 /// not, so that the layout stays still during a drag.
-fn try_replaces_text(lecture: &LessonState) -> bool {
-    lecture.shows_own_try() && lecture.lease_slider().is_none()
+fn try_replaces_text(lesson_state: &LessonState) -> bool {
+    lesson_state.shows_own_try() && lesson_state.lease_slider().is_none()
 }
 
 /// Returns the task that the learner has yet to perform.
-pub(super) fn open_task<'l>(state: &State, lecture: &'l LessonState) -> Option<&'l str> {
-    let waits = (lecture.arrived() || lecture.is_holding())
-        && !only_asks(state, lecture)
-        && !try_replaces_text(lecture);
-    if waits { lecture.your_turn(state.lang) } else { None }
+pub(super) fn open_task<'l>(state: &State, lesson_state: &'l LessonState) -> Option<&'l str> {
+    let waits = (lesson_state.arrived() || lesson_state.is_holding())
+        && !only_asks(state, lesson_state)
+        && !try_replaces_text(lesson_state);
+    if waits { lesson_state.your_turn(state.lang) } else { None }
 }
 
-pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
+pub(super) fn words(state: &State, lesson_state: &LessonState, act: &Callback<Act>) -> Html {
     let lang = state.lang;
     let facts = BoardProps { run: state.run().clone(), lang, act: act.clone() };
-    if let Some(open) = lecture.goal() {
+    if let Some(open) = lesson_state.goal() {
         return html! {
             <div class="words">
                 if !state.playing { { step_caption(&facts, false) } }
-                <div aria-live="polite">{ goal(state, lecture, open, act) }</div>
+                <div aria-live="polite">{ goal(state, lesson_state, open, act) }</div>
                 { class_here(state, act) }
             </div>
         };
     }
-    let (is_cover, is_trying) = (lecture.number() == 0, try_replaces_text(lecture));
+    let (is_cover, is_trying) = (lesson_state.number() == 0, try_replaces_text(lesson_state));
     let presents = state.guise == DisplayMode::Presented;
     if let Some(recap) = state.recap() {
-        let solution = lecture.is_at_solution().then(|| html! {
-            <p class="lesson-change reason">{ SOLUTION.say(lang) }<span>{ prose(lecture.key(lang, false)) }</span></p>
+        let solution = lesson_state.is_at_solution().then(|| html! {
+            <p class="lesson-change reason">{ SOLUTION.say(lang) }<span>{ prose(lesson_state.key(lang, false)) }</span></p>
         });
         let notes = if state.screen.place == Place::Teach && !presents {
-            notes(state, lecture, act)
+            notes(state, lesson_state, act)
         } else {
             None
         };
@@ -94,73 +94,75 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
         };
     }
     let beat = state.beat().map(|(beat, ..)| beat.words.say(lang));
-    let has_left = !state.is_under_way() && !lecture.arrived() && beat.is_none();
-    let breaks_it = lecture.review_task() == Some(ReviewTask::Break) && lecture.position() > 0;
+    let has_left = !state.is_under_way() && !lesson_state.arrived() && beat.is_none();
+    let breaks_it =
+        lesson_state.review_task() == Some(ReviewTask::Break) && lesson_state.position() > 0;
     // The lesson's sentence is about another step, so the current step's caption replaces it.
     let is_stepping = (has_left || breaks_it) && !state.playing;
     // Show the answer once the run has reached it, and the next question only afterwards.
-    let only_asks = only_asks(state, lecture);
+    let only_asks = only_asks(state, lesson_state);
     let is_answered = state.phase().map_or(!state.leads(), |phase| phase == Phase::Answered);
-    let verdict = if presents { lecture.answer(lang) } else { lecture.verdict(lang) };
+    let verdict = if presents { lesson_state.answer(lang) } else { lesson_state.verdict(lang) };
     let tells = !is_trying && !is_stepping;
-    let shows_verdict = is_answered && !only_asks && tells && lecture.is_at_answer();
+    let shows_verdict = is_answered && !only_asks && tells && lesson_state.is_at_answer();
     let verdict = if shows_verdict { verdict } else { None };
-    let is_rule = lecture.ends() && !lecture.lesson().is_own() && lecture.review.is_none();
-    let change = if tells && !only_asks && !is_rule { lecture.change(lang) } else { None };
-    let asked = if state.shows_question() { lecture.question(lang) } else { None };
+    let is_rule =
+        lesson_state.ends() && !lesson_state.lesson().is_own() && lesson_state.review.is_none();
+    let change = if tells && !only_asks && !is_rule { lesson_state.change(lang) } else { None };
+    let asked = if state.shows_question() { lesson_state.question(lang) } else { None };
     // A sentence appears when its event happens. Until then, describe the events on the way.
-    let is_coming = state.is_under_way() && !lecture.is_holding() && tells;
-    let earlier = is_coming.then(|| lecture.on_the_way(lang)).flatten();
+    let is_coming = state.is_under_way() && !lesson_state.is_holding() && tells;
+    let earlier = is_coming.then(|| lesson_state.on_the_way(lang)).flatten();
     // Homework skips the part that introduces the system, so repeat that part's text.
     let is_homework =
-        state.back_to_homework().is_some() && lecture.review_task() == Some(ReviewTask::Break);
-    let premise = if is_homework { lecture.lesson().script.task.parts.first() } else { None };
+        state.back_to_homework().is_some() && lesson_state.review_task() == Some(ReviewTask::Break);
+    let premise = if is_homework { lesson_state.lesson().script.task.parts.first() } else { None };
     html! {
         <div class={classes!("words", beat.map(|_| "filmed"), (has_left && state.playing || earlier.is_some()).then_some("outdated"))}>
-            if is_cover { <h2 id="lesson-title" class="lesson-title">{ title(lang, lecture.lesson()) }</h2> }
+            if is_cover { <h2 id="lesson-title" class="lesson-title">{ title(lang, lesson_state.lesson()) }</h2> }
             if let Some(beat) = beat {
-                <p class="beat"><span key={beat}>{ coloured(lecture.timeline().world(), beat) }</span></p>
+                <p class="beat"><span key={beat}>{ coloured(lesson_state.timeline().world(), beat) }</span></p>
             }
-            { review::steps(state, lecture) }
+            { review::steps(state, lesson_state) }
             if let Some(system) = premise { <p class="gloss premise">{ prose(system.text.say(lang)) }</p> }
-            if lecture.tells_of_retired_answers() { <p class="gloss changed">{ RETIRED.say(lang) }</p> }
-            if lecture.viewpoint().is_none() { { step_caption(&facts, is_stepping) } }
+            if lesson_state.tells_of_retired_answers() { <p class="gloss changed">{ RETIRED.say(lang) }</p> }
+            if lesson_state.viewpoint().is_none() { { step_caption(&facts, is_stepping) } }
             <div aria-live="polite">
-                if let Some(verdict) = verdict { { revealed(lecture, lang, &verdict) } }
+                if let Some(verdict) = verdict { { revealed(lesson_state, lang, &verdict) } }
                 if let Some(change) = change { <p class="lesson-change">{ prose(&change) }</p> }
                 if let Some(earlier) = earlier {
-                    <p class="lesson-key" aria-hidden="true">{ coloured(lecture.timeline().world(), &earlier) }</p>
+                    <p class="lesson-key" aria-hidden="true">{ coloured(lesson_state.timeline().world(), &earlier) }</p>
                 } else if tells {
-                    { lead_in(lang, lecture, only_asks) }
+                    { lead_in(lang, lesson_state, only_asks) }
                     if is_rule { <p class="lesson-change">{ RULE.say(lang) }</p> }
-                    { sentence(state, lecture, asked.is_some()) }
+                    { sentence(state, lesson_state, asked.is_some()) }
                 }
-                if let Some(task) = open_task(state, lecture) { { your_turn(state, lecture, task, act) } }
-                if is_trying { { own_try(state, lecture, act) } }
+                if let Some(task) = open_task(state, lesson_state) { { your_turn(state, lesson_state, task, act) } }
+                if is_trying { { own_try(state, lesson_state, act) } }
             </div>
             if state.film().is_some() { <p class="about-us">{ ABOUT_US.say(lang) }</p> }
-            if has_left && !is_cover && !is_trying { { aside(state, lecture, act) } }
-            { review::task(lang, lecture, is_stepping) }
+            if has_left && !is_cover && !is_trying { { aside(state, lesson_state, act) } }
+            { review::task(lang, lesson_state, is_stepping) }
             { receipt(state) }
-            if let Some(asked) = asked { { question(state, lecture, &asked, act) } }
-            if !presents { { course(state, lecture) } }
-            if state.screen.place == Place::Teach && !presents { { notes(state, lecture, act) } }
+            if let Some(asked) = asked { { question(state, lesson_state, &asked, act) } }
+            if !presents { { course(state, lesson_state) } }
+            if state.screen.place == Place::Teach && !presents { { notes(state, lesson_state, act) } }
             { class_here(state, act) }
         </div>
     }
 }
 
 /// Draws a line that names the shown run, if the run has just changed.
-fn lead_in(lang: Lang, lecture: &LessonState, only_asks: bool) -> Option<Html> {
-    let follows_case = matches!(lecture.screen_beside(false), Some(Some(Interlude::Case(_))));
-    let (class, text, reason) = match lecture.interlude() {
+fn lead_in(lang: Lang, lesson_state: &LessonState, only_asks: bool) -> Option<Html> {
+    let follows_case = matches!(lesson_state.screen_beside(false), Some(Some(Interlude::Case(_))));
+    let (class, text, reason) = match lesson_state.interlude() {
         Some(Interlude::Recap) => ("recap", RECAP, ""),
-        Some(Interlude::Case(_)) => ("case", lecture.case_title()?, ""),
+        Some(Interlude::Case(_)) => ("case", lesson_state.case_title()?, ""),
         Some(Interlude::Solution) => ("solution", SOLUTION, ""),
-        None if lecture.is_at_solution() && !only_asks => {
-            ("reason", SOLUTION, lecture.goal_texts()?.reason.say(lang))
+        None if lesson_state.is_at_solution() && !only_asks => {
+            ("reason", SOLUTION, lesson_state.goal_texts()?.reason.say(lang))
         }
-        None if lecture.resumes_here() || follows_case => ("resumed", RESUMED, ""),
+        None if lesson_state.resumes_here() || follows_case => ("resumed", RESUMED, ""),
         _ => return None,
     };
     Some(
@@ -169,22 +171,22 @@ fn lead_in(lang: Lang, lecture: &LessonState, only_asks: bool) -> Option<Html> {
 }
 
 /// Draws the screen's sentence, and its paragraphs if expanded. A part without a `slide` line has only paragraphs.
-fn sentence(state: &State, lecture: &LessonState, asks: bool) -> Html {
+fn sentence(state: &State, lesson_state: &LessonState, asks: bool) -> Html {
     let (lang, presents) = (state.lang, state.guise == DisplayMode::Presented);
-    let (key, text) = (lecture.key(lang, asks), lecture.text(lang));
+    let (key, text) = (lesson_state.key(lang, asks), lesson_state.text(lang));
     let stands_alone =
-        presents || lecture.number() == 0 || only_asks(state, lecture) || text == [key];
-    let has_more = !stands_alone && lecture.has_slide();
+        presents || lesson_state.number() == 0 || only_asks(state, lesson_state) || text == [key];
+    let has_more = !stands_alone && lesson_state.has_slide();
     html! {
         <>
             if stands_alone || has_more {
                 <p class="lesson-key">
-                    { narrated(lecture, lang, key) }
+                    { narrated(lesson_state, lang, key) }
                     if has_more { { " " }<More is_open={state.shows_more()} /> }
                 </p>
             }
             if !stands_alone && (!has_more || state.shows_more()) {
-                for paragraph in text { <p class="lesson-text">{ narrated(lecture, lang, paragraph) }</p> }
+                for paragraph in text { <p class="lesson-text">{ narrated(lesson_state, lang, paragraph) }</p> }
             }
         </>
     }
@@ -205,8 +207,8 @@ fn More(MoreProps { is_open }: &MoreProps) -> Html {
 }
 
 /// Draws the lesson's position in a trainer's course.
-fn course(state: &State, lecture: &LessonState) -> Option<Html> {
-    let (lang, number) = (state.lang, state.course().number(lecture.lesson())?);
+fn course(state: &State, lesson_state: &LessonState) -> Option<Html> {
+    let (lang, number) = (state.lang, state.course().number(lesson_state.lesson())?);
     Some(html! {
         <p class="gloss">
             { fill(COURSE.say(lang), &[number.to_string(), state.course().lessons.len().to_string()]) }
@@ -216,9 +218,9 @@ fn course(state: &State, lecture: &LessonState) -> Option<Html> {
 }
 
 /// Draws the speaker's notes, unless the window may still be on a projector.
-fn notes(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Option<Html> {
-    let (lang, notes) = (state.lang, lecture.notes(state.lang));
-    let has_any = !notes.is_empty() || !lecture.variations().is_empty();
+fn notes(state: &State, lesson_state: &LessonState, act: &Callback<Act>) -> Option<Html> {
+    let (lang, notes) = (state.lang, lesson_state.notes(state.lang));
+    let has_any = !notes.is_empty() || !lesson_state.variations().is_empty();
     (has_any && !state.teach.is_projected).then(|| html! {
         <details class="lesson-notes" open=true>
             <summary>{ NOTES.say(lang) }</summary>

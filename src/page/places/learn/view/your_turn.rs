@@ -34,16 +34,16 @@ const PLAY_OUT: Text = Text::new("See what comes of it", "看看后果");
 
 pub(super) fn your_turn(
     state: &State,
-    lecture: &LessonState,
+    lesson_state: &LessonState,
     task: &str,
     act: &Callback<Act>,
 ) -> Html {
     let (lang, label) = (state.lang, task.trim_end_matches(['.', '。']));
     // Key the button by part, so that releasing a press does not click the next part's button.
-    let key = lecture.number();
+    let key = lesson_state.number();
     // A learner who has asked for a goal's solution gets a button instead of having to find the gesture.
-    let is_pressed = lecture.is_at_solution() && lecture.try_kind() == TryKind::Plain;
-    match if is_pressed { TryKind::Next } else { lecture.try_kind() } {
+    let is_pressed = lesson_state.is_at_solution() && lesson_state.try_kind() == TryKind::Plain;
+    match if is_pressed { TryKind::Next } else { lesson_state.try_kind() } {
         TryKind::Next => html! {
             <div class="lesson-try pressed" {key}>
                 <button type="button" class="move" data-next="" onclick={on_press(act, Act::Lesson { onward: true })}>
@@ -52,22 +52,27 @@ pub(super) fn your_turn(
             </div>
         },
         TryKind::Hold => {
-            let left =
-                lecture.target().saturating_sub(lecture.position() + state.steps_under_way());
-            let done = if lecture.is_holding() { lecture.steps().saturating_sub(left) } else { 0 };
+            let left = lesson_state
+                .target()
+                .saturating_sub(lesson_state.position() + state.steps_under_way());
+            let done = if lesson_state.is_holding() {
+                lesson_state.steps().saturating_sub(left)
+            } else {
+                0
+            };
             html! {
                 <div class="lesson-try pressed" {key}>
-                    <HoldButton label={label.to_owned()} is_gripped={state.is_gripping()} can_hold={!state.still} {done} steps={lecture.steps()} />
+                    <HoldButton label={label.to_owned()} is_gripped={state.is_gripping()} can_hold={!state.still} {done} steps={lesson_state.steps()} />
                 </div>
             }
         }
         TryKind::Lease => html! {
-            if let Some(slider) = lecture.lease_slider() { <Slider label={label.to_owned()} {slider} {key} /> }
+            if let Some(slider) = lesson_state.lease_slider() { <Slider label={label.to_owned()} {slider} {key} /> }
         },
         TryKind::Plain => html! {
             <div class="lesson-try" {key}>
-                <b>{ YOUR_TURN.say(lang) }</b>{ narrated(lecture, lang, task) }{ " " }
-                if let Some(how) = how(state, lecture) {
+                <b>{ YOUR_TURN.say(lang) }</b>{ narrated(lesson_state, lang, task) }{ " " }
+                if let Some(how) = how(state, lesson_state) {
                     <details><summary>{ HOW.say(lang) }</summary><p>{ how }</p></details>
                 }
             </div>
@@ -145,27 +150,27 @@ fn Slider(SliderProps { label, slider }: &SliderProps) -> Html {
     }
 }
 
-fn how(state: &State, lecture: &LessonState) -> Option<String> {
+fn how(state: &State, lesson_state: &LessonState) -> Option<String> {
     gesture::how(
         state.lang,
-        &narrate::spoken_names(state.lang, lecture.timeline().world()),
-        lecture.wanted_action()?,
+        &narrate::spoken_names(state.lang, lesson_state.timeline().world()),
+        lesson_state.wanted_action()?,
     )
 }
 
 /// Draws the result of the learner's own try. It replaces the part's text, which describes another run.
-pub(super) fn own_try(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
-    let (lang, world) = (state.lang, lecture.timeline().world());
-    if let Some(task) = lecture.your_turn(lang)
-        && lecture.is_scheduling()
+pub(super) fn own_try(state: &State, lesson_state: &LessonState, act: &Callback<Act>) -> Html {
+    let (lang, world) = (state.lang, lesson_state.timeline().world());
+    if let Some(task) = lesson_state.your_turn(lang)
+        && lesson_state.is_scheduling()
     {
-        return html! { <div class="lesson-try"><b>{ SCHEDULING.say(lang) }</b>{ narrated(lecture, lang, task) }</div> };
+        return html! { <div class="lesson-try"><b>{ SCHEDULING.say(lang) }</b>{ narrated(lesson_state, lang, task) }</div> };
     }
-    let report = lecture.try_report(lang);
+    let report = lesson_state.try_report(lang);
     let counts = report.as_ref().is_some_and(|report| report.counts);
-    let advice = match lecture.try_kind() {
+    let advice = match lesson_state.try_kind() {
         _ if counts => Some(ONWARD.say(lang).to_owned()),
-        TryKind::Plain if !lecture.asks_for_order() => how(state, lecture),
+        TryKind::Plain if !lesson_state.asks_for_order() => how(state, lesson_state),
         _ => None,
     };
     html! {
@@ -177,7 +182,7 @@ pub(super) fn own_try(state: &State, lecture: &LessonState, act: &Callback<Act>)
             }
             <p class="again">
                 <button type="button" data-next={(!counts).then_some("")} onclick={on_click(act, Act::LessonHere)}>{ AGAIN.say(lang) }</button>
-                if lecture.arrived() { { advice } }
+                if lesson_state.arrived() { { advice } }
             </p>
         </div>
     }
@@ -185,10 +190,10 @@ pub(super) fn own_try(state: &State, lecture: &LessonState, act: &Callback<Act>)
 
 /// Draws a button that returns to the lesson's step. After a fault that no task asked for, first
 /// describes the fault's effect.
-pub(super) fn aside(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
-    let (lang, ui, run) = (state.lang, Ui::of(state.lang), lecture.timeline());
-    let has_left = !lecture.is_on_its_way();
-    let story = (has_left && !state.playing).then(|| lecture.story_of_change(lang)).flatten();
+pub(super) fn aside(state: &State, lesson_state: &LessonState, act: &Callback<Act>) -> Html {
+    let (lang, ui, run) = (state.lang, Ui::of(state.lang), lesson_state.timeline());
+    let has_left = !lesson_state.is_on_its_way();
+    let story = (has_left && !state.playing).then(|| lesson_state.story_of_change(lang)).flatten();
     let goes_on = has_left && !state.playing && story.is_none();
     html! {
         <div class="lesson-aside">

@@ -71,10 +71,10 @@ pub(super) type SuggestedStep = (Text, RushMessage);
 
 impl Route {
     /// Returns the route to a lesson's rush hour, if the lesson has a preset and is on its last screen.
-    pub(crate) fn rush_after(lecture: &LessonState) -> Option<Route> {
-        let lesson = lecture.lesson();
+    pub(crate) fn rush_after(lesson_state: &LessonState) -> Option<Route> {
+        let lesson = lesson_state.lesson();
         let has_preset = PRESETS.iter().any(|preset| preset.lesson == lesson.id);
-        if !has_preset || lecture.number() != lecture.count() {
+        if !has_preset || lesson_state.number() != lesson_state.count() {
             return None;
         }
         RushHour::of(&lesson.script.setup).map(|plan| Route::rush(&plan))

@@ -27,7 +27,7 @@ impl RushPage {
     fn at_end_of(lesson: &str, still: bool) -> RushPage {
         let lesson = faultline_lessons::find(lesson).unwrap();
         let mut visitor = RushPage::at(&format!("learn/{}", lesson.id), still);
-        let last = visitor.page.run().lecture().unwrap().count();
+        let last = visitor.page.run().lesson_state().unwrap().count();
         visitor.page.open_part(lesson.id, last);
         visitor
     }
@@ -50,7 +50,7 @@ impl RushPage {
     }
 
     fn enter_rush_hour(&mut self) {
-        let route = Route::rush_after(&self.page.run().lecture().unwrap()).unwrap();
+        let route = Route::rush_after(&self.page.run().lesson_state().unwrap()).unwrap();
         self.send(Message::Go(route));
         self.press(RushMessage::Turn(RushDial::Rate, 2));
     }

@@ -47,7 +47,7 @@ fn is_unharmed(run: &Timeline, list: &[Interference]) -> bool {
 fn wake_offer(run: &Run, lang: Lang, send: &Callback<Message>) -> Option<Html> {
     let paused = narrate::still_paused(lang, &run.look())?;
     let names = run.look().world().names();
-    let nodes = if run.lecture().is_none() { run.look().left_paused() } else { Vec::new() };
+    let nodes = if run.lesson_state().is_none() { run.look().left_paused() } else { Vec::new() };
     let buttons = nodes.into_iter().map(|node| {
         let onclick = send.reform(move |_: MouseEvent| Message::Wake(node));
         html! { <button type="button" {onclick}>{ fill(WAKE.say(lang), &[&names[node.index()]]) }</button> }
@@ -70,7 +70,7 @@ pub(crate) fn NoHarmNote(PlayProps { run }: &PlayProps) -> Html {
     if asked.is_some() && search.borrow().0 != asked {
         let inquiry = HarmlessInquiry::begin(&run.look(), lang);
         *repeat.borrow_mut() = inquiry.as_ref().and(cures::recognised_repeat(&run.look()));
-        let is_free = inquiry.is_some() && run.lecture().is_none();
+        let is_free = inquiry.is_some() && run.lesson_state().is_none();
         *slowed.borrow_mut() = is_free.then(|| cures::harm_of_slow_wire(&run.look())).flatten();
         *search.borrow_mut() = (asked.clone(), inquiry);
     }
@@ -115,7 +115,7 @@ pub(crate) fn NoHarmNote(PlayProps { run }: &PlayProps) -> Html {
         html! {
             <>
                 <p>{ say(lang, "{} {}", "{}{}", &[&reason.headline, &reason.proof]) }</p>
-                if has_cure && run.lecture().is_none() {
+                if has_cure && run.lesson_state().is_none() {
                     <button type="button" onclick={on_click(act, Act::Play(PlayAct::Risk(reason.mistakes)))}>{ RISK.say(lang) }</button>
                 }
             </>

@@ -104,7 +104,8 @@ pub(crate) struct ProjectedRun {
 impl State {
     pub(super) fn set_exercise(&mut self, kind: ExerciseKind) {
         self.come_back();
-        let exercise = self.run().lecture().map(|lecture| Exercise::at(lecture.lesson(), kind));
+        let exercise =
+            self.run().lesson_state().map(|lesson_state| Exercise::at(lesson_state.lesson(), kind));
         self.teach.exercises.unplanned = exercise;
         self.dialog = None;
     }
@@ -165,8 +166,10 @@ impl State {
     pub(crate) fn variations(&self) -> Vec<Variation> {
         let is_at_part = self.slide_position == SlidePosition::Lesson
             && self.teach.exercises.unplanned.is_none();
-        match self.addressed_run().lecture() {
-            Some(lecture) if is_at_part => lecture.variations().into_iter().cloned().collect(),
+        match self.addressed_run().lesson_state() {
+            Some(lesson_state) if is_at_part => {
+                lesson_state.variations().into_iter().cloned().collect()
+            }
             _ => Vec::new(),
         }
     }
@@ -282,12 +285,13 @@ impl State {
         if self.screen.is_home {
             return None;
         }
-        let lecture = self.run().lecture()?;
-        let review = lecture.review.as_ref()?;
-        let exercise = lecture.vote_id(&lecture.part_name());
+        let lesson_state = self.run().lesson_state()?;
+        let review = lesson_state.review.as_ref()?;
+        let exercise = lesson_state.vote_id(&lesson_state.part_name());
         let Some(attempts) = self.attempts() else {
-            let solution =
-                lecture.review_task().and_then(|_| review.break_it.solution(lecture.timeline()));
+            let solution = lesson_state
+                .review_task()
+                .and_then(|_| review.break_it.solution(lesson_state.timeline()));
             let (hints, solution) = (review.hints, solution.unwrap_or_default());
             return Some(Work { exercise, hints, solution, ..Work::default() });
         };

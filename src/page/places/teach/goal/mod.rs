@@ -85,22 +85,25 @@ impl GoalMove {
 
     /// Returns the script's order of statements, or the winning spot nearest to the script's fault.
     /// The goal's hint must be open.
-    fn of_script(lecture: &mut LessonState) -> Option<GoalMove> {
-        if lecture.asks_for_order() {
-            return Some(GoalMove::order_in(&lecture.goal_texts()?.play(), lecture.goal()?));
+    fn of_script(lesson_state: &mut LessonState) -> Option<GoalMove> {
+        if lesson_state.asks_for_order() {
+            return Some(GoalMove::order_in(
+                &lesson_state.goal_texts()?.play(),
+                lesson_state.goal()?,
+            ));
         }
         loop {
-            if let Some(spot) = lecture.goal()?.hint.as_ref()?.winning.first() {
+            if let Some(spot) = lesson_state.goal()?.hint.as_ref()?.winning.first() {
                 return Some(GoalMove::Fault(*spot));
             }
-            lecture.paint_hint()?;
+            lesson_state.paint_hint()?;
         }
     }
 
-    fn make(&self, lecture: &mut LessonState) {
+    fn make(&self, lesson_state: &mut LessonState) {
         match self {
-            GoalMove::Fault(spot) => lecture.place_fault(*spot),
-            GoalMove::Order(nodes) => _ = lecture.try_own(&|run| take_turns(run, nodes)),
+            GoalMove::Fault(spot) => lesson_state.place_fault(*spot),
+            GoalMove::Order(nodes) => _ = lesson_state.try_own(&|run| take_turns(run, nodes)),
         }
     }
 }
@@ -136,16 +139,16 @@ pub(super) struct PresentedGoal {
 
 /// Returns the open goal's id in messages and results, which is also its address in Learn. The
 /// user's own lessons have no such id, because the server does not know them.
-fn goal_id(lecture: &LessonState) -> Option<String> {
-    (lecture.goal().is_some() && !lecture.lesson().is_own())
-        .then(|| lecture.vote_id(&lecture.part_name()))
+fn goal_id(lesson_state: &LessonState) -> Option<String> {
+    (lesson_state.goal().is_some() && !lesson_state.lesson().is_own())
+        .then(|| lesson_state.vote_id(&lesson_state.part_name()))
 }
 
 impl State {
     /// Returns the id of the goal that a class is at.
     pub(crate) fn class_goal(&self) -> Option<String> {
         self.class.as_ref()?;
-        goal_id(&*self.addressed_run().lecture()?)
+        goal_id(&*self.addressed_run().lesson_state()?)
     }
 
     /// Returns the current slide of the class's goal, unless another slide covers it.
@@ -174,11 +177,12 @@ impl State {
         } else {
             // A win would skip the parts that tell the solution, and the trainer's notes with them.
             let plays_student = self.teach.exercises.goal.plays_student;
-            self.runs[self.at].teach(|lecture| {
-                let is_told =
-                    lecture.goal_texts().is_some_and(|goal| goal.parts_above < lecture.number());
+            self.runs[self.at].teach(|lesson_state| {
+                let is_told = lesson_state
+                    .goal_texts()
+                    .is_some_and(|goal| goal.parts_above < lesson_state.number());
                 if is_told || !plays_student {
-                    lecture.goal_record = GoalRecord::default();
+                    lesson_state.goal_record = GoalRecord::default();
                 }
             });
             return false;
@@ -195,15 +199,15 @@ impl State {
             slide,
             plays_student: plays && winner.is_some(),
         };
-        self.runs[self.at].teach(|lecture| {
-            lecture.end_own_try();
-            lecture.goal_record = GoalRecord::default();
+        self.runs[self.at].teach(|lesson_state| {
+            lesson_state.end_own_try();
+            lesson_state.goal_record = GoalRecord::default();
             let has_window = slide >= GoalSlide::Window;
-            if lecture.goal().is_some_and(|goal| goal.hint.is_some() != has_window) {
-                lecture.show_hint(has_window);
+            if lesson_state.goal().is_some_and(|goal| goal.hint.is_some() != has_window) {
+                lesson_state.show_hint(has_window);
             }
-            if plays && let Some(winner) = winner.or_else(|| GoalMove::of_script(lecture)) {
-                winner.make(lecture);
+            if plays && let Some(winner) = winner.or_else(|| GoalMove::of_script(lesson_state)) {
+                winner.make(lesson_state);
             }
         });
         self.play_to_screen(may_play);
@@ -221,7 +225,7 @@ impl State {
             Some(counts) if !slide.is_open() => counts.first_tries.clone(),
             _ => Vec::new(),
         };
-        self.run().teach_aside(|lecture| lecture.goal_record.of_class = marks);
+        self.run().teach_aside(|lesson_state| lesson_state.goal_record.of_class = marks);
     }
 
     /// Says how the class is doing at its goal.
@@ -246,12 +250,12 @@ impl State {
     }
 
     /// Fills in the phones' screen for the open goal.
-    pub(super) fn shown_goal(&self, lecture: &LessonState, shown: Shown) -> Option<Shown> {
-        let goal = lecture.goal_texts()?;
+    pub(super) fn shown_goal(&self, lesson_state: &LessonState, shown: Shown) -> Option<Shown> {
+        let goal = lesson_state.goal_texts()?;
         Some(Shown {
             // The previous question may be answered after the goal. The server keeps its votes as
             // long as this id is unchanged.
-            question: lecture.question_id(lecture.number() - 1).unwrap_or_default(),
+            question: lesson_state.question_id(lesson_state.number() - 1).unwrap_or_default(),
             exercise: self.class_goal().unwrap_or_default(),
             round: self.teach.exercises.round,
             goal_slide: self.teach.exercises.goal.slide,
@@ -267,14 +271,14 @@ impl State {
         if self.screen.is_home {
             return None;
         }
-        let lecture = self.run().lecture()?;
-        let (exercise, goal) = (goal_id(&lecture)?, lecture.goal()?);
-        let made = if !lecture.shows_own_try() || lecture.is_scheduling() {
+        let lesson_state = self.run().lesson_state()?;
+        let (exercise, goal) = (goal_id(&lesson_state)?, lesson_state.goal()?);
+        let made = if !lesson_state.shows_own_try() || lesson_state.is_scheduling() {
             None
         } else if goal.is_order() {
-            Some(GoalMove::order_in(lecture.scripted_run(), goal))
+            Some(GoalMove::order_in(lesson_state.scripted_run(), goal))
         } else {
-            lecture.goal_record.tries.last().and_then(|last| last.spot).map(GoalMove::Fault)
+            lesson_state.goal_record.tries.last().and_then(|last| last.spot).map(GoalMove::Fault)
         };
         let solution = made.as_ref().map(json::write).unwrap_or_default();
         Some(Work { exercise, solution, ..Work::default() })

@@ -29,11 +29,11 @@ fn hear(page: &mut State, counts: GoalCounts) {
 
 /// Tells whether the projector has the first tries, the window, and a winning run.
 fn revealed(page: &State) -> [bool; 3] {
-    let lecture = page.run().lecture().unwrap();
+    let lesson_state = page.run().lesson_state().unwrap();
     [
-        !lecture.goal_record.of_class.is_empty(),
-        lecture.goal().unwrap().hint.is_some(),
-        lecture.has_won(),
+        !lesson_state.goal_record.of_class.is_empty(),
+        lesson_state.goal().unwrap().hint.is_some(),
+        lesson_state.has_won(),
     ]
 }
 

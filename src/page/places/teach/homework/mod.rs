@@ -124,7 +124,7 @@ impl State {
 
     /// Returns the route to the homework, if the open review is part of it.
     pub(crate) fn back_to_homework(&self) -> Option<Route> {
-        let review = self.run().lecture()?.lesson().id;
+        let review = self.run().lesson_state()?.lesson().id;
         let is_set = self.learn.homework.exercises().any(|exercise| exercise.review == review);
         if is_set && self.screen.place == Place::Learn { self.homework_route() } else { None }
     }

@@ -38,8 +38,17 @@ fn break_it(page: &mut State) {
     for message in [ReviewMessage::Hint, ReviewMessage::Hint, ReviewMessage::GoToMoment] {
         page.update(Message::Review(message));
     }
-    let gesture =
-        page.run().lecture().unwrap().review.as_ref().unwrap().break_it.gesture.clone().unwrap();
+    let gesture = page
+        .run()
+        .lesson_state()
+        .unwrap()
+        .review
+        .as_ref()
+        .unwrap()
+        .break_it
+        .gesture
+        .clone()
+        .unwrap();
     for act in [Act::Give(gesture.instructions, gesture.lasts), Act::ToEnd] {
         page.update(Message::Act(act));
     }

@@ -39,7 +39,7 @@ impl State {
     pub(crate) fn shows_slides(&self) -> bool {
         self.guise == DisplayMode::Presented
             && !self.screen.is_home
-            && self.run().lecture().is_some()
+            && self.run().lesson_state().is_some()
     }
 
     pub(crate) fn is_at_title(&self) -> bool {
@@ -60,7 +60,7 @@ impl State {
             SlidePosition::Opening => SlidePosition::Lesson,
             other => other,
         };
-        Some((self.course().number(self.run().lecture()?.lesson())? - 1, slide))
+        Some((self.course().number(self.run().lesson_state()?.lesson())? - 1, slide))
     }
 
     /// Closes any dialog, or else returns the run to the slide's step. Returns `true` if the slide must not turn,
@@ -75,14 +75,14 @@ impl State {
     }
 
     pub(crate) fn previous_slide(&mut self) {
-        let Some(lecture) = self.run().lecture() else { return };
+        let Some(lesson_state) = self.run().lesson_state() else { return };
         if self.is_at_title() {
             return;
         }
-        let (number, has_cover) = (lecture.number(), lecture.lesson().has_cover());
+        let (number, has_cover) = (lesson_state.number(), lesson_state.lesson().has_cover());
         let asks_apart =
-            lecture.asks_apart() || self.leads() && lecture.answer(self.lang).is_some();
-        drop(lecture);
+            lesson_state.asks_apart() || self.leads() && lesson_state.answer(self.lang).is_some();
+        drop(lesson_state);
         if self.slide().is_some() {
             self.slide_position =
                 SlidePosition::past(self.slide_position.turned().saturating_sub(1));
@@ -113,7 +113,7 @@ impl State {
     }
 
     pub(crate) fn shows_text(&self) -> bool {
-        self.run().lecture().is_some_and(|lecture| lecture.lesson().is_text())
+        self.run().lesson_state().is_some_and(|lesson_state| lesson_state.lesson().is_text())
     }
 
     /// Shows the title slide of a lesson that is at its beginning.
@@ -125,7 +125,7 @@ impl State {
 
     /// Goes to the first slide of a part of the open lesson.
     pub(super) fn begin_part(&mut self, number: usize) {
-        self.runs[self.at].teach(|lecture| lecture.turn_to(number));
+        self.runs[self.at].teach(|lesson_state| lesson_state.turn_to(number));
         self.slide_position = SlidePosition::Lesson;
         self.dialog = None;
         self.enter(Stage::Begun);
@@ -134,7 +134,11 @@ impl State {
     /// Goes to the last slide of a part.
     fn finish_part(&mut self, number: usize) {
         self.begin_part(number);
-        if self.run().lecture().is_some_and(|lecture| lecture.question(self.lang).is_some()) {
+        if self
+            .run()
+            .lesson_state()
+            .is_some_and(|lesson_state| lesson_state.question(self.lang).is_some())
+        {
             self.enter(if self.leads() { Stage::Counted } else { Stage::Asked });
         } else {
             self.finish_fix_it();
@@ -151,7 +155,7 @@ impl State {
 
     /// Goes to the end of the open lesson, and then forward by at most `slides` of the plan's slides.
     fn finish_lesson(&mut self, slides: usize) {
-        let last = self.run().lecture().map_or(0, |lecture| lecture.count());
+        let last = self.run().lesson_state().map_or(0, |lesson_state| lesson_state.count());
         self.finish_part(last);
         self.slide_position = SlidePosition::past(slides.min(self.slides().len()));
     }
@@ -161,13 +165,16 @@ impl State {
         if let Some((at, _)) = self.agenda_item() {
             return Some(self.course().lessons[at.checked_sub(1)?]);
         }
-        let here = self.run().lecture()?.lesson().id;
+        let here = self.run().lesson_state()?.lesson().id;
         self.teach.responses.iter().map(|(id, _)| *id).take_while(|id| *id != here).last()
     }
 
     /// Opens another lesson for the same class, which keeps its votes and the fixes that it has tried.
     pub(super) fn turn_to_lesson(&mut self, id: &str) {
-        let left = self.run().lecture().map(|lecture| (lecture.lesson().id, lecture.responses()));
+        let left = self
+            .run()
+            .lesson_state()
+            .map(|lesson_state| (lesson_state.lesson().id, lesson_state.responses()));
         let left = match left {
             Some(left) if self.shows_slides() => left,
             _ => return self.open_lesson(id),
@@ -180,7 +187,7 @@ impl State {
         self.open_lesson(id);
         self.learn.fixes = fixes;
         if let Some((_, responses)) = self.teach.responses.iter().find(|(known, _)| *known == id) {
-            self.runs[self.at].teach(|lecture| lecture.restore_responses(responses));
+            self.runs[self.at].teach(|lesson_state| lesson_state.restore_responses(responses));
         }
         self.come_back();
         self.show_opening();
@@ -199,7 +206,7 @@ impl State {
     /// Begins presenting. If Teach shows a run that a tool has opened, first returns to the lesson.
     pub(crate) fn begin_presenting(&mut self) {
         let is_astray = self.screen.place == Place::Teach && self.teach.is_projected;
-        if is_astray && self.addressed_run().lecture().is_none() {
+        if is_astray && self.addressed_run().lesson_state().is_none() {
             self.make_way();
             self.come_back();
         }

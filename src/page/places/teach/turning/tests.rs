@@ -27,13 +27,15 @@ fn two_hours() -> State {
 
 /// Describes what the projector shows.
 fn screen(page: &State) -> String {
-    let lecture = page.run().lecture().unwrap();
-    let votes =
-        lecture.question(Lang::En).filter(|_| page.shows_question()).map(|_| lecture.votes());
+    let lesson_state = page.run().lesson_state().unwrap();
+    let votes = lesson_state
+        .question(Lang::En)
+        .filter(|_| page.shows_question())
+        .map(|_| lesson_state.votes());
     let fix = page.attempts().map(|attempts| (attempts.phase(), &attempts.chosen));
     let slide = (page.route(), page.slide_position, page.slide(), page.phase(), page.goal_slide());
-    let run = (lecture.shown_run(), lecture.position(), lecture.interlude());
-    format!("{slide:?} {run:?} {votes:?} {fix:?} {:?}", lecture.answer(Lang::En))
+    let run = (lesson_state.shown_run(), lesson_state.position(), lesson_state.interlude());
+    format!("{slide:?} {run:?} {votes:?} {fix:?} {:?}", lesson_state.answer(Lang::En))
 }
 
 fn walk_there_and_back(class: Option<Class>) {

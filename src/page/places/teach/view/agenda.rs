@@ -26,7 +26,10 @@ const KEYS: Text =
 /// Draws the slide that opens the course or a lesson.
 pub(crate) fn opening(state: &State, act: &Callback<Act>) -> Html {
     let lang = state.lang;
-    let place = state.run().lecture().and_then(|lecture| chapters::position(lecture.lesson().id));
+    let place = state
+        .run()
+        .lesson_state()
+        .and_then(|lesson_state| chapters::position(lesson_state.lesson().id));
     let subject = match place {
         _ if state.is_at_title() => "Faultline",
         Some(place) => place.chapter.title.say(lang),
@@ -50,7 +53,7 @@ pub(crate) fn opening(state: &State, act: &Callback<Act>) -> Html {
 /// Draws the list of slides to jump to. Parts are shown only by number, because the class can see the list.
 pub(crate) fn slide_list(state: &State) -> Html {
     let mut parts = Vec::new();
-    for number in 1..=state.run().lecture().map_or(0, |lecture| lecture.count()) {
+    for number in 1..=state.run().lesson_state().map_or(0, |lesson_state| lesson_state.count()) {
         parts.push((number.to_string(), TeachMessage::Part(number)));
     }
     let exercises = ExerciseKind::ALL

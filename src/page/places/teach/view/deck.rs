@@ -50,31 +50,36 @@ impl Cursor {
         while self.ahead.is_empty() {
             let lesson = find(plan.lessons.get(self.lessons_begun)?);
             self.lessons_begun += 1;
-            if let Some(Ok(mut lecture)) = lesson.map(|lesson| LessonState::new(Arc::clone(lesson)))
+            if let Some(Ok(mut lesson_state)) =
+                lesson.map(|lesson| LessonState::new(Arc::clone(lesson)))
             {
-                self.ahead = screens(&mut lecture, plan);
-                self.run = Some(Run::of_lesson(lecture));
+                self.ahead = screens(&mut lesson_state, plan);
+                self.run = Some(Run::of_lesson(lesson_state));
             }
         }
         let (screen, run) = (self.ahead.remove(0), self.run.as_mut()?);
         if let DeckSlide::Part { number, asks } = screen {
-            run.teach(|lecture| {
-                lecture.turn_to(number);
-                lecture.show_question(asks);
-                lecture.arrive();
+            run.teach(|lesson_state| {
+                lesson_state.turn_to(number);
+                lesson_state.show_question(asks);
+                lesson_state.arrive();
             });
         }
-        let lecture = run.lecture()?;
-        let lesson = lecture.lesson();
+        let lesson_state = run.lesson_state()?;
+        let lesson = lesson_state.lesson();
         let (class, title, content) = match screen {
             DeckSlide::Title => ("deck-title", lesson.title(lang), Html::default()),
-            DeckSlide::Part { .. } if lesson.is_text() => {
-                ("deck-after", lesson.title(lang), row("deck-text", lecture.text(lang).join("\n")))
-            }
+            DeckSlide::Part { .. } if lesson.is_text() => (
+                "deck-after",
+                lesson.title(lang),
+                row("deck-text", lesson_state.text(lang).join("\n")),
+            ),
             DeckSlide::Part { asks, .. } => {
                 ("deck-part", lesson.title(lang), part(lang, run, asks)?)
             }
-            DeckSlide::Fixes => ("deck-fixes", lesson.title(lang), printed_fixes(lang, &lecture)?),
+            DeckSlide::Fixes => {
+                ("deck-fixes", lesson.title(lang), printed_fixes(lang, &lesson_state)?)
+            }
             DeckSlide::After(slide) => {
                 let text = row("deck-text", plan.slide_text(slide, lang));
                 let content = course_content(lang, plan, Some(lesson), slide);
@@ -86,28 +91,34 @@ impl Cursor {
                 ("deck-after", slide.title().say(lang), html! { <>{ code }{ text }{ content }</> })
             }
         };
-        let notes = self.has_notes.then(|| notes(lang, &lecture, screen));
+        let notes = self.has_notes.then(|| notes(lang, &lesson_state, screen));
         Some(html! { <section {class}><h1>{ title }</h1>{ content }{ notes }</section> })
     }
 }
 
 /// Draws the speaker's notes for a slide.
-fn notes(lang: Lang, lecture: &LessonState, screen: DeckSlide) -> Html {
+fn notes(lang: Lang, lesson_state: &LessonState, screen: DeckSlide) -> Html {
     let mut notes: Vec<(Text, String)> = Vec::new();
     match screen {
         DeckSlide::Part { asks: true, .. } => {
             notes.extend(
-                lecture.question(lang).map(|asked| (ANSWER, lecture.foretold(&asked, lang))),
+                lesson_state
+                    .question(lang)
+                    .map(|asked| (ANSWER, lesson_state.foretold(&asked, lang))),
             );
-            notes.push((REASON, lecture.foretold_reason(lang)));
+            notes.push((REASON, lesson_state.foretold_reason(lang)));
         }
         DeckSlide::Part { asks: false, .. } => {
-            notes.extend(lecture.notes(lang).into_iter().map(|note| (NOTE, note.to_owned())));
+            notes.extend(lesson_state.notes(lang).into_iter().map(|note| (NOTE, note.to_owned())));
             notes.extend(
-                lecture.variations().iter().map(|one| (VARIATION, one.text.say(lang).to_owned())),
+                lesson_state
+                    .variations()
+                    .iter()
+                    .map(|one| (VARIATION, one.text.say(lang).to_owned())),
             );
             notes.extend(
-                (!lecture.lesson().is_text()).then(|| (MORE, lecture.text(lang).join(" "))),
+                (!lesson_state.lesson().is_text())
+                    .then(|| (MORE, lesson_state.text(lang).join(" "))),
             );
         }
         DeckSlide::After(Slide::Exercise(exercise)) => {
@@ -124,19 +135,20 @@ fn notes(lang: Lang, lecture: &LessonState, screen: DeckSlide) -> Html {
     }
 }
 
-fn screens(lecture: &mut LessonState, plan: &Plan) -> Vec<DeckSlide> {
-    let mut screens = Vec::from_iter((!lecture.lesson().is_text()).then_some(DeckSlide::Title));
-    for number in 1..=lecture.count() {
-        lecture.turn_to(number);
+fn screens(lesson_state: &mut LessonState, plan: &Plan) -> Vec<DeckSlide> {
+    let mut screens =
+        Vec::from_iter((!lesson_state.lesson().is_text()).then_some(DeckSlide::Title));
+    for number in 1..=lesson_state.count() {
+        lesson_state.turn_to(number);
         screens.push(DeckSlide::Part { number, asks: false });
-        if lecture.fix_page() == Some(number) {
+        if lesson_state.fix_page() == Some(number) {
             screens.push(DeckSlide::Fixes);
         }
-        if lecture.question(Lang::En).is_some() {
+        if lesson_state.question(Lang::En).is_some() {
             screens.push(DeckSlide::Part { number, asks: true });
         }
     }
-    for slide in plan.slides_after(lecture.lesson()) {
+    for slide in plan.slides_after(lesson_state.lesson()) {
         if slide != Slide::Results {
             screens.push(DeckSlide::After(slide));
         }
@@ -146,15 +158,15 @@ fn screens(lecture: &mut LessonState, plan: &Plan) -> Vec<DeckSlide> {
 
 /// Draws a part with its question if `asks`, or else with the answer to the previous question.
 fn part(lang: Lang, run: &Run, asks: bool) -> Option<Html> {
-    let lecture = run.lecture()?;
-    let mut rows = vec![row("deck-key", lecture.key(lang, asks).into())];
+    let lesson_state = run.lesson_state()?;
+    let mut rows = vec![row("deck-key", lesson_state.key(lang, asks).into())];
     if asks {
-        let asked = lecture.question(lang)?;
+        let asked = lesson_state.question(lang)?;
         rows.push(row("deck-question", format!("{} {}", asked.text, asked.moment)));
         for choice in asked.choices {
             rows.push(row("deck-choice", choice));
         }
-    } else if let Some(answer) = lecture.answer(lang) {
+    } else if let Some(answer) = lesson_state.answer(lang) {
         rows.push(row("deck-asked", answer.question));
         rows.push(row("deck-truth", answer.truth));
     }

@@ -166,33 +166,33 @@ fn page(lang: Lang, plan: &Plan, lesson: &Arc<Lesson>) -> Option<Html> {
             </section>
         })
     });
-    let mut lecture = LessonState::new(Arc::clone(lesson)).ok()?;
-    lecture.turn_to(0);
-    let code = match Route::link_to(&lecture) {
+    let mut lesson_state = LessonState::new(Arc::clone(lesson)).ok()?;
+    lesson_state.turn_to(0);
+    let code = match Route::link_to(&lesson_state) {
         Some(link) if !links_are_local() => Some(qr(lang, &link_for_others(&link))),
         _ => None,
     };
-    let omissions = lecture.omissions(lang);
+    let omissions = lesson_state.omissions(lang);
     let (shown, [before, after]) = if lesson.is_introduction() {
-        (lecture.count(), [PROBLEM, SOLUTION])
+        (lesson_state.count(), [PROBLEM, SOLUTION])
     } else {
         (0, [CAUSE, if omissions.is_empty() { CURE } else { OTHER_RUN }])
     };
-    lecture.turn_to(shown);
-    lecture.arrive();
+    lesson_state.turn_to(shown);
+    lesson_state.arrive();
     let summary = lesson.summary(lang);
     let part = |title: Text, text: &str| {
         let steps = text.lines().map(|line| html! { <li>{ prose(line) }</li> });
         html! { if !text.is_empty() { <section class="printed-story"><h2>{ title.say(lang) }</h2><ol>{ for steps }</ol></section> } }
     };
-    let (fixes, cure) = (printed_fixes(lang, &lecture), printed_cure(lang, &lecture));
-    let listings = printed_code(lang, lecture.timeline(), Some(lesson.id));
+    let (fixes, cure) = (printed_fixes(lang, &lesson_state), printed_cure(lang, &lesson_state));
+    let listings = printed_code(lang, lesson_state.timeline(), Some(lesson.id));
     Some(html! {
         <article>
             if let Some(code) = code { <figure>{ code }</figure> }
             <h1>{ lesson.title(lang).to_owned() }</h1>
             <p>{ prose(lesson.teaser(lang)) }</p>
-            <Diagram timeline={Run::of_lesson(lecture)} {lang} size={(900, 430)} fit=true selected={None} causes={None} act={Callback::noop()} />
+            <Diagram timeline={Run::of_lesson(lesson_state)} {lang} size={(900, 430)} fit=true selected={None} causes={None} act={Callback::noop()} />
             { listings }
             { part(before, &summary.cause) }
             { fixes }

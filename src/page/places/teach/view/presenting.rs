@@ -80,8 +80,8 @@ pub(crate) fn remote(state: &State, act: &Callback<Act>) -> Html {
     let is_trainer = state.screen.place == Place::Teach || state.class.is_some();
     let exit =
         if is_trainer { Act::Follow(Route::Home(Place::Teach).to_string()) } else { Act::Present };
-    let lecture = if state.slide().is_none() { state.run().lecture() } else { None };
-    let after_lesson = lecture.and_then(|lecture| Route::rush_after(&lecture));
+    let lesson_state = if state.slide().is_none() { state.run().lesson_state() } else { None };
+    let after_lesson = lesson_state.and_then(|lesson_state| Route::rush_after(&lesson_state));
     let is_first = state.is_at_title();
     let button = |name: &'static str, sign: Html, label: &'static str, does: Act| {
         let disabled = is_first && does == Act::Clicker { onward: false };
@@ -96,7 +96,7 @@ pub(crate) fn remote(state: &State, act: &Callback<Act>) -> Html {
                 { button("to-rush", icon(Icon::Bolt), rush::TITLE.say(lang), Act::Follow(rush.to_string())) }
             }
             { variation_buttons(state) }
-            if state.addressed_run().lecture().is_some() {
+            if state.addressed_run().lesson_state().is_some() {
                 { button("list", icon(Icon::Script), GO_TO.say(lang), Act::Dialog(Some(Dialog::Lessons))) }
                 { button("previous", chevron(false), ui.previous, Act::Clicker { onward: false }) }
                 { button("next", chevron(true), ui.next, Act::Clicker { onward: true }) }

@@ -42,11 +42,11 @@ pub(crate) fn printed_code(lang: Lang, run: &Timeline, answered: Option<&str>) -
 
 /// Draws a lesson's line to blame, between its neighbours.
 #[cfg(not(target_arch = "wasm32"))]
-pub(crate) fn printed_blame(lang: Lang, lecture: &LessonState) -> Option<Html> {
+pub(crate) fn printed_blame(lang: Lang, lesson_state: &LessonState) -> Option<Html> {
     const AROUND: usize = 4;
-    let run = lecture.rehearsed(Side::Mistake);
+    let run = lesson_state.rehearsed(Side::Mistake);
     let listings = Listings::of(run.setup());
-    let LineId { role, line } = listings.to_blame(lecture.lesson().id)?;
+    let LineId { role, line } = listings.to_blame(lesson_state.lesson().id)?;
     let listing = &listings.roles[role];
     let near = listing.lines.iter().enumerate().filter(|(nth, _)| nth.abs_diff(line) <= AROUND);
     let rows = near.map(|(nth, code)| {
@@ -82,8 +82,8 @@ fn diff_row(line: String) -> Html {
 }
 
 /// Draws a lesson's fixes, each with its diff and the author's answer.
-pub(crate) fn printed_fixes(lang: Lang, lecture: &LessonState) -> Option<Html> {
-    let (setup, fix_it) = (&lecture.lesson().script.setup, lecture.fix_it()?);
+pub(crate) fn printed_fixes(lang: Lang, lesson_state: &LessonState) -> Option<Html> {
+    let (setup, fix_it) = (&lesson_state.lesson().script.setup, lesson_state.fix_it()?);
     let fixes = fix_it.fixes.iter().map(|fix| {
         let mut rows = vec![row("printed-role", fix.title.say(lang).into())];
         let lines = diff(setup, &fix.setup(setup)).lines_under_a_title(lang);
@@ -104,9 +104,10 @@ pub(crate) fn printed_fixes(lang: Lang, lecture: &LessonState) -> Option<Html> {
 }
 
 /// Draws the lines that a lesson's cure changes.
-pub(crate) fn printed_cure(lang: Lang, lecture: &LessonState) -> Option<Html> {
-    lecture.lesson().script.task.cure.as_ref()?;
-    let [broken, cured] = [Side::Mistake, Side::Cure].map(|side| lecture.rehearsed(side).setup());
+pub(crate) fn printed_cure(lang: Lang, lesson_state: &LessonState) -> Option<Html> {
+    lesson_state.lesson().script.task.cure.as_ref()?;
+    let [broken, cured] =
+        [Side::Mistake, Side::Cure].map(|side| lesson_state.rehearsed(side).setup());
     let lines = diff(broken, cured).lines_under_a_title(lang).into_iter();
     let rows = lines.map(diff_row).chain(assumptions(lang, cured));
     Some(html! { <div class="printed-cure">{ for rows }</div> })

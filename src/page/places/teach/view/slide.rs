@@ -18,13 +18,18 @@ use crate::page::widgets::prose::prose;
 
 pub(crate) fn slide(state: &State, slide: Slide, act: &Callback<Act>) -> Html {
     let lang = state.lang;
-    let lecture = state.run().lecture();
+    let lesson_state = state.run().lesson_state();
     let content = match slide {
         Slide::Exercise(exercise) if state.class.is_some() => {
             super::exercise::progress(state, exercise, act)
         }
         Slide::Results => results::on_slide(state, act),
-        _ => course_content(lang, state.course(), lecture.as_ref().map(|it| &**it.lesson()), slide),
+        _ => course_content(
+            lang,
+            state.course(),
+            lesson_state.as_ref().map(|it| &**it.lesson()),
+            slide,
+        ),
     };
     html! {
         <section class={classes!("slide", state.exercise().map(|_| "exercising"))} aria-labelledby="slide-title">
@@ -43,15 +48,15 @@ pub(crate) fn text_slide(state: &State, act: &Callback<Act>) -> Option<Html> {
     if !state.shows_text() || state.slide().is_some() || state.is_at_opening() {
         return None;
     }
-    let (lang, lecture) = (state.lang, state.run().lecture()?);
+    let (lang, lesson_state) = (state.lang, state.run().lesson_state()?);
     let presents = state.guise == DisplayMode::Presented;
     Some(html! {
         <section class="slide text" aria-labelledby="slide-title">
             if !presents { { crumb(state) } }
-            <h2 id="slide-title">{ lecture.lesson().title(lang).to_owned() }</h2>
-            if lecture.has_slide() { <p><b>{ prose(lecture.key(lang, false)) }</b></p> }
-            for line in lecture.text(lang) { <p>{ prose(line) }</p> }
-            { if presents { remote(state, act) } else { buttons(state, &lecture, act) } }
+            <h2 id="slide-title">{ lesson_state.lesson().title(lang).to_owned() }</h2>
+            if lesson_state.has_slide() { <p><b>{ prose(lesson_state.key(lang, false)) }</b></p> }
+            for line in lesson_state.text(lang) { <p>{ prose(line) }</p> }
+            { if presents { remote(state, act) } else { buttons(state, &lesson_state, act) } }
         </section>
     })
 }

@@ -36,8 +36,8 @@ pub(crate) fn how_to_place(fault: SpotFault) -> Text {
 impl HeldFault {
     /// Creates the fault of the open goal. `room` is the number of steps that fit on the timeline.
     pub(super) fn of_goal(run: &Run, lang: Lang, room: usize) -> Option<HeldFault> {
-        let lecture = run.lecture()?;
-        let goal = lecture.goal_in_hand()?;
+        let lesson_state = run.lesson_state()?;
+        let goal = lesson_state.goal_in_hand()?;
         let mut held = HeldFault::new(
             run,
             lang,
@@ -59,7 +59,7 @@ impl HeldFault {
 impl State {
     /// Returns whether the screen shows a goal that gives the learner a fault to place.
     pub(crate) fn hands_out_fault(&self) -> bool {
-        self.run().lecture().is_some_and(|lecture| lecture.goal_in_hand().is_some())
+        self.run().lesson_state().is_some_and(|lesson_state| lesson_state.goal_in_hand().is_some())
             && self.is_player_uncovered()
     }
 
@@ -78,7 +78,7 @@ impl State {
         };
         let run = &mut self.runs[self.at];
         if let FaultAim::Timeline(spot) = held.aim {
-            run.teach(|lecture| lecture.timeline_mut().seek(spot.after));
+            run.teach(|lesson_state| lesson_state.timeline_mut().seek(spot.after));
         }
         held.run = run.clone();
         // Map each envelope to its arrow's spot, which is at the step that sent the message.
@@ -94,7 +94,7 @@ impl State {
 
     pub(super) fn drop_goal_fault(&mut self) {
         if let Some(spot) = self.hand.take().and_then(|held| held.aim.spot()) {
-            self.runs[self.at].teach(|lecture| lecture.place_fault(spot));
+            self.runs[self.at].teach(|lesson_state| lesson_state.place_fault(spot));
             self.play_to_screen(true);
         }
     }

@@ -52,8 +52,8 @@ fn a_crash_before_or_within_the_decision_wins_and_each_try_keeps_its_mark() {
         marks.push(GoalTry { spot: Some(hold(&mut page, after, target)), is_won });
         page.update(Message::Hand(HandMessage::Drop));
         page = reloaded(&page);
-        let lecture = page.run().lecture().unwrap();
-        assert_eq!((lecture.has_won(), &lecture.goal_record.tries), (is_won, &marks));
+        let lesson_state = page.run().lesson_state().unwrap();
+        assert_eq!((lesson_state.has_won(), &lesson_state.goal_record.tries), (is_won, &marks));
     }
 }
 

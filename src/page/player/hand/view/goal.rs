@@ -48,12 +48,13 @@ impl GoalMarks {
 
 #[inline(never)]
 pub(crate) fn goal_lanes(state: &State) -> Option<Html> {
-    let lecture = state.run().lecture()?;
-    let (record, hint) = (&lecture.goal_record, lecture.goal()?.hint.as_ref());
+    let lesson_state = state.run().lesson_state()?;
+    let (record, hint) = (&lesson_state.goal_record, lesson_state.goal()?.hint.as_ref());
     let marks = GoalMarks {
         tries: if record.of_class.is_empty() { &record.tries } else { &record.of_class }.clone(),
         winning: hint.map(|hint| hint.winning.clone()).unwrap_or_default(),
-        playhead: (!lecture.shows_own_try() && state.hand.is_none()).then(|| lecture.position()),
+        playhead: (!lesson_state.shows_own_try() && state.hand.is_none())
+            .then(|| lesson_state.position()),
     };
     let untried = hint.map_or(0, |hint| hint.untried.len());
     Some(
@@ -74,7 +75,9 @@ struct GoalLanesProps {
 fn GoalLanes(GoalLanesProps { run, held, marks, untried }: &GoalLanesProps) -> Html {
     let (lang, send) = (use_lang(), use_send().reform(Message::Hand));
     let gestures = use_hand_gestures(&send, held);
-    let goal = run.lecture().and_then(|lecture| Some(Rc::as_ptr(&lecture.goal()?.baseline)));
+    let goal = run
+        .lesson_state()
+        .and_then(|lesson_state| Some(Rc::as_ptr(&lesson_state.goal()?.baseline)));
     let resting = use_memo((goal, lang, room_for_steps()), |(.., room)| {
         HeldFault::of_goal(run, lang, *room).map(Rc::new)
     });
@@ -85,7 +88,7 @@ fn GoalLanes(GoalLanesProps { run, held, marks, untried }: &GoalLanesProps) -> H
     });
     use_effect_with((), |()| focus::follow());
     let (is_resting, is_next) =
-        (held.is_none(), run.lecture().is_some_and(|lecture| !lecture.has_won()));
+        (held.is_none(), run.lesson_state().is_some_and(|lesson_state| !lesson_state.has_won()));
     html! {
         if let Some(held) = held.clone().or_else(|| Option::clone(&resting)) {
             <HeldView {held} {gestures} goal={marks.clone()} {is_resting} {is_next} />

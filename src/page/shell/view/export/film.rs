@@ -89,7 +89,7 @@ pub(super) async fn save(
     let studio: Studio = import_module("./static/film.js").await?.unchecked_into();
     let camera: Camera = studio.camera().await?.unchecked_into();
     let (captions, last) = (captions(lang, run), run.look().position());
-    let lesson = run.lecture().map(|lecture| lecture.lesson().id);
+    let lesson = run.lesson_state().map(|lesson_state| lesson_state.lesson().id);
     let name = lesson.filter(|id| chapters::position(id).is_some()).unwrap_or("film");
     let mut run = Run::new(run.look().clone());
     run.change(|timeline| timeline.seek(0));
@@ -149,18 +149,18 @@ fn captions(lang: Lang, run: &Run) -> Vec<(usize, String)> {
             .map(|moment| (moment.step, moment.sentence(&run, lang)))
             .collect()
     };
-    let Some(shown) = run.lecture() else { return own() };
-    let Ok(mut lecture) = LessonState::new(Arc::clone(shown.lesson())) else { return own() };
+    let Some(shown) = run.lesson_state() else { return own() };
+    let Ok(mut lesson_state) = LessonState::new(Arc::clone(shown.lesson())) else { return own() };
     // A lesson's texts do not describe a run that the learner has changed, and a review's texts
     // would give away the answer.
     if !shown.is_on_its_way() || shown.tryout_number().is_some() || shown.review.is_some() {
         return own();
     }
     let mut captions = Vec::new();
-    for number in 1..=lecture.count() {
-        lecture.turn_to(number);
-        if lecture.shown_run() == shown.shown_run() {
-            captions.push((lecture.target(), lecture.key(lang, false).replace('`', "")));
+    for number in 1..=lesson_state.count() {
+        lesson_state.turn_to(number);
+        if lesson_state.shown_run() == shown.shown_run() {
+            captions.push((lesson_state.target(), lesson_state.key(lang, false).replace('`', "")));
         }
     }
     if shown.number() == 0

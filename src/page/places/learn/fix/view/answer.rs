@@ -73,9 +73,9 @@ impl CardContext<'_> {
 
     /// Draws the result of the learner's attack, once the stage has shown it.
     fn own_attack(&self, attempt: &Attempt) -> Option<Html> {
-        let lecture = self.props.run.lecture()?;
+        let lesson_state = self.props.run.lesson_state()?;
         let text = match self.props.attempts.own_attack? {
-            _ if lecture.replays_attack && lecture.position() < lecture.target() => {
+            _ if lesson_state.replays_attack && lesson_state.position() < lesson_state.target() => {
                 Text::new("Your attack comes first…", "先重放你的攻击……")
             }
             AttackResult::Stopped => {

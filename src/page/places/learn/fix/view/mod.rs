@@ -57,12 +57,12 @@ pub(crate) fn fix_it(state: &State, act: &Callback<Act>) -> Option<Html> {
 
 /// Names the run on the stage.
 pub(crate) fn run_label(state: &State) -> Option<Html> {
-    let (attempts, lecture) = (state.attempts()?, state.run().lecture()?);
-    let label = if !lecture.is_on_its_way() {
+    let (attempts, lesson_state) = (state.attempts()?, state.run().lesson_state()?);
+    let label = if !lesson_state.is_on_its_way() {
         Text::new("A run that you have changed", "你改动过的运行")
-    } else if lecture.replays_attack && attempts.chosen.is_some() {
+    } else if lesson_state.replays_attack && attempts.chosen.is_some() {
         Text::new("With the fix: your attack again", "修改后：重放你的攻击")
-    } else if lecture.replays_attack {
+    } else if lesson_state.replays_attack {
         Text::new("Without a fix: your attack", "修改前：你的攻击")
     } else if attempts.watched.is_some() && !attempts.on_stage().is_some_and(Attempt::fails) {
         Text::new("With the fix: the search’s attack", "修改后：搜索找到的攻击")
@@ -110,15 +110,17 @@ struct CardContext<'a> {
 fn Fixes(props: &FixesProps) -> Html {
     let (lang, attempts) = (use_lang(), &props.attempts);
     let screen = CardContext { lang, props, send: use_send() };
-    let lecture = props.run.lecture();
-    let setup = lecture.as_ref().map(|lecture| lecture.lesson().script.setup.clone());
+    let lesson_state = props.run.lesson_state();
+    let setup =
+        lesson_state.as_ref().map(|lesson_state| lesson_state.lesson().script.setup.clone());
     let twin = use_memo((setup.clone(), lang), |(setup, lang)| twin(setup.as_ref()?, *lang));
     // The ledger grows when a law breaks, and takes room from the list.
     let broken = props.run.look().broken().len();
     use_effect_with((attempts.on_stage().cloned(), attempts.watched, broken), |_| {
         _ = show_chosen()
     });
-    let Some((fix_it, setup)) = lecture.as_ref().and_then(|lecture| lecture.fix_it()).zip(setup)
+    let Some((fix_it, setup)) =
+        lesson_state.as_ref().and_then(|lesson_state| lesson_state.fix_it()).zip(setup)
     else {
         return Html::default();
     };
@@ -157,7 +159,7 @@ fn Fixes(props: &FixesProps) -> Html {
                 { BACK.say(lang) }
             </button>
             <ol class="fixes">{ for offered.chain(own).enumerate().map(|(nth, card)| screen.card(nth, card)) }</ol>
-            { lecture.as_ref().map(|lecture| terms_of(lecture, lang, &titles)) }
+            { lesson_state.as_ref().map(|lesson_state| terms_of(lesson_state, lang, &titles)) }
             if let Some(turnout) = &props.turnout { <div class="fix-turnout">{ turnout.clone() }</div> }
             if twin.is_some() && program.is_none() {
                 <button type="button" class="fix-own" onclick={screen.sends(FixMessage::Write)}>{ WRITE.say(lang) }</button>
@@ -179,14 +181,17 @@ impl CardContext<'_> {
     }
 
     fn has_own_attack(&self) -> bool {
-        self.props.run.lecture().is_some_and(|lecture| lecture.own_attack().is_some())
+        self.props
+            .run
+            .lesson_state()
+            .is_some_and(|lesson_state| lesson_state.own_attack().is_some())
     }
 
     fn explained(&self, text: &str) -> Html {
         self.props
             .run
-            .lecture()
-            .map_or_else(|| text.into(), |lecture| explained(&lecture, self.lang, text))
+            .lesson_state()
+            .map_or_else(|| text.into(), |lesson_state| explained(&lesson_state, self.lang, text))
     }
 
     fn card(&self, nth: usize, card: Card<'_>) -> Html {
