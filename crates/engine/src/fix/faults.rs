@@ -1,27 +1,11 @@
 //! Translates the faults of a lesson's run into the fault kinds and bounds of a search.
 
-use faultline_kernel::{Action, NodeId, Rate, Span};
+use faultline_kernel::{Action, NodeId, Span};
 
 use crate::explore::{Bounds, Fault, Faults, Way};
+use crate::replay::fault::fault_of;
 use crate::replay::{self, interference};
 use crate::{By, Entry, Timeline};
-
-/// Returns the action's kind of fault, if any, and the node that it hits. A fault of a link or a message has no node.
-pub(crate) fn fault_of(action: Action) -> Option<(Fault, Option<NodeId>)> {
-    Some(match action {
-        Action::Crash { node, .. } | Action::CrashSending { node, .. } => {
-            (Fault::Crash, Some(node))
-        }
-        Action::Pause(node) => (Fault::Pause, Some(node)),
-        Action::Jump(node, _) => (Fault::Jump, Some(node)),
-        Action::Skew(node, rate) if rate != Rate::TRUE => (Fault::Skew, Some(node)),
-        Action::Cut(..) => (Fault::Cut, None),
-        Action::Drop(_) => (Fault::Drop, None),
-        Action::Duplicate(_) => (Fault::Duplicate, None),
-        Action::Delay(..) => (Fault::Delay, None),
-        _ => return None,
-    })
-}
 
 /// Lists the faults that have happened up to a run's current step.
 fn suffered(run: &Timeline) -> impl Iterator<Item = (Fault, Option<NodeId>)> {

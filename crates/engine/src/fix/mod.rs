@@ -11,7 +11,6 @@ mod ruling;
 mod trial;
 
 use faultline_protocols::ledger::Law;
-pub(crate) use faults::fault_of;
 pub use free_play::patience;
 #[doc(hidden)]
 pub use laws::{one_by_one, paid};

@@ -5,10 +5,10 @@ use std::ops::Range;
 use faultline_kernel::{Action, NodeId, Refusal, Span};
 use faultline_protocols::card::Machine;
 
+use super::fault::fault_of;
 use super::renumber::Renumbering;
 use super::{Lapse, cue};
 use crate::catalog::Setup;
-use crate::fix::fault_of;
 use crate::run::branch::By;
 use crate::run::instruction::{Instruction, Rule, Trigger};
 use crate::run::partition::{LinkChange, Partition, gesture};

@@ -1,7 +1,7 @@
 //! Plays the same faults under another setup.
 
 mod cue;
-pub(super) mod fault;
+pub(crate) mod fault;
 #[doc(hidden)]
 pub mod interference;
 pub(super) mod renumber;

@@ -11,7 +11,8 @@ use super::survey::counted_runs;
 use super::text::fill;
 use super::{Lang, Text, grid, say};
 use crate::explore::{Bounds, Fault, Faults, Way};
-use crate::fix::{Breach, Conclusion, Doubt, Ruling, allowed, fault_of};
+use crate::fix::{Breach, Conclusion, Doubt, Ruling, allowed};
+use crate::replay::fault::fault_of;
 use crate::replay::interference;
 use crate::script::fix_it::{AllowedFaults, Expected, Fix, FixIt};
 
