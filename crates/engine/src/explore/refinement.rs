@@ -23,7 +23,7 @@ type Settings = &'static [(&'static str, &'static str)];
 /// A protocol, its settings, the bounds of the search, and whether `TCommit` is expected to allow every step.
 type RefinementCase = (&'static str, Settings, fn() -> Bounds, bool);
 
-/// The protocols whose banks prepare through `commit/database.rs`, with and without their mistakes.
+/// The protocols whose banks prepare through `commit/database/`, with and without their mistakes.
 const CASES: &[RefinementCase] = &[
     ("two-phase", &[], any_order, true),
     ("two-phase", &[], two_faults, true),

@@ -60,7 +60,8 @@ pub static ENTRIES: &[Entry] = &[Entry {
         "paxos_commit/coordinator.rs",
         "paxos_commit/acceptor.rs",
         "paxos_commit/resource_manager.rs",
-        "database.rs",
+        "database/account_lock.rs",
+        "database/bank.rs",
     ],
     open: |settings| {
         let cluster = Cluster::of(settings);

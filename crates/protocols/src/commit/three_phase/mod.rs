@@ -60,7 +60,12 @@ pub static ENTRIES: &[Entry] = &[Entry {
     id: "three-phase",
     gloss: words::GLOSS,
     knobs: Knobs { switches: &[], quantities: &WORKLOAD },
-    sources: &["three_phase/coordinator.rs", "three_phase/participant.rs", "database.rs"],
+    sources: &[
+        "three_phase/coordinator.rs",
+        "three_phase/participant.rs",
+        "database/account_lock.rs",
+        "database/bank.rs",
+    ],
     open: |settings| {
         let workload = Workload::of(settings);
         let bank = |customer| Participant { workload, customer };

@@ -74,7 +74,12 @@ pub static ENTRIES: &[Entry] = &[Entry {
     id: "two-phase",
     gloss: words::GLOSS,
     knobs: Knobs { switches: &words::SWITCHES, quantities: &WORKLOAD },
-    sources: &["two_phase/coordinator.rs", "two_phase/subordinate.rs", "database.rs"],
+    sources: &[
+        "two_phase/coordinator.rs",
+        "two_phase/subordinate.rs",
+        "database/account_lock.rs",
+        "database/bank.rs",
+    ],
     open: |settings| {
         let variant = Variant::of(settings);
         let bank = |customer| Subordinate { variant, customer };

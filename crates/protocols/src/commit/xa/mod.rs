@@ -50,7 +50,13 @@ pub(super) static ENTRIES: &[Entry] = &[Entry {
         switches: &[RECOVERY],
         quantities: &[RECOVER_EVERY, WORKLOAD[0], WORKLOAD[1], WORKLOAD[2], WORKLOAD[3]],
     },
-    sources: &["xa/coordinator.rs", "xa/recovery.rs", "xa/bank.rs", "database.rs"],
+    sources: &[
+        "xa/coordinator.rs",
+        "xa/recovery.rs",
+        "xa/bank.rs",
+        "database/account_lock.rs",
+        "database/bank.rs",
+    ],
     open: |settings| {
         let workload = Workload::of(settings);
         let job = (!settings.is_at(&RECOVERY, "none")).then(|| RecoveryJob {
