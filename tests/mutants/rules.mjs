@@ -18,5 +18,5 @@ export const rules = readFileSync(new URL("rules.txt", import.meta.url), "utf8")
 export function asked({ name, file, was, is }, text) {
   const parts = text.split(was);
   if (parts.length !== 2) throw new Error(`${name}: ${file} has its text ${parts.length - 1} times`);
-  return parts.join(is.replaceAll("REMOVED", `crate::kernel::is_removed("${name}")`));
+  return parts.join(is.replaceAll("REMOVED", `faultline_kernel::is_removed("${name}")`));
 }

@@ -6,37 +6,38 @@ use std::path::{Path, PathBuf};
 /// A top-level module, with those of its own crate that it may use.
 type Layer = (&'static str, &'static [&'static str]);
 
-/// The source folders that have several top-level modules.
+/// The layer of all that a crate's list does not name: its other modules, and the items of its `lib.rs`.
+const CORE: &str = "the crate's core";
+
+/// The source folders that have several layers.
 const LAYERS: &[(&str, &[Layer])] = &[
     (
         "crates/kernel/src",
         &[
             ("text", &[]),
-            ("kernel", &["text"]),
+            (CORE, &["text"]),
             ("sorted", &[]),
-            ("phrase", &["kernel", "text"]),
-            ("services", &["kernel", "sorted", "text"]),
+            ("phrase", &[CORE, "text"]),
+            ("services", &[CORE, "sorted", "text"]),
         ],
     ),
-    (
-        "crates/checker/src",
-        &[("linearizability", &[]), ("parallel", &[]), ("checker", &["parallel"])],
-    ),
-    ("crates/protocols/src", &[("glossary", &[]), ("ledger", &[]), ("protocols", &["ledger"])]),
+    ("crates/checker/src", &[("linearizability", &[]), ("parallel", &[]), (CORE, &["parallel"])]),
+    ("crates/protocols/src", &[("glossary", &[]), ("ledger", &[]), (CORE, &["ledger"])]),
     (
         "crates/engine/src",
         &[
             ("figure", &[]),
             ("catalog", &[]),
-            ("engine", &["catalog"]),
-            ("experiments", &["engine"]),
-            ("words", &["figure", "catalog", "engine"]),
-            ("judge", &["catalog", "engine", "words"]),
+            (CORE, &["catalog"]),
+            ("fix", &["catalog", CORE]),
+            ("experiments", &[CORE]),
+            ("words", &["figure", "catalog", CORE, "fix"]),
+            ("judge", &["catalog", CORE, "fix", "words"]),
         ],
     ),
     (
         "crates/lessons/src",
-        &[("scripts", &[]), ("listings", &["scripts"]), ("lessons", &["scripts", "listings"])],
+        &[("scripts", &[]), ("listings", &["scripts"]), (CORE, &["scripts", "listings"])],
     ),
     (
         "crates/pictures/src",
@@ -93,30 +94,98 @@ fn modules(folder: &str) -> Vec<(String, PathBuf)> {
     sources(&path(folder)).into_iter().filter_map(with_module).collect()
 }
 
-/// Tells whether a source names `crate::module`, except in comments.
-fn uses(source: &str, module: &str) -> bool {
-    let code = source.lines().filter(|line| !line.trim_start().starts_with("//"));
-    code.flat_map(|line| line.split("crate::").skip(1))
-        .any(|rest| rest.split(|c: char| !c.is_alphanumeric() && c != '_').next() == Some(module))
+/// Splits the path at the start of `text` into its names.
+fn names(text: &str) -> (Vec<&str>, &str) {
+    let end = text.find(|c: char| !c.is_alphanumeric() && !"_:".contains(c)).unwrap_or(text.len());
+    (text[..end].split(':').filter(|name| !name.is_empty()).collect(), &text[end..])
+}
+
+/// Lists the paths after `crate::` in a source, except in comments. `crate::a::{b, c}` gives two.
+fn own_paths(source: &str) -> Vec<Vec<String>> {
+    let code: Vec<_> = source.lines().filter(|line| !line.trim_start().starts_with("//")).collect();
+    let mut paths = Vec::new();
+    for text in code.join("\n").split("crate::").skip(1) {
+        let (start, rest) = names(text);
+        let group = rest.strip_prefix('{').and_then(|group| group.split('}').next());
+        let members = group.unwrap_or_default().trim().trim_end_matches(',').split(',');
+        for member in members {
+            let path = start.iter().copied().chain(names(member.trim()).0);
+            paths.push(path.map(str::to_owned).collect::<Vec<_>>());
+        }
+    }
+    paths.retain(|path| !path.is_empty());
+    paths
+}
+
+/// Returns a layer that `source`, a file of `module`, uses and may not use.
+fn forbidden_layer(layers: &[Layer], module: &str, source: &str) -> Option<&'static str> {
+    let find = |name: &str| layers.iter().find(|layer| layer.0 == name);
+    let layer = |name: &str| find(name).or_else(|| find(CORE));
+    let (own, may) =
+        layer(module).unwrap_or_else(|| panic!("say in this test what `{module}` may use"));
+    let mut used = own_paths(source).into_iter().filter_map(|path| Some(layer(&path[0])?.0));
+    used.find(|other| other != own && !may.contains(other))
+}
+
+/// Tells whether the modules of a path after `crate::` are the files and folders below `folder`.
+fn follows_folders(folder: &Path, path: &[String]) -> bool {
+    let file_of = |module: &Path| {
+        [module.with_extension("rs"), module.join("mod.rs")].into_iter().find(|file| file.is_file())
+    };
+    if file_of(&folder.join(&path[0])).is_none() {
+        let root = read(&folder.join("lib.rs"));
+        let imports = root.split("use faultline_").skip(1).filter_map(|it| it.split(';').next());
+        let mut imported =
+            imports.flat_map(|it| it.split(|c: char| !c.is_alphanumeric() && c != '_'));
+        if imported.any(|name| name == path[0]) || root.contains(&format!("pub mod {} {{", path[0]))
+        {
+            return false;
+        }
+    }
+    let (mut module, mut file) = (folder.to_owned(), folder.join("lib.rs"));
+    for name in path[..path.len() - 1].iter().take_while(|it| it.starts_with(char::is_lowercase)) {
+        module.push(name);
+        match file_of(&module) {
+            Some(found) => file = found,
+            None => return read(&file).contains(&format!("mod {name} {{")),
+        }
+    }
+    true
 }
 
 #[test]
 fn imports_run_one_way() {
     for (folder, layers) in LAYERS {
         for (module, file) in modules(folder) {
-            let layer = layers.iter().find(|(name, _)| *name == module);
-            let (_, may) =
-                layer.unwrap_or_else(|| panic!("say in this test what `{module}` may use"));
-            let source = read(&file);
-            for (other, _) in *layers {
-                let is_allowed = *other == module || may.contains(other);
-                assert!(
-                    is_allowed || !uses(&source, other),
-                    "{} may not use `{other}`",
-                    file.display()
-                );
-            }
+            let used = forbidden_layer(layers, &module, &read(&file));
+            assert_eq!(used, None, "{} may not use that layer", file.display());
         }
+    }
+    let engine = LAYERS.iter().find(|(folder, _)| folder.contains("engine")).expect("its layers").1;
+    assert_eq!(forbidden_layer(engine, "replay", "use crate::{Script, fix};"), Some("fix"));
+    assert_eq!(forbidden_layer(engine, "catalog", "use crate::Timeline;"), Some(CORE));
+}
+
+#[test]
+fn a_path_after_crate_is_a_path_of_that_crates_files() {
+    let crates = fs::read_dir(path("crates")).expect("a readable folder").flatten();
+    let mut detours = Vec::new();
+    for package in crates.map(|entry| entry.path()).chain([path("")]) {
+        let folder = package.join("src");
+        let repeated = folder.join(package.file_name().expect("a folder's name"));
+        assert!(!repeated.is_dir(), "{} repeats its crate's name", repeated.display());
+        for file in sources(&folder) {
+            let paths = own_paths(&read(&file)).into_iter();
+            let wrong = paths.filter(|path| !follows_folders(&folder, path));
+            detours.extend(wrong.map(|path| format!("{}: {}", file.display(), path.join("::"))));
+        }
+    }
+    assert_eq!(detours, Vec::<String>::new(), "name the crate, or the folders");
+    for detour in ["engine::Script", "words::Lang", "kernel", "page::view::app::App"] {
+        assert!(
+            !follows_folders(&path("src"), &own_paths(&format!("crate::{detour}"))[0]),
+            "{detour}"
+        );
     }
 }
 

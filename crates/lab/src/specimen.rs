@@ -1,7 +1,7 @@
 //! A sample sheet for testing code that sends or draws sheets.
 
 use crate::Command;
-use crate::shape::Canvas;
+use crate::compat::shape::Canvas;
 use crate::sheet::*;
 
 fn item_of(place: Option<Place>) -> Item {
