@@ -26,7 +26,7 @@ fn pick<'a, T>(rng: &mut Pcg32, all: &'a [T]) -> Option<&'a T> {
 /// Returns the script of each run, with a generator for further choices.
 fn runs() -> impl Iterator<Item = (String, Pcg32)> {
     ARENAS.iter().flat_map(|arena| {
-        (0..by_tier(2, RUNS)).map(move |seed| {
+        (0..by_tier(1, RUNS)).map(move |seed| {
             let mut rng = Pcg32::seed_from_u64(seed);
             let run = with_faults(with_mistakes(arena, seed, &mut rng), &mut rng);
             (Script::of(&run, "").to_string(), rng)

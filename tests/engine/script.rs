@@ -94,7 +94,7 @@ fn a_mistake_points_at_the_characters_that_were_typed() {
 
 #[test]
 fn built_in_scripts_come_out_as_they_expect() {
-    for built_in in BUILT_IN {
+    for built_in in sweep(BUILT_IN) {
         let script = parse(built_in.text);
         let entry = script.setup.entry;
         assert_eq!(

@@ -106,12 +106,13 @@ fn a_protocol_is_named_in_its_own_files_and_in_the_list() {
     let (mut sources, mut elsewhere) = (Vec::new(), Vec::new());
     files(&root().join("src"), &mut sources);
     files(&root().join("crates"), &mut sources);
+    let texts: Vec<_> =
+        sources.iter().map(|path| fs::read_to_string(path).expect("a source")).collect();
     for arena in ARENAS.iter().map(|arena| arena.id) {
         let modules = modules(arena);
         assert!(!modules.is_empty(), "{arena}");
         let folder = root().join("crates/protocols/src").join(arena);
-        for path in &sources {
-            let text = fs::read_to_string(path).expect("a readable source");
+        for (path, text) in sources.iter().zip(&texts).filter(|(_, text)| text.contains(arena)) {
             for module in &modules {
                 let is_its_own = path.starts_with(folder.join(module))
                     || *path == folder.join(module).with_extension("rs");

@@ -4,7 +4,7 @@ use faultline_kernel::text::with_plain_line_ends;
 use faultline_protocols::program::Program;
 
 use super::error::{ErrorKind, ScriptError};
-use super::spelling::words;
+use super::spelling::{plain, words};
 use super::words::is_fence;
 use crate::catalog::Setup;
 
@@ -28,7 +28,10 @@ pub(super) fn split(text: &str, first_line: u32) -> (&str, Option<EmbeddedProgra
 }
 
 pub(super) fn begins(raw: &str) -> bool {
-    raw.trim_end().len() <= LONGEST && words(raw.trim_end()) == ["program"]
+    // Every line of a script is asked, and its first letter rules out most.
+    raw.chars().find(|c| c.is_alphabetic()).map(plain) == Some('p')
+        && raw.trim_end().len() <= LONGEST
+        && words(raw.trim_end()) == ["program"]
 }
 
 /// The maximum length of the line `program` in bytes. It allows for other spellings, such as full-width letters.

@@ -32,10 +32,15 @@ pub(super) fn spelled(raw: &str) -> Vec<Spelled> {
     let mut words = Splitter::default();
     let mut nth = 0;
     while let Some(&(column, c)) = typed.get(nth) {
+        if c.is_ascii_alphanumeric() {
+            words.push(c, column);
+            nth += 1;
+            continue;
+        }
         let is_number = |by: usize| at(nth + by).is_ascii_digit();
-        let in_number = nth > 0 && at(nth - 1).is_ascii_digit() && is_number(1);
+        let in_number = || nth > 0 && at(nth - 1).is_ascii_digit() && is_number(1);
         // A timer's name can have colons: `expiry-lock:order:42`.
-        let in_name = words.is_after("fire") && at(nth + 1) != ' ';
+        let in_name = c == ':' && words.is_after("fire") && at(nth + 1) != ' ';
         if let Some((arrow, length)) = arrow(&typed[nth..]) {
             words.end();
             let end = typed[nth + length - 1].0 + 1;
@@ -49,7 +54,7 @@ pub(super) fn spelled(raw: &str) -> Vec<Spelled> {
                 words.push(c, column);
             }
             '#' => break,
-            ',' | ':' if in_number => words.push(c, column),
+            ',' | ':' if in_number() => words.push(c, column),
             ':' if in_name => words.push(c, column),
             ' ' | ',' | ':' | ';' | '=' => words.end(),
             QUOTE => {
@@ -68,8 +73,9 @@ const QUOTE: char = '"';
 const INVISIBLE: char = '\u{200b}';
 
 /// Normalises a character, usually to its lower-case ASCII equivalent.
-fn plain(c: char) -> char {
+pub(super) fn plain(c: char) -> char {
     match c {
+        'a'..='z' | '0'..='9' | ' ' => c,
         // Full width, as Chinese and Japanese keyboards type them.
         '\u{ff01}'..='\u{ff5e}' => plain(char::from((u32::from(c) - 0xfee0) as u8)),
         '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}' | '\u{ad}' => INVISIBLE,

@@ -6,6 +6,7 @@ use faultline_kernel::Span;
 use faultline_lessons::LessonState;
 use faultline_lessons::chapters::CHAPTERS;
 use faultline_lessons::exercise::Exercise;
+use faultline_tiers::sweep;
 use serde_json::json;
 
 use super::goal::judge_try;
@@ -168,9 +169,8 @@ fn winning_work(lesson: &str) -> Work {
 
 #[test]
 fn a_win_on_the_page_is_a_win_on_the_server_at_every_goal() {
-    for lesson in
-        faultline_lessons::with_recipes().filter(|lesson| lesson.source.contains("\ntry[goal]"))
-    {
+    let lessons = faultline_lessons::with_recipes();
+    for lesson in sweep(lessons.filter(|lesson| lesson.source.contains("\ntry[goal]"))) {
         let Work { exercise, solution, .. } = winning_work(lesson.id);
         assert!(
             judge_try(&exercise, &solution).is_some_and(|tried| tried.is_won),

@@ -119,9 +119,9 @@ pub(crate) mod tests {
     fn every_rule_that_runs_stands_in_its_file() {
         let mut run = crate::page::shell::opening::first();
         run.play(faultline_engine::Until::Quiet).unwrap();
-        let runs = faultline_lessons::scripts::BUILT_IN.iter();
+        let runs = sweep(faultline_lessons::scripts::BUILT_IN);
         let runs = runs.map(|script| Script::parse(script.text).unwrap().play().timeline);
-        for run in sweep(runs.chain([run])) {
+        for run in runs.chain([run]) {
             let entry = run.setup().entry;
             let sources = read(entry);
             for step in 1..=run.len() {

@@ -100,7 +100,7 @@ fn the_learner_makes_the_fault_in_every_lesson_whose_damage_needs_one() {
             && faultless.play_out_within(run.len()).is_none()
             && !faultless.is_unsettled()
     };
-    let ids = chapters::all().map(|lesson| lesson.id);
+    let ids = sweep(chapters::all()).map(|lesson| lesson.id);
     assert_eq!(ids.filter(lacks_task).collect::<Vec<_>>(), [""; 0]);
 }
 

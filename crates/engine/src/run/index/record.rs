@@ -1,5 +1,7 @@
 //! Writes the index: adds each step, judges the laws after it, and cuts the index back for a new branch.
 
+use std::cell::LazyCell;
+
 use faultline_kernel::{NodeId, Refusal};
 use faultline_protocols::ledger::Score;
 use faultline_protocols::remark::Remark;
@@ -57,14 +59,13 @@ impl Index {
         self.follow_messages(step, record);
         self.mid_step_crashes.extend(record.crashed_mid_step().map(|node| (step, node)));
         let score = world.score();
+        let has_ended = LazyCell::new(|| world.world().is_over());
         for law in world.laws() {
             // A node that is down may still recover and settle what is open, so a liveness law waits for it. A safety
             // law does not wait: nobody will do what the node has not promised by now.
             let is_at_rest = || !law.is_of_the_end && world.world().is_at_rest();
             let is_over = || {
-                director.is_idle()
-                    && (world.world().is_over() || is_at_rest())
-                    && director.leaves_alone(world)
+                director.is_idle() && (*has_ended || is_at_rest()) && director.leaves_alone(world)
             };
             let was_broken = self.standing_breaks(self.len()).any(|(broken, _)| broken == law);
             if !was_broken && law.is_broken(&score, is_over) {

@@ -75,7 +75,7 @@ fn assert_tells_why(lesson_state: &mut LessonState, run: &Timeline) {
 
 #[test]
 fn the_suggested_failures_of_every_arena_become_true_lessons() {
-    for arena in ARENAS.iter() {
+    for arena in sweep(ARENAS) {
         let mut cures = 0;
         for entry in sweep(catalog::all().filter(|entry| entry.arena.id == arena.id)) {
             for nth in 0..stories::suggestions(entry).count() {

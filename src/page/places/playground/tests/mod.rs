@@ -138,6 +138,8 @@ fn every_protocol_opens_with_a_request_under_way_and_three_things_to_try() {
 fn every_suggestion_does_what_it_promises_in_both_languages() {
     for entry in catalog::all() {
         assert!(stories::suggestions(entry).next().is_some(), "{} has no suggestion", id(entry));
+    }
+    for entry in sweep(catalog::all()) {
         for (nth, script) in stories::suggestions(entry).enumerate() {
             let mut page = Page::of(&id(entry));
             page.do_task(nth);
