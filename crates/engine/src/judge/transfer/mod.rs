@@ -144,7 +144,7 @@ impl TransferChecks {
         self.failure(search, &exploration)
     }
 
-    /// Tries every end of an outage. Returns `None` if the program survives them.
+    /// Ends the outage at each of its openings. Returns `None` if the program survives them.
     fn outlast(&self, outage: Outage) -> Option<TransferAnswer> {
         let Some(restart) = outage.harmful_restart(&self.setup) else {
             return self.hidden_error().map(|error| Conclusion::Error(error).into());

@@ -87,7 +87,7 @@ impl SeriesTransfer {
     }
 }
 
-/// Runs all of [`IDS`], which both banks accept.
+/// Runs all of `IDS`, which both banks accept.
 pub fn with_many_ids(program: &Program) -> Option<SeriesFailure> {
     let transfer = |(nth, id): (usize, &i64)| SeriesTransfer {
         follows_restart: nth == IN_A_ROW,
