@@ -1,15 +1,15 @@
 //! The page's requests for sheets, and the laboratory's answers.
 
-use serde::{Deserialize, Serialize};
-
-#[allow(deprecated)]
-pub use super::compat::{Drawn, LEAVE, PAUSE, SAY, STOP, is_aside};
 use faultline_engine::Script;
 use faultline_engine::words::Lang;
 use faultline_protocols::program::Language;
+use serde::{Deserialize, Serialize};
 
 use super::sheet::{Place, Sheet};
 use crate::json;
+
+#[allow(deprecated)]
+pub use super::compat::{Drawn, LEAVE, PAUSE, SAY, STOP, is_aside};
 
 /// A command that starts a job or controls the current job.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,8 +1,5 @@
 //! The experiments as jobs: probability curves that get more precise with each run, and the cost of a payment.
 
-use super::ask::Command;
-#[allow(deprecated)]
-pub use super::compat::EXPERIMENT;
 use faultline_engine::Script;
 use faultline_engine::catalog::{Arena, Entry};
 use faultline_engine::experiments::CHANCES;
@@ -12,8 +9,12 @@ use faultline_engine::measure::experiment::{Experiment, Measured};
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text, experiment as say};
 
+use super::ask::Command;
 use super::runner::{Job, Working};
 use super::sheet::{Block, Button, File, Item, Place, Sheet, Tone};
+
+#[allow(deprecated)]
+pub use super::compat::EXPERIMENT;
 
 #[doc(hidden)]
 pub const TITLE: Text = Text::new("Measured curves", "实测曲线");

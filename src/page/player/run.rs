@@ -4,8 +4,6 @@ use std::cell::{Ref, RefCell};
 use std::rc::Rc;
 use std::sync::Arc;
 
-#[expect(deprecated)]
-pub use crate::page::compat::next_wait;
 use faultline_engine::run::partition::gesture;
 use faultline_engine::{BranchId, PlayError, Timeline};
 use faultline_kernel::{NodeId, Span};
@@ -16,6 +14,9 @@ use super::origin::Origin;
 use crate::page::places::playground::{self, Guide, Task};
 use crate::page::shell::place::Place;
 use crate::page::shell::saved::{SavedTimeline, restore_timeline, save_timeline};
+
+#[expect(deprecated)]
+pub use crate::page::compat::next_wait;
 
 /// "To the end" stops after this many steps, in case the run never ends.
 pub(crate) const MOST_STEPS_AT_ONCE: usize = 5_000;

@@ -5,14 +5,11 @@
 
 use std::rc::Rc;
 
-pub use choices::{Dialog, DisplayMode, Guise, Tab, Theme};
 use faultline_engine::script::View;
 use faultline_engine::words::Lang;
 use faultline_engine::{Instruction, Timeline};
 use faultline_kernel::{NodeId, Refusal, Seed, Span};
 use faultline_lessons::plan::Plan;
-use message::Message;
-use notice::Notice;
 
 use crate::page::places::code::Editors;
 use crate::page::places::code::saved::SavedEditors;
@@ -20,13 +17,11 @@ use crate::page::places::learn::fix::{FixMessage, Judging};
 use crate::page::places::learn::repair::Checks;
 use crate::page::places::learn::table::Tables;
 use crate::page::places::learn::{Learn, lesson};
-pub use crate::page::places::playground::acts::PlayAct;
 use crate::page::places::playground::length::LengthSlider;
 use crate::page::places::playground::rush::Rush;
 use crate::page::places::playground::rush::saved::SavedRush;
 use crate::page::places::teach::Teach;
 use crate::page::places::teach::class::{Class, Stage};
-pub use crate::page::places::teach::course::CourseAct;
 use crate::page::places::teach::turning::SlidePosition;
 use crate::page::player::challenge::Challenge;
 use crate::page::player::hand::HeldFault;
@@ -41,10 +36,16 @@ use crate::page::questions::why::OpenWhy;
 use crate::page::shell::opening;
 use crate::page::shell::place::{Place, PlaceState, Screen};
 use crate::page::shell::saved::Preferences;
-pub use act::{Act, OpenRun};
-pub use lab::{Lab, LabAct};
+use message::Message;
 use next::PressedBy;
+use notice::Notice;
 use playback::Playback;
+
+pub use crate::page::places::playground::acts::PlayAct;
+pub use crate::page::places::teach::course::CourseAct;
+pub use act::{Act, OpenRun};
+pub use choices::{Dialog, DisplayMode, Guise, Tab, Theme};
+pub use lab::{Lab, LabAct};
 
 #[derive(Clone, PartialEq)]
 pub struct State {

@@ -11,14 +11,14 @@ mod ruling;
 mod trial;
 
 use faultline_protocols::ledger::Law;
-pub use free_play::patience;
-#[doc(hidden)]
-pub use laws::{one_by_one, paid};
 
 use crate::catalog::Setup;
 use crate::replay::{self, interference};
 use crate::{Script, Timeline};
 
+pub use free_play::patience;
+#[doc(hidden)]
+pub use laws::{one_by_one, paid};
 pub(crate) use plan::allowed;
 pub(crate) use ruling::{Breach, Conclusion, Doubt};
 pub use ruling::{Grade, Ruling};

@@ -32,6 +32,16 @@ mod view;
 mod vocabulary;
 mod words;
 
+use std::str::FromStr;
+
+use faultline_kernel::NodeId;
+use faultline_kernel::text::Said;
+use faultline_protocols::ledger::{Cents, Law, PaymentId, Verdict};
+
+use crate::catalog::{Entry, Setup};
+use crate::run::instruction::{Move, Rule};
+use crate::run::timeline::Timeline;
+
 pub(crate) use cure::changed;
 pub use cure::{Change, Cure};
 pub use error::{ErrorKind, Name, ScriptError, ScriptErrors, Section, Want};
@@ -45,21 +55,11 @@ pub use perform::{Found, Halt, LawReport, Performance, Unmet, judge};
 #[doc(hidden)]
 pub use show::Show;
 pub use spelling::words;
-use std::str::FromStr;
 pub use task::{About, Choice, Part, Question, Task};
 #[doc(hidden)]
 pub use try_kind::TryKind;
 #[doc(hidden)]
 pub use variation::{Variation, VariationUse};
-
-use faultline_kernel::NodeId;
-use faultline_kernel::text::Said;
-use faultline_protocols::ledger::{Cents, Law, PaymentId, Verdict};
-
-use crate::catalog::{Entry, Setup};
-use crate::run::instruction::{Move, Rule};
-use crate::run::timeline::Timeline;
-
 pub use view::View;
 pub use vocabulary::{Vocabulary, nearest};
 

@@ -2,8 +2,6 @@
 //!
 //! The page and the command line answer with `words::survey`.
 
-#[allow(deprecated)]
-pub use super::compat::{bounds, broken, broken_without_time, holds, proved, states, unfinished};
 use faultline_checker::Why;
 use faultline_kernel::NodeId;
 
@@ -11,6 +9,9 @@ use super::narrate::list;
 use super::text::fill;
 use super::{Lang, Text, say};
 use crate::explore::{Bounds, Fault, Faults, Happened, LeftOut, Progress, Way};
+
+#[allow(deprecated)]
+pub use super::compat::{bounds, broken, broken_without_time, holds, proved, states, unfinished};
 
 pub fn fault_title(lang: Lang, fault: Fault) -> &'static str {
     match fault {

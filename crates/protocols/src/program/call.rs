@@ -4,8 +4,6 @@
 //! Most calls are answered at once. `wait` and `order` take time: each of their arguments is a list that starts or
 //! stops something on a `Channel`, and their reply is the first `Event` on any channel.
 
-#[allow(deprecated)]
-pub use super::compat::{Call, exception, from_redis, nothing, text};
 use faultline_kernel::Span;
 use faultline_kernel::services::redis;
 use faultline_python::{Data, Reply};
@@ -13,6 +11,9 @@ use faultline_python::{Data, Reply};
 use super::http;
 use super::transfer::TransferCall;
 use crate::ledger::PaymentId;
+
+#[allow(deprecated)]
+pub use super::compat::{Call, exception, from_redis, nothing, text};
 
 /// The index of one of a worker's connections or concurrent sleeps. A channel has at most one request and one timer.
 pub(crate) type Channel = u8;

@@ -46,6 +46,8 @@ use std::sync::Arc;
 
 use faultline_kernel::text::Text;
 use faultline_kernel::{Delivery, Link, NodeId, Span};
+#[doc(hidden)]
+pub use faultline_sql::{Anomaly, Marked, Refusal};
 use faultline_sql::{Engine, Level, Recipe, SerialOrders};
 
 use crate::actor::{Member, Message, System, World};
@@ -55,9 +57,10 @@ use crate::ledger::{Booked, Cents, Law, Payment, PaymentId, Settlement};
 use crate::settings::Settings;
 use crate::simulation::Simulation;
 use crate::{Arena, Outcome, Role};
+use app::App;
+use books::Books;
+use database::Database;
 
-#[doc(hidden)]
-pub use faultline_sql::{Anomaly, Marked, Refusal};
 pub use laws::LAWS;
 #[doc(hidden)]
 pub use own::begins_call;
@@ -68,10 +71,6 @@ pub use serial::{SERIAL_CHECK, anomaly, serial_doubt};
 pub use source::connect;
 #[doc(hidden)]
 pub use words::{ENGINE, ISOLATION, ROW_COUNT};
-
-use app::App;
-use books::Books;
-use database::Database;
 
 protocols! {
     recipes = ("check-then-debit", "Check, then debit", "先查余额，再扣款"),

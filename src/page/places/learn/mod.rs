@@ -28,11 +28,11 @@ use faultline_engine::explain::weak_spots::Spot;
 use faultline_kernel::Span;
 use faultline_lessons::Bookmark;
 use faultline_lessons::levels::Level;
-use repair::Repairs;
 use serde::{Deserialize, Serialize};
 
 use super::teach::homework::Homework;
 use crate::page::state::State;
+use repair::Repairs;
 
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct Learn {

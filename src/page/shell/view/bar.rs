@@ -1,15 +1,15 @@
 //! The bar at the top: the four places, Share, language, theme and help.
 
+use faultline_engine::words::{Lang, Text, Ui};
 use yew::prelude::*;
 
-#[expect(deprecated)]
-pub use crate::page::compat::{BarProps, bar};
+use crate::page::state::{Act, Dialog, State, Theme};
 use crate::page::widgets::context::Link;
 use crate::page::widgets::icons::{self, Icon, icon};
 use crate::page::widgets::on_click;
-use faultline_engine::words::{Lang, Text, Ui};
 
-use crate::page::state::{Act, Dialog, State, Theme};
+#[expect(deprecated)]
+pub use crate::page::compat::{BarProps, bar};
 
 const PLACES: Text = Text::new("Places", "主导航");
 const HELP: Text = Text::new("Help", "帮助");

@@ -1,25 +1,25 @@
 //! The dialogs.
 
-use yew::prelude::*;
-
-use super::share::SharePanel;
-#[expect(deprecated)]
-pub use crate::page::compat::{DialogsProps, dialogs};
-use crate::page::player::settings::form::settings;
-use crate::page::player::view::board::BoardProps;
-use crate::page::questions::comparison::ShareComparison;
-use crate::page::widgets::modal::Modal;
-use crate::page::widgets::on_click;
 use faultline_engine::words::diagram::diagram;
 use faultline_engine::words::stage::LEGEND;
 use faultline_engine::words::{self, Lang, Ui};
+use yew::prelude::*;
 
+use super::share::SharePanel;
 use crate::page::places::playground::rush;
 use crate::page::places::teach::view::agenda::{GO_TO, course_choice, slide_list};
 use crate::page::places::teach::view::class::{self, Invitation};
+use crate::page::player::settings::form::settings;
+use crate::page::player::view::board::BoardProps;
+use crate::page::questions::comparison::ShareComparison;
 use crate::page::questions::weak_spots::view::ShareMap;
 use crate::page::questions::why::share::ShareWhy;
 use crate::page::state::{Act, Dialog, State};
+use crate::page::widgets::modal::Modal;
+use crate::page::widgets::on_click;
+
+#[expect(deprecated)]
+pub use crate::page::compat::{DialogsProps, dialogs};
 
 pub(crate) fn open_dialog(state: &State, act: &Callback<Act>) -> Html {
     state.dialog.map(|dialog| modal(state, dialog, act)).unwrap_or_default()

@@ -3,26 +3,26 @@
 use std::cell::{Cell, RefCell};
 
 use faultline_engine::link::{PREFIX, unpack};
+use faultline_engine::words::Lang;
 use faultline_lessons::plan::Plan;
+use faultline_protocols::program;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use web_sys::{Event, Storage};
 use yew::prelude::*;
 
 use super::history;
-#[expect(deprecated)]
-pub use crate::page::compat::use_links;
-use crate::page::widgets::browser;
-use crate::page::widgets::busy::{Activity, Busy};
-use faultline_engine::words::Lang;
-use faultline_protocols::program;
-
 use crate::page::questions::picture_link::split_address;
 use crate::page::shell::route::Route;
 use crate::page::shell::saved::{self, Suspects};
 use crate::page::state::message::Message;
 use crate::page::state::notice::Notice;
 use crate::page::state::{Act, DisplayMode, State};
+use crate::page::widgets::browser;
+use crate::page::widgets::busy::{Activity, Busy};
+
+#[expect(deprecated)]
+pub use crate::page::compat::use_links;
 
 /// The storage key of the session. Each tab has its own session; a new tab starts from the last session saved.
 const PLACE: &str = "faultline";

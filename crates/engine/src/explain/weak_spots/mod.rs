@@ -12,6 +12,9 @@ mod open_fault;
 mod plan;
 mod spot;
 
+pub use faultline_protocols::weakness::SpotFault;
+
+pub use crate::run::play_out::PlayOut;
 pub use baseline::{Baseline, MOST_MAPPED, Reduction};
 pub use fixes::SpotFix;
 pub use harm::{MOST_PLAYED, SpotOutcome};
@@ -19,6 +22,3 @@ pub use mine::MyFault;
 pub use open_fault::OpenFault;
 pub use plan::SpotPlan;
 pub use spot::{LONG_GAP, Spot, SpotTarget};
-
-pub use crate::run::play_out::PlayOut;
-pub use faultline_protocols::weakness::SpotFault;

@@ -1,15 +1,12 @@
 //! A lesson's screen: its heading, its words, and the buttons that lead on.
 
+use faultline_engine::words::text::labelled;
+use faultline_engine::words::{Lang, Text, Ui, narrate};
 use faultline_lessons::{Lesson, LessonState};
 use yew::prelude::*;
 
 use super::ending::ways_on;
 use super::words::{only_asks, open_task, words};
-#[expect(deprecated)]
-pub use crate::page::compat::{LessonProps, lesson_panel};
-use faultline_engine::words::text::labelled;
-use faultline_engine::words::{Lang, Text, Ui, narrate};
-
 use crate::page::places::learn::film::{FILMS, Film};
 use crate::page::places::learn::fix::view::fix_it;
 use crate::page::places::learn::review::view as review;
@@ -22,6 +19,9 @@ use crate::page::widgets::context::Link;
 use crate::page::widgets::crumb::{ALL_LESSONS, crumb};
 use crate::page::widgets::named::coloured;
 use crate::page::widgets::on_click;
+
+#[expect(deprecated)]
+pub use crate::page::compat::{LessonProps, lesson_panel};
 
 pub(super) const BREAK_IT: Text = Text::new("Break it yourself", "亲手试试");
 const NEXT: Text = Text::new("Next lesson", "下一课");
