@@ -22,9 +22,9 @@ pub mod view {
     pub use crate::page::player::settings::form as settings;
     pub use crate::page::player::view::{board, laws, stage, steps, transport};
     pub use crate::page::questions::lab;
+    pub use crate::page::shell::saved::local_storage as memory;
     pub use crate::page::shell::view::{
-        app, bar, dialogs, keyboard, panic, python, share, start, storage as memory, take_over,
-        toast, worker,
+        app, bar, dialogs, keyboard, panic, python, share, start, take_over, toast, worker,
     };
     #[cfg(not(target_arch = "wasm32"))]
     pub use crate::page::widgets::written;

@@ -1,6 +1,6 @@
 //! The shell around the places: addresses, navigation, keys, and what the browser stores.
 //!
-//! [`saved`] is the format of a session with its progress, and [`view::storage`] writes it to the browser's storage.
+//! [`saved`] keeps the session, with the learner's progress, in the browser's storage.
 
 #[cfg(not(target_arch = "wasm32"))]
 pub mod first_screen;

@@ -2,7 +2,6 @@
 
 mod challenge;
 pub(crate) mod course;
-pub(crate) mod file;
 pub(crate) mod film;
 pub mod find;
 pub(crate) mod fix;
@@ -13,11 +12,12 @@ pub(crate) mod lesson;
 #[cfg(test)]
 mod move_tests;
 pub(crate) mod plain;
-pub(crate) mod progress;
+pub(crate) mod progress_file;
 #[cfg(test)]
 mod recipe_tests;
 pub(crate) mod repair;
 pub(crate) mod review;
+pub(crate) mod stops;
 pub(crate) mod table;
 #[cfg(test)]
 mod tests;
@@ -37,7 +37,7 @@ use repair::Repairs;
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct Learn {
     pub(crate) map: Map,
-    pub(crate) stops: progress::Stops,
+    pub(crate) stops: stops::Stops,
     /// The answers given in closed lessons, by lesson id.
     pub(crate) answers: Vec<(String, Bookmark)>,
     pub(crate) scores: Vec<course::Score>,
@@ -49,7 +49,7 @@ pub(crate) struct Learn {
     /// The level that the home shows in place of the map.
     pub(crate) level: Option<&'static Level>,
     /// The result of opening a progress file, until the map is left.
-    opened: Option<Result<file::Added, file::FileError>>,
+    opened: Option<Result<progress_file::Added, progress_file::FileError>>,
 }
 
 /// The map as the learner has left it.

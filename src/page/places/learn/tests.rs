@@ -5,8 +5,8 @@ use rand::RngExt;
 use rand_pcg::Pcg32;
 
 use super::LearnMessage;
-use super::file::{Added, FileError, MOST_BYTES};
-use super::progress::Stop;
+use super::progress_file::{Added, FileError, MOST_BYTES};
+use super::stops::Stop;
 use crate::page::shell::opening::FIRST_LESSON;
 use crate::page::shell::place::Place;
 use crate::page::shell::route::Route;

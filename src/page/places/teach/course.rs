@@ -12,7 +12,7 @@ use super::homework::{HomeworkMessage, has_code};
 use super::results::{ROWS_PER_SLIDE, hardest_first};
 use super::turning::{Item, SlidePosition};
 use super::{Teach, titles};
-use crate::page::places::learn::file::is_progress;
+use crate::page::places::learn::progress_file::is_progress;
 use crate::page::player::say;
 use crate::page::shell::place::Place;
 use crate::page::shell::route::Route;

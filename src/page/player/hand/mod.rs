@@ -3,6 +3,7 @@
 //! The user's run does not change until the drop. Meanwhile the page previews each spot by playing
 //! a few steps at a time, so that a long run does not block pointer events.
 
+mod drop_fault;
 pub(crate) mod goal;
 mod held;
 mod near_miss;
@@ -16,10 +17,8 @@ pub(crate) mod view;
 use std::rc::Rc;
 
 use faultline_engine::words::Text;
-use faultline_engine::{By, Lapse, Timeline};
 use faultline_protocols::program::{self, Language};
 
-use crate::page::places::playground::acts::seek_result;
 use crate::page::shell::layer::Layer;
 use crate::page::state::notice::Notice;
 use crate::page::state::{DisplayMode, State};
@@ -118,37 +117,6 @@ impl State {
         if let Some(held) = self.hand.take() {
             self.playing = held.was_playing;
         }
-    }
-
-    fn drop_fault(&mut self) {
-        let Some((mut run, step)) = self.hand.as_ref().and_then(|held| held.dropped()) else {
-            return self.put_fault_back();
-        };
-        let lapses = self.hand.take().map(|held| held.lapses(&run)).unwrap_or_default();
-        // Cut a cluster's run after its last fault, so that it runs live again and the next fault
-        // needs no branch.
-        if self.is_endless() && !self.still {
-            let last =
-                run.branch().log().iter().rposition(|entry| matches!(entry.by, By::Hand { .. }));
-            run = run.until(last.map_or(step, |last| step.max(last + 1)));
-        }
-        self.watch_from(run, step, lapses);
-    }
-
-    /// Replaces the shown run with `run` and plays it from `step`. With reduced motion, jumps to
-    /// the result instead.
-    pub(crate) fn watch_from(&mut self, mut run: Timeline, step: usize, lapses: Vec<Lapse>) {
-        if self.still {
-            seek_result(&mut run);
-        } else {
-            run.seek(step);
-        }
-        self.revise((run, lapses));
-        self.fit = true;
-        self.to_beat = false;
-        self.playback.is_paused = false;
-        self.playback.streams = false;
-        self.playing = !self.still;
     }
 
     /// Discards the held fault if its run has changed or is no longer visible.

@@ -1,3 +1,4 @@
+use faultline_engine::Timeline;
 use faultline_engine::explain::weak_spots::{
     MOST_MAPPED, MOST_PLAYED, Spot, SpotFault, SpotPlan, SpotTarget,
 };

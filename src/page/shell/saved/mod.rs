@@ -6,6 +6,7 @@
 
 mod desks;
 mod format;
+pub mod local_storage;
 mod merge;
 mod released;
 mod run;

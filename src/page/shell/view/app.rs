@@ -9,7 +9,6 @@ use super::dialogs::open_dialog;
 use super::home::use_home;
 use super::keyboard::use_shortcuts;
 use super::python::use_python;
-use super::storage::{self, use_address, use_autosave};
 use super::store::use_store;
 use super::toast::{toast, use_news};
 use super::worker::{use_focus, use_sight, use_worker_for};
@@ -23,6 +22,7 @@ use crate::page::player::view::player::Player;
 use crate::page::questions::comparison::rival_list;
 use crate::page::questions::weak_spots::view::WeakSpotsScreen;
 use crate::page::shell::layer::Layer;
+use crate::page::shell::saved::local_storage::{self, use_address, use_autosave};
 use crate::page::state::message::Message;
 use crate::page::state::{Act, State};
 use crate::page::widgets::focus::use_next;
@@ -73,7 +73,7 @@ pub fn App(props: &AppProps) -> Html {
     // This effect comes last, because Yew may run effects some time after rendering.
     use_effect_with((), |()| {
         browser::started();
-        storage::opened();
+        local_storage::opened();
     });
 
     let names = state.run().look().world().names();

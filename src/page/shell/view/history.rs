@@ -2,9 +2,9 @@
 
 use std::cell::RefCell;
 
-use super::storage;
 use crate::page::places::learn::film::FILMS;
 use crate::page::shell::route::Route;
+use crate::page::shell::saved::local_storage;
 use crate::page::state::{DisplayMode, State};
 use crate::page::widgets::browser;
 
@@ -38,7 +38,7 @@ thread_local! {
 }
 
 /// Records the page's initial state without adding a history entry.
-pub(super) fn begin(state: &State) {
+pub(crate) fn begin(state: &State) {
     SHOWN.take();
     note(state);
 }
@@ -47,7 +47,7 @@ pub(super) fn begin(state: &State) {
 ///
 /// Adds a history entry for another home, lesson or protocol, unless the change came from the
 /// address bar. A comparison, Why?, and the lesson after the first screen also get an entry.
-pub(super) fn note(state: &State) {
+pub(crate) fn note(state: &State) {
     let route = state.route();
     let title = if route.in_bar().is_empty() {
         "Faultline".into()
@@ -68,7 +68,7 @@ pub(super) fn note(state: &State) {
     }
     gloo::utils::document().set_title(&new.title);
     if let Some(old) = old
-        && !storage::is_run_or_course_link(&browser::fragment())
+        && !local_storage::is_run_or_course_link(&browser::fragment())
     {
         // A presentation has one entry, so that Back leaves it.
         let goes_on = old.presents && new.presents && old.route.place() == new.route.place();
@@ -86,7 +86,7 @@ pub(super) fn note(state: &State) {
 }
 
 /// Replaces a shared link in the address bar with the page's own address.
-pub(super) fn show() {
+pub(crate) fn show() {
     if let Some(address) = SHOWN.with_borrow(Clone::clone) {
         address.write(false);
     }

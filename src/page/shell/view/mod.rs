@@ -4,13 +4,12 @@ pub mod app;
 pub mod bar;
 pub mod dialogs;
 pub(crate) mod export;
-mod history;
+pub(super) mod history;
 pub(crate) mod home;
 pub mod keyboard;
 pub mod panic;
 pub mod python;
 pub mod share;
-pub mod storage;
 pub(crate) mod storage_warning;
 mod store;
 pub(crate) mod texts;
@@ -25,6 +24,7 @@ use faultline_protocols::program;
 use yew::Callback;
 
 use crate::page::places::teach::view::connection::is_trainer;
+use crate::page::shell::saved::local_storage;
 use crate::page::state::State;
 use crate::page::widgets::busy;
 
@@ -43,9 +43,9 @@ pub fn start() {
     }
     panic::install();
     python::connect();
-    storage::keep_when_left();
+    local_storage::keep_when_left();
     // A trainer needs the connection to the class, which is in the program's second part.
-    if storage::is_first_visit() && !is_trainer() {
+    if local_storage::is_first_visit() && !is_trainer() {
         warm_up::begin_first_visit()
     } else {
         begin_with_texts()
@@ -56,7 +56,7 @@ pub fn start() {
 fn begin_with_texts() {
     texts::load(Callback::from(|is_loaded| {
         if is_loaded {
-            load_and_begin(storage::opening());
+            load_and_begin(local_storage::opening());
         } else if let Some(trouble) = gloo::utils::document().get_element_by_id("start-trouble") {
             let _ = trouble.remove_attribute("hidden");
         }
@@ -69,7 +69,7 @@ fn load_and_begin(state: State) {
         return begin(state);
     };
     let go_on =
-        move |is_loaded| if is_loaded { load_and_begin } else { begin }(storage::reopening(&state));
+        move |is_loaded| if is_loaded { load_and_begin } else { begin }(local_storage::reopening(&state));
     python::load_language(language, Callback::from(go_on));
 }
 
@@ -83,7 +83,7 @@ fn first_stage(lang: Lang) -> (i32, i32) {
 /// Registers `state` with the storage and the address bar. Tests call this before they mount [`app::App`].
 #[doc(hidden)]
 pub fn take_over(state: &State) {
-    storage::note(state);
+    local_storage::note(state);
     history::begin(state);
 }
 

@@ -8,8 +8,8 @@ use faultline_engine::Script;
 use gloo::events::EventListener;
 use web_sys::{Document, Element};
 
-use super::storage;
 use crate::page::player::run::Run;
+use crate::page::shell::saved::local_storage;
 use crate::page::shell::scripts;
 
 thread_local! {
@@ -32,7 +32,7 @@ pub fn install() {
 }
 
 fn show(info: &PanicHookInfo) {
-    storage::stop();
+    local_storage::stop();
     let text = info.to_string();
     web_sys::console::error_1(&text.as_str().into());
     let document = gloo::utils::document();
@@ -65,7 +65,7 @@ fn build(document: &Document, body: &Element, text: &str) -> Result<(), wasm_bin
     on_click(&reload, || drop(gloo::utils::window().location().reload()));
     let afresh = add(&main, "button", "Start afresh 重新开始")?;
     on_click(&afresh, || {
-        storage::forget();
+        local_storage::forget();
         drop(gloo::utils::window().location().reload());
     });
     // The text may scroll, so it must be reachable by keyboard.

@@ -7,9 +7,10 @@ use faultline_protocols::program::{self, Language};
 use gloo::events::EventListener;
 use yew::prelude::*;
 
-use super::{history, storage};
+use super::history;
 pub(crate) use crate::interpreters::sql_markers;
 pub use crate::interpreters::{LUA, PYTHON, SQL, SQL_MARKERS, connect};
+use crate::page::shell::saved::local_storage;
 use crate::page::state::Act;
 use crate::page::state::notice::Notice;
 use crate::page::widgets::browser::run_script;
@@ -63,7 +64,7 @@ pub fn use_python(act: &Callback<Act>) {
                         Act::Notice(Some(missing.clone()))
                     });
                     // The run is now complete and saved, so its link can be removed from the address bar.
-                    if loaded && storage::keep_changes() {
+                    if loaded && local_storage::keep_changes() {
                         history::show();
                     }
                 }),

@@ -11,7 +11,7 @@ use wasm_bindgen::JsCast;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use super::storage;
+use crate::page::shell::saved::local_storage;
 use crate::page::widgets::context::use_lang;
 
 const WARNING: Text = Text::new(
@@ -50,7 +50,8 @@ pub(crate) fn StorageWarning(StorageWarningProps { remedy }: &StorageWarningProp
 
 async fn is_granted() -> bool {
     let request = || REQUEST.with(|request| request.get_or_init(|| call("persist")).clone());
-    says_yes(call("persisted")).await || storage::is_return_visit() && says_yes(request()).await
+    says_yes(call("persisted")).await
+        || local_storage::is_return_visit() && says_yes(request()).await
 }
 
 async fn says_yes(answer: Option<Promise>) -> bool {

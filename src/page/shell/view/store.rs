@@ -9,8 +9,9 @@ use faultline_lessons::scripts;
 use yew::prelude::*;
 
 use super::texts::{are_awaited_by, use_texts};
-use super::{history, panic, storage};
+use super::{history, panic};
 use crate::page::places::teach::view::speaker::open_window;
+use crate::page::shell::saved::local_storage;
 use crate::page::state::message::Message;
 use crate::page::state::notice::Notice;
 use crate::page::state::{Act, State};
@@ -40,7 +41,7 @@ impl StateStore {
         panic::remember(state.run());
         history::note(state);
         if state.kept_parts() != before {
-            storage::note(state);
+            local_storage::note(state);
         }
     }
 }

@@ -13,11 +13,12 @@ use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::bar::header;
-use super::{begin, begin_with_texts, first_stage, storage};
+use super::{begin, begin_with_texts, first_stage};
 use crate::page::player::view::board::{BoardProps, board};
 use crate::page::player::view::player::story;
 use crate::page::player::view::stage::stage_place;
 use crate::page::player::view::transport::transport;
+use crate::page::shell::saved::local_storage;
 use crate::page::state::State;
 
 /// Width and height of the stage that the worker computes. Other sizes call nearly the same functions.
@@ -42,8 +43,8 @@ fn later(task: impl FnOnce() + 'static) {
 pub(super) fn begin_first_visit() {
     later(|| {
         // Another tab may have saved a session meanwhile.
-        if storage::is_first_visit() {
-            draw_unseen(storage::opening(), &[panels, stage]);
+        if local_storage::is_first_visit() {
+            draw_unseen(local_storage::opening(), &[panels, stage]);
         } else {
             begin_with_texts();
         }

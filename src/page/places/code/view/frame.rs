@@ -21,9 +21,9 @@ use crate::page::places::learn::fix::FixMessage;
 use crate::page::player::untested::{self, Untested};
 use crate::page::shell::place::{Editor, Place};
 use crate::page::shell::route::Route;
+use crate::page::shell::saved::local_storage;
 use crate::page::shell::scripts::{self, Trouble};
 use crate::page::shell::view::python::use_loaded;
-use crate::page::shell::view::storage;
 use crate::page::state::message::Message;
 use crate::page::state::{Act, CourseAct};
 use crate::page::widgets::context::{Link, use_act, use_lang, use_send};
@@ -184,7 +184,7 @@ fn open(
         let Some(area) = area.cast::<HtmlTextAreaElement>() else { return };
         let text = area.value();
         // Save first: running the text may block the page for a moment.
-        storage::keep_changes();
+        local_storage::keep_changes();
         match Opened::new(editor, lang, &text, &settings) {
             Ok(opened) => {
                 refused.set(None);

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use super::list::subtitle;
 use crate::page::places::learn::LearnMessage;
-use crate::page::places::learn::file::{self, Added, FileError};
+use crate::page::places::learn::progress_file::{self, Added, FileError};
 use crate::page::shell::place::Place;
 use crate::page::shell::route::Route;
 use crate::page::shell::view::storage_warning::StorageWarning;
@@ -125,7 +125,7 @@ fn Files(FilesProps { text, opened, has_ticks }: &FilesProps) -> Html {
         <div class="map-files" ref={place}>
             <p>{ KEPT.say(lang) }</p>
             if *has_ticks { <StorageWarning remedy={REMEDY} /> }
-            { download(SAVE.say(lang), file::NAME.into(), text) }
+            { download(SAVE.say(lang), progress_file::NAME.into(), text) }
             <label>{ OPEN.say(lang) }<input type="file" {onchange} /></label>
             <div role="status">{ result }</div>
         </div>
@@ -174,7 +174,7 @@ fn first_file(source: &JsValue) -> Option<File> {
 
 fn open(file: File, send: Callback<Message>) {
     // One byte beyond the limit shows that a file is too large.
-    let start = file.slice_with_i32_and_i32(0, file::MOST_BYTES as i32 + 1);
+    let start = file.slice_with_i32_and_i32(0, progress_file::MOST_BYTES as i32 + 1);
     let bytes = async { Some(Uint8Array::new(&start.ok()?.array_buffer().await.ok()?).to_vec()) };
     busy::spawn(async move { send.emit(Message::Learn(LearnMessage::OpenProgress(bytes.await))) });
 }

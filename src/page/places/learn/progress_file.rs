@@ -5,7 +5,7 @@ use faultline_engine::words::{Lang, Text};
 use faultline_lab::json;
 use serde::{Deserialize, Serialize};
 
-use super::progress::Stops;
+use super::stops::Stops;
 use crate::encoding::as_utf8;
 use crate::page::places::learn::repair::Repairs;
 use crate::page::shell::place::Place;

@@ -11,10 +11,10 @@ use gloo::timers::callback::Timeout;
 use web_sys::{Event, Storage};
 use yew::prelude::*;
 
-use super::history;
 use crate::page::questions::picture_link::split_address;
 use crate::page::shell::route::Route;
 use crate::page::shell::saved::{self, Suspects};
+use crate::page::shell::view::history;
 use crate::page::state::message::Message;
 use crate::page::state::notice::Notice;
 use crate::page::state::{Act, DisplayMode, State};
