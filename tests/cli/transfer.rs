@@ -80,7 +80,7 @@ fn a_second_transfer_meets_what_the_first_has_left() {
 #[ignore = "thorough"]
 fn an_outage_ends_just_when_the_program_gives_up() {
     assert!(
-        failure_of("verdicts/backs-off-then-rolls-back").contains("line 20  south.rollback(id)")
+        failure_of("verdicts/backs-off-then-rolls-back").contains("line 21  south.rollback(id)")
     );
     assert!(failure_of("reports/refunds-after-eight-tries").contains("bank-south was down for "));
 }
