@@ -95,3 +95,17 @@ async fn deposits_that_are_not_listed_are_counted() {
     assert_eq!(part(".faults .what").all().len(), 3);
     page.says("2 more in the script.");
 }
+
+#[wasm_bindgen_test]
+async fn payments_that_a_dead_database_left_unknown_are_amber() {
+    let page = Page::with_script(
+        "run wallet/check-then-debit\nat 0s submit payment 1\nat 0s submit payment 2\n\
+         when app-b reads crash database\nplay until quiet\n",
+    )
+    .await;
+    page.keys(&["End"]).await;
+    let headline = verdict("Payment 1 has an unknown result*").first();
+    let style = gloo::utils::window().get_computed_style(&headline).unwrap().unwrap();
+    let colour = style.get_property_value("color").unwrap();
+    assert!(["rgb(138, 75, 0)", "rgb(242, 187, 85)"].contains(&colour.as_str()), "{colour}");
+}
