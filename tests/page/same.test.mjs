@@ -15,7 +15,7 @@ after(() => site?.stop());
 /** One script for each protocol that has one outside the chapters, without a recipe's texts. */
 function scripts() {
   const folder = join(root, "crates/lessons/src/scripts");
-  const texts = readdirSync(folder).filter((name) => !/^\d/.test(name)).map((name) => readFileSync(join(folder, name), "utf8"));
+  const texts = readdirSync(folder).filter((name) => /^\D.*\.script$/.test(name)).map((name) => readFileSync(join(folder, name), "utf8"));
   const plain = texts.map((text) => text.replace(/^say\b.*/ms, "play until quiet\n"));
   return new Map(plain.map((text) => [/^run (\S+)/m.exec(text)[1], text]));
 }
