@@ -104,7 +104,7 @@ async fn payments_that_a_dead_database_left_unknown_are_amber() {
     )
     .await;
     page.keys(&["End"]).await;
-    let headline = verdict("Payment 1 has an unknown result*").first();
+    let headline = part(".board .headline b").named("Payment 1 has an unknown result*").first();
     let style = gloo::utils::window().get_computed_style(&headline).unwrap().unwrap();
     let colour = style.get_property_value("color").unwrap();
     assert!(["rgb(138, 75, 0)", "rgb(242, 187, 85)"].contains(&colour.as_str()), "{colour}");
