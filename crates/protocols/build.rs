@@ -1,6 +1,6 @@
 //! Generates the protocols' `NOTES` from the glossary, and the list of the Wallet arena's SQL files.
 
-// For `text` below.
+// `format.rs` imports `faultline_kernel::text`. This alias resolves that to the copy below.
 extern crate self as faultline_kernel;
 
 #[allow(dead_code, unreachable_pub, reason = "the library uses the rest")]

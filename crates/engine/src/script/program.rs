@@ -28,7 +28,7 @@ pub(super) fn split(text: &str, first_line: u32) -> (&str, Option<EmbeddedProgra
 }
 
 pub(super) fn begins(raw: &str) -> bool {
-    // Every line of a script is asked, and its first letter rules out most.
+    // This runs for every line, so check the first letter before splitting the line into words.
     raw.chars().find(|c| c.is_alphabetic()).map(plain) == Some('p')
         && raw.trim_end().len() <= LONGEST
         && words(raw.trim_end()) == ["program"]
