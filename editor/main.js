@@ -74,6 +74,7 @@ function enhance(area, root) {
       indentUnit.of("    "),
       keymap.of(keys),
       typeOverSelection,
+      matchMedia("(max-width: 699.9px)").matches ? EditorView.lineWrapping : [],
       theme,
       configured.of(settings(area)),
       EditorView.updateListener.of((update) => update.docChanged && write()),

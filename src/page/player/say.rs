@@ -2,7 +2,7 @@
 
 use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Lang, Text, Ui, narrate};
-use faultline_engine::{PlayError, Timeline};
+use faultline_engine::{Lapse, PlayError, RunFault, Timeline};
 use faultline_kernel::{Refusal, Span};
 use faultline_protocols::Arena;
 use faultline_protocols::ledger::{Books, Cents};
@@ -157,6 +157,25 @@ fn corrected(lang: Lang, run: usize, in_editor: bool) -> String {
         ),
     };
     fill(CORRECTED.say(lang), &[(run + 1).to_string().as_str(), place.say(lang)])
+}
+
+/// Makes the notice about the faults of `old` that a replay has left out, if there are any. It names them if it can.
+pub(crate) fn lapsed(lang: Lang, old: &Timeline, lapses: Vec<Lapse>) -> Option<Notice> {
+    const NOT_SENT: Text =
+        Text::new("Left out: {}. That message is no longer sent.", "已略去：{}。这条消息不再发出了。");
+    const NOT_REACHED: Text =
+        Text::new("Left out: {}. The run no longer gets there.", "已略去：{}。运行不再走到那一步了。");
+    let faults = RunFault::all(old);
+    let name = |lapse: &Lapse| {
+        let fault = faults.iter().find(|fault| fault.step == lapse.step)?;
+        let text = if fault.message(old).is_some() { NOT_SENT } else { NOT_REACHED };
+        Some(fill(text.say(lang), &[narrate::interference(lang, old, &fault.made)]))
+    };
+    match lapses.iter().map(name).collect::<Option<Vec<_>>>() {
+        Some(names) if names.is_empty() => None,
+        Some(names) if names.len() <= 2 => Some(Notice::plain(names.join(Text::new(" ", "").say(lang)))),
+        _ => Some(Notice::Lapsed(lapses)),
+    }
 }
 
 const NOT_HERE: Text = Text::new(

@@ -113,6 +113,11 @@ pub enum Unreadable {
 }
 
 impl Notice {
+    /// Makes a notice that says only `text`. The enum is released and cannot grow, so this borrows a variant.
+    pub(crate) fn plain(text: String) -> Notice {
+        Notice::NoLesson(text)
+    }
+
     /// Returns whether the notice responds to the user's last action, so that the next action dismisses it.
     pub fn is_answer(&self) -> bool {
         let refused = matches!(self, Notice::Refused(_) | Notice::Ended(_) | Notice::Setting(_));

@@ -49,6 +49,16 @@ impl Judge {
         say::with_cut_off(lang, &self.survey, verdict)
     }
 
+    /// Gives the [`headline`](Judge::headline) in two parts: the answer, and what limits have cut off, if anything.
+    #[doc(hidden)]
+    pub fn answer_and_limits(&self, lang: Lang, shown: Option<(&Finding, Law)>) -> [String; 2] {
+        let (whole, limits) = (self.headline(lang, shown), say::with_cut_off(lang, &self.survey, String::new()));
+        match whole.strip_suffix(&limits) {
+            Some(answer) => [answer.to_owned(), limits.trim().to_owned()],
+            None => [whole, String::new()],
+        }
+    }
+
     /// Lists the status of each law. After a gap, the law about gaps is broken, and every unbroken law is undecided.
     pub fn rows(&self, lang: Lang) -> Vec<LawRow<'_>> {
         let mut rows = say::rows(lang, &self.survey);

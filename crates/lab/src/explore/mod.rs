@@ -313,8 +313,11 @@ impl Job for Search {
             return sheet;
         }
         let (title, tone) = self.title();
-        let headline = self.judge.headline(lang, self.judge.survey.worst_breach());
+        let [headline, limits] = self.judge.answer_and_limits(lang, self.judge.survey.worst_breach());
         let mut sheet = Sheet::new(title.say(lang)).saying(tone, headline);
+        if !limits.is_empty() {
+            sheet = sheet.saying(Tone::Plain, limits);
+        }
         sheet.runs = runs.iter().map(|(_, shown)| shown.script.clone()).collect();
         sheet = self
             .judge

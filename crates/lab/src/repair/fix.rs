@@ -67,7 +67,6 @@ const KEEP_NAMES: Text = Text::new(
     "The level’s calls and rules need both tables, a balance of 100, and the line `-- transaction: withdraw(request, amount)`.",
     "本关的调用和规则需要这两张表、100 的初始余额，以及 `-- transaction: withdraw(request, amount)` 这一行。",
 );
-const ERROR: Text = Text::new("error", "出错");
 const PAUSED: Text = Text::new("pause here", "在此暂停");
 const CRASHED: Text = Text::new("crash here", "在此崩溃");
 const DAMAGE: Text = Text::new("damage here", "在此造成损失");
@@ -275,7 +274,7 @@ impl FixChecks {
         self.report.lines = Vec::from_iter((line > 0).then(|| LineMark {
             line,
             is_blamed: true,
-            note: translations(ERROR),
+            note: both(|lang| grid::in_line(lang, 0, error[lang as usize].clone())),
         }));
     }
 }

@@ -66,7 +66,10 @@ pub(super) fn blocks(plan: &mut Plan<'_>) -> Vec<LaneBlock> {
         let mut rows = plan.frame.rows_of_lane().map(|down| Rect { y: area.y + down, ..*area });
         let is_free =
             |row: &Rect| !plan.covered.iter().any(|taken| taken.overlaps(&row.grown(-0.5)));
-        *area = rows.find(is_free).unwrap_or(*area);
+        // A bare lane's line is for the marks of weak spots.
+        let is_taken = |row: &Rect| plan.is_bare && row.y == area.y || !is_free(row);
+        let other = if plan.is_bare { Rect { y: area.y + area.h + 1.0, ..*area } } else { *area };
+        *area = rows.find(|row| !is_taken(row)).unwrap_or(other);
         plan.covered.push(*area);
     }
     blocks

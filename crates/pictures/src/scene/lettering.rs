@@ -17,6 +17,12 @@ const LONG_LABEL: usize = 12;
 /// The number of arrows above which they are neither curved nor labelled, for lack of room.
 pub(super) const MOST_LABELLED: usize = 300;
 
+/// The number of arrows up to which a bare scene labels them all, over other lines if necessary.
+const MOST_BARE: usize = 24;
+/// The number of labels that a brief scene aims at, and the number of its arrows that get a label in any case.
+const BRIEF_LABELS: usize = 11;
+const BRIEF_ARROWS: usize = 3;
+
 /// The priority of a step when labels are placed, the highest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Rank {
@@ -52,7 +58,15 @@ pub(super) fn label(plan: &Plan<'_>, items: &mut Items, badges: &[KeyBadge]) {
         covers.push(block.area);
     }
     label_bars(&mut space, bars, &mut covers);
-    if arrows.len() <= MOST_LABELLED {
+    if plan.is_brief {
+        label_marks(&mut space, marks, true);
+        let others = (blocks.iter().map(|block| &block.label))
+            .chain(bars.iter().map(|bar| &bar.label))
+            .chain(marks.iter().map(|mark| &mark.label))
+            .chain(badges.iter().map(|badge| &badge.label));
+        let most = BRIEF_LABELS.saturating_sub(others.flatten().count()).max(BRIEF_ARROWS);
+        label_first_arrows(&mut space, arrows, most);
+    } else if arrows.len() <= MOST_LABELLED {
         label_arrows(&mut space, arrows, Rank::Key..=Rank::InFocus);
         label_marks(&mut space, marks, true);
         let mut said = arrows
@@ -72,6 +86,17 @@ pub(super) fn label(plan: &Plan<'_>, items: &mut Items, badges: &[KeyBadge]) {
         label_arrows(&mut space, arrows, Rank::News..=Rank::Background);
         label_marks(&mut space, marks, false);
     }
+    // A fault is dropped on a bare scene, so each of its arrows needs a name.
+    let is_nameless = |arrow: &Arrow| arrow.label.is_none() && !arrow.is_tagged && !arrow.is_idle;
+    for nth in 0..if plan.is_bare && arrows.len() <= MOST_BARE { arrows.len() } else { 0 } {
+        let arrow = &arrows[nth];
+        let says_it = |other: &Arrow| {
+            other.label.is_some() && (other.round, &other.short) == (arrow.round, &arrow.short)
+        };
+        if is_nameless(arrow) && !arrows.iter().any(says_it) {
+            arrows[nth].label = space.near(&arrow.route, &[&arrow.short]);
+        }
+    }
     // A contradiction or a record that has just begun is too short for its text.
     for bar in bars
         .iter_mut()
@@ -85,7 +110,7 @@ pub(super) fn label(plan: &Plan<'_>, items: &mut Items, badges: &[KeyBadge]) {
         }
     }
     for tick in
-        timers.iter_mut().filter(|tick| plan.frame.lane >= CLOSE && plan.frame.has(tick.node))
+        timers.iter_mut().filter(|tick| plan.frame.lane >= CLOSE && plan.frame.has(tick.node) && !plan.is_brief)
     {
         tick.label = space
             .beside(tick.at, std::slice::from_ref(&tick.title))
@@ -170,6 +195,21 @@ fn label_arrows(
             texts = if is_tight { vec![name] } else { vec![&text, name] };
         }
         arrows[nth].label = texts.iter().find_map(|text| space.along(&arrow.route, text, insists));
+    }
+}
+
+/// Labels at most `most` arrows that say something new: requests before replies, and each by rank.
+fn label_first_arrows(space: &mut Space<'_>, arrows: &mut [Arrow], most: usize) {
+    let mut order: Vec<_> = (0..arrows.len().min(MOST_LABELLED)).collect();
+    sorted::sort_by_key(&mut order, |nth| (arrows[*nth].is_reply, arrows[*nth].rank));
+    let mut said: Vec<String> = Vec::new();
+    for nth in order {
+        let arrow = &mut arrows[nth];
+        let text = request_name(arrow).unwrap_or(&arrow.short).to_owned();
+        if said.len() < most && !said.contains(&text) && !arrow.is_tagged && !arrow.is_idle {
+            arrow.label = space.along(&arrow.route, &text, true);
+            said.extend(arrow.label.is_some().then_some(text));
+        }
     }
 }
 

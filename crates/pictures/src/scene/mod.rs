@@ -19,6 +19,7 @@ mod emphasis;
 mod frame;
 pub mod labels;
 mod lanes;
+mod lapsed;
 mod lettering;
 mod marks;
 mod order;
@@ -50,6 +51,8 @@ pub use blocks::{BlockKind, LaneBlock};
 pub use frame::{Frame, Viewport};
 pub use lanes::{Band, Lane};
 #[doc(hidden)]
+pub use lapsed::lapsed_messages;
+#[doc(hidden)]
 pub use lettering::Rank;
 pub use marks::{Mark, MarkKind};
 #[doc(hidden)]
@@ -63,11 +66,12 @@ pub use track::{Zoom, clock};
 
 use faultline_engine::Timeline;
 use faultline_engine::words::diagram::fill;
-use faultline_kernel::NodeId;
+use faultline_kernel::{NodeId, Span};
 use faultline_protocols::simulation::Simulation;
 
 use crate::explanation::Explanation;
 use frame::Rows;
+use labels::{Face, Label};
 use lettering::Items;
 use plan::Plan;
 use states::LaneStates;
@@ -144,6 +148,8 @@ pub struct Sight {
     pub lanes: Vec<NodeId>,
     /// Whether the scene shows only messages and faults, and leaves the lanes free for the caller to paint.
     pub is_bare: bool,
+    /// Whether only what matters has a label until the user zooms, as beside the stage.
+    pub is_brief: bool,
     /// Whether a bare scene keeps room for the marks of crashes within a step.
     pub has_pins: bool,
     /// An explanation, to draw only its causes. If set, all other fields but `viewport` are ignored.
@@ -164,6 +170,7 @@ impl Sight {
             folded: Vec::new(),
             lanes: Vec::new(),
             is_bare: false,
+            is_brief: false,
             has_pins: true,
             causes: None,
             numbered: None,
@@ -269,6 +276,29 @@ impl Scene {
     #[doc(hidden)]
     pub fn step_at(&self, x: f64) -> f64 {
         self.track.step_at(x - self.shift)
+    }
+
+    /// Lays out the label of a message whose arrow has none, in the drawing's coordinates.
+    #[doc(hidden)]
+    pub fn label_on_demand(&self, number: u32) -> Option<Label> {
+        let arrows = self.arrows.iter().map(|arrow| (arrow.number, &arrow.label, &arrow.short, arrow.route));
+        let flights = self.flights.iter().map(|flight| (flight.number, &flight.label, &flight.short, flight.route));
+        let (.., text, route) = arrows.chain(flights).find(|(own, label, ..)| *own == number && label.is_none())?;
+        let ((x, y), w) = (route.at(0.5), labels::width(text, Face::Strong) + 4.0);
+        Some(Label::at(text.clone(), Face::Strong, (x + self.shift + 8.0).min(self.frame.width - w), y))
+    }
+
+    /// Returns the length that a fault would have, if its `block` ended at an x coordinate of the drawing.
+    #[doc(hidden)]
+    pub fn length_at(&self, run: &Timeline, block: &LaneBlock, x: f64) -> Span {
+        /// The distance beyond the run's end that adds the fault's length once more.
+        const DOUBLING: f64 = 60.0;
+        let time = |step: usize| run.index().time(step.min(self.position)).as_us() as f64;
+        let (step, start) = (self.step_at(x), time(block.steps.0));
+        let (before, after) = (time(step as usize), time(step as usize + 1));
+        let beyond = (x - self.x(self.position)).max(0.0) / DOUBLING;
+        let end = before + (after - before) * step.fract() + beyond * (time(block.steps.1) - start);
+        track::rounded(end - start).max(Span::ms(1)).min(Span::LONGEST)
     }
 
     /// Returns the zoom that magnifies by `factor`, and moves the content at x coordinate `from` to `to`.

@@ -34,6 +34,8 @@ pub(super) struct Plan<'a> {
     /// Whether a service keeps the lock.
     pub(super) is_served: bool,
     pub(super) is_bare: bool,
+    /// Whether only what matters has a label.
+    pub(super) is_brief: bool,
     pub(super) has_pins: bool,
     /// The causes, if only they are drawn.
     pub(super) causes: Option<&'a Causes<'a>>,
@@ -59,6 +61,7 @@ impl<'a> Plan<'a> {
             position,
             words: diagram(sight.viewport.lang),
             frame,
+            is_brief: sight.is_brief && !track.is_zoomed,
             ahead: Ahead { start: track.end() + frame.nearest(), width: frame.future() },
             track,
             key_moments: if frame.is_strip || sight.is_bare {

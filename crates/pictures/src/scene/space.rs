@@ -2,15 +2,12 @@
 
 use faultline_kernel::sorted;
 
-use super::labels::{APART, Face, LINE, Label, Placer, Rect, shorten, width};
+use super::labels::{APART, Face, LINE, Label, Placer, Rect, width};
 use super::route::{Point, Route};
 use super::{Items, Plan};
 
 /// The distance between two rows of texts.
 const ROW: f64 = LINE + 2.0 * APART;
-
-/// The width below which the label of an arrow is not shortened.
-const SHORTEST: f64 = 28.0;
 
 /// The room that is left for texts.
 pub(super) struct Space<'a> {
@@ -150,18 +147,14 @@ impl<'a> Space<'a> {
     }
 
     /// Places a text along a route, over lines and bars if necessary, but nearer to that route than to any other.
-    /// Where the whole text has no such place, it is shortened.
-    pub(super) fn near(&mut self, route: &Route, text: &str) -> Option<Label> {
-        self.along(route, text, false).or_else(|| {
-            let whole = width(text, Face::Sans);
-            let texts = [1.0, 0.7, 0.5, 0.35, 0.0].into_iter();
-            let texts =
-                texts.filter_map(|part| shorten(text, Face::Sans, (part * whole).max(SHORTEST)));
-            let (text, room) = texts.into_iter().find_map(|text| {
-                let rooms = self.rooms_on(route, width(&text, Face::Sans) + 4.0);
-                Some((text, self.best(&rooms, &[Space::is_free, Space::has_room])?))
-            })?;
-            Some(self.texts.write(&text, room))
+    /// Takes the first of the `texts` that has such a place.
+    pub(super) fn near(&mut self, route: &Route, texts: &[&str]) -> Option<Label> {
+        texts.iter().find_map(|text| {
+            self.along(route, text, false).or_else(|| {
+                let rooms = self.rooms_on(route, width(text, Face::Sans) + 4.0);
+                let room = self.best(&rooms, &[Space::is_free, Space::has_room])?;
+                Some(self.texts.write(text, room))
+            })
         })
     }
 

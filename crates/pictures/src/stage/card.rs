@@ -8,9 +8,11 @@ use faultline_kernel::{NodeId, Rate, Span};
 use faultline_protocols::card::{Item, Machine};
 use faultline_protocols::simulation::Health;
 
+use super::brief::LEAST_ZOOM;
 use super::content::Piece;
 use super::items::{self, Column};
-use super::layout::{CardAreas, Layout};
+use super::font::SMALL;
+use super::layout::{CardAreas, DISK_PADDING, Layout, MEMORY_PADDING};
 use super::pen::{FAULT, Figure, INHERITED, Pen, Shape, WRONG, bold, countdown, plain};
 use super::state::NodeState;
 use super::{Icon, StageNeeds, StageState, damage};
@@ -41,9 +43,9 @@ impl CardDrawing {
     ) -> Vec<CardDrawing> {
         let draw = |place: &CardAreas| {
             let state = &moment.nodes[place.node.index()];
-            let (pen, lang) = (Pen::default(), survey.lang);
-            let (filled, floor) = (place.head.y + place.head.h - 5.0, layout.size.1);
-            Painter { pen, survey, lang, place, moment, state, passed, filled, floor }.card()
+            let (pen, lang) = (Pen::on(layout), survey.lang);
+            let filled = [place.head.centre().1 + 18.0; 2];
+            Painter { pen, survey, layout, lang, place, moment, state, passed, filled }.card()
         };
         layout.places.iter().map(draw).collect()
     }
@@ -52,14 +54,14 @@ impl CardDrawing {
 struct Painter<'a> {
     pen: Pen,
     survey: &'a StageNeeds,
+    layout: &'a Layout,
     lang: Lang,
     place: &'a CardAreas,
     moment: &'a StageState,
     state: &'a NodeState,
     passed: Span,
-    /// The bottom of the content drawn so far. `floor` is the bottom of the stage.
-    filled: f64,
-    floor: f64,
+    /// The bottom of what is drawn so far: below the head, and anywhere on the card.
+    filled: [f64; 2],
 }
 
 impl Painter<'_> {
@@ -97,7 +99,9 @@ impl Painter<'_> {
             self.ice();
         }
         let (y, mut x) = (head.y + head.h / 2.0, head.x + (head.w / 16.0).min(12.0));
-        if head.w > 120.0 {
+        let font = bold((9.5 + head.w / 26.0).min(16.0));
+        // The icon gives way to a long name.
+        if head.w > 120.0 && font.fits(self.survey.name(node), head.w - 50.0) {
             let radius = if head.w > 190.0 { 15.0 } else { 13.0 };
             let centre = (x + radius, y);
             let is_grey = self.survey.colour(node) == GREY || self.state.health == Health::Down;
@@ -120,17 +124,20 @@ impl Painter<'_> {
             }
             x += 2.0 * radius + 9.0;
         }
-        let room = head.x + head.w - x - 4.0;
-        let status = self.status(room);
-        let font = bold((9.5 + head.w / 26.0).min(16.0));
+        let room = head.x + head.w - x - (head.w / 40.0).min(4.0);
+        let (status, is_shown) = self.status(room);
         self.pen.text(
             "s-ink s-name",
             font,
-            (x, if status.is_empty() { y } else { y - 8.0 }),
+            (x, if is_shown { y - 7.5 } else { y }),
             room,
             self.survey.name(node),
         );
-        self.pen.text("s-quiet", plain(13.5), (x, y + 8.5), room, &status);
+        if is_shown {
+            self.pen.text("s-quiet", plain(13.5), (x, y + 9.0), room, &status);
+        } else if !status.is_empty() {
+            self.pen.say(&status);
+        }
     }
 
     /// Draws a cluster member as a disc with its name and status, and its role below.
@@ -150,15 +157,15 @@ impl Painter<'_> {
         }
         // The name's last part is large, as the grid shows only that part: the `A` of `replica-a`.
         let (kind, initial) = (name.rsplit_once('-').unwrap_or_default().0, items::initial(name));
-        self.pen.text("s-own", plain(12.5).centred(), (x, y - 19.0), head.w - 32.0, kind);
+        self.pen.text("s-own", plain(12.5).centred(), (x, y - 19.0), head.w - 26.0, kind);
         self.pen.text("s-own s-name", bold(22.0).centred(), (x, y - 2.0), head.w, &initial);
         self.pen.spoken = vec![name.to_owned()];
         let [role, status] = [role, status].map(|it| it.as_ref().map(|it| phrase(self.lang, it)));
-        // A fault's tag takes the role's place.
+        // A fault's tag takes the role's place, or else the label of the damage does.
         let has_tag = *health != Health::Up || clock.set_ms != 0 || clock.rate != Rate::TRUE;
         match role {
             Some(_) if *health == Health::Down => {}
-            Some(role) if has_tag => self.pen.say(&role),
+            Some(role) if has_tag || self.moment.label(node).is_some() => self.pen.say(&role),
             Some(role) => {
                 let font = if crown.is_some() { bold(14.0) } else { plain(14.0) };
                 self.pen.text(
@@ -172,8 +179,12 @@ impl Painter<'_> {
             None => {}
         }
         let status = status.unwrap_or_default();
-        self.pen.text("s-ink", plain(13.5).centred(), (x, y + 15.5), head.w - 21.0, &status);
-        self.filled = memory.y + memory.h;
+        if self.pen.fits(plain(13.5), &status, head.w - 18.0) {
+            self.pen.text("s-ink", plain(13.5).centred(), (x, y + 15.5), head.w - 21.0, &status);
+        } else {
+            self.pen.say(&status);
+        }
+        self.filled = [memory.y + if has_tag { memory.h + 3.0 } else { 0.0 }; 2];
     }
 
     /// Draws a candidate's vote count above its disc, where the leader's crown will be.
@@ -181,15 +192,16 @@ impl Painter<'_> {
         let [Piece::Item(Item::Tally(tally))] = &self.state.memory[..] else { return };
         if self.state.health != Health::Down {
             let text = format!("{} {}", phrase(self.lang, &tally.label), items::count(tally));
-            let (centre, w) =
-                ((self.place.head.centre().0, self.place.head.y - 2.0), bold(13.5).width(&text));
+            let text = if self.layout.zoom < LEAST_ZOOM { items::count(tally) } else { text };
+            let w = self.pen.legible(bold(13.5)).width(&text);
+            let centre = (self.place.head.centre().0, self.place.head.y - 2.0);
             self.pen.rect("s-tinted", Rect::around(centre, w + 14.0, 20.0), 10.0);
             self.pen.text("s-own", bold(13.5).centred(), centre, w, &text);
         }
     }
 
-    /// Says the node's role and what it does, as far as there is room.
-    fn status(&self, room: f64) -> String {
+    /// Says the node's role and what it does, as far as there is room. Also tells whether any of it fits.
+    fn status(&self, room: f64) -> (String, bool) {
         let NodeState { role, status, timer, health, .. } = self.state;
         let [role, mut status] =
             [role, status].map(|it| it.as_ref().map(|it| phrase(self.lang, it)));
@@ -210,9 +222,13 @@ impl Painter<'_> {
                     fill(words::WAITS.say(self.lang), &[left]),
                 )
             }
-            _ => return String::new(),
+            _ => return (String::new(), false),
         };
-        if plain(13.5).fits(&long, room) { long } else { short }
+        let fits = |text: &str| self.pen.fits(plain(13.5), text, room + 2.0);
+        match (fits(&long), fits(&short)) {
+            (false, true) => (short, true),
+            (is_shown, _) => (long, is_shown),
+        }
     }
 
     fn ice(&mut self) {
@@ -287,7 +303,7 @@ impl Painter<'_> {
         let mut right = if is_round { card.x + card.w } else { corner };
         for (icon, text, value) in tags {
             let long = fill(text.say(self.lang), &[&value]);
-            let is_long = value.is_empty() || bold(13.5).fits(&long, room - 26.0);
+            let is_long = value.is_empty() || self.pen.fits(bold(13.5), &long, room - 26.0);
             right -= 2.0
                 + self.pen.tag(icon, if is_long { long.trim() } else { &value }, (right, y), room);
         }
@@ -297,16 +313,16 @@ impl Painter<'_> {
     /// Draws a hollow tag for each past fault, to the left of `right`. A tag shows only its icon if room is short.
     fn past_tags(&mut self, mut right: f64) {
         let CardAreas { node, card, is_round, .. } = *self.place;
-        let y = card.y + if is_round { 6.0 } else { -6.0 };
+        let y = card.y + if is_round { 6.0 } else { -7.0 };
         let left =
             card.x + if self.state.crown.is_some() { card.w.min(224.0) / 8.0 + 12.0 } else { -4.0 };
         let tags = self.moment.past.tags(node, self.state.health);
         for (nth, (icon, text)) in tags.iter().enumerate() {
-            let (text, font) = (&phrase(self.lang, text), bold(12.5));
+            let (text, font) = (&phrase(self.lang, text), self.pen.legible(bold(SMALL)));
             let room =
                 (right - left - 22.0 * (tags.len() - nth) as f64 - 2.0).min(font.width(text));
-            let is_spelled = !is_round && font.fits(text, room);
-            let w = if is_spelled { room + 24.0 } else { 20.0 };
+            let is_spelled = !is_round && self.pen.fits(font, text, room);
+            let w = if is_spelled { room + 25.0 } else { 20.0 };
             right -= w;
             self.pen.rect("s-outlined", Rect { x: right, y: y - 9.0, w, h: 18.0 }, 9.0);
             self.pen.icon("s-own", *icon, (right + 10.0, y), 12.0);
@@ -328,13 +344,16 @@ impl Painter<'_> {
         if colour != WRONG {
             self.pen.say(&text);
         }
-        // Prefer an empty memory area, where no envelope or neighbouring card overlaps the label.
-        let is_free = self.state.memory.is_empty() && disk.is_some() && memory.h > 40.0;
-        let (area, filled) = if is_free { (memory, memory.y) } else { (card, self.filled) };
-        let area = if is_round { Rect::around(card.centre(), 100.0, card.h) } else { area };
+        // The label may use the free room below the head and the memory, or else below everything.
+        let bottom = |area: Rect, filled: f64| Rect { y: filled, h: area.y + area.h - filled, ..area };
+        let places = match disk {
+            _ if is_round => [Rect::around((card.centre().0, self.filled[1]), damage::BELOW_DISC.0, 0.0); 2],
+            Some(_) => [bottom(memory, self.filled[0]), bottom(card, self.filled[1])],
+            None => [bottom(card, self.filled[1]); 2],
+        };
         // A deadlock has its own label, and its arrows would cross the card's label.
         if !self.moment.waits.iter().any(|wait| wait.waiter == node && wait.is_in_cycle) {
-            damage::label(&mut self.pen, &text, area, filled, self.floor);
+            damage::label(&mut self.pen, &text, places, self.layout.size);
         }
         for mark in self.moment.marks(node) {
             let said = phrase(self.lang, &words::DAMAGE.with([mark.text.clone()]));
@@ -349,18 +368,21 @@ impl Painter<'_> {
         if !self.state.memory.is_empty() && self.disk_area() == self.place.disk {
             self.pen
                 .say(if is_lost { words::MEMORY_LOST } else { words::IN_MEMORY }.say(self.lang));
+            let area = self.place.memory;
             self.pieces(
-                self.place.memory,
+                Rect { h: area.h - MEMORY_PADDING + 0.5, ..area },
                 &self.state.memory,
                 if is_lost { Span::ZERO } else { self.passed },
             );
+            self.filled[0] = self.filled[1];
         }
     }
 
     /// Returns the disk's area. A disk that is shown only after a crash uses the memory's area.
     fn disk_area(&self) -> Option<Rect> {
-        let memory = self.place.memory;
-        let instead = Rect { y: memory.y - 8.0, h: memory.h + 8.0, ..memory };
+        let CardAreas { card, head, memory, .. } = *self.place;
+        let y = if memory.x > head.x { card.y } else { memory.y + 2.0 };
+        let instead = Rect { y, h: card.y + card.h - y, ..memory };
         self.place.disk.or((!self.state.disk.is_empty()).then_some(instead))
     }
 
@@ -384,22 +406,24 @@ impl Painter<'_> {
             }
             _ => ("s-quiet", ""),
         };
-        let w = plain(11.0).width(remark) + 20.0;
-        let (x, y) = (disk.x + disk.w - w - 8.0, disk.y + 1.0);
+        let font = self.pen.legible(plain(SMALL));
+        let w = if remark.is_empty() { 20.0 } else { font.width(remark) + 24.0 };
+        let (x, y) = (disk.x + disk.w - w - 8.0, disk.y + 2.0);
         self.pen.colour = FAULT;
-        self.pen.rect("s-tab", Rect { x, y: y - 6.5, w, h: 13.0 }, 6.5);
+        self.pen.rect("s-tab", Rect { x, y: y - 7.0, w, h: 14.0 }, 7.0);
         self.pen.icon(paint, Icon::DISK, (x + 10.0, y), 10.0);
-        self.pen.text(paint, plain(11.0), (x + 17.0, y), w, remark);
+        self.pen.text(paint, font, (x + 18.0, y), w, remark);
         // A coordinator's disk is large and stays empty for a long time, so its icon alone does not explain the area.
         let is_down = self.state.health == Health::Down;
         if pieces.is_empty()
             && (is_down || self.survey.cast.kind(self.place.node) == Machine::Coordinator)
         {
             let text = if is_down { words::EMPTY } else { EMPTY_DISK };
-            let at = (disk.x + 11.0, disk.y + 20.0);
+            let at = (disk.x + 11.0, disk.y + 21.0);
             self.pen.text("s-quiet", plain(13.5), at, disk.w - 14.0, text.say(self.lang));
         }
-        self.pieces(Rect { y: disk.y + 10.0, ..disk }, pieces, self.passed);
+        let area = Rect { y: disk.y + 11.0, h: disk.h - DISK_PADDING + 0.5, ..disk };
+        self.pieces(area, pieces, self.passed);
     }
 
     fn pieces(&mut self, area: Rect, pieces: &[Piece], passed: Span) {
@@ -408,20 +432,23 @@ impl Painter<'_> {
         let mut column =
             Column::new(&mut self.pen, self.survey, self.place.node, (area.x, area.y), area.w);
         column.floor = area.y + area.h;
+        column.is_below_head = area.x == self.place.head.x;
+        column.has_button = self.state.health == Health::Up;
         column.passed = Span::us(passed.as_ms().saturating_mul(clock.rate.as_permille().into()));
         column.clock_ms =
             has_clock.then(|| self.moment.time.as_ms() as i64 + clock.set_ms + clock.gained_ms);
         column.set_ms = clock.set_ms;
         column.guilty = self.moment.marks(self.place.node).map(|mark| mark.subject).collect();
         let spare = pieces.iter().rev().take_while(|piece| **piece == Piece::Item(Item::Space));
-        let h = column.pieces(&pieces[..pieces.len() - spare.count()]);
-        self.filled = self.filled.max(area.y + h - 1.0);
+        let pieces = &pieces[..pieces.len() - spare.count()];
+        let h = if self.layout.is_brief { column.pieces_within(pieces, area.h) } else { column.pieces(pieces) };
+        self.filled[1] = self.filled[1].max(area.y + h);
     }
 }
 
 /// Draws a cycle of waiting: an arrow from each waiter to the holder of its lock.
 pub fn deadlock(lang: Lang, layout: &Layout, moment: &StageState) -> Vec<Shape> {
-    let mut pen = Pen { colour: moment.alarm(), ..Pen::default() };
+    let mut pen = Pen { colour: moment.alarm(), ..Pen::on(layout) };
     let cycle = moment.waits.iter().filter(|it| it.is_in_cycle);
     let arrows: Vec<_> = cycle.filter_map(|it| layout.detour(it.waiter, it.holder)).collect();
     for arrow in &arrows {

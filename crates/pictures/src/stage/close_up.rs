@@ -4,13 +4,11 @@ use std::cmp::Reverse;
 
 use faultline_engine::Timeline;
 use faultline_engine::words::Lang;
-use faultline_engine::words::narrate::phrase;
 use faultline_kernel::{NodeId, Span, sorted};
 use faultline_protocols::card::Item;
 use faultline_protocols::simulation::Health;
 
 use super::content::Piece;
-use super::damage::OVERHANG;
 use super::items::Column;
 use super::needs::WIDTHS;
 use super::pen::Pen;
@@ -18,17 +16,24 @@ use super::{
     CardDrawing, Delivery, Figure, Icon, Layout, Point, Shape, StageNeeds, StageState, Wire,
 };
 
-/// The number of characters in one line of a damage label.
-const ONE_LINE: usize = 18;
+/// The width in pixels below which a close-up shows only one machine.
+const LEAST_FOR_TWO: f64 = 256.0;
 
 pub struct CloseUp {
+    survey: StageNeeds,
+    moment: StageState,
+    columns: [Vec<NodeId>; 2],
+}
+
+/// A [`CloseUp`] in a window.
+pub struct CloseUpDrawing {
     pub size: Point,
     pub wires: Vec<Shape>,
     pub cards: Vec<CardDrawing>,
 }
 
 impl CloseUp {
-    /// Draws the two machines that best show a run's damage, and the machines of the same names in the cured run.
+    /// Chooses the two machines that best show a run's damage, and the machines of the same names in the cured run.
     pub fn before_and_after(runs: &[Timeline; 2], lang: Lang) -> [CloseUp; 2] {
         let wanted: Vec<String> = runs.iter().flat_map(|run| most_relevant(run, lang)).collect();
         runs.each_ref().map(|run| {
@@ -42,7 +47,7 @@ impl CloseUp {
         })
     }
 
-    /// Draws the machines that are named in two columns, at the run's current step.
+    /// Takes the machines that are named in two columns, at the run's current step.
     pub fn of(run: &Timeline, columns: [&[&str]; 2], lang: Lang) -> CloseUp {
         let mut survey = without_grid(run, lang);
         let mut moment = StageState::of(run, &mut survey);
@@ -51,11 +56,20 @@ impl CloseUp {
         for node in columns.iter().flatten() {
             shrink(*node, &mut moment, &mut survey);
         }
-        let layout = Layout::close_up(&survey.cast, &columns);
-        CloseUp {
+        CloseUp { survey, moment, columns }
+    }
+
+    /// Draws the close-up for a window of `room` pixels.
+    pub fn drawing(&self, room: Point) -> CloseUpDrawing {
+        let CloseUp { survey, moment, columns } = self;
+        let first = columns.iter().flatten().min_by_key(|node| relevance(survey, moment, **node));
+        let alone = [Vec::from_iter(first.copied())];
+        let columns = if room.0 < LEAST_FOR_TWO { &alone[..] } else { columns };
+        let layout = Layout::close_up(&survey.cast, columns, room);
+        CloseUpDrawing {
             size: layout.size,
-            wires: layout.wires.iter().flat_map(|line| wire(line, &moment)).collect(),
-            cards: CardDrawing::all(&survey, &layout, &moment, Span::ZERO),
+            wires: layout.wires.iter().flat_map(|line| wire(line, moment)).collect(),
+            cards: CardDrawing::all(survey, &layout, moment, Span::ZERO),
         }
     }
 }
@@ -67,32 +81,29 @@ fn without_grid(run: &Timeline, lang: Lang) -> StageNeeds {
     survey
 }
 
-/// Names the two most relevant machines: by damage, then by false beliefs, then by faults, then by amount of content.
+/// Ranks a machine, the most relevant first: by damage, then by false beliefs, then by faults, then by amount of content.
+fn relevance(survey: &StageNeeds, moment: &StageState, node: NodeId) -> impl Ord + Copy + use<> {
+    let state = &moment.nodes[node.index()];
+    let is_wrong = |piece: &Piece| matches!(piece, Piece::Belief { is_wrong: true, .. });
+    Reverse((
+        moment.marks(node).next().is_some(),
+        !survey.cast.is_customer(node),
+        state.memory.iter().any(is_wrong),
+        state.health != Health::Up || !moment.past.tags(node, state.health).is_empty(),
+        state.memory.len() + state.disk.len(),
+    ))
+}
+
+/// Names the two most relevant machines.
 fn most_relevant(run: &Timeline, lang: Lang) -> Vec<String> {
     let mut survey = without_grid(run, lang);
     let (moment, mut nodes) = (StageState::of(run, &mut survey), survey.cast.on_stage());
-    let rank = |node: &NodeId| {
-        let state = &moment.nodes[node.index()];
-        let is_wrong = |piece: &Piece| matches!(piece, Piece::Belief { is_wrong: true, .. });
-        Reverse((
-            moment.marks(*node).next().is_some(),
-            !survey.cast.is_customer(*node),
-            state.memory.iter().any(is_wrong),
-            state.health != Health::Up || !moment.past.tags(*node, state.health).is_empty(),
-            state.memory.len() + state.disk.len(),
-        ))
-    };
-    sorted::sort_by_key(&mut nodes, rank);
+    sorted::sort_by_key(&mut nodes, |node| relevance(&survey, &moment, *node));
     nodes.iter().take(2).map(|node| survey.name(*node).to_owned()).collect()
 }
 
 /// Removes a card's SQL statement, and the room that the card reserves for other steps.
 fn shrink(node: NodeId, moment: &mut StageState, survey: &mut StageNeeds) {
-    // Only one line of a damage's label hangs below its card.
-    let is_long = moment
-        .marks(node)
-        .next()
-        .is_some_and(|mark| phrase(survey.lang, &mark.text).chars().count() > ONE_LINE);
     let state = &mut moment.nodes[node.index()];
     for pieces in [&mut state.memory, &mut state.disk] {
         pieces.retain(|piece| !matches!(piece, Piece::Item(Item::Code(_) | Item::Space)));
@@ -102,9 +113,7 @@ fn shrink(node: NodeId, moment: &mut StageState, survey: &mut StageNeeds) {
             Column::new(&mut Pen::default(), survey, node, (0.0, 0.0), width).pieces(pieces)
         })
     });
-    for [_, disk] in &mut survey.cast.needs[node.index()].heights {
-        *disk += if is_long && *disk > 0.0 { OVERHANG } else { 0.0 };
-    }
+    survey.cast.needs[node.index()].has_statement = false;
 }
 
 /// Draws a wire with its cut, or with a message that travels on it.
@@ -113,11 +122,11 @@ fn wire(wire: &Wire, moment: &StageState) -> Vec<Shape> {
     let mut travelling = moment.mail.iter().filter(|mail| mail.delivery == Delivery::Travelling);
     match travelling.find(|mail| wire.directions().contains(&(mail.at.from, mail.at.to))) {
         Some(mail) if scissors.is_empty() => {
-            let centre = wire.at(mail.at.from, 0.42);
+            let centre = wire.at(mail.at.from, 0.38);
             pen.colour = mail.colour;
             pen.draw("s-cycle", Figure::Path(wire.path()));
-            pen.disc("s-outlined", centre, 13.0);
-            pen.icon("s-own", Icon::MAIL, centre, 16.0);
+            pen.disc("s-outlined", centre, 11.0);
+            pen.icon("s-own", Icon::MAIL, centre, 14.0);
             pen.shapes.extend(wire.tip(mail.at.from, mail.colour));
         }
         _ => pen.draw("s-wire", Figure::Path(wire.path())),

@@ -10,13 +10,17 @@ use faultline_protocols::ledger::Claimed;
 use faultline_protocols::wording::Phrase;
 
 use super::Icon;
-use super::pen::{Pen, bold};
+use super::font::SMALL;
+use super::pen::{NEXT_LINE, Pen, Point, bold};
 use crate::scene::labels::Rect;
 
 const OLD_LEADER: Text = Text::new("answered as old leader", "旧领导者曾应答");
 
-/// The maximum distance by which a one-line label hangs below its card.
-pub(super) const OVERHANG: f64 = 15.0;
+/// The distance by which a one-line label hangs below its card.
+pub(super) const OVERHANG: f64 = 20.0;
+
+/// The greatest size of a label below a disc.
+pub(super) const BELOW_DISC: Point = (104.0, 36.0);
 
 /// Finds the replaced leader whose answer to a client broke a law, and labels it. By now it may look like any follower.
 #[inline(never)]
@@ -34,26 +38,38 @@ pub(super) fn cause(run: &Timeline, machines: &[Machine]) -> Option<(NodeId, Phr
     })
 }
 
-/// Draws a label at the foot of a card: below its content, which ends at `filled`, and above the stage's `floor`.
-pub(super) fn label(pen: &mut Pen, text: &str, card: Rect, filled: f64, floor: f64) {
-    let is_wide = card.w > 140.0;
-    let (font, inset) = if is_wide { (bold(15.0), 8.0) } else { (bold(14.0), -2.0) };
-    let icon = if card.w > 100.0 { 18.0 } else { 0.0 };
-    let room = card.w - 2.0 * inset - icon - 6.0;
-    let lines = font.lines(text, room);
-    let widest = lines.iter().map(|line| font.width(line)).fold(0.0, f64::max);
-    let (w, h) = ((widest + 10.0).min(room) + icon + 6.0, font.size * lines.len() as f64 + 6.0);
-    // Align left, because the tags of the card below are on the right.
-    let x = card.x + if is_wide { inset } else { (card.w - w) / 2.0 };
-    let y = filled.max(card.y + card.h - h - 6.0).min(floor - h);
+/// Draws a label at the foot of the first of the free `places` that holds it, or else as a tab below the last.
+pub(super) fn label(pen: &mut Pen, text: &str, places: [Rect; 2], window: Point) {
+    const INSET: f64 = 8.0;
+    let font = pen.legible(bold(if places[1].w > 140.0 { 15.0 } else { 14.0 }));
+    let (line, scale) = (font.size.max(NEXT_LINE), SMALL / pen.least_font.max(SMALL));
+    // Returns the lines, the icon's width and the label's size, in at most the width `most`.
+    let measure = |most: f64| {
+        let icon = if font.fits(text, scale * (most - 28.0)) { 18.0 } else { 0.0 };
+        let lines = font.lines(text, scale * (most - icon - 8.0));
+        let widest = lines.iter().map(|text| font.width(text)).fold(0.0, f64::max);
+        let size = ((widest + icon + 14.0).min(most), line * lines.len() as f64 + 6.0);
+        (lines, icon, size)
+    };
+    let inside = places.iter().find_map(|place| {
+        let label @ (.., (_, h)) = measure(place.w - 2.0 * INSET);
+        (h + INSET <= place.h).then_some((label, (place.x + INSET, place.y + place.h - h - INSET)))
+    });
+    let ((lines, icon, (w, h)), (x, y)) = inside.unwrap_or_else(|| {
+        let card = places[1];
+        let label @ (.., (w, h)) = measure(card.w + 6.0);
+        // Align left, because the tags of the card below are on the right.
+        let x = card.x + ((card.w - w) / 2.0).min(12.0);
+        (label, (x.min(window.0 - w).max(0.0), (card.y + card.h - 1.0).min(window.1 - h)))
+    });
     pen.rect("s-own s-damage", Rect { x, y, w, h }, 6.0);
     if icon > 0.0 {
-        pen.icon("s-on", Icon::WARNING, (x + 12.0, y + h / 2.0), 15.0);
+        pen.icon("s-on", Icon::WARNING, (x + 13.0, y + h / 2.0), 15.0);
     }
     let spoken = pen.spoken.len();
-    for (nth, line) in lines.into_iter().enumerate() {
-        let middle = (x + (w + icon) / 2.0, y + 3.0 + font.size * (nth as f64 + 0.5));
-        pen.text("s-on", font.centred(), middle, room, line);
+    for (nth, text) in lines.into_iter().enumerate() {
+        let middle = (x + (w + icon) / 2.0, y + 3.0 + line * (nth as f64 + 0.5));
+        pen.text("s-on", font.centred(), middle, w - icon - 8.0, text);
     }
     pen.spoken.truncate(spoken);
 }

@@ -111,7 +111,7 @@ pub(super) fn sizes(cast: &Cast) -> (Point, Point) {
 
 /// Tells whether a cell has room for its term and its text in words.
 fn is_roomy(cell: Rect) -> bool {
-    cell.w > 58.0 && cell.h > 30.0
+    cell.w > 60.0 && cell.h > 30.0
 }
 
 fn fact_width(cast: &Cast) -> f64 {
@@ -135,7 +135,7 @@ impl GridDrawing {
     }
 
     pub fn of(survey: &StageNeeds, layout: &Layout, moment: &StageState) -> Option<GridDrawing> {
-        let (area, mut pen, lang) = (layout.grid?, Pen::default(), survey.lang);
+        let (area, mut pen, lang) = (layout.grid?, Pen::on(layout), survey.lang);
         let row = |node: &NodeId| Some((*node, moment.nodes[node.index()].row.as_ref()?));
         let rows: Vec<_> = layout.ring.iter().filter_map(row).collect();
         pen.rect("s-shelf s-logs", area, 12.0);
@@ -160,7 +160,9 @@ impl GridDrawing {
         let legend =
             if has_terms && !is_roomy(place(*indexes.start(), 0)) { TERMS } else { LEGEND };
         let corner = (right - 3.0, area.y + 14.0);
-        pen.text("s-quiet", plain(12.5).right(), corner, area.w - 80.0, legend.say(lang));
+        if pen.fits(plain(12.5), legend.say(lang), area.w - 70.0) {
+            pen.text("s-quiet", plain(12.5).right(), corner, area.w - 70.0, legend.say(lang));
+        }
         let spoken = pen.spoken.len();
         for index in indexes.clone() {
             let above = (place(index, 0).centre().0, area.y + HEAD - 8.0);
@@ -216,10 +218,11 @@ impl Column<'_> {
         }
         let (ink, text) = (self.cell_ground(cell, place), self.said(&cell.text));
         let term = cell.term.map(|(word, term)| (self.said(&word.with([term.into()])), term));
+        let fits = |text: &str| self.pen.fits(bold(13.5), text, place.w - 3.0);
         let short = match &term {
-            Some((_, term)) if place.w > 70.0 => format!("{term} · {text}"),
+            Some((_, term)) if fits(&format!("{term} · {text}")) => format!("{term} · {text}"),
             Some((_, term)) => term.to_string(),
-            None if place.w > 44.0 => text.clone(),
+            None if fits(&text) => text.clone(),
             None => log::number(&text).to_owned(),
         };
         let spoken = self.pen.spoken.len();
@@ -237,10 +240,10 @@ impl Column<'_> {
         let text = self.said(&old.text);
         let short = old.term.map_or(log::number(&text).to_owned(), |(_, term)| term.to_string());
         let shown = if is_roomy(place) { &text } else { &short };
-        let (w, spoken) = (bold(11.5).width(shown) + 8.0, self.pen.spoken.len());
+        let (w, spoken) = (bold(12.5).width(shown) + 8.0, self.pen.spoken.len());
         let centre = (place.x + place.w - w / 2.0 + 3.0, place.y + place.h - 2.0);
         self.pen.rect("s-tinted s-askew", around(centre, w, 14.0), 4.0);
-        self.pen.text("s-own s-askew", bold(11.5).centred(), centre, w, shown);
+        self.pen.text("s-own s-askew", bold(12.5).centred(), centre, w, shown);
         self.pen.spoken.truncate(spoken);
         self.pen.say(&text);
         self.pen.say(words::OVERWRITTEN.say(self.survey.lang));

@@ -8,14 +8,14 @@ use faultline_protocols::damage::Subject;
 use faultline_protocols::wording::Phrase;
 
 use super::content::Piece;
-use super::pen::{FAULT, Font, INHERITED, Pen, Point, WRONG, bold, countdown, plain};
+use super::font::SMALL;
+use super::pen::{FAULT, Font, INHERITED, NEXT_LINE, Pen, Point, WRONG, bold, countdown, plain};
 use super::{Icon, StageNeeds};
 use crate::scene::GREY;
 use crate::scene::labels::Rect;
 
 /// The height of a text's first line. Each further line adds `NEXT_LINE`.
 pub(super) const LINE: f64 = 21.0;
-const NEXT_LINE: f64 = 15.0;
 pub(super) const GAP: f64 = 3.0;
 const MOST_TICKETS: usize = 8;
 /// The time of day at which every run begins: noon.
@@ -39,6 +39,12 @@ pub(super) struct Column<'a> {
     pub(super) set_ms: i64,
     /// The things on this card that break a law.
     pub(super) guilty: Vec<Subject>,
+    /// Whether pieces take their lowest form, for lack of room.
+    pub(super) is_brief: bool,
+    /// Whether the card's head is above the column, and not beside it.
+    pub(super) is_below_head: bool,
+    /// Whether a button takes the place of a statement that is ready to run.
+    pub(super) has_button: bool,
 }
 
 /// Returns the letter that distinguishes a node from others of its kind: `replica-b` is B.
@@ -60,7 +66,7 @@ impl<'a> Column<'a> {
         (x, y): Point,
         width: f64,
     ) -> Column<'a> {
-        let margin = (width / 20.0).floor().min(12.0);
+        let margin = ((width - 22.0) / 15.0).floor().clamp(0.0, 10.0);
         let (x, w) = (x + margin, width - 2.0 * margin);
         Column {
             pen,
@@ -74,6 +80,9 @@ impl<'a> Column<'a> {
             clock_ms: Some(0),
             set_ms: 0,
             guilty: Vec::new(),
+            is_brief: false,
+            is_below_head: false,
+            has_button: false,
         }
     }
 
@@ -90,8 +99,8 @@ impl<'a> Column<'a> {
 
     fn piece(&mut self, piece: &Piece) -> f64 {
         match piece {
-            Piece::Large(item) => self.item(item, true),
-            Piece::Record(item @ Item::Lock(lock), record) => {
+            Piece::Large(item) => self.item(item, !self.is_brief),
+            Piece::Record(item @ Item::Lock(lock), record) if !self.is_brief => {
                 self.judged(item, &|column| column.lock_record(lock, record))
             }
             Piece::Item(item) | Piece::Record(item, _) => self.item(item, false),
@@ -217,7 +226,7 @@ impl<'a> Column<'a> {
         let (thin, strong) = (plain(13.5), bold(13.5).right());
         let share = (right - left - 5.0) / (thin.width(label) + strong.width(value));
         let mut y = self.y + LINE / 2.0;
-        if share >= 0.78 {
+        if share >= SMALL / thin.size {
             self.pen.text(paint, thin, (left, y), share * thin.width(label), label);
             self.pen.text(paint, strong, (right, y), share * strong.width(value), value);
             return LINE;
@@ -241,7 +250,7 @@ impl<'a> Column<'a> {
         let before = std::mem::replace(&mut self.pen.colour, self.survey.colour(node));
         let (ground, ink) = if is_filled { ("s-own", "s-on") } else { ("s-outlined", "s-own") };
         self.pen.disc(ground, centre, 8.0);
-        self.pen.text(ink, bold(12.0).centred(), centre, 14.0, &initial(name));
+        self.pen.text(ink, bold(SMALL).centred(), centre, 14.0, &initial(name));
         self.pen.spoken.pop();
         self.pen.say(name);
         self.pen.colour = before;
@@ -267,7 +276,7 @@ impl<'a> Column<'a> {
 
     fn bubble(&mut self, icon: Option<Icon>, text: &Phrase, remark: Option<&Phrase>) -> f64 {
         let (first, text) = (self.pen.shapes.len(), self.said(text));
-        let (font, edge) = if self.w < 170.0 { (bold(14.0), 6.0) } else { (bold(15.0), 8.0) };
+        let (font, edge) = if self.w < 170.0 { (bold(14.0), if self.is_brief { 3.0 } else { 6.0 }) } else { (bold(15.0), 8.0) };
         let (middle, wide) = (self.x + self.w / 2.0, font.width(&text));
         let mut h = edge;
         h += match icon {
@@ -285,18 +294,18 @@ impl<'a> Column<'a> {
             _ => self.centred("s-own", font, h, &text),
         };
         match remark.map(|it| self.said(it)) {
-            Some(remark) if self.w < 75.0 => self.pen.say(&remark),
+            Some(remark) if self.w < 75.0 || self.is_brief && self.floor - self.y < 50.0 => self.pen.say(&remark),
             Some(remark) => {
-                h += 2.0 + self.centred("s-own", plain(font.size - 2.0), h + 2.0, &remark)
+                h += 2.0 + self.centred("s-own", plain(13.0), h + 2.0, &remark)
             }
             None => {}
         }
         h += edge;
         self.pen.behind(first, "s-tinted", self.area(h), (h / 2.0).min(self.w / 9.0));
         // The bubble's dots point to the card's head, and would cover any piece above the bubble.
-        if self.w > 140.0 && first == 0 {
-            self.pen.disc("s-tinted", (self.x + 36.0, self.y - 0.5), 3.6);
-            self.pen.disc("s-tinted", (self.x + 31.0, self.y - 6.5), 1.9);
+        if self.w > 140.0 && first == 0 && self.is_below_head {
+            self.pen.disc("s-tinted", (self.x + 30.0, self.y - 0.5), 3.2);
+            self.pen.disc("s-tinted", (self.x + 25.0, self.y - 5.5), 1.7);
         }
         h
     }
@@ -305,7 +314,7 @@ impl<'a> Column<'a> {
         let first = self.pen.shapes.len();
         self.pen.colour = but.map_or(INHERITED, |_| WRONG);
         let mut h = 8.0 + self.centred("s-own", bold(15.0), 8.0, &self.said(text));
-        h += but.map_or(0.0, |but| self.centred("s-own", plain(12.0), h + 2.0, &self.said(but)))
+        h += but.map_or(0.0, |but| self.centred("s-own", plain(SMALL), h + 2.0, &self.said(but)))
             + 8.0;
         self.pen.behind(first, "s-tinted", self.area(h), 5.0);
         self.pen.rect("s-own", Rect { w: 5.0, ..self.area(h) }, 2.5);
@@ -363,11 +372,11 @@ impl<'a> Column<'a> {
 
     fn position(&mut self, text: &Phrase) -> f64 {
         let (text, x, y) = (self.said(text), self.x, self.y + 6.0);
-        let line = (self.w - bold(12.0).width(&text) - 5.0).max(8.0);
+        let line = (self.w - bold(SMALL).width(&text) - 5.0).max(8.0);
         self.pen.colour = "of-1";
         self.pen.polygon("s-own", &[(x, y - 5.0), (x + 8.0, y), (x, y + 5.0)]);
         self.pen.rect("s-own", Rect { x, y: y - 1.0, w: line, h: 2.0 }, 1.0);
-        self.pen.text("s-own", bold(12.0).right(), (x + self.w, y), self.w - line, &text);
+        self.pen.text("s-own", bold(SMALL).right(), (x + self.w, y), self.w - line, &text);
         12.0
     }
 

@@ -6,6 +6,8 @@
 
 use faultline_kernel::NodeId;
 
+use super::brief::LEAST_ZOOM;
+use super::damage::OVERHANG;
 use super::needs::{Cast, WIDTHS};
 use super::pen::Point;
 use super::tiers::Tiers;
@@ -26,7 +28,12 @@ const NARROWEST_ROW: f64 = 390.0;
 /// The row width above which wires run at a shallow angle, and need a larger gap.
 const BROAD_ROW: f64 = 640.0;
 /// The height of a card's head.
-const HEAD: f64 = 42.0;
+const HEAD: f64 = 46.0;
+/// The heights that a memory and a disk have beyond their content.
+pub(super) const MEMORY_PADDING: f64 = 5.0;
+pub(super) const DISK_PADDING: f64 = 16.0;
+/// The height by which tags stand out above a card.
+const TAGS: f64 = 18.0;
 /// The factor by which legibility must improve for cards to change their shapes.
 const WORTH_RESHAPING: f64 = 1.15;
 /// The value of `WORTH_RESHAPING` for a run that is shown only briefly, such as a fix's run.
@@ -49,6 +56,10 @@ pub struct CardAreas {
 pub struct Layout {
     /// The window in the drawing's own units.
     pub size: Point,
+    /// The number of pixels per unit.
+    pub(super) zoom: f64,
+    /// Whether cards may be too low for their content.
+    pub(super) is_brief: bool,
     pub places: Vec<CardAreas>,
     pub wires: Vec<Wire>,
     /// Whether tiers are rows, as on a phone.
@@ -94,21 +105,21 @@ impl CardAreas {
         let [memory, disk] = heights(cast, tier, node, width);
         let padded = |h: f64, by: f64| if h > 0.0 { h + by } else { 0.0 };
         let area = |x, y, w, h| Rect { x, y, w, h };
-        let (w, side, disk) = (WIDTHS[width], WIDTHS[SIDE], padded(disk, 14.0));
+        let (w, side, disk) = (WIDTHS[width], WIDTHS[SIDE], padded(disk, DISK_PADDING));
         let (head, memory, disk) = if !is_flat {
-            let (head, memory) = ((28.0 + w / 10.0).min(HEAD), padded(memory, 5.0));
+            let (head, memory) = ((32.0 + w / 10.0).min(HEAD), padded(memory, MEMORY_PADDING));
             (area(0.0, 0.0, w, head), area(0.0, head, w, memory), area(0.0, head + memory, w, disk))
         } else if disk > 0.0 {
-            let memory = padded(heights(cast, tier, node, SIDE)[0], 5.0);
+            let memory = padded(heights(cast, tier, node, SIDE)[0], MEMORY_PADDING);
             (
                 area(0.0, 0.0, side, HEAD),
                 area(0.0, HEAD, side, memory),
                 area(side, 0.0, w, disk.max(HEAD + memory)),
             )
         } else {
-            let (w, h) = (if memory > 0.0 { w } else { 0.0 }, (memory + 10.0).max(HEAD));
-            let top = (h - memory) / 2.0 + 2.0;
-            (area(0.0, 0.0, side, h.min(60.0)), area(side, top, w, h - top), area(side, h, w, 0.0))
+            let (w, h) = (if memory > 0.0 { w } else { 0.0 }, (memory + 13.0).max(HEAD));
+            let top = (h - memory) / 2.0 + 1.5;
+            (area(0.0, 0.0, side, h), area(side, top, w, h - top), area(side, h, w, 0.0))
         };
         let card = area(0.0, 0.0, disk.x + disk.w, disk.y + disk.h);
         CardAreas {
@@ -184,8 +195,8 @@ impl Tier {
             Some(apart) if in_rows => (7.0, Wire::bow(apart, true) * 0.75),
             None if in_rows => (7.0, 0.0),
             Some(1) => (48.0, 0.0),
-            Some(apart) => (18.0, Wire::bow(apart, false) * 0.75 + 20.0),
-            None => (18.0, 0.0),
+            Some(apart) => (OVERHANG + 4.0, Wire::bow(apart, false) * 0.75 + 20.0),
+            None => (OVERHANG + 4.0, 0.0),
         };
         let fans =
             nodes.iter().map(|node| cast.nodes().filter(|other| cast.talks(*node, *other)).count());
@@ -197,7 +208,7 @@ impl Arrangement {
     /// Lists the arrangements of tiers that may suit a window.
     fn all(cast: &Cast, tiers: &Tiers, room: Point) -> Vec<Arrangement> {
         let mut all = Vec::new();
-        for more in [0.45, 0.6, 0.75, 0.9, 1.0, 1.1, 1.25, 1.5, 1.8, 2.4] {
+        for more in [0.45, 0.6, 0.75, 0.9, 1.0, 1.0 / LEAST_ZOOM, 1.25, 1.5, 1.8, 2.4] {
             all.extend(
                 [WIDE, MEDIUM, SIDE].map(|usual| Self::columns(cast, tiers, usual, room.1 * more)),
             );
@@ -238,7 +249,7 @@ impl Arrangement {
     fn rows(cast: &Cast, tiers: &Tiers, width: f64, may_be_flat: bool) -> Arrangement {
         let mut merit = if may_be_flat { 0.79 } else { 0.8 };
         let tier = |nodes: &Vec<NodeId>| {
-            let each = (width - 5.0) / nodes.len() as f64 - 7.0;
+            let each = (width - 5.5) / nodes.len() as f64 - 7.0;
             let is_flat = may_be_flat && each >= WIDTHS[SIDE] + WIDTHS[MEDIUM];
             let room = if is_flat { each - WIDTHS[SIDE] } else { each };
             let width =
@@ -269,7 +280,7 @@ impl Arrangement {
             0.0
         } else if self.in_rows {
             let is_broad = self.tiers.iter().any(|tier| self.breadth(tier, 0.0) > BROAD_ROW);
-            fanned + if is_broad { 58.0 } else { 38.0 }
+            fanned + if is_broad { 58.0 } else { TAGS + OVERHANG + 2.0 }
         } else {
             124.0 + fanned
         };
@@ -283,7 +294,7 @@ impl Arrangement {
     fn zoom(&self, room: Point) -> f64 {
         let breadth = most(self.tiers.iter().map(|tier| self.breadth(tier, tier.between)));
         let (w, h) = turned(self.in_rows, (self.length(), breadth));
-        (room.0 / (w + if self.in_rows { 12.0 } else { 32.0 })).min(room.1 / (h + 28.0))
+        (room.0 / (w + if self.in_rows { 12.0 } else { 32.0 })).min(room.1 / (h + TAGS + OVERHANG))
     }
 
     /// Spreads the cards over a window of this size.
@@ -314,6 +325,10 @@ impl Arrangement {
 impl Layout {
     /// Lays the machines out in a window of `room` pixels.
     pub fn of(cast: &Cast, room: Point) -> Layout {
+        Layout::legible(cast, &|cast| Layout::largest(cast, room))
+    }
+
+    fn largest(cast: &Cast, room: Point) -> Layout {
         if !cast.ring().is_empty() {
             return Layout::of_ring(cast, room, None);
         }
@@ -346,8 +361,12 @@ impl Layout {
     }
 
     fn reshaped_if_better_by(&self, factor: f64, cast: &Cast, room: Point) -> Layout {
+        Layout::legible(cast, &|cast| self.in_same_order(factor, cast, room))
+    }
+
+    fn in_same_order(&self, factor: f64, cast: &Cast, room: Point) -> Layout {
         match cast.ring().len() {
-            members if members != self.ring.len() => return Layout::of(cast, room),
+            members if members != self.ring.len() => return Layout::largest(cast, room),
             1.. => return Layout::of_ring(cast, room, Some(self.shape)),
             0 => {}
         }
@@ -363,32 +382,46 @@ impl Layout {
         Layout::best(cast, &all, room)
     }
 
-    /// Lays some machines out in two columns that stand close, in a window that just holds them.
-    pub(super) fn close_up(cast: &Cast, columns: &[Vec<NodeId>; 2]) -> Layout {
-        /// The room around a card, for its tags and its label.
-        const MARGIN: f64 = 20.0;
-        const WIRES: f64 = 56.0;
-        let sized = |node: &NodeId| CardAreas::sized(cast, &[*node], *node, MEDIUM, false);
-        let height =
-            |nodes: &Vec<NodeId>| nodes.iter().map(|node| sized(node).card.h + MARGIN).sum::<f64>();
-        let size =
-            (2.0 * (WIDTHS[MEDIUM] + MARGIN) + WIRES, most(columns.iter().map(height)) + MARGIN);
-        let mut layout = Layout { size, ..Layout::default() };
-        for (tier, nodes) in columns.iter().enumerate() {
-            let x = MARGIN + tier as f64 * (WIDTHS[MEDIUM] + WIRES);
-            let mut y = (size.1 - height(nodes) + MARGIN) / 2.0;
-            for place in nodes.iter().map(sized) {
-                layout.places.push(place.moved((x, y), tier));
-                y += place.card.h + MARGIN;
+    /// Lays some machines out in columns that stand close, in a drawing that just holds them.
+    pub(super) fn close_up(cast: &Cast, columns: &[Vec<NodeId>], room: Point) -> Layout {
+        const MARGIN: f64 = 7.0;
+        const WIRES: f64 = 40.0;
+        let lay_out = |cast: &Cast, (width, is_flat): (usize, bool)| {
+            let sized = |node: &NodeId| CardAreas::sized(cast, &[*node], *node, width, is_flat);
+            let height = |nodes: &Vec<NodeId>| {
+                nodes.iter().map(|node| sized(node).card.h + OVERHANG).sum::<f64>() + TAGS
+            };
+            let (mut places, mut x, whole) = (Vec::new(), MARGIN, most(columns.iter().map(height)));
+            for (tier, nodes) in columns.iter().enumerate() {
+                let mut y = (whole - height(nodes)) / 2.0 + TAGS;
+                for place in nodes.iter().map(sized) {
+                    places.push(place.moved((x, y), tier));
+                    y += place.card.h + OVERHANG;
+                }
+                x += most(nodes.iter().map(|node| sized(node).card.w)) + WIRES;
             }
-        }
+            let size = (x - WIRES + MARGIN, whole);
+            let zoom = (room.0 / size.0).min(room.1 / size.1);
+            Layout { size, zoom, places, is_brief: true, ..Layout::default() }
+        };
+        let mut layout = Layout::legible(cast, &|cast| {
+            let shapes = [(MEDIUM, false), (SIDE, false), (SIDE, true), (NARROW, false)];
+            let all = (0..).zip(shapes).map(|(nth, shape)| (nth, lay_out(cast, shape)));
+            // Narrow cards are only for a window in which nothing else can be read.
+            let best = all.min_by_key(|(nth, Layout { zoom, .. })| {
+                (*zoom < LEAST_ZOOM, *zoom >= LEAST_ZOOM && *nth == 3, (-1e4 * zoom.min(1.2)) as i32)
+            });
+            best.map(|(_, layout)| layout).unwrap_or_default()
+        });
         layout.wires = layout.connect(cast);
         layout
     }
 
     fn best(cast: &Cast, all: &[Arrangement], room: Point) -> Layout {
-        let best =
-            all.iter().min_by_key(|it| (-1e4 * it.merit * it.zoom(room).min(AMPLE_ZOOM)) as i32);
+        let best = all.iter().min_by_key(|arrangement| {
+            let zoom = arrangement.zoom(room);
+            (zoom < LEAST_ZOOM, (-1e4 * arrangement.merit * zoom.min(AMPLE_ZOOM)) as i32)
+        });
         let Some(best) = best else { return Layout::default() };
         let zoom = zoom_within(best.zoom(room));
         let size = (room.0 / zoom, room.1 / zoom);
@@ -396,6 +429,7 @@ impl Layout {
         let tiers = best.tiers.iter().map(|tier| tier.cards.iter().map(name).collect()).collect();
         let mut layout = Layout {
             size,
+            zoom,
             places: best.spread(size),
             in_rows: best.in_rows,
             tiers,

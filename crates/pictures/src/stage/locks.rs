@@ -19,10 +19,11 @@ impl Column<'_> {
         let holder = lock.holder.map_or(words::FREE.say(survey.lang), |node| survey.name(node));
         let mut h = match &lock.name {
             Some(name) => self.named_lock(lock, &self.said(name), holder),
+            None if self.is_brief => self.named_lock(lock, "", holder),
             None if self.w > 150.0 => self.large_lock(lock, holder),
             None => self.small_lock(lock),
         };
-        if !lock.waiting.is_empty() {
+        if !lock.waiting.is_empty() && !self.is_brief {
             self.y += h + GAP / 2.0;
             let (places, more) =
                 self.flow(words::WAITING.say(survey.lang), &vec![16.0; lock.waiting.len()]);
@@ -92,8 +93,8 @@ impl Column<'_> {
             .detail
             .as_ref()
             .map(|detail| format!("{} · {}", survey.name(holder), self.said(detail)));
-        let owner = owner.filter(|text| bold(14.0).fits(text, room));
-        let name = if plain(13.0).fits(&record.name, room) {
+        let owner = owner.filter(|text| self.pen.fits(bold(14.0), text, room));
+        let name = if self.pen.fits(plain(13.0), &record.name, room) {
             &record.name
         } else {
             record.name.trim_end_matches('/').rsplit('/').next().unwrap_or_default()

@@ -18,6 +18,8 @@ use crate::scene::labels::Rect;
 
 const HEIGHT: f64 = 25.0;
 const SMALL: f64 = 19.0;
+/// The width at which an envelope's name is cut.
+const LONGEST: f64 = 150.0;
 /// The height of the remark below an envelope.
 const REMARK: f64 = 14.0;
 /// The font and the height of the tag with an envelope's value.
@@ -64,12 +66,14 @@ pub struct Envelope {
     is_solid: bool,
     /// Whether the envelope is drawn without its icon and in smaller letters, for lack of room.
     is_small: bool,
-    /// Whether the envelope is only a dot, because many messages among replicas would hide the damage.
+    /// Whether the envelope is only a dot: it has no room, or many messages among replicas would hide the damage.
     is_minor: bool,
     /// The envelope's offset from the wire, if there is no room on the wire.
     pub aside: Point,
     /// Whether the message repeats an earlier message, as a heartbeat does.
     pub is_routine: bool,
+    /// The least size of a text on the envelope's stage.
+    least_font: f64,
 }
 
 /// Lists the envelopes after the run's current step.
@@ -96,6 +100,7 @@ pub(super) fn envelopes(run: &Timeline, survey: &StageNeeds, has_damage: bool) -
             is_small: false,
             is_minor: false,
             aside: (0.0, 0.0),
+            least_font: 0.0,
             is_routine: sent.is_some_and(|line| run.index().repeats(line.sent as usize) > 0),
         }
     };
@@ -171,7 +176,9 @@ impl Envelope {
             );
         }
         let mut placed: Vec<Envelope> = Vec::new();
-        for envelope in &moment.mail {
+        let mut waiting: Vec<Envelope> = moment.mail.iter().rev().cloned().collect();
+        while let Some(envelope) = waiting.pop() {
+            let envelope = Envelope { least_font: layout.least_font(), ..envelope };
             let InFlight { from, to, .. } = envelope.at;
             let Some(wire) = layout.wire(from, to) else { continue };
             // Omit an opened request if its answer is on the same wire, as the answer is more informative.
@@ -213,24 +220,30 @@ impl Envelope {
             let on_wire =
                 |is_small| shares.clone().map(|share| (share, (0.0, 0.0), is_small)).find(is_free);
             let stack = placed
-                .last_mut()
+                .last()
                 .filter(|last| (last.at.from, last.at.to) == (from, to) && envelope.is_under_way());
             let place @ (share, aside, is_small) =
                 match (on_wire(all_small).or_else(|| on_wire(true)), stack) {
                     (Some(found), _) => found,
                     (None, _) if envelope.delivery == Delivery::Read => continue,
                     (None, Some(stack)) => {
-                        stack.count += envelope.count;
+                        // The stack is placed anew, as its count needs room.
+                        waiting.push(Envelope { count: stack.count + envelope.count, ..stack.clone() });
+                        placed.pop();
+                        taken.pop();
                         continue;
                     }
                     (None, None) => {
                         let home @ (share, ..) = (wish.min(0.8), (0.0, 0.0), true);
                         let beside =
                             avoiding_offsets(area(home), &taken).map(|aside| (share, aside, true));
-                        beside
-                            .filter(is_free)
-                            .min_by_key(|(_, (x, y), _)| x.hypot(*y) as u32)
-                            .unwrap_or(home)
+                        let nearest =
+                            beside.filter(is_free).min_by_key(|(_, (x, y), _)| x.hypot(*y) as u32);
+                        if nearest.is_none() && envelope.is_quick() && !envelope.is_minor {
+                            waiting.push(Envelope { is_minor: true, ..envelope });
+                            continue;
+                        }
+                        nearest.unwrap_or(home)
                     }
                 };
             taken.push(area(place));
@@ -245,11 +258,12 @@ impl Envelope {
             return around((0.0, 0.0), SMALL, SMALL);
         }
         let remark =
-            self.remark(Lang::En).map_or((0.0, 0.0), |remark| (plain(11.5).width(&remark), REMARK));
+            self.remark(Lang::En).map_or((0.0, 0.0), |remark| (plain(12.5).width(&remark), REMARK));
         let (w, h) = self.size(is_small);
         // A value's tag may reach over the edges of cards.
         let body = around((0.0, 0.0), (w + 2.0).max(self.tag().0 - 8.0).max(remark.0), h + 2.0);
-        Rect { h: body.h + self.tag().1 + remark.1, ..body }
+        let (up, right) = if self.count > 1 { (11.0, 12.0) } else { (0.0, 0.0) };
+        Rect { y: body.y - up, w: body.w + right, h: body.h + up + self.tag().1 + remark.1, ..body }
     }
 
     pub fn is_under_way(&self) -> bool {
@@ -266,7 +280,7 @@ impl Envelope {
 
     /// Splits a label such as `Accept 2b · deposit 1` into a name and a value. Also splits a label that is too long.
     fn parts(&self) -> (&str, &str) {
-        let fits = |name: &str| bold(14.0).fits(name, 87.0);
+        let fits = |name: &str| VALUE.width(name) <= 92.0;
         let wrapped = || {
             let mut splits = [", ", " "].into_iter().filter_map(|gap| self.short.split_once(gap));
             splits.find(|(name, _)| fits(name) && !fits(&self.short))
@@ -284,10 +298,11 @@ impl Envelope {
 
     fn size(&self, is_small: bool) -> Point {
         let name = self.parts().0;
+        let least = bold(self.least_font.max(VALUE.size)).width(name).min(LONGEST);
         if is_small {
-            (VALUE.width(name).min(76.0) + 8.0, SMALL)
+            (least + 10.0, SMALL)
         } else {
-            (bold(14.0).width(name).min(84.0) + 32.0, HEIGHT)
+            (bold(14.0).width(name).min(84.0).max(least) + 35.0, HEIGHT)
         }
     }
 
@@ -321,7 +336,7 @@ impl Envelope {
         if self.is_minor && remark.is_none() {
             return self.dot();
         }
-        let mut pen = Pen { colour: self.colour, ..Pen::default() };
+        let mut pen = Pen { colour: self.colour, least_font: self.least_font, ..Pen::default() };
         let (ground, ink, icon) = match self.delivery {
             Delivery::Read => ("s-soft", "s-own", Icon::OPENED),
             Delivery::Lost(_) => {
@@ -342,7 +357,7 @@ impl Envelope {
             pen.text(ink, font.centred(), (0.0, 0.0), w - 5.0, name);
         } else {
             pen.icon(ink, icon, ((HEIGHT - w) / 2.0, 0.0), 15.0);
-            pen.text(ink, font.centred(), (9.0, 0.0), w - 29.0, name);
+            pen.text(ink, font.centred(), (9.0, 0.0), w - 32.0, name);
         }
         if !value.is_empty() {
             let centre = (0.0, (h + tag.1) / 2.0);
@@ -351,9 +366,9 @@ impl Envelope {
         }
         if self.count > 1 {
             // The text is only that of the first message.
-            let (corner, count) = ((w / 2.0, -h / 2.0), format!("+{}", self.count - 1));
-            pen.rect("s-outlined", around(corner, bold(11.0).width(&count) + 9.0, 16.0), 8.0);
-            pen.text("s-own", bold(11.0).centred(), corner, f64::MAX, &count);
+            let (corner, count) = ((w / 2.0 + 1.0, -h / 2.0 - 3.5), format!("+{}", self.count - 1));
+            pen.rect("s-outlined", around(corner, VALUE.width(&count) + 7.0, 15.0), 7.5);
+            pen.text("s-own", VALUE.centred(), corner, f64::MAX, &count);
         }
         pen.colour = FAULT;
         pen.text(

@@ -129,7 +129,7 @@ pub struct MajorityDrawing {
 
 impl MajorityDrawing {
     pub(super) fn of(all: &[Majority], layout: &Layout, covered: &[Rect]) -> MajorityDrawing {
-        let (mut outlines, mut labels, mut areas) = (Pen::default(), Pen::default(), Vec::new());
+        let (mut outlines, mut labels, mut areas) = (Pen::default(), Pen::on(layout), Vec::new());
         // Keep labels off the wires between a ring's neighbours, which are short and needed for envelopes.
         let neighbours = layout.ring.iter().zip(layout.ring.iter().cycle().skip(1));
         let middles =

@@ -6,10 +6,12 @@
 //! The shapes become SVG. So the stage needs no browser to be measured, tested or written into the first screen, and no
 //! inline styles.
 
+mod brief;
 mod card;
 mod close_up;
 mod content;
 mod damage;
+mod font;
 mod grid;
 mod icon;
 mod items;
@@ -37,7 +39,7 @@ mod wire;
 mod tests;
 
 pub use card::{CardDrawing, deadlock};
-pub use close_up::CloseUp;
+pub use close_up::{CloseUp, CloseUpDrawing};
 pub use grid::GridDrawing;
 pub use icon::Icon;
 pub use layout::Layout;

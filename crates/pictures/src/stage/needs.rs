@@ -16,6 +16,7 @@ use faultline_protocols::wording::Phrase;
 use super::content::{self, Piece};
 use super::grid::Row;
 use super::items::Column;
+use super::layout::{DISK_PADDING, MEMORY_PADDING};
 use super::log::MOST_CELLS;
 use super::pen::Pen;
 use super::special_items::SHARDS;
@@ -45,6 +46,8 @@ pub(super) struct Need {
     pub(super) has_fact: bool,
     /// Whether the node's log has a payment or more than two entries, and so more than new leaders' first entries.
     pub(super) has_entries: bool,
+    /// Whether the card shows a statement, whose button always needs its room.
+    pub(super) has_statement: bool,
     /// Whether the card shows anything other than a tally.
     has_more: bool,
 }
@@ -85,6 +88,7 @@ impl Cast {
             need.takes_part |= theirs.takes_part;
             need.has_fact |= theirs.has_fact;
             need.has_entries |= theirs.has_entries;
+            need.has_statement |= theirs.has_statement;
             need.has_more |= theirs.has_more;
         }
         for (one, another) in &other.pairs {
@@ -287,7 +291,9 @@ impl StageNeeds {
         mut parts: [&[Piece]; 2],
     ) {
         // A disk that only shows after a crash takes the memory's place.
-        if health == Some(Health::Down) && self.cast.needs[node.index()].heights[0][1] == 0.0 {
+        let is_swapped =
+            health == Some(Health::Down) && self.cast.needs[node.index()].heights[0][1] == 0.0;
+        if is_swapped {
             parts = [parts[1], &[]];
         }
         for (part, pieces) in parts.into_iter().enumerate() {
@@ -309,7 +315,8 @@ impl StageNeeds {
                 let height =
                     Column::new(&mut Pen::default(), self, node, (0.0, 0.0), width).pieces(pieces);
                 let most = &mut self.cast.needs[node.index()].heights[nth][part];
-                *most = most.max(height);
+                let rim = if is_swapped && height > 0.0 { DISK_PADDING - MEMORY_PADDING } else { 0.0 };
+                *most = most.max(height + rim);
             }
             self.measured[node.index()][part] = pieces.to_vec();
         }
@@ -325,8 +332,12 @@ impl StageNeeds {
                 scales.opening.push((label.clone(), *amount));
             }
             Item::Table(_) => self.cast.needs[node.index()].cells = 1,
-            Item::Code(code) if self.shows_sql && code.sql.len() > LONG_SQL => {
-                self.cast.needs[node.index()].cells = 1
+            Item::Code(code) => {
+                let need = &mut self.cast.needs[node.index()];
+                need.has_statement = true;
+                if self.shows_sql && code.sql.len() > LONG_SQL {
+                    need.cells = 1;
+                }
             }
             Item::Log(cells) => {
                 let need = &mut self.cast.needs[node.index()];

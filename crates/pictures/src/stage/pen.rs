@@ -2,11 +2,12 @@
 
 use faultline_kernel::Span;
 
-use super::Icon;
+pub(super) use super::font::{Font, bold, plain};
+use super::{Icon, Layout};
 pub use crate::scene::Point;
 use crate::scene::digits::{decimal, tenths};
 use crate::scene::duration;
-use crate::scene::labels::{Face, Rect, TEXT, shorten, width};
+use crate::scene::labels::Rect;
 
 /// The colour of whatever the shape is part of.
 pub(super) const INHERITED: &str = "";
@@ -19,6 +20,10 @@ pub(super) const FAULT: &str = "s-fault";
 
 /// The smallest scale to which a text shrinks before it is truncated.
 const LEAST: f64 = 0.7;
+/// The width by which a text may reach into its margins before it is truncated.
+const SPILL: f64 = 3.0;
+/// The distance between the lines of a text.
+pub(super) const NEXT_LINE: f64 = 15.0;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shape {
@@ -52,58 +57,6 @@ pub enum Figure {
     },
 }
 
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Font {
-    pub size: f64,
-    pub is_bold: bool,
-    /// SVG's `text-anchor`.
-    pub anchor: &'static str,
-}
-
-pub(super) const fn plain(size: f64) -> Font {
-    Font { size, is_bold: false, anchor: "start" }
-}
-
-pub(super) const fn bold(size: f64) -> Font {
-    Font { is_bold: true, ..plain(size) }
-}
-
-impl Font {
-    pub(super) const fn centred(self) -> Font {
-        Font { anchor: "middle", ..self }
-    }
-
-    pub(super) const fn right(self) -> Font {
-        Font { anchor: "end", ..self }
-    }
-
-    fn face(self) -> Face {
-        if self.is_bold { Face::Strong } else { Face::Sans }
-    }
-
-    pub(super) fn width(self, text: &str) -> f64 {
-        width(text, self.face()) * self.size / TEXT
-    }
-
-    /// Tells whether a text fits without being cut.
-    pub(super) fn fits(self, text: &str, room: f64) -> bool {
-        self.width(text) * LEAST <= room
-    }
-
-    /// Breaks a text that does not fit into two lines of similar length.
-    pub(super) fn lines(self, text: &str, room: f64) -> Vec<&str> {
-        let breaks = text
-            .char_indices()
-            .filter(|(_, it)| *it == ' ' || it.is_alphabetic() && !it.is_ascii());
-        let longer = |at: &usize| self.width(&text[..*at]).max(self.width(&text[*at..])) as u32;
-        if self.width(text) * 0.8 <= room {
-            return vec![text];
-        }
-        let best = breaks.map(|(at, _)| at).min_by_key(longer);
-        best.map_or(vec![text], |at| vec![text[..at].trim(), text[at..].trim()])
-    }
-}
-
 pub fn around((x, y): Point, w: f64, h: f64) -> Rect {
     Rect { x: x - w / 2.0, y: y - h / 2.0, w, h }
 }
@@ -135,9 +88,27 @@ pub(super) struct Pen {
     pub(super) colour: &'static str,
     /// Everything that was written, uncut, for screen readers.
     pub(super) spoken: Vec<String>,
+    /// The least size of a text: see [`Layout::least_font`].
+    pub(super) least_font: f64,
+    /// The number of texts that were cut, or enlarged beyond the height of a line.
+    pub(super) misfits: usize,
 }
 
 impl Pen {
+    pub(super) fn on(layout: &Layout) -> Pen {
+        Pen { least_font: layout.least_font(), ..Pen::default() }
+    }
+
+    /// Enlarges a font that would be too small at this pen's zoom.
+    pub(super) fn legible(&self, font: Font) -> Font {
+        Font { size: font.size.max(self.least_font), ..font }
+    }
+
+    /// Tells whether a text fits at this pen's zoom. A card's height must not depend on that: see [`Font::fits`].
+    pub(super) fn fits(&self, font: Font, text: &str, room: f64) -> bool {
+        Font { size: self.least_font.max(LEAST * font.size), ..font }.width(text) <= room
+    }
+
     pub(super) fn draw(&mut self, paint: &'static str, figure: Figure) {
         self.shapes.push(Shape { figure, paint, colour: self.colour });
     }
@@ -201,13 +172,12 @@ impl Pen {
             return;
         }
         self.say(text);
-        let size = font.size * (room / font.width(text)).clamp(LEAST, 1.0);
-        let text =
-            shorten(text, font.face(), room * TEXT / size + 0.01).unwrap_or_else(|| "…".into());
-        self.draw(
-            paint,
-            Figure::Text { text, at: (at.0, at.1 + 0.35 * size), font: Font { size, ..font } },
-        );
+        let size = (font.size * (room / font.width(text)).clamp(LEAST, 1.0)).max(self.least_font);
+        let is_too_high = size > font.size.max(NEXT_LINE);
+        let font = Font { size, ..font };
+        self.misfits += usize::from(is_too_high || font.width(text) > room + SPILL);
+        let (text, at) = (font.shortened(text, room + SPILL), (at.0, at.1 + 0.35 * size));
+        self.draw(paint, Figure::Text { text, at, font });
     }
 
     /// Writes an icon and a text in the middle of an area.
@@ -242,12 +212,18 @@ impl Pen {
         self.spoken.push(text.to_owned());
     }
 
-    /// Draws a filled pill with an icon and a text, which ends at `right`. Returns its width.
+    /// Draws a filled pill with an icon, and a text if there is room. It ends at `right`. Returns its width.
     pub(super) fn tag(&mut self, icon: Icon, text: &str, (right, y): Point, room: f64) -> f64 {
-        let w = (bold(13.5).width(text) + 30.0).min(room);
+        let font = self.legible(bold(13.5));
+        let is_spelled = self.fits(font, text, room - 26.0);
+        let w = if is_spelled { (font.width(text) + 34.0).min(room) } else { 24.0 };
         self.rect("s-own", Rect { x: right - w, y: y - 10.5, w, h: 21.0 }, 10.5);
         self.icon("s-on", icon, (right - w + 12.0, y), 14.0);
-        self.text("s-on", bold(13.5).centred(), (right - w / 2.0 + 8.0, y), w - 26.0, text);
+        if is_spelled {
+            self.text("s-on", font.centred(), (right - w / 2.0 + 8.0, y), w - 26.0, text);
+        } else {
+            self.say(text);
+        }
         w
     }
 }

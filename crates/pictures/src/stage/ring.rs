@@ -7,6 +7,7 @@ use faultline_kernel::{NodeId, sorted};
 use faultline_protocols::card::Machine;
 use faultline_protocols::descriptor::Formation;
 
+use super::brief::LEAST_ZOOM;
 use super::grid;
 use super::layout::{AMPLE_ZOOM, CardAreas, Layout, most, turned, zoom_within};
 use super::needs::Cast;
@@ -19,7 +20,7 @@ const SHAPES: usize = 4;
 /// The ratios of a ring's width to its height that are tried.
 const ASPECTS: [f64; 5] = [0.8, 1.0, 1.3, 1.7, 2.3];
 /// The room at the stage's edge, where crowns and tags stand.
-const MARGIN: Point = (6.0, 15.0);
+const MARGIN: Point = (6.0, 19.0);
 
 /// A part of the stage, before it has a position.
 #[derive(Clone)]
@@ -216,7 +217,7 @@ impl Layout {
                     let block = arranged(cast, shape, width, aspect);
                     let (w, h) = block.size();
                     let zoom = (room.0 / (w + 2.0 * MARGIN.0)).min(room.1 / (h + 2.0 * MARGIN.1));
-                    let merit = merit * zoom.min(AMPLE_ZOOM) + zoom / 100.0;
+                    let merit = merit * zoom.min(AMPLE_ZOOM) + zoom / 100.0 + f64::from(zoom >= LEAST_ZOOM);
                     if merit > best.0 {
                         best = (merit, zoom, shape, block);
                     }
@@ -224,8 +225,9 @@ impl Layout {
             }
         }
         let (_, zoom, shape, block) = best;
-        let size = (room.0 / zoom_within(zoom), room.1 / zoom_within(zoom));
-        let mut layout = Layout { size, shape, ..Layout::default() };
+        let zoom = zoom_within(zoom);
+        let size = (room.0 / zoom, room.1 / zoom);
+        let mut layout = Layout { size, zoom, shape, ..Layout::default() };
         let (w, h) = (size.0 - 2.0 * MARGIN.0, size.1 - 2.0 * MARGIN.1);
         block.put(Rect { x: MARGIN.0, y: MARGIN.1, w, h }, &mut layout);
         for (nth, one) in layout.places.iter().enumerate() {

@@ -8,6 +8,7 @@ use faultline_protocols::card::{PlanStep, Slip, Stamp};
 use faultline_protocols::wording::Phrase;
 
 use super::Icon;
+use super::font::SMALL;
 use super::items::{Column, GAP, LINE, initial};
 use super::pen::{FAULT, Figure, INHERITED, Point, around, bold, coordinates, plain};
 use crate::scene::GREY;
@@ -153,16 +154,16 @@ impl Column<'_> {
             discs.push((x, y));
             let node = &ring.nodes[usize::from(key.node)];
             self.pen.colour = SHARDS[usize::from(key.node) % SHARDS.len()];
-            let w = plain(12.0).width(&key.name).min(self.w / 2.0 - (x - centre.0).abs() - 5.0);
+            let w = plain(SMALL).width(&key.name).min(self.w / 2.0 - (x - centre.0).abs() - 5.0);
             let room = around((x + (w / 2.0 + 10.0).copysign(x - centre.0), y), w, 11.0);
-            if plain(12.0).fits(&key.name, w) && names.iter().all(|other| !other.overlaps(&room)) {
-                self.pen.text("s-ink", plain(12.0).centred(), room.centre(), w, &key.name);
+            if self.pen.fits(plain(SMALL), &key.name, w) && names.iter().all(|other| !other.overlaps(&room)) {
+                self.pen.text("s-ink", plain(SMALL).centred(), room.centre(), w, &key.name);
                 names.push(room);
             } else {
                 self.pen.say(&key.name);
             }
             self.pen.disc("s-own", (x, y), 8.0);
-            self.pen.text("s-on", bold(12.0).centred(), (x, y), 14.0, &initial(node));
+            self.pen.text("s-on", bold(SMALL).centred(), (x, y), 14.0, &initial(node));
         }
         2.0 * radius + 16.0
     }

@@ -110,14 +110,19 @@ impl StageState {
         for place in &layout.places {
             let label = self.label(place.node).map_or(0.0, |_| damage::OVERHANG);
             areas.push(Rect { h: place.card.h + label, ..place.card });
+            if place.is_round && label > 0.0 {
+                let (w, h) = damage::BELOW_DISC;
+                areas.push(Rect::around((place.card.centre().0, place.memory.y + h / 2.0), w, h));
+            }
             let NodeState { clock, health, .. } = self.nodes[place.node.index()];
             let has_tally = place.is_round && !self.nodes[place.node.index()].memory.is_empty();
             if has_tally
+                || self.nodes[place.node.index()].crown.is_some()
                 || health != Health::Up && !place.is_round
                 || clock.set_ms != 0
                 || !self.past.tags(place.node, health).is_empty()
             {
-                areas.push(Rect { y: place.head.y - 16.0, h: 16.0, ..place.head });
+                areas.push(Rect { y: place.head.y - 18.0, h: 18.0, ..place.head });
             }
         }
         areas.extend(layout.grid);

@@ -10,13 +10,13 @@ use faultline_protocols::simulation::Health;
 
 use super::content::Piece;
 use super::items::{Column, GAP};
-use super::layout::{CardAreas, Layout};
+use super::layout::{CardAreas, Layout, MEMORY_PADDING};
 use super::pen::{Font, Pen, Shape, bold, plain};
 use super::{Icon, StageNeeds, StageState};
 use crate::scene::labels::Rect;
 
 /// The height of a statement, and of its button.
-const HEIGHT: f64 = 32.0;
+pub(super) const HEIGHT: f64 = 32.0;
 /// The most values that each get a bubble. If there are more, only stale values get a bubble.
 const MOST_BUBBLES: usize = 2;
 const MOST_SQL_LINES: usize = 4;
@@ -77,13 +77,13 @@ impl StageNeeds {
 impl Column<'_> {
     /// Returns the statement's area. It is at the bottom of the memory, so that its button stays under the pointer.
     fn foot(&self) -> Rect {
-        Rect { y: self.y.max(self.floor - HEIGHT - GAP - 5.0), ..self.area(HEIGHT) }
+        Rect { y: self.y.max(self.floor - HEIGHT - GAP), ..self.area(HEIGHT) }
     }
 
-    /// Draws a call's progress. While the server can run its next statement, a button covers this text.
+    /// Draws a call's progress, unless a button takes its place.
     #[inline(never)]
     pub(super) fn statement(&mut self, Code { progress, sql }: &Code) -> f64 {
-        let above = if self.survey.shows_sql && sql.contains(' ') { self.sql(sql) } else { 0.0 };
+        let above = if self.survey.shows_sql && sql.contains(' ') && !self.is_brief { self.sql(sql) } else { 0.0 };
         let (area, quiet) = (self.foot(), ("s-quiet", plain(14.0)));
         let (icon, text, (paint, font)) = match progress {
             Progress::Before(next) => (Icon::RESUME, words::NEXT.with([next.into()]), quiet),
@@ -93,7 +93,9 @@ impl Column<'_> {
             Progress::RolledBack(why) => (Icon::CROSS, why.clone(), ("s-ink", bold(15.0))),
         };
         let text = self.said(&text);
-        if font.fits(&text, area.w - 28.0) {
+        if self.has_button && matches!(progress, Progress::Before(_)) {
+            self.pen.say(&text);
+        } else if self.pen.fits(font, &text, area.w - 28.0) {
             self.pen.caption(paint, font, icon, area, &text);
         } else {
             self.centred(paint, plain(13.5), area.y - self.y + 2.0, &text);
@@ -114,7 +116,7 @@ impl Column<'_> {
                 let is_full = lines.len() >= MOST_SQL_LINES;
                 match lines.last_mut().filter(|(known, ..)| *known == paint) {
                     Some((.., line))
-                        if is_full || 0.9 * font.width(&format!("{line} {word}")) <= self.w =>
+                        if is_full || font.fits(&format!("{line} {word}"), self.w) =>
                     {
                         *line += &format!(" {word}")
                     }
@@ -143,11 +145,11 @@ pub fn turns(
         else {
             return None;
         };
-        let mut pen = Pen { colour: survey.colour(node), ..Pen::default() };
+        let mut pen = Pen { colour: survey.colour(node), ..Pen::on(layout) };
         let column = Column::new(&mut pen, survey, node, (memory.x, memory.y), memory.w);
-        let area = Column { floor: memory.y + memory.h, ..column }.foot();
+        let area = Column { floor: memory.y + memory.h - MEMORY_PADDING, ..column }.foot();
         let (long, font) = (phrase(survey.lang, &words::RUN_NEXT.with([next.into()])), bold(15.0));
-        let fitting = [long.as_str(), next].into_iter().find(|text| font.fits(text, area.w - 28.0));
+        let fitting = [long.as_str(), next].into_iter().find(|text| pen.fits(font, text, area.w - 28.0));
         pen.rect("s-own", area, 8.0);
         pen.caption("s-on", font, Icon::RESUME, area, fitting.unwrap_or_default());
         Some((node, pen.shapes))

@@ -4,6 +4,7 @@ use faultline_engine::words::stage as words;
 use faultline_protocols::card::{Table, TableRow};
 
 use super::Icon;
+use super::font::SMALL;
 use super::items::Column;
 use super::pen::{Font, INHERITED, bold, plain};
 use crate::scene::labels::Rect;
@@ -19,16 +20,18 @@ impl Column<'_> {
     #[inline(never)]
     pub(super) fn table(&mut self, Table { name, columns, rows }: &Table) -> f64 {
         let is_plain = |row: &TableRow| row.note.is_none() && row.holders.is_empty();
-        let mut spare = MOST_ROWS.saturating_sub(rows.iter().filter(|it| !is_plain(it)).count());
+        let fitting = ((self.floor - self.y) / ROW - 2.2).max(1.0) as usize;
+        let most = if self.is_brief { fitting.min(MOST_ROWS) } else { MOST_ROWS };
+        let mut spare = most.saturating_sub(rows.iter().filter(|it| !is_plain(it)).count());
         let mut fits = |row: &&TableRow| {
             !is_plain(row) || spare.checked_sub(1).map(|left| spare = left).is_some()
         };
-        let shown: Vec<&TableRow> = rows.iter().filter(&mut fits).take(MOST_ROWS).collect();
+        let shown: Vec<&TableRow> = rows.iter().filter(&mut fits).take(most).collect();
         let aside = if self.w < WIDE { 34.0 } else { 96.0 };
         let widest = |at: usize| {
             let cells =
                 shown.iter().filter_map(|row| row.cells.get(at)).map(|it| bold(13.5).width(it));
-            cells.fold(plain(11.5).width(&columns[at]), f64::max).min(110.0) + 10.0
+            cells.fold(plain(SMALL).width(&columns[at]), f64::max).min(110.0) + 10.0
         };
         let widths: Vec<f64> = (0..columns.len()).map(widest).collect();
         let share = ((self.w - aside) / widths.iter().sum::<f64>()).min(1.5);
@@ -47,7 +50,7 @@ impl Column<'_> {
             aside.max(self.w - widths.iter().sum::<f64>() * share),
             name,
         );
-        cells(self, "s-quiet", plain(11.5), y, columns);
+        cells(self, "s-quiet", plain(SMALL), y, columns);
         self.pen.rect("s-rim", Rect { y: self.y + ROW - 1.0, ..self.area(1.0) }, 0.0);
         for row in &shown {
             y += ROW;
@@ -77,7 +80,7 @@ impl Column<'_> {
                 note if self.w < WIDE => self.pen.say(note),
                 note => self.pen.text(
                     "s-own",
-                    plain(11.5).right(),
+                    plain(SMALL).right(),
                     (x + 6.0, y),
                     x + 6.0 - (right - aside),
                     note,
@@ -90,7 +93,7 @@ impl Column<'_> {
             0 => return y + ROW / 2.0 - self.y,
             hidden => words::MORE_ITEMS.with([hidden.into()]),
         };
-        self.pen.text("s-quiet", plain(12.0), (self.x + 4.0, y + ROW), self.w, &self.said(&rest));
+        self.pen.text("s-quiet", plain(SMALL), (self.x + 4.0, y + ROW), self.w, &self.said(&rest));
         y + 1.5 * ROW - self.y
     }
 }

@@ -74,7 +74,7 @@ pub(super) fn laws(plain: &[Law], recipe: &Recipe) -> &'static [Law] {
         let names = others.iter().fold(first.name.clone(), |names, next| names + ", " + &next.name);
         laws[0].title = filled(NEVER, &names);
         if others.is_empty() {
-            laws[0].breach = filled(FINDS, &names);
+            laws[0].breach = breach(&names);
         }
     }
     let words = |laws: &[Law]| (laws.len(), laws[0].title, laws[0].breach);
@@ -85,11 +85,20 @@ pub(super) fn laws(plain: &[Law], recipe: &Recipe) -> &'static [Law] {
     })
 }
 
+/// Says that the `never` query `name` finds a row. The queries of our own examples say what that means.
+fn breach(name: &str) -> Text {
+    match name {
+        "overdraft" => Law::NO_WALLET_IS_OVERDRAWN.breach,
+        "lost_update" => Text::new("update lost", "更新丢失"),
+        _ => filled(FINDS, name),
+    }
+}
+
 /// Rewords the breach of the `never` law to name the first query that finds a row.
 fn as_broken(law: Law, world: &World) -> Law {
     match super::found(world).next() {
         Some(name) if law == Law::NO_NEVER_QUERY_FINDS_A_ROW => {
-            Law { breach: filled(FINDS, name), ..law }
+            Law { breach: breach(name), ..law }
         }
         _ => law,
     }

@@ -202,7 +202,8 @@ fn the_last_screen_shows_the_same_two_machines_before_the_cure_and_after() {
             .iter()
             .zip(["300.00", "400.00"])
     {
-        let [worker, bank] = [0, 1].map(|nth| &close_up.cards[nth].spoken);
+        let cards = close_up.drawing((600.0, 250.0)).cards;
+        let [worker, bank] = [0, 1].map(|nth| &cards[nth].spoken);
         assert!(worker.starts_with("worker-a") && worker.contains("I hold the lock"), "{worker}");
         assert!(bank.contains(&format!("alice, {balance}")), "{bank}");
     }

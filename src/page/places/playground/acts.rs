@@ -12,6 +12,7 @@ use faultline_protocols::settings::Setting;
 use super::{Guide, RequestAction, RequestButton, Task};
 use crate::page::player::run;
 use crate::page::player::run::Run;
+use crate::page::player::say;
 use crate::page::shell::place::Place;
 use crate::page::shell::route::Route;
 use crate::page::state::notice::Notice;
@@ -329,6 +330,7 @@ impl State {
     pub(crate) fn revise(&mut self, (timeline, lapses): (Timeline, Vec<Lapse>)) {
         let mut run = self.run().revised(timeline);
         run.lacks_a_fault = !lapses.is_empty();
+        let notice = say::lapsed(self.lang, &self.run().look(), lapses);
         if self.is_free()
             && self.run().script().is_none()
             && self.run().look().branches().len() == 1
@@ -337,7 +339,7 @@ impl State {
         } else {
             self.open(run);
         }
-        self.notice = (!lapses.is_empty()).then_some(Notice::Lapsed(lapses));
+        self.notice = notice;
     }
 
     pub(crate) fn put(&mut self, run: Run) {

@@ -32,6 +32,8 @@ pub(crate) enum LengthMessage {
     Open(usize),
     /// Set the open fault's length. `None` makes the fault permanent.
     Set { length: Option<Span>, is_held: bool },
+    /// Set the length of the fault that takes effect in this step.
+    OfFault { step: usize, length: Span },
 }
 
 /// The slider of the one fault whose card is open.
@@ -131,6 +133,12 @@ impl State {
         match message {
             LengthMessage::Open(entry) => self.open_length_slider(Some(entry)),
             LengthMessage::Set { length, is_held } => self.set_length(length, is_held),
+            LengthMessage::OfFault { step, length } => {
+                let faults = RunFault::all(&self.run().look());
+                let fault = faults.iter().find(|fault| [fault.step, fault.strikes].contains(&step));
+                self.open_length_slider(fault.and_then(|fault| (0..).find(|entry| fault.has_entry(*entry))));
+                self.set_length(Some(length), false);
+            }
         }
     }
 

@@ -34,6 +34,9 @@ pub(super) struct FigureProps {
     pub(super) lang: Lang,
     /// The steps that are not faded.
     pub(super) causes: Option<Vec<usize>>,
+    /// The numbers of the messages that are faded, because a held fault would prevent them.
+    #[prop_or_default]
+    pub(super) lapsed: Vec<u32>,
     /// Whether the figure shows the player's run rather than the run that it is compared with.
     pub(super) is_own: bool,
 }
@@ -41,7 +44,7 @@ pub(super) struct FigureProps {
 /// Ignores `lang` and `causes`, because a change of either also creates a new scene.
 impl PartialEq for FigureProps {
     fn eq(&self, other: &FigureProps) -> bool {
-        Rc::ptr_eq(&self.scene, &other.scene) && self.layer == other.layer
+        Rc::ptr_eq(&self.scene, &other.scene) && self.layer == other.layer && self.lapsed == other.lapsed
     }
 }
 
@@ -245,7 +248,8 @@ impl FigureProps {
             weight,
             arrow.does_harm.then_some("diagram-wrong"),
             // Keep the arrow unfaded if its sending step is a cause: that step's sentence names the message.
-            self.faded(arrow.step).and(self.faded(arrow.sent))
+            self.faded(arrow.step).and(self.faded(arrow.sent)),
+            self.lapsed.contains(&arrow.number).then_some("diagram-lapsed")
         );
         let is_hit = arrow.is_tagged || arrow.fate == Fate::Dropped;
         let drawn =

@@ -63,6 +63,8 @@ pub(super) struct Gestures {
     pub(super) drawing: NodeRef,
     pub(super) layout: RefCell<TimelineLayout>,
     pub(super) anchor: RefCell<Option<MenuAnchor>>,
+    /// The number of the message whose arrow is under the pointer.
+    pub(super) pointed: Cell<Option<u32>>,
     grab: RefCell<Option<Drag>>,
     /// Whether the last press became a drag, in which case the click that follows is ignored.
     has_moved: Cell<bool>,
@@ -80,8 +82,8 @@ impl PartialEq for Gestures {
 pub(super) fn use_gestures(props: &TimelineProps) -> Rc<Gestures> {
     let redraw = use_force_update();
     let gestures = use_memo((), |()| {
-        let (room, drawing, layout, anchor, grab, has_moved, act) = Default::default();
-        Gestures { room, drawing, layout, anchor, grab, has_moved, act, redraw }
+        let (room, drawing, layout, anchor, pointed, grab, has_moved, act) = Default::default();
+        Gestures { room, drawing, layout, anchor, pointed, grab, has_moved, act, redraw }
     });
     gestures.act.replace(props.act.clone());
     use_effect_with(Rc::clone(&gestures), |gestures| {
@@ -156,6 +158,16 @@ impl Gestures {
         };
         if self.set_zoom(zoom) || event.ctrl_key() {
             event.prevent_default();
+        }
+    }
+
+    pub(super) fn point_at(&self, event: &PointerEvent) {
+        let pointed = match TimelineTarget::of(event) {
+            Some(TimelineTarget::Arrow(number)) if event.type_() != "pointerleave" => Some(number),
+            _ => None,
+        };
+        if self.pointed.replace(pointed) != pointed {
+            self.redraw.force_update();
         }
     }
 

@@ -97,6 +97,7 @@ impl TimelineLayout {
         let mut sight = Sight {
             focus: focus(props),
             zoom: self.zoom,
+            is_brief: props.is_brief,
             folded: self.folded.clone(),
             numbered: props.explained.as_ref().map(|explained| Rc::clone(&explained.explanation)),
             ..Sight::up_to(last_drawn, viewport)

@@ -4,6 +4,7 @@
 //! draws the few things that follow each step.
 
 mod buttons;
+mod fault_ends;
 mod figure;
 mod gestures;
 mod layout;
@@ -31,6 +32,7 @@ use super::selection::Selection;
 use crate::page::questions::comparison::RunComparison;
 use crate::page::state::Act;
 use buttons::TimelineButtons;
+use fault_ends::FaultEnds;
 use figure::{Figure, Layer};
 use gestures::{Gestures, use_gestures};
 pub(crate) use playhead::heading;
@@ -82,6 +84,12 @@ pub(crate) struct TimelineProps {
     pub(crate) is_live: bool,
     #[prop_or_default]
     pub(crate) is_playing: bool,
+    /// Whether the stage is in sight too, so that the timeline labels only what matters.
+    #[prop_or_default]
+    pub(crate) is_brief: bool,
+    /// Whether the end of a fault can be dragged.
+    #[prop_or_default]
+    pub(crate) has_fault_ends: bool,
     #[prop_or_default]
     pub(crate) comparison: Option<Rc<RunComparison>>,
     #[prop_or_default]
@@ -98,8 +106,9 @@ pub(crate) struct ExplainedSteps {
 }
 
 /// Draws a scene without a playhead as two layers, lines and texts, so that the caller can draw between them.
-pub(crate) fn under_and_over(scene: &Rc<Scene>, lang: Lang) -> [Html; 2] {
-    let layer = |layer| html! { <Figure scene={Rc::clone(scene)} {layer} {lang} causes={None} is_own=false /> };
+/// Fades the messages with the numbers in `lapsed`.
+pub(crate) fn under_and_over(scene: &Rc<Scene>, lang: Lang, lapsed: &[u32]) -> [Html; 2] {
+    let layer = |layer| html! { <Figure scene={Rc::clone(scene)} {layer} {lang} causes={None} lapsed={lapsed.to_vec()} is_own=false /> };
     [
         layer(Layer::Lines),
         Html::from_iter([layer(Layer::Texts), layer(Layer::Margins), playhead::names(scene)]),
@@ -158,10 +167,17 @@ pub(crate) fn TimelineView(props: &TimelineProps) -> Html {
         <>
             <div class="diagram" ref={&gestures.room} tabindex={props.is_live.then_some("-1")}
                 onpointerdown={on(Gestures::press)} onpointermove={on(Gestures::drag)}
+                onpointerover={on(Gestures::point_at)} onpointerleave={on(Gestures::point_at)}
                 onpointerup={on(Gestures::release)} onpointercancel={on(Gestures::cancel)}
                 onclick={move |event: MouseEvent| clicked.click(&event)} onkeydown={move |event: KeyboardEvent| typed.key(&event)}>
                 <div>{ laid.difference.clone() }{ laid.earlier.as_ref().map(|earlier| drawing(earlier, 0, playhead::names(earlier))) }</div>
-                { drawing(scene, 1, playhead::controls(scene, props, gestures.pulled())) }
+                { drawing(scene, 1, html! {
+                    <>
+                        { playhead::controls(scene, props, gestures.pulled()) }
+                        if props.has_fault_ends && !scene.frame.is_strip { <FaultEnds scene={Rc::clone(scene)} run={props.run.clone()} /> }
+                        { gestures.pointed.get().and_then(|number| playhead::pointed_label(scene, number)) }
+                    </>
+                }) }
             </div>
             { menu(props, &gestures) }
             <TimelineButtons gestures={Rc::clone(&gestures)} is_whole={laid.is_whole}

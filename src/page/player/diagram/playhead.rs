@@ -113,13 +113,20 @@ pub(super) fn controls(scene: &Scene, props: &TimelineProps, pull: Option<Dragge
             <g transform={shift(scene.shift, 0.0)}>
                 { path("diagram-on", chosen.map(|arrow| curve(&arrow.route)).unwrap_or_default()) }
                 { each(times.filter(|label| label.is_some()), time) }
-                { grips(scene, props, pull) }{ timers(scene, props) }
+                if !scene.is_figure { { grips(scene, props, pull) } }
+                { timers(scene, props) }
             </g>
             <g class="diagram-now" data-press={TimelineTarget::Step(step).code()} role="button" tabindex="0"><title>{ spoken }</title>{ knob }</g>
             { slider }
             <g>{ lanes(scene).map(|lane| head(lane, frame, props)).collect::<Html>() }</g>
         </>
     }
+}
+
+/// Labels the arrow under the pointer, unless it has a label.
+pub(super) fn pointed_label(scene: &Scene, number: u32) -> Option<Html> {
+    let label = scene.label_on_demand(number)?;
+    Some(html! { <g class="diagram-pointed">{ plate("diagram-flag-text", &Some(label)) }</g> })
 }
 
 /// Draws a lane's name, which opens the node's menu, and the button that folds the lane.

@@ -39,7 +39,11 @@ impl State {
         } else {
             run.seek(step);
         }
-        self.revise((run, lapses));
+        if self.run().review_task().is_some() {
+            self.change(|shown| *shown = run);
+        } else {
+            self.revise((run, lapses));
+        }
         self.fit = true;
         self.to_beat = false;
         self.playback.is_paused = false;

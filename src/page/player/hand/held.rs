@@ -229,8 +229,13 @@ impl HeldFault {
         !matches!(self.source, FaultSource::Tray(_) | FaultSource::Goal)
     }
 
+    /// Tells whether outcomes are shown before the drop. In a lesson they would give the answer away.
+    pub(super) fn previews(&self) -> bool {
+        self.run.lesson_state().is_none()
+    }
+
     pub(super) fn keeps_lanes_closed(&self) -> bool {
-        !self.has_reached_lanes && !self.on_stage.is_empty() && !self.is_of_goal()
+        !self.has_reached_lanes && !self.on_stage.is_empty() && self.previews()
     }
 
     /// Returns the aim at which a drop changes nothing.
@@ -285,7 +290,7 @@ impl HeldFault {
     pub(super) fn aim_at(&mut self, aim: FaultAim) {
         // A fast drag skips spots. Queue the skipped spots too, so that they get their marks.
         if let (FaultAim::Timeline(from), FaultAim::Timeline(to)) = (self.aim, aim)
-            && !self.is_of_goal()
+            && self.previews()
         {
             self.passed.push(from);
             if from.node == to.node && !self.fault.hits_messages() {
@@ -384,7 +389,7 @@ impl HeldFault {
     }
 
     pub(crate) fn is_pending(&self) -> bool {
-        !self.is_of_goal()
+        self.previews()
             && self.aim != FaultAim::Nothing
             && self.outcome().is_none()
             && !self.is_refused()

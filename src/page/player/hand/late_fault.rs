@@ -156,7 +156,7 @@ fn fault_on_machine(
 impl State {
     /// Tells whether a late fault goes back: in free play that has an end, and in a film of the first screen.
     pub(super) fn moves_late_faults(&self) -> bool {
-        self.has_tray() && !self.is_endless() || self.film().is_some()
+        self.has_tray() && self.is_free() && !self.is_endless() || self.film().is_some()
     }
 
     /// Makes the fault that the user has chosen in a menu.

@@ -67,7 +67,7 @@ pub(crate) fn tray_drops(
 impl State {
     /// Tells whether the shown run has a tray of faults.
     pub(crate) fn has_tray(&self) -> bool {
-        self.is_free()
+        (self.is_free() || self.run().is_broken_by_faults())
             && self.guise != DisplayMode::Embedded
             && self.is_player_uncovered()
             && !self.lacks_interpreter()
@@ -120,7 +120,7 @@ impl State {
             _ => return,
         };
         self.hand = held.map(Rc::new);
-        self.notice = self.hand.is_none().then(|| Notice::Link(NO_PLACE.say(self.lang).into()));
+        self.notice = self.hand.is_none().then(|| Notice::plain(NO_PLACE.say(self.lang).into()));
         self.playing &= self.hand.is_none();
         self.stepped = false;
         self.selected = None;

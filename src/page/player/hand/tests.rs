@@ -140,7 +140,8 @@ fn a_move_that_keeps_a_later_fault_from_happening_says_so() {
         assert_eq!(held(&page).outcome().unwrap().lacks_a_fault, is_lacking);
     }
     send(&mut page, HandMessage::Drop);
-    assert!(page.run().lacks_a_fault && matches!(page.notice, Some(Notice::Lapsed(_))));
+    let said = crate::page::player::say::notice(page.lang, &[], page.notice.as_ref().unwrap());
+    assert!(page.run().lacks_a_fault && said.starts_with("Left out: "), "{said}");
 }
 
 #[test]

@@ -34,7 +34,7 @@ pub(crate) fn poster(run: &Timeline, explanation: &Rc<Explanation>, lang: Lang) 
         parts.push(write("diagram-headline", line, frame.width / 2.0, y + 12.0));
         y += 24.0;
     }
-    let layers = Html::from_iter(under_and_over(&Rc::new(scene), lang));
+    let layers = Html::from_iter(under_and_over(&Rc::new(scene), lang, &[]));
     parts.push(html! { <g transform={shift(0.0, y + 4.0)}>{ layers }</g> });
     y += frame.height + MARGIN;
     let count = explanation.sentences.len();

@@ -4,7 +4,7 @@ use faultline_engine::run::turns::has_turn;
 use faultline_engine::words::{Lang, Text};
 use faultline_kernel::Action;
 use faultline_pictures::scene::digits::tenths;
-use faultline_pictures::scene::labels::{Face, Rect, width};
+use faultline_pictures::scene::labels::{Face, Rect, TEXT, width};
 use faultline_pictures::stage::Layout;
 use yew::prelude::*;
 
@@ -57,7 +57,8 @@ pub(super) fn at_an_envelope(
     asked: Option<Target>,
 ) -> Option<Html> {
     let text = TAP_OR_DRAG.say(lang);
-    let w = width(text, Face::Sans);
+    let size = layout.least_font().max(TEXT);
+    let w = width(text, Face::Sans) * size / TEXT;
     let areas = frame.envelopes.iter().map(|moving| moving.envelope.area(moving.at));
     let taken: Vec<_> = frame.picture.moment.covered(layout).into_iter().chain(areas).collect();
     let under_way = frame.envelopes.iter().filter(|moving| {
@@ -76,5 +77,5 @@ pub(super) fn at_an_envelope(
             && !taken.iter().any(|area| area.overlaps(room))
     };
     let (x, y) = rooms.find(is_free)?.centre();
-    Some(html! { <text class="s-hint s-halo" x={tenths(x)} y={tenths(y + 4.0)}>{ text }</text> })
+    Some(html! { <text class="s-hint s-halo" x={tenths(x)} y={tenths(y + 4.0)} font-size={tenths(size)}>{ text }</text> })
 }

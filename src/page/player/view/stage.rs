@@ -1,5 +1,6 @@
 //! The containers of the stage and the timeline.
 
+use faultline_engine::script::View;
 use faultline_engine::words::Ui;
 use web_sys::Element;
 use yew::prelude::*;
@@ -63,11 +64,20 @@ pub fn timeline_place(
                 { goal_lanes(state) }
             } else if size.0 > 0 {
                 <TimelineView run={state.run().clone()} {size} fit={state.fit} lang={state.lang} is_live=true
+                    is_brief={state.shows_brief_timeline()} has_fault_ends={state.has_tray() && state.is_free()}
                     is_playing={state.playing} comparison={state.comparison.clone()} explained={state.why.as_ref().map(|why| why.drawn())}
                     selected={state.selected.clone()} causes={state.lab.causes(state.run())} act={act.clone()} />
             }
             if state.has_tray() { <HandView held={state.hand.clone()} /> }
         </div>
+    }
+}
+
+impl State {
+    /// Tells whether the timeline stands beside the stage. In a lesson it does only if the user has chosen that.
+    fn shows_brief_timeline(&self) -> bool {
+        let is_default = self.view.is_none() && self.run().lesson_state().is_none() && self.run().script().is_none();
+        (is_default || self.view == Some(View::Both)) && self.comparison.is_none() && self.why.is_none()
     }
 }
 

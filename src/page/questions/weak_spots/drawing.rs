@@ -53,7 +53,11 @@ pub(super) fn swatch(outcome: SpotOutcome) -> Html {
 
 /// Draws the mark of a crash within a step.
 pub(crate) fn pin(outcome: SpotOutcome, (x, y): (f64, f64)) -> Html {
-    html! { <g class="spot-thin">{ rectangle("spot-pin", &Rect::around((x, y), 10.0, 11.0), 1.5) }{ stroke(outcome, &way((x - 4.5, y), (x + 4.5, y))) }</g> }
+    let sign = match outcome {
+        SpotOutcome::NoHarm => path("spot-bolt", format!("M{} {}l-4.4 5.4h2.8l-1 3.8 4.4-5.4h-2.8z", px(x + 1.3), px(y - 4.6))),
+        _ => stroke(outcome, &way((x - 4.5, y), (x + 4.5, y))),
+    };
+    html! { <g class="spot-thin">{ rectangle("spot-pin", &Rect::around((x, y), 11.0, 12.0), 2.5) }{ sign }</g> }
 }
 
 /// Lists the signs of a map, each with its meaning.
@@ -122,7 +126,7 @@ pub(super) fn lanes(scene: &Rc<Scene>, plan: &SpotPlan, map: &SpotMap, lang: Lan
     let [pins, marks] = [pins, marks].map(|windows| {
         html! { <g class={classes!((scene.frame.lane < 44.0).then_some("spot-small"))}>{ windows.into_iter().map(mark).collect::<Html>() }</g> }
     });
-    let [lines, texts] = under_and_over(scene, lang)
+    let [lines, texts] = under_and_over(scene, lang, &[])
         .map(|layer| html! { <g class="spot-backdrop" aria-hidden="true">{ layer }</g> });
     Html::from_iter(if plan.fault.hits_messages() {
         [marks, lines, texts, pins, painter.ruler(), painter.mine()]

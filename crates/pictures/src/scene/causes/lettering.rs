@@ -59,12 +59,12 @@ impl Causes<'_> {
                 let text = self.counted(arrow.number as usize, &arrow.short);
                 // In a crowded figure, a request shows only its name.
                 let name = if is_crowded { request_name(arrow) } else { None };
-                arrow.label = space.near(&arrow.route, name.unwrap_or(&text));
+                arrow.label = space.near(&arrow.route, &shorter(name.unwrap_or(&text)));
             }
         }
         for flight in &mut items.flights {
-            flight.label =
-                space.near(&flight.route, &self.counted(flight.number as usize, &flight.short));
+            let text = self.counted(flight.number as usize, &flight.short);
+            flight.label = space.near(&flight.route, &shorter(&text));
         }
         label_bars(&mut space, &mut items.bars, &mut covers);
         for mark in items.marks.iter_mut().rev().filter(|mark| mark.label.is_none()) {
@@ -165,4 +165,10 @@ fn flags(plan: &Plan<'_>) -> Vec<Flag> {
         flag.label = placer.is_free(&room).then(|| placer.write(text, room));
     }
     flags
+}
+
+/// Lists a label, and then ever fewer of its first words.
+fn shorter(text: &str) -> Vec<&str> {
+    let starts = text.rmatch_indices(' ').map(|(at, _)| &text[..at]);
+    [text].into_iter().chain(starts.filter(|start| start.ends_with(char::is_alphanumeric))).collect()
 }

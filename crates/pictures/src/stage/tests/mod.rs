@@ -1,6 +1,7 @@
 //! The stage over every built-in script, and what it shows at the moments that lessons are about.
 
 mod damage;
+mod legibility;
 mod lock_cards;
 mod logs;
 mod queue_cards;
@@ -264,33 +265,6 @@ fn cards_keep_their_places_and_every_message_is_in_sight() {
             }
         }
     }
-}
-
-#[test]
-fn no_text_in_a_lessons_memories_and_disks_is_cut() {
-    let mut cut = std::collections::BTreeSet::new();
-    for lesson in sweep(faultline_lessons::LESSONS.iter()) {
-        for (lang, room) in Lang::ALL.into_iter().flat_map(|lang| [(lang, DESKTOP), (lang, PHONE)])
-        {
-            let mut show = Show::of(&lesson.source, lang, room);
-            // As on the page, the same machines have room for their cured run too.
-            let cured = lesson.script.cured().map(|cured| cured.play().timeline);
-            if let Some(cured) = cured.filter(|cured| cured.world().names() == show.survey.names) {
-                show.survey.cast.include(&StageNeeds::of(&cured, lang).cast);
-                show.layout = Layout::of(&show.survey.cast, room);
-            }
-            for card in show.moments().iter().flat_map(|it| show.cards(it)) {
-                for shape in card.layers[1..].iter().flat_map(|(_, shapes)| shapes) {
-                    if let Figure::Text { text, .. } = &shape.figure
-                        && text.contains('…')
-                    {
-                        cut.insert(format!("{} at {}: {text}", lesson.id, room.0));
-                    }
-                }
-            }
-        }
-    }
-    assert!(cut.is_empty(), "{cut:#?}");
 }
 
 #[test]

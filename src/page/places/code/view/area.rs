@@ -67,6 +67,15 @@ pub(crate) fn use_line_marks(area: &NodeRef, marks: &str) {
     });
 }
 
+/// Puts the cursor at the end of a line, counted from 1, and moves the focus there.
+pub(crate) fn go_to_line(area: &HtmlTextAreaElement, line: usize) {
+    select_line(area, line);
+    if let Ok(Some(end)) = area.selection_end() {
+        // This does not fail on a text area.
+        let _ = area.set_selection_range(end, end);
+    }
+}
+
 /// Selects a line, counted from 1, and moves the focus there.
 pub(super) fn select_line(area: &HtmlTextAreaElement, line: usize) {
     let text = area.value();

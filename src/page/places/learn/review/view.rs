@@ -35,8 +35,8 @@ const LOOK_ON: Text = Text::new(
     "再试一行：如果机器停在那里，或者请求又来一次，会怎样？",
 );
 const HOW: Text = Text::new(
-    "Step through the run. At the right moment, tap a machine, an envelope or a wire. Then play on.",
-    "单步运行，看准时机点击机器、信封或连线，然后继续播放。",
+    "Drag a fault onto the run. Or step through it, and tap a machine or an envelope.",
+    "把一个故障拖到运行上。也可以单步运行，再点击机器或信封。",
 );
 const HOW_IN_SQL: Text = Text::new(
     "Each server has a button for its next statement. Find an order of them that does the damage.",

@@ -2,15 +2,17 @@
 //! task, and the picture is cached.
 
 use std::cell::RefCell;
+use std::rc::Rc;
 use std::sync::Arc;
 
 use faultline_engine::words::Lang;
 use faultline_lessons::chapters::Cover;
 use faultline_lessons::{LessonState, Side};
 use faultline_pictures::scene::digits::tenths;
-use faultline_pictures::stage::CloseUp;
+use faultline_pictures::stage::{CloseUp, CloseUpDrawing};
 use yew::prelude::*;
 
+use crate::page::player::diagram::use_size;
 use crate::page::player::stage::shapes::shapes;
 use crate::page::widgets::busy;
 use crate::page::widgets::context::use_lang;
@@ -48,7 +50,7 @@ pub(crate) fn LessonPicture(
     let is_missing = drawn.is_none();
     use_effect_with(wanted, move |_| {
         let draw = move || {
-            let drawn = close_up(cover, step, lang).as_ref().map(drawing).unwrap_or_default();
+            let drawn = close_up(cover, step, lang).map(drawing).unwrap_or_default();
             DRAWN.with_borrow_mut(|all| all.push((wanted, drawn)));
             redraw.force_update();
         };
@@ -58,7 +60,7 @@ pub(crate) fn LessonPicture(
     html! { <div class="map-picture" role={label.and(Some("img"))} aria-label={label} title={label}>{ drawn }</div> }
 }
 
-pub(crate) fn close_up(cover: &Cover, step: Option<usize>, lang: Lang) -> Option<CloseUp> {
+fn close_up(cover: &Cover, step: Option<usize>, lang: Lang) -> Option<CloseUp> {
     let mut lesson_state =
         LessonState::new(Arc::clone(faultline_lessons::find(cover.lesson)?)).ok()?;
     lesson_state.turn_to(0);
@@ -69,17 +71,51 @@ pub(crate) fn close_up(cover: &Cover, step: Option<usize>, lang: Lang) -> Option
     Some(CloseUp::of(lesson_state.timeline_of(Side::Mistake), cover.machines, lang))
 }
 
-pub(super) fn drawing(CloseUp { size, wires, cards }: &CloseUp) -> Html {
-    html! {
-        <svg class="close-up s-inert" viewBox={format!("0 0 {} {}", tenths(size.0), tenths(size.1))} aria-hidden="true">
-            { shapes(wires) }
-            for card in cards {
-                <g class={card.class.clone()}>
-                    for (class, layer) in &card.layers { <g class={*class}>{ shapes(layer) }</g> }
-                </g>
-            }
-        </svg>
+/// The size in pixels for which a close-up is drawn until its room is measured.
+const USUAL_ROOM: (i32, i32) = (315, 226);
+
+pub(super) fn drawing(close_up: CloseUp) -> Html {
+    html! { <CloseUpView close_up={Rc::new(close_up)} /> }
+}
+
+#[derive(Properties)]
+struct CloseUpProps {
+    close_up: Rc<CloseUp>,
+}
+
+impl PartialEq for CloseUpProps {
+    fn eq(&self, other: &CloseUpProps) -> bool {
+        Rc::ptr_eq(&self.close_up, &other.close_up)
     }
+}
+
+#[component]
+fn CloseUpView(CloseUpProps { close_up }: &CloseUpProps) -> Html {
+    let room = use_node_ref();
+    let (width, height) = use_size(&room, USUAL_ROOM);
+    let CloseUpDrawing { size, wires, cards } = close_up.drawing((width.into(), height.into()));
+    html! {
+        <div class="close-up-room" ref={room}>
+            <svg class="close-up s-inert" viewBox={format!("0 0 {} {}", tenths(size.0), tenths(size.1))} aria-hidden="true">
+                { shapes(&wires) }
+                for card in cards {
+                    <g class={card.class}>
+                        for (class, layer) in &card.layers { <g class={*class}>{ shapes(layer) }</g> }
+                    </g>
+                }
+            </svg>
+        </div>
+    }
+}
+
+/// Draws a cover in its usual room, and asserts that its texts are whole.
+#[cfg(test)]
+pub(crate) fn usual_cards(cover: &Cover, step: Option<usize>) -> Vec<faultline_pictures::stage::CardDrawing> {
+    let room = (USUAL_ROOM.0.into(), USUAL_ROOM.1.into());
+    let cards = close_up(cover, step, Lang::En).unwrap().drawing(room).cards;
+    assert_eq!(cards.len(), cover.machines.concat().len(), "{}", cover.lesson);
+    assert!(!format!("{cards:?}").contains('…'), "{}", cover.lesson);
+    cards
 }
 
 #[cfg(test)]
@@ -89,12 +125,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_picture_has_its_machines_shows_damage_and_is_low_enough_to_be_read() {
+    fn every_picture_has_its_machines_shows_damage_and_can_be_read() {
         for Chapter { id, cover, .. } in CHAPTERS {
-            let CloseUp { size, cards, .. } = close_up(cover, None, Lang::En).unwrap();
-            assert_eq!(cards.len(), cover.machines.concat().len(), "{id}");
+            let cards = usual_cards(cover, None);
             assert!(cards.iter().any(|card| card.class.contains("s-damaged")), "{id}");
-            assert!(size.1 < 0.62 * size.0, "{id}: {size:?}");
         }
     }
 }

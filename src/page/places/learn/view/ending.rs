@@ -45,6 +45,7 @@ pub(crate) fn use_before_and_after(state: &State, is_calm: bool) -> Option<Html>
         let (lesson_state, (_, is_tested)) = lesson_state.as_ref().zip(shown.as_ref())?;
         let close_ups =
             is_calm.then(|| CloseUp::before_and_after(&lesson_state.ending_stills(), lang));
+        let mut close_ups = close_ups.into_iter().flatten();
         let after = match lesson_state.working_fix {
             Some(_) => OWN_FIX,
             None if lesson_state.ends_under_faults() => SAME_FAULT,
@@ -53,8 +54,8 @@ pub(crate) fn use_before_and_after(state: &State, is_calm: bool) -> Option<Html>
         let titles = [SIDES[0], after]
             .into_iter()
             .chain(lesson_state.ends_with_own_fix().then_some(ANOTHER_WAY));
-        let heads = Vec::from_iter(titles.enumerate().map(|(nth, title)| html! {
-            <><b>{ title.say(lang) }</b>{ close_ups.as_ref().and_then(|both| both.get(nth)).map(drawing) }</>
+        let heads = Vec::from_iter(titles.map(|title| html! {
+            <><b>{ title.say(lang) }</b>{ close_ups.next().map(drawing) }</>
         }));
         let arena = lesson_state.timeline().setup().entry.arena;
         Some(comparison(

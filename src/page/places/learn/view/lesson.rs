@@ -27,6 +27,7 @@ pub(super) const BREAK_IT: Text = Text::new("Break it yourself", "亲手试试")
 const NEXT: Text = Text::new("Next lesson", "下一课");
 const RESULTS: Text = Text::new("Your results", "查看成绩");
 const TASK: Text = Text::new("Your task", "任务");
+const BEGIN: Text = Text::new("Take me through it", "一步步看");
 const FOR_ME: Text = Text::new("Show me", "替我操作");
 const ABOUT: Text = Text::new("How it works", "工作原理");
 const SKIP: Text = Text::new("Skip", "跳过");
@@ -117,9 +118,10 @@ fn next_lesson(state: &State, lesson_state: &LessonState) -> Option<&'static Les
 pub(crate) fn buttons(state: &State, lesson_state: &LessonState, act: &Callback<Act>) -> Html {
     let (lang, ui, go_on) = (state.lang, Ui::of(state.lang), Act::Lesson { onward: true });
     if lesson_state.number() == 0 {
+        let is_early = state.film().is_some() && !state.has_film_ended();
         return html! {
             <div class="lesson-nav">
-                <button type="button" class="primary" data-next="" onclick={on_press(act, go_on)}>{ ui.how }</button>
+                <button type="button" class="primary" data-next="" onclick={on_press(act, go_on)}>{ if is_early { BEGIN.say(lang) } else { ui.how } }</button>
                 <button type="button" onclick={on_press(act, Act::Play(PlayAct::BeginAgain))}>{ BREAK_IT.say(lang) }</button>
             </div>
         };

@@ -133,11 +133,9 @@ fn card(state: &State, system: &'static FeaturedSystem, turn: u32) -> Option<Htm
 
 #[cfg(test)]
 mod tests {
-    use faultline_engine::words::Lang;
-    use faultline_pictures::stage::CloseUp;
 
     use super::*;
-    use crate::page::places::learn::view::cover::close_up;
+    use crate::page::places::learn::view::cover::usual_cards;
     use crate::page::places::playground::id;
 
     #[cfg(not(target_arch = "wasm32"))]
@@ -160,15 +158,13 @@ mod tests {
     }
 
     #[test]
-    fn every_picture_shows_its_cards_protocol_and_is_low_enough_to_be_read() {
+    fn every_picture_shows_its_cards_protocol_and_can_be_read() {
         for FeaturedSystem { protocol, cover, step, .. } in &FEATURED {
             assert_eq!(
                 id(faultline_lessons::find(cover.lesson).unwrap().script.setup.entry),
                 *protocol
             );
-            let CloseUp { size, cards, .. } = close_up(cover, *step, Lang::En).unwrap();
-            assert_eq!(cards.len(), cover.machines.concat().len(), "{protocol}");
-            assert!(size.1 < 0.7 * size.0, "{protocol}: {size:?}");
+            usual_cards(cover, *step);
         }
     }
 }

@@ -119,7 +119,7 @@ fn outcomes(lang: Lang, stretches: &[TrackStretch], value: u64) -> Html {
         let label = if value == ENDLESS && stretch == first {
             labelled(lang, IF_IT_ENDS.say(lang), &stretch.label)
         } else {
-            stretch.label.clone()
+            labelled(lang, &stretch.range, &stretch.label)
         };
         html! { <span class={stretch.tone.name()} aria-current={is_current.then_some("true")}>{ label }</span> }
     };

@@ -25,8 +25,8 @@ pub(crate) fn how_to_place(fault: SpotFault) -> Text {
         Text::new("Drag it onto an arrow of the timeline.", "把它拖到时间线的某个箭头上。")
     } else if matches!(fault, SpotFault::Crash(_) | SpotFault::CrashForGood) {
         Text::new(
-            "Drag it onto a lane. A square is in the middle of a step.",
-            "把它拖到某条泳道上。小方块表示步骤执行到一半。",
+            "Drag it onto a lane, or onto a bolt to crash it while it sends.",
+            "把它拖到泳道上；拖到闪电上，则在发消息的中途崩溃。",
         )
     } else {
         Text::new("Drag it onto a lane of the timeline.", "把它拖到时间线的某条泳道上。")

@@ -51,6 +51,8 @@ pub(super) struct HandGestures {
     held: RefCell<Option<Rc<HeldFault>>>,
     /// A goal's fault before it is picked up. Its lanes are already visible then.
     pub(super) resting: RefCell<Option<Rc<HeldFault>>>,
+    /// Whether the run of a goal's attempt has the place of its lanes.
+    pub(super) shows_attempt: Cell<bool>,
     press: Cell<Option<FaultPress>>,
     /// Whether the last press moved or aimed a fault, in which case the click that follows is ignored.
     is_press_used: Cell<bool>,
@@ -167,7 +169,8 @@ impl HandGestures {
             return;
         }
         // A mouse is precise, so a click on a goal's lane also drops the fault. A tap only aims it.
-        let is_try = self.take_from_ground(event) && event.pointer_type() == "mouse";
+        let is_precise = event.pointer_type() == "mouse" && !self.shows_attempt.get();
+        let is_try = self.take_from_ground(event) && is_precise;
         let aims = self.held().is_some() && closest(event, ".hand-ground, .stage-place").is_some();
         let source = if aims { None } else { source_of(event, "[data-fault]") };
         self.is_press_used.set(aims);

@@ -1,4 +1,4 @@
-//! The lanes of a lesson's goal. They stay visible between attempts and show a mark for each attempt.
+//! The lanes of a lesson's goal. They have a mark for each attempt, and give way to its run after the drop.
 
 use std::rc::Rc;
 
@@ -25,6 +25,8 @@ pub(super) struct GoalMarks {
     winning: Vec<Spot>,
     /// The step shown on the stage, or `None` while the stage shows an attempt or the fault is held.
     pub(super) playhead: Option<usize>,
+    /// The attempt that the stage shows.
+    pub(super) attempt: Option<Run>,
 }
 
 impl GoalMarks {
@@ -55,8 +57,9 @@ pub(crate) fn goal_lanes(state: &State) -> Option<Html> {
         winning: hint.map(|hint| hint.winning.clone()).unwrap_or_default(),
         playhead: (!lesson_state.shows_own_try() && state.hand.is_none())
             .then(|| lesson_state.position()),
+        attempt: lesson_state.shows_own_try().then(|| state.run().clone()),
     };
-    let untried = hint.map_or(0, |hint| hint.untried.len());
+    let untried = hint.map(|hint| hint.untried.len());
     Some(
         html! { <GoalLanes run={state.run().clone()} held={state.hand.clone()} {marks} {untried} /> },
     )
@@ -67,8 +70,8 @@ struct GoalLanesProps {
     run: Run,
     held: Option<Rc<HeldFault>>,
     marks: GoalMarks,
-    /// The number of places that the hint has yet to try.
-    untried: usize,
+    /// The number of places that the hint has yet to try, if the hint is shown.
+    untried: Option<usize>,
 }
 
 #[component]
@@ -83,15 +86,19 @@ fn GoalLanes(GoalLanesProps { run, held, marks, untried }: &GoalLanesProps) -> H
     });
     gestures.resting.replace(Option::clone(&resting));
     use_effect_with(*untried, move |untried| {
-        let timer = (*untried > 0).then(|| work_in_slices(send, HandMessage::PaintHint));
+        let timer = (*untried > Some(0)).then(|| work_in_slices(send, HandMessage::PaintHint));
         move || drop(timer)
     });
     use_effect_with((), |()| focus::follow());
+    // An attempt's run takes the lanes' place, unless a hint has been asked for since.
+    let hinted_after = use_memo(untried.is_some(), |has_hint| has_hint.then_some(marks.tries.len()));
+    let shows_attempt = marks.attempt.is_some() && *hinted_after != Some(marks.tries.len());
+    gestures.shows_attempt.set(shows_attempt);
     let (is_resting, is_next) =
         (held.is_none(), run.lesson_state().is_some_and(|lesson_state| !lesson_state.has_won()));
     html! {
         if let Some(held) = held.clone().or_else(|| Option::clone(&resting)) {
-            <HeldView {held} {gestures} goal={marks.clone()} {is_resting} {is_next} />
+            <HeldView {held} {gestures} goal={marks.clone()} {is_resting} {is_next} {shows_attempt} />
         }
     }
 }

@@ -2,10 +2,12 @@
 
 use std::rc::Rc;
 
+use faultline_engine::Timeline;
 use faultline_engine::explain::weak_spots::{Spot, SpotOutcome, SpotTarget};
+use faultline_engine::words::Lang;
 use faultline_kernel::NodeId;
 use faultline_pictures::scene::labels::{Face, Rect, width};
-use faultline_pictures::scene::{Frame, Point, Scene, Viewport};
+use faultline_pictures::scene::{Frame, Point, Scene, Sight, Viewport, lapsed_messages};
 use yew::prelude::*;
 
 use super::goal::GoalMarks;
@@ -121,7 +123,11 @@ impl GroundLayout {
 
     pub(super) fn draw(&self, held: &HeldFault, goal: &GoalMarks) -> Html {
         let frame = &self.scene.frame;
-        let [lines, texts] = under_and_over(&self.scene, held.lang);
+        let lapsed = match held.outcome().or(goal.attempt.as_ref()) {
+            Some(struck) => lapsed_messages(&held.baseline.run, &struck.look()),
+            None => Vec::new(),
+        };
+        let [lines, texts] = under_and_over(&self.scene, held.lang, &lapsed);
         let targets: String = self.places.iter().map(|place| &*place.path).collect();
         let geometry = SpotGeometry { scene: &self.scene, run: &held.baseline.run };
         let (mut marks, mut pins) = (Vec::new(), Vec::new());
@@ -144,9 +150,8 @@ impl GroundLayout {
         ];
         let more = more.into_iter().filter(|(later, ..)| held.can_scroll(*later));
         let more = more.map(|(_, x, arrow)| format!("M{} 14{arrow}", px(x)));
-        html! {
-            <svg class="diagram-drawing spot-backdrop" width={px(frame.width * self.factor)} height={px(frame.height * self.factor)}
-                viewBox={format!("0 0 {} {}", px(frame.width), px(frame.height))} aria-hidden="true">
+        let drawn = html! {
+            <>
                 { path("hand-targets", targets) }
                 <g class="spot-thin">{ for marks }</g>
                 if let Some(step) = goal.playhead.filter(|step| held.steps.contains(step)) {
@@ -158,8 +163,9 @@ impl GroundLayout {
                 <g>{ for self.places.iter().filter_map(|place| goal.badge(place.spot, place.badge_point())) }</g>
                 { path("hand-more", more.collect()) }
                 if let FaultAim::Timeline(spot) = held.aim { { self.marker(held, spot) } }
-            </svg>
-        }
+            </>
+        };
+        picture(frame, self.factor, drawn)
     }
 
     /// Draws the fault above its place.
@@ -175,5 +181,20 @@ impl GroundLayout {
                 <text x={px(aside)} y={px(up + 4.2)} text-anchor="middle">{ label }</text>
             </g>
         }
+    }
+}
+
+/// Draws the run of a goal's attempt up to its current step, in place of the lanes.
+pub(super) fn attempt(run: &Timeline, (width, height): (i32, i32), lang: Lang) -> Html {
+    let (viewport, factor) = Viewport::enlarged((width.into(), height.into()), lang);
+    let sight = Sight { horizon: run.len(), is_brief: true, ..Sight::up_to(run.position(), viewport) };
+    let scene = Rc::new(Scene::in_sight(run, &sight));
+    picture(&scene.frame, factor, Html::from_iter(under_and_over(&scene, lang, &[])))
+}
+
+fn picture(frame: &Frame, factor: f64, drawn: Html) -> Html {
+    html! {
+        <svg class="diagram-drawing spot-backdrop" width={px(frame.width * factor)} height={px(frame.height * factor)}
+            viewBox={format!("0 0 {} {}", px(frame.width), px(frame.height))} aria-hidden="true">{ drawn }</svg>
     }
 }

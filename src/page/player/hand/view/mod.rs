@@ -36,6 +36,7 @@ const ONTO_LANE: Text =
     Text::new("{}: choose a point on a lane, or a machine", "{}：选泳道上的一点，或一台机器");
 const ONTO_ARROW: Text =
     Text::new("{}: choose an arrow, or an envelope", "{}：选一个箭头，或一个信封");
+const ATTEMPT: Text = Text::new("Your run. Drag the fault to try again.", "你的这次运行。再拖一次故障，可以重试。");
 const LET_GO: Text = Text::new("Let go to remove it", "松手即删除");
 const PENDING: Text = Text::new("Playing it out …", "正在推演……");
 const REFUSED: Text = Text::new("This fault cannot happen here", "这个故障无法在这里发生");
@@ -175,10 +176,13 @@ struct HeldProps {
     /// Whether picking the fault up is the learner's next action.
     #[prop_or_default]
     is_next: bool,
+    /// Whether the run of the goal's attempt has the place of the lanes.
+    #[prop_or_default]
+    shows_attempt: bool,
 }
 
 #[component]
-fn HeldView(HeldProps { held, gestures, goal, is_resting, is_next }: &HeldProps) -> Html {
+fn HeldView(HeldProps { held, gestures, goal, is_resting, is_next, shows_attempt }: &HeldProps) -> Html {
     let (lang, send) = (held.lang, use_send().reform(Message::Hand));
     let size = use_size(&gestures.room, (0, 0));
     let layout = use_memo((Rc::as_ptr(&held.baseline), lang, held.steps.clone(), size), |_| {
@@ -188,10 +192,15 @@ fn HeldView(HeldProps { held, gestures, goal, is_resting, is_next }: &HeldProps)
     use_work(held, &send);
     use_focus(&gestures.room, (!is_resting).then_some(held.source));
     let keys = if *is_resting { TAKE_KEY } else { KEYS }.say(lang);
-    let (caption, spot) = (held.caption(), held.spot());
+    let attempt = if *shows_attempt && size.0 > 0 { goal.attempt.as_ref() } else { None };
+    let (caption, spot) = (if *shows_attempt { ATTEMPT.say(lang).into() } else { held.caption() }, held.spot());
+    let lanes = match attempt {
+        Some(run) => ground::attempt(&run.look(), size, lang),
+        None => layout.as_deref().map(|layout| layout.draw(held, goal)).unwrap_or_default(),
+    };
     let spoken = match spot.map(|spot| held.mark(spot)) {
         Some(Some(mark)) => labelled(lang, &caption, &mark.ending),
-        Some(None) if !held.is_of_goal() => labelled(lang, &caption, held.why_no_outcome()),
+        Some(None) if held.previews() => labelled(lang, &caption, held.why_no_outcome()),
         _ => caption.clone(),
     };
     let sends = |message: HandMessage| send.reform(move |_: MouseEvent| message);
@@ -214,10 +223,10 @@ fn HeldView(HeldProps { held, gestures, goal, is_resting, is_next }: &HeldProps)
             <div class="hand-ground" ref={&gestures.room} role="slider" tabindex="0" aria-label={labelled(lang, &held.label(), keys)} data-next={is_next.then_some("")}
                 aria-valuemin="0" aria-valuemax={held.baseline.run.len().to_string()}
                 aria-valuenow={spot.map_or(0, |spot| spot.after).to_string()} aria-valuetext={spoken}>
-                { layout.as_deref().map(|layout| layout.draw(held, goal)).unwrap_or_default() }
+                { lanes }
             </div>
             <small class="hand-keys" aria-hidden="true">{ keys }</small>
-            if !held.is_of_goal() { { legend(lang, held.fault) } }
+            if held.previews() { { legend(lang, held.fault) } }
             <b class={classes!("hand-chip", matches!(held.aim, FaultAim::Timeline(_)).then_some("snapped"))} ref={&gestures.chip} aria-hidden="true">{ held.label() }</b>
         </div>
     }

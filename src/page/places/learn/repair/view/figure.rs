@@ -70,7 +70,7 @@ fn explained(report: &RepairReport, (width, height): (i32, i32), lang: Lang) -> 
     let view_box = format!("0 0 {} {}", px(scene.frame.width), px(scene.frame.height));
     let figure = html! {
         <svg class="diagram-drawing" viewBox={view_box} role="img" aria-label={explanation.headline.clone()}>
-            { Html::from_iter(under_and_over(&Rc::new(scene), lang)) }
+            { Html::from_iter(under_and_over(&Rc::new(scene), lang, &[])) }
         </svg>
     };
     Some([figure, sentences])

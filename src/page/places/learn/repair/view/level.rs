@@ -9,7 +9,7 @@ use web_sys::{Element, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::answer::{AnswerFrame, answer, help, line_marks, paragraph};
-use crate::page::places::code::view::area::{CodeArea, use_line_marks};
+use crate::page::places::code::view::area::{CodeArea, go_to_line, use_line_marks};
 use crate::page::places::code::view::frame::{ANSWER, use_shortcut};
 use crate::page::places::learn::repair::work::{LevelWork, SOLUTION};
 use crate::page::places::learn::repair::{RepairMessage, TITLE};
@@ -62,7 +62,9 @@ pub(crate) fn screen(state: &State, level: &'static Level) -> Html {
         on_failure: html! { if has_passed_before { <p class="checks-corrected">{ CORRECTED.say(state.lang) }</p> } },
     };
     let (answer, marks) = (answer(state, frame), line_marks(state, text));
-    html! { <LevelScreen {level} {work} {marks} head={head(state, level)} {answer} /> }
+    let report = state.checked_program().filter(|program| program.text == text).map(|program| &program.report);
+    let error = report.filter(|report| report.run.is_none()).and_then(|report| report.lines.first());
+    html! { <LevelScreen {level} {work} {marks} error_line={error.map(|mark| mark.line)} head={head(state, level)} {answer} /> }
 }
 
 /// Draws the way back, a link to each level, the task, and the link to its lesson.
@@ -126,18 +128,25 @@ struct LevelScreenProps {
     level: &'static Level,
     work: LevelWork,
     marks: String,
+    /// The line that keeps the program from running.
+    error_line: Option<u32>,
     head: Html,
     answer: Html,
 }
 
 #[component]
-fn LevelScreen(LevelScreenProps { level, work, marks, head, answer }: &LevelScreenProps) -> Html {
+fn LevelScreen(LevelScreenProps { level, work, marks, error_line, head, answer }: &LevelScreenProps) -> Html {
     let (lang, send, main_button) = (use_lang(), use_send(), use_shortcut());
     let (area, editor, hints, side) =
         (use_node_ref(), use_node_ref(), use_node_ref(), use_node_ref());
     // The answer's figure will need the interpreter.
     let _ = use_loaded(Some(level.language));
     use_line_marks(&area, marks);
+    use_effect_with((*error_line, area.clone()), |(line, area)| {
+        if let Some((line, area)) = line.zip(area.cast::<HtmlTextAreaElement>()) {
+            go_to_line(&area, line as usize);
+        }
+    });
     let shown = usize::from(work.hints_shown);
     let shown_before = use_mut_ref(|| shown);
     use_effect_with((shown, hints.clone()), move |(shown, hints)| {
