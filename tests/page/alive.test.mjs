@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { assertAccessible, expect, installClock, start } from "./harness.mjs";
-import { headlineIs, leave, place } from "./visitor.mjs";
+import { BEGIN, headlineIs, leave, place } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -45,7 +45,7 @@ test("the first screen plays its story, rests on the damage, plays it again, and
   await button(page, "Play again").click();
   await page.locator(".beat").getByText("One order, two workers, one lock.").waitFor();
 
-  await button(page, "How could that happen?").click();
+  await button(page, BEGIN).click();
   await page.locator(".dots").waitFor();
   await page.goBack();
   await page.locator(".beat").waitFor();

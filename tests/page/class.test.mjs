@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { assertAccessible, editorIn, expect, ignore, root, saved, start } from "./harness.mjs";
-import { goTo, headlineIs, runScript, sheet, showLanes, stepIs } from "./visitor.mjs";
+import { BEGIN, goTo, headlineIs, runScript, sheet, showLanes, stepIs } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -317,7 +317,7 @@ test("embedded there are no menus, and it fits 960 × 540", async () => {
   assert(wide <= 960 && high <= 540, `${wide} × ${high}`);
   await showLanes(page);
   await expect.poll(() => lanesInSight(page)).toStrictEqual([true, true, true, true, true]);
-  await page.getByRole("button", { name: "How could that happen?" }).click();
+  await page.getByRole("button", { name: BEGIN }).click();
   await stepIs(page, 0);
   await close();
 });

@@ -64,3 +64,49 @@ test("a pause dropped on a machine after the run's end goes back, and the page s
   await expect(page.locator(".moved-note")).toContainText("went back");
   await close();
 });
+
+test("while a crash is held, the messages that it would prevent fade", async () => {
+  const { page, close } = await open("commit/two-phase");
+  await pickUp(page, button(page, "Take “Crash”"));
+  await page.mouse.move(...(await place(page, "transfers", "YES")));
+  const faded = page.locator(".hand .diagram-lapsed .diagram-wire");
+  await expect(faded.filter({ hasText: "COMMIT" })).toHaveCount(1);
+  await expect(faded.filter({ hasText: "PREPARE" })).toHaveCount(0);
+  await close();
+});
+
+test("beside the stage the timeline has few labels, and pointing or zooming gives the others", async () => {
+  const { page, close } = await open("lock/redis");
+  for (const label of ["Hint", "Show me"]) await button(page, label).click();
+  const wires = page.locator(".diagram .diagram-wire");
+  await expect(wires).toHaveCount(3);
+  await page.locator(".diagram-arrow", { hasText: /unpaid/ }).first().dispatchEvent("pointerover");
+  await expect(page.locator(".diagram-pointed")).toHaveText("unpaid");
+  await button(page, "Zoom in").click();
+  assert((await wires.count()) > 6);
+  await close();
+});
+
+test("dragging a pause's end to before the expiry makes it harmless, and Undo takes that back", async () => {
+  const { page, close } = await open("lock/redis");
+  for (const label of ["Hint", "Show me"]) await button(page, label).click();
+  const [[from, y], [to]] = [await middle(page.locator(".diagram-end")), await middle(page.locator(".diagram-block-text", { hasText: "paused" }))];
+  await page.mouse.move(from, y);
+  await page.mouse.down();
+  await page.mouse.move(to, y, { steps: 4 });
+  const length = await page.locator(".diagram-pointed").textContent();
+  await page.mouse.up();
+  await expect(page.locator(".faults .lasts")).toHaveText(length);
+  await headlineIs(page, "Order 42 charged once");
+  await button(page, "Undo").click();
+  await headlineIs(page, "Order 42 charged twice");
+  await close();
+});
+
+test("closing Weak spots returns the focus to its button", async () => {
+  const { page, close } = await open("lock/redis");
+  await button(page, "Weak spots").click();
+  for (const key of ["?", "Escape", "Escape"]) await page.keyboard.press(key);
+  await expect(button(page, "Weak spots")).toBeFocused();
+  await close();
+});

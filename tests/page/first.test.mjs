@@ -4,6 +4,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { after, before, test } from "node:test";
 import { ACTIVITIES, TIMEOUT, assertAccessible, expect, faultline, ignore, languages, saved, sizes, start, themes } from "./harness.mjs";
+import { BEGIN } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -128,7 +129,7 @@ for (const { touch, reducedMotion, ...viewport } of visits) {
 
 test("a button that is pressed before the program is there is obeyed when it is", async () => {
   const { page, release, close } = await held({});
-  await page.getByRole("button", { name: "How could that happen?" }).click();
+  await page.getByRole("button", { name: BEGIN }).click();
   release();
   await page.getByRole("button", { name: "Send Alice’s order" }).waitFor();
   await close();

@@ -1,5 +1,6 @@
 // Placing the fault of a lesson's goal: by mouse, by finger and by keyboard.
 import { after, before, test } from "node:test";
+import { middle, pickUp } from "./dragging.mjs";
 import { assertAccessible, expect, start } from "./harness.mjs";
 import { focusIs, stepIs } from "./visitor.mjs";
 
@@ -29,15 +30,22 @@ test("journey: a goal is missed twice by mouse, and won on its map", async () =>
   await page.mouse.up();
   await expect(page.locator(".goal.missed")).toContainText("Too late.");
   await expect(page.locator(".goal")).not.toContainText("must");
+  await expect(page.locator(".hand-ground .diagram-down").first(), "the lanes show the run that resulted").toBeVisible();
 
-  await page.mouse.click(...(await onLane(page, 0.98)));
-  await expect(page.locator(".goal-try")).toHaveCount(2);
+  await button(page, "Take “Crash”").hover();
+  await page.mouse.down();
+  await page.mouse.move(...(await onLane(page, 0.98)), { steps: 4 });
+  await expect(page.locator(".goal-try")).toHaveCount(1);
+  await page.mouse.up();
   await button(page, "Show where it works").click();
+  await expect(page.locator(".goal-try")).toHaveCount(2);
   const mark = await page.locator(".hand-ground .spot-pattern").first().boundingBox();
   await page.mouse.click(mark.x + mark.width / 2, mark.y + mark.height / 2);
   await expect(page.locator(".goal.won")).toBeVisible();
+  await expect(page.locator(".hand-ground"), "no COMMIT arrives under the blocked banks").not.toContainText("COMMIT");
   expect(await page.locator(".hand-ground").boundingBox()).toEqual(lanes);
   await page.reload();
+  await button(page, "Take “Crash”").click();
   await expect(page.locator(".goal-try")).toHaveCount(3);
   await close();
 });
@@ -70,3 +78,23 @@ for (const [path, place] of [[BLOCKED, /YES/], ["#learn/the-lock-that-expired/da
     await close();
   });
 }
+
+for (const [path, ...labels] of [[BLOCKED, "PREPARE", "YES", "COMMIT"], ["#learn/the-lock-that-expired/damage/goal", "paid?", "unpaid", "charge"]]) {
+  test(`on a phone, a goal has one picture, which names ${labels.join(", ")}`, async () => {
+    const { page, close } = await open(path, { width: 390, height: 664, touch: true });
+    await expect(page.locator(".stage-drawing")).toBeHidden();
+    for (const label of labels) await expect(page.locator(".hand-ground").getByText(label, { exact: true }).first()).toBeVisible();
+    await close();
+  });
+}
+
+test("Break it has a tray, and tells the outcome only after the drop", async () => {
+  const { page, close } = await open("#learn/review-locks/break");
+  await pickUp(page, button(page, "Take “Lose”"));
+  await page.mouse.move(...(await middle(page.locator(".hand .diagram-wire", { hasText: "charge #1" }))));
+  await expect(page.locator(".hand-bar .place")).toContainText("charge #1");
+  await expect(page.locator(".board.bad, .hand .spot-harm")).toHaveCount(0);
+  await page.mouse.up();
+  await expect(page.locator(".review-task")).toContainText("You broke it.");
+  await close();
+});

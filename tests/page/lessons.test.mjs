@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { assertAccessible, expect, start } from "./harness.mjs";
-import { headline, headlineIs, isAtInterlude, tabTo, turnTo } from "./visitor.mjs";
+import { BEGIN, headline, headlineIs, isAtInterlude, tabTo, turnTo } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -163,7 +163,7 @@ async function open(page, hands, { title }) {
     await page.locator("main.home").waitFor({ state: "detached" });
   }
   await page.getByRole("heading", { name: title, level: 2 }).waitFor();
-  const begin = page.getByRole("button", { name: "How could that happen?" });
+  const begin = page.getByRole("button", { name: BEGIN });
   if (await begin.isVisible()) await hands.press(begin);
 }
 

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { expect, installClock, languages, start } from "./harness.mjs";
-import { headline, headlineIs, place, sheet, showLanes, stepIs, turnTo, walk } from "./visitor.mjs";
+import { BEGIN, headline, headlineIs, place, sheet, showLanes, stepIs, turnTo, walk } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -17,7 +17,7 @@ const screens = [
   { width: 844, height: 390, touch: true },
   { width: 390, height: 844, touch: true },
 ];
-const how = (page) => page.getByRole("button", { name: "How could that happen?" });
+const how = (page) => page.getByRole("button", { name: BEGIN });
 const next = (page) => page.locator(".lesson-nav .primary");
 
 /** Where it is, and whether all of it can be seen there. */
@@ -106,7 +106,7 @@ test("Tab comes to Next, Play and the stage before anything of the bar", async (
     await page.keyboard.press("Tab");
     stops.push(await page.evaluate(() => `${document.activeElement.className?.baseVal ?? ""} ${document.activeElement.ariaLabel ?? ""} ${document.activeElement.textContent}`));
   }
-  for (const wanted of [/How could that happen/, / Play /, /^s-/]) {
+  for (const wanted of [BEGIN, / Play /, /^s-/]) {
     assert(stops.some((stop) => wanted.test(stop)), `${wanted} in ${stops.join(" | ")}`);
   }
   await close();

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { after, before, beforeEach, afterEach, test } from "node:test";
 import { expect, installClock, launch, root, serve } from "./harness.mjs";
 import { countCopiesAfterAnHour, stopWorker, update } from "./service-worker.mjs";
-import { assertSteps, tool } from "./visitor.mjs";
+import { BEGIN, assertSteps, tool } from "./visitor.mjs";
 
 const STILL = { reducedMotion: "reduce" }; // the first screen rests on its damage
 const LESSON = "#learn/double-spend";
@@ -246,7 +246,7 @@ test("where service workers are denied the page works as it is", async () => {
   page.on("pageerror", (error) => troubles.push(error.message));
   await page.goto(server.url);
   await page.clock.runFor(4000); // until after it would have been registered
-  await page.getByRole("button", { name: "How could that happen?" }).waitFor();
+  await page.getByRole("button", { name: BEGIN }).waitFor();
   assert.deepEqual(troubles, []);
   await context.close();
 });

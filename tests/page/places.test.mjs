@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { editorIn, expect, root, start } from "./harness.mjs";
-import { goTo, stepIs, tool } from "./visitor.mjs";
+import { BEGIN, goTo, stepIs, tool } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -38,7 +38,7 @@ for (const size of [
     const press = (name) => control(page, name).click();
     const sees = (selector) => () => page.locator(selector).waitFor();
     const screens = [
-      [() => press("How could that happen?"), sees(".dots i:first-child.now")],
+      [() => press(BEGIN), sees(".dots i:first-child.now")],
       [() => press(/^Playground$/), sees("main[aria-label=Playground]")],
       [
         async () => {
@@ -74,7 +74,7 @@ for (const size of [
 
   test(`at ${size.width} px, a lesson has its tools behind one button, and the Playground at hand`, async () => {
     const { page, close } = await open();
-    await control(page, "How could that happen?").click();
+    await control(page, BEGIN).click();
     await page.locator(".dots").waitFor();
     await expect(page.locator("[name=inspect], .tabs button, .lesson-notes")).toHaveText(["Inspect"], { useInnerText: true });
     await tool(page, "Laws");

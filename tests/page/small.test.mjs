@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { assertAccessible, expect, installClock, root, showTools, start } from "./harness.mjs";
-import { focusIs, runScript } from "./visitor.mjs";
+import { BEGIN, focusIs, runScript } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -105,7 +105,7 @@ test("on a phone, the next lesson begins on the stage, though the last one ended
 test("Enter and a digit lead through a lesson", async () => {
   const { page, close } = await open(LAPTOP);
   await expect(page.locator(":focus"), "the first screen takes no focus").toHaveCount(0);
-  await button(page, "How could that happen?").press("Enter");
+  await button(page, BEGIN).press("Enter");
   await focusIs(button(page, "Send Alice’s order"));
   await page.keyboard.press("2");
   await page.keyboard.press("Enter");
@@ -159,7 +159,7 @@ test("on a phone, a wrong try is explained and can be made again, also by keyboa
 
 test("Space still plays after the page has moved the focus for a mouse", async () => {
   const { page, close } = await open({ ...LAPTOP, prepare: installClock });
-  await button(page, "How could that happen?").click();
+  await button(page, BEGIN).click();
   await focusIs(button(page, "Send Alice’s order"));
   await page.keyboard.press("Space");
   await button(page, "Stop playing").waitFor();

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { assertAccessible, editorIn, expect, root, showPane, start } from "./harness.mjs";
-import { goTo } from "./visitor.mjs";
+import { BEGIN, goTo } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -184,7 +184,7 @@ test("the first lesson begins without the others' texts, and what needs them wai
   const released = new Promise((resolve) => (release = resolve));
   const prepare = (context) => context.route("**/lessons.txt", (route) => released.then(() => route.continue()));
   const { page, close } = await site.open({ ...FIRST, prepare, ignores: ["loading"] });
-  await button(page, "How could that happen?").click();
+  await button(page, BEGIN).click();
   await page.locator(".prologue").waitFor({ state: "detached" });
   await page.getByRole("link", { name: "Learn", exact: true }).click();
   release();

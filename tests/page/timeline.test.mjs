@@ -103,3 +103,16 @@ test("a step restyles only a small part of the page", async () => {
   assert(most > 0 && most < all / 3, `${most} of ${all}`);
   await close();
 });
+
+// So does a `:has()` of unlimited depth on an ancestor of the stage.
+for (const path of ["#playground/lock/redis/draft", "#learn/the-lock-that-expired/damage"]) {
+  test(`a new envelope restyles nothing else: ${path}`, async () => {
+    const { page, close } = await site.open({ first: true, reducedMotion: "reduce", path });
+    if (path.endsWith("draft")) for (const name of ["Hint", "Show me"]) await page.getByRole("button", { name, exact: true }).click();
+    await site.browser.startTracing(page, { categories: ["devtools.timeline"] });
+    await page.locator(".s-envelope").first().evaluate((envelope) => (envelope.after(envelope.cloneNode(true)), envelope.getBBox()));
+    const restyled = JSON.parse(await site.browser.stopTracing()).traceEvents.map((event) => event.args?.elementCount ?? 0);
+    assert(Math.max(...restyled) > 0 && Math.max(...restyled) < 16, `${Math.max(...restyled)} elements`);
+    await close();
+  });
+}

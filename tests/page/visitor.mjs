@@ -157,3 +157,6 @@ export async function turnTo(page, number, next = () => page.keyboard.press("n")
   }
   throw new Error(`Next does not lead to part ${number}`);
 }
+
+/** The names of a lesson's first button, at the damage and while its film plays. */
+export const BEGIN = /How could that happen\?|Take me through it/;

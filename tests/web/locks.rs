@@ -81,7 +81,7 @@ async fn a_draft_is_broken_by_a_drag_and_all_fixes_keep_the_fault() {
     let page = Page::open("#playground").await;
     page.press(link("Redis lock")).await;
     page.is_at("playground/lock/redis/draft");
-    page.says("We put two mistakes into this draft");
+    page.says("Our draft has two mistakes");
     page.pick_up(button("Take “Pause”")).await;
     page.slide("worker-a", "after it gets “unpaid”*").await;
     page.let_go().await;

@@ -161,10 +161,14 @@ fn corrected(lang: Lang, run: usize, in_editor: bool) -> String {
 
 /// Makes the notice about the faults of `old` that a replay has left out, if there are any. It names them if it can.
 pub(crate) fn lapsed(lang: Lang, old: &Timeline, lapses: Vec<Lapse>) -> Option<Notice> {
-    const NOT_SENT: Text =
-        Text::new("Left out: {}. That message is no longer sent.", "已略去：{}。这条消息不再发出了。");
-    const NOT_REACHED: Text =
-        Text::new("Left out: {}. The run no longer gets there.", "已略去：{}。运行不再走到那一步了。");
+    const NOT_SENT: Text = Text::new(
+        "Left out: {}. That message is no longer sent.",
+        "已略去：{}。这条消息不再发出了。",
+    );
+    const NOT_REACHED: Text = Text::new(
+        "Left out: {}. The run no longer gets there.",
+        "已略去：{}。运行不再走到那一步了。",
+    );
     let faults = RunFault::all(old);
     let name = |lapse: &Lapse| {
         let fault = faults.iter().find(|fault| fault.step == lapse.step)?;
@@ -173,7 +177,9 @@ pub(crate) fn lapsed(lang: Lang, old: &Timeline, lapses: Vec<Lapse>) -> Option<N
     };
     match lapses.iter().map(name).collect::<Option<Vec<_>>>() {
         Some(names) if names.is_empty() => None,
-        Some(names) if names.len() <= 2 => Some(Notice::plain(names.join(Text::new(" ", "").say(lang)))),
+        Some(names) if names.len() <= 2 => {
+            Some(Notice::plain(names.join(Text::new(" ", "").say(lang))))
+        }
         _ => Some(Notice::Lapsed(lapses)),
     }
 }

@@ -12,6 +12,7 @@ use wasm_bindgen::JsValue;
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::page::shell::layer::Layer;
 use crate::page::state::State;
 
 pub(crate) const NEXT: &str = "data-next";
@@ -45,8 +46,13 @@ pub(crate) fn use_next(state: &State) {
     let screen = (state.screen, part, phase, state.run().look().setup().entry.id);
     let before = use_mut_ref(|| screen);
     use_effect(move || {
-        if before.replace(screen) == screen {
+        let left @ (_, _, (.., layer), _) = before.replace(screen);
+        if left == screen {
             return follow();
+        }
+        let has_closed_map = layer == Layer::WeakSpots && phase.3 == Layer::Player;
+        if has_closed_map && let Ok(Some(opener)) = document().query_selector("[name=weak-spots]") {
+            return drop(focus_without_scrolling(&opener));
         }
         // On a phone, the user may have scrolled down on the previous screen.
         gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);

@@ -52,7 +52,8 @@ impl Judge {
     /// Gives the [`headline`](Judge::headline) in two parts: the answer, and what limits have cut off, if anything.
     #[doc(hidden)]
     pub fn answer_and_limits(&self, lang: Lang, shown: Option<(&Finding, Law)>) -> [String; 2] {
-        let (whole, limits) = (self.headline(lang, shown), say::with_cut_off(lang, &self.survey, String::new()));
+        let (whole, limits) =
+            (self.headline(lang, shown), say::with_cut_off(lang, &self.survey, String::new()));
         match whole.strip_suffix(&limits) {
             Some(answer) => [answer.to_owned(), limits.trim().to_owned()],
             None => [whole, String::new()],

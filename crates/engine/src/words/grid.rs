@@ -105,7 +105,9 @@ pub fn in_line(lang: Lang, line: u32, text: String) -> String {
     // The interpreter's errors are in English, as Python's are. This one is ours, and comes from a Chinese keyboard.
     let signs = text.strip_prefix("SyntaxError: type '").and_then(|rest| rest.strip_suffix('\''));
     let text = match signs.and_then(|signs| signs.split_once("' instead of '")) {
-        Some((plain, typed)) if lang == Lang::Zh => format!("SyntaxError：请把全角的 {typed} 改成半角的 {plain}"),
+        Some((plain, typed)) if lang == Lang::Zh => {
+            format!("SyntaxError：请把全角的 {typed} 改成半角的 {plain}")
+        }
         _ => text,
     };
     if line == 0 { text } else { fill(LINE.say(lang), &[line.to_string(), text]) }

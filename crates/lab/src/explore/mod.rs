@@ -313,7 +313,8 @@ impl Job for Search {
             return sheet;
         }
         let (title, tone) = self.title();
-        let [headline, limits] = self.judge.answer_and_limits(lang, self.judge.survey.worst_breach());
+        let [headline, limits] =
+            self.judge.answer_and_limits(lang, self.judge.survey.worst_breach());
         let mut sheet = Sheet::new(title.say(lang)).saying(tone, headline);
         if !limits.is_empty() {
             sheet = sheet.saying(Tone::Plain, limits);

@@ -105,7 +105,7 @@ pub(super) fn ticks(plan: &Plan<'_>) -> (Vec<Tick>, Vec<Break>) {
     let mut written = Vec::new();
     let passes = [(Span::LONGEST, 16.0), (LONG, 64.0), (Span::us(1), 200.0)];
     for (least, margin) in passes {
-        let margin = if plan.is_brief { plan.frame.width / 3.0 } else { margin };
+        let margin = if plan.is_brief() { plan.frame.width / 2.0 } else { margin };
         for (tick, _) in ticks.iter_mut().zip(&waits).filter(|(_, waited)| **waited >= least) {
             let text = plan.duration(plan.index.time(tick.step));
             if !written.contains(&text) {

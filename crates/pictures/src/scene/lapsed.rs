@@ -48,7 +48,8 @@ mod tests {
         let has_lapsed = |name: &str| {
             lapsed.iter().any(|number| {
                 let short = short_phrase(&plain, *number as usize).unwrap();
-                faultline_engine::words::narrate::phrase(faultline_engine::words::Lang::En, &short) == name
+                faultline_engine::words::narrate::phrase(faultline_engine::words::Lang::En, &short)
+                    == name
             })
         };
         assert!(has_lapsed("COMMIT") && has_lapsed("ACK") && has_lapsed("YES"));

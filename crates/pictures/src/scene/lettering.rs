@@ -17,11 +17,22 @@ const LONG_LABEL: usize = 12;
 /// The number of arrows above which they are neither curved nor labelled, for lack of room.
 pub(super) const MOST_LABELLED: usize = 300;
 
-/// The number of arrows up to which a bare scene labels them all, over other lines if necessary.
-const MOST_BARE: usize = 24;
+/// The number of arrows up to which [`Lettering::Complete`] applies.
+const MOST_COMPLETE: usize = 24;
 /// The number of labels that a brief scene aims at, and the number of its arrows that get a label in any case.
-const BRIEF_LABELS: usize = 11;
+const BRIEF_LABELS: usize = 9;
 const BRIEF_ARROWS: usize = 3;
+
+/// How much of a scene is labelled.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Lettering {
+    /// Only what matters, until the user zooms. This is for a timeline beside the stage.
+    Brief,
+    /// Whatever has a free place.
+    Usual,
+    /// Every arrow, over lines if necessary, because the user chooses among them.
+    Complete,
+}
 
 /// The priority of a step when labels are placed, the highest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -58,7 +69,7 @@ pub(super) fn label(plan: &Plan<'_>, items: &mut Items, badges: &[KeyBadge]) {
         covers.push(block.area);
     }
     label_bars(&mut space, bars, &mut covers);
-    if plan.is_brief {
+    if plan.is_brief() {
         label_marks(&mut space, marks, true);
         let others = (blocks.iter().map(|block| &block.label))
             .chain(bars.iter().map(|bar| &bar.label))
@@ -86,16 +97,8 @@ pub(super) fn label(plan: &Plan<'_>, items: &mut Items, badges: &[KeyBadge]) {
         label_arrows(&mut space, arrows, Rank::News..=Rank::Background);
         label_marks(&mut space, marks, false);
     }
-    // A fault is dropped on a bare scene, so each of its arrows needs a name.
-    let is_nameless = |arrow: &Arrow| arrow.label.is_none() && !arrow.is_tagged && !arrow.is_idle;
-    for nth in 0..if plan.is_bare && arrows.len() <= MOST_BARE { arrows.len() } else { 0 } {
-        let arrow = &arrows[nth];
-        let says_it = |other: &Arrow| {
-            other.label.is_some() && (other.round, &other.short) == (arrow.round, &arrow.short)
-        };
-        if is_nameless(arrow) && !arrows.iter().any(says_it) {
-            arrows[nth].label = space.near(&arrow.route, &[&arrow.short]);
-        }
+    if plan.lettering == Lettering::Complete && arrows.len() <= MOST_COMPLETE {
+        label_other_arrows(&mut space, arrows);
     }
     // A contradiction or a record that has just begun is too short for its text.
     for bar in bars
@@ -109,8 +112,9 @@ pub(super) fn label(plan: &Plan<'_>, items: &mut Items, badges: &[KeyBadge]) {
             bar.label = space.beside((bar.x + bar.w, bar.y + bar.h / 2.0), &bar.texts);
         }
     }
-    for tick in
-        timers.iter_mut().filter(|tick| plan.frame.lane >= CLOSE && plan.frame.has(tick.node) && !plan.is_brief)
+    for tick in timers
+        .iter_mut()
+        .filter(|tick| plan.frame.lane >= CLOSE && plan.frame.has(tick.node) && !plan.is_brief())
     {
         tick.label = space
             .beside(tick.at, std::slice::from_ref(&tick.title))
@@ -140,7 +144,9 @@ pub(super) fn label_faults(space: &mut Space<'_>, items: &mut Items, covers: &mu
 }
 
 pub(super) fn label_bars(space: &mut Space<'_>, bars: &mut [Bar], covers: &mut Vec<Rect>) {
-    for bar in bars.iter_mut().rev() {
+    // Beside the stage, a belief that the lock's record confirms is no news.
+    let omits_beliefs = space.plan.is_brief() && space.plan.is_served;
+    for bar in bars.iter_mut().rev().filter(|bar| !(omits_beliefs && bar.kind == BarKind::Belief)) {
         bar.label = space.inside(bar.area(), &bar.texts, Face::Sans, covers, true);
         covers.push(bar.area());
     }
@@ -195,6 +201,19 @@ fn label_arrows(
             texts = if is_tight { vec![name] } else { vec![&text, name] };
         }
         arrows[nth].label = texts.iter().find_map(|text| space.along(&arrow.route, text, insists));
+    }
+}
+
+/// Labels the arrows whose text no other arrow of their round has.
+fn label_other_arrows(space: &mut Space<'_>, arrows: &mut [Arrow]) {
+    for nth in 0..arrows.len() {
+        let arrow = &arrows[nth];
+        let says_it = |other: &Arrow| {
+            other.label.is_some() && (other.round, &other.short) == (arrow.round, &arrow.short)
+        };
+        if !arrow.is_tagged && !arrow.is_idle && !arrows.iter().any(says_it) {
+            arrows[nth].label = space.near(&arrow.route, &[&arrow.short]);
+        }
     }
 }
 

@@ -53,7 +53,7 @@ pub use lanes::{Band, Lane};
 #[doc(hidden)]
 pub use lapsed::lapsed_messages;
 #[doc(hidden)]
-pub use lettering::Rank;
+pub use lettering::{Lettering, Rank};
 pub use marks::{Mark, MarkKind};
 #[doc(hidden)]
 pub use route::{Point, Route};
@@ -148,8 +148,7 @@ pub struct Sight {
     pub lanes: Vec<NodeId>,
     /// Whether the scene shows only messages and faults, and leaves the lanes free for the caller to paint.
     pub is_bare: bool,
-    /// Whether only what matters has a label until the user zooms, as beside the stage.
-    pub is_brief: bool,
+    pub lettering: Lettering,
     /// Whether a bare scene keeps room for the marks of crashes within a step.
     pub has_pins: bool,
     /// An explanation, to draw only its causes. If set, all other fields but `viewport` are ignored.
@@ -170,7 +169,7 @@ impl Sight {
             folded: Vec::new(),
             lanes: Vec::new(),
             is_bare: false,
-            is_brief: false,
+            lettering: Lettering::Usual,
             has_pins: true,
             causes: None,
             numbered: None,
@@ -281,11 +280,21 @@ impl Scene {
     /// Lays out the label of a message whose arrow has none, in the drawing's coordinates.
     #[doc(hidden)]
     pub fn label_on_demand(&self, number: u32) -> Option<Label> {
-        let arrows = self.arrows.iter().map(|arrow| (arrow.number, &arrow.label, &arrow.short, arrow.route));
-        let flights = self.flights.iter().map(|flight| (flight.number, &flight.label, &flight.short, flight.route));
-        let (.., text, route) = arrows.chain(flights).find(|(own, label, ..)| *own == number && label.is_none())?;
+        let arrows =
+            self.arrows.iter().map(|arrow| (arrow.number, &arrow.label, &arrow.short, arrow.route));
+        let flights = self
+            .flights
+            .iter()
+            .map(|flight| (flight.number, &flight.label, &flight.short, flight.route));
+        let (.., text, route) =
+            arrows.chain(flights).find(|(own, label, ..)| *own == number && label.is_none())?;
         let ((x, y), w) = (route.at(0.5), labels::width(text, Face::Strong) + 4.0);
-        Some(Label::at(text.clone(), Face::Strong, (x + self.shift + 8.0).min(self.frame.width - w), y))
+        Some(Label::at(
+            text.clone(),
+            Face::Strong,
+            (x + self.shift + 8.0).min(self.frame.width - w),
+            y,
+        ))
     }
 
     /// Returns the length that a fault would have, if its `block` ended at an x coordinate of the drawing.

@@ -12,7 +12,9 @@ use faultline_protocols::wording::Phrase;
 
 use super::causes::Causes;
 use super::labels::Rect;
-use super::{Ahead, Focus, Frame, GREY, Rank, Sight, Track, claims, clock, duration, palette};
+use super::{
+    Ahead, Focus, Frame, GREY, Lettering, Rank, Sight, Track, claims, clock, duration, palette,
+};
 use crate::explanation::Explanation;
 use crate::key_moments::KeyMoment;
 
@@ -34,8 +36,7 @@ pub(super) struct Plan<'a> {
     /// Whether a service keeps the lock.
     pub(super) is_served: bool,
     pub(super) is_bare: bool,
-    /// Whether only what matters has a label.
-    pub(super) is_brief: bool,
+    pub(super) lettering: Lettering,
     pub(super) has_pins: bool,
     /// The causes, if only they are drawn.
     pub(super) causes: Option<&'a Causes<'a>>,
@@ -61,7 +62,10 @@ impl<'a> Plan<'a> {
             position,
             words: diagram(sight.viewport.lang),
             frame,
-            is_brief: sight.is_brief && !track.is_zoomed,
+            lettering: match sight.lettering {
+                Lettering::Brief if track.is_zoomed => Lettering::Usual,
+                lettering => lettering,
+            },
             ahead: Ahead { start: track.end() + frame.nearest(), width: frame.future() },
             track,
             key_moments: if frame.is_strip || sight.is_bare {
@@ -81,6 +85,10 @@ impl<'a> Plan<'a> {
             palette: palette(&world),
             world,
         }
+    }
+
+    pub(super) fn is_brief(&self) -> bool {
+        self.lettering == Lettering::Brief
     }
 
     pub(super) fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {

@@ -37,7 +37,8 @@ impl Layout {
         let limited = |most: f64| Layout { is_brief: true, ..lay_out(&cast.limited(most)) };
         let lowest = limited(LIMITS[LIMITS.len() - 1]);
         let wanted = if lowest.zoom >= LEAST_ZOOM { LEAST_ZOOM } else { 0.98 * lowest.zoom };
-        let mut all = [Layout { is_brief: true, ..whole }].into_iter().chain(LIMITS.into_iter().map(limited));
+        let mut all =
+            [Layout { is_brief: true, ..whole }].into_iter().chain(LIMITS.into_iter().map(limited));
         all.find(|layout| layout.zoom >= wanted).unwrap_or(lowest)
     }
 
@@ -91,7 +92,9 @@ impl Column<'_> {
         match piece {
             Piece::Item(Item::Code(_)) => 0,
             Piece::Belief { is_wrong: true, .. } | Piece::Task(_, Some(_)) => 1,
-            Piece::Copy(_, Some(_)) | Piece::Item(Item::Slip(Slip { stamp: Stamp::Wrong, .. })) => 1,
+            Piece::Copy(_, Some(_)) | Piece::Item(Item::Slip(Slip { stamp: Stamp::Wrong, .. })) => {
+                1
+            }
             Piece::Item(item) | Piece::Large(item) | Piece::Unsynced(item)
                 if self.guilty.iter().any(|subject| subject.is_item(item)) =>
             {

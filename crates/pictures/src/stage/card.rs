@@ -10,8 +10,8 @@ use faultline_protocols::simulation::Health;
 
 use super::brief::LEAST_ZOOM;
 use super::content::Piece;
-use super::items::{self, Column};
 use super::font::SMALL;
+use super::items::{self, Column};
 use super::layout::{CardAreas, DISK_PADDING, Layout, MEMORY_PADDING};
 use super::pen::{FAULT, Figure, INHERITED, Pen, Shape, WRONG, bold, countdown, plain};
 use super::state::NodeState;
@@ -345,9 +345,12 @@ impl Painter<'_> {
             self.pen.say(&text);
         }
         // The label may use the free room below the head and the memory, or else below everything.
-        let bottom = |area: Rect, filled: f64| Rect { y: filled, h: area.y + area.h - filled, ..area };
+        let bottom =
+            |area: Rect, filled: f64| Rect { y: filled, h: area.y + area.h - filled, ..area };
         let places = match disk {
-            _ if is_round => [Rect::around((card.centre().0, self.filled[1]), damage::BELOW_DISC.0, 0.0); 2],
+            _ if is_round => {
+                [Rect::around((card.centre().0, self.filled[1]), damage::BELOW_DISC.0, 0.0); 2]
+            }
             Some(_) => [bottom(memory, self.filled[0]), bottom(card, self.filled[1])],
             None => [bottom(card, self.filled[1]); 2],
         };
@@ -441,7 +444,11 @@ impl Painter<'_> {
         column.guilty = self.moment.marks(self.place.node).map(|mark| mark.subject).collect();
         let spare = pieces.iter().rev().take_while(|piece| **piece == Piece::Item(Item::Space));
         let pieces = &pieces[..pieces.len() - spare.count()];
-        let h = if self.layout.is_brief { column.pieces_within(pieces, area.h) } else { column.pieces(pieces) };
+        let h = if self.layout.is_brief {
+            column.pieces_within(pieces, area.h)
+        } else {
+            column.pieces(pieces)
+        };
         self.filled[1] = self.filled[1].max(area.y + h);
     }
 }

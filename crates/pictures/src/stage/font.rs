@@ -74,9 +74,10 @@ impl Font {
         if self.fits(text, room) {
             return vec![text];
         }
-        let breaks = text.char_indices().skip(1).filter(|(_, letter)| {
-            *letter == ' ' || letter.is_alphabetic() && !letter.is_ascii()
-        });
+        let breaks = text
+            .char_indices()
+            .skip(1)
+            .filter(|(_, letter)| *letter == ' ' || letter.is_alphabetic() && !letter.is_ascii());
         let longer = |at: &usize| self.width(&text[..*at]).max(self.width(&text[*at..])) as u32;
         let Some(at) = breaks.map(|(at, _)| at).min_by_key(longer) else { return vec![text] };
         // A text of any length takes about four lines at most.

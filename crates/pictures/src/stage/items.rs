@@ -122,9 +122,15 @@ impl<'a> Column<'a> {
             Piece::Task(task, but) => self.task(&words::TASK.with([task.into()]), but.as_ref()),
             Piece::Copy(amount, but) => self.copy(*amount, but.as_ref()),
             Piece::Vacant(text) => {
-                self.pen.rect("s-vacant", self.area(32.0), 16.0);
-                self.centred("s-quiet", plain(13.5), 9.0, text.say(self.survey.lang));
-                32.0
+                let h = if self.is_brief { LINE } else { 32.0 };
+                self.pen.rect("s-vacant", self.area(h), h / 2.0);
+                self.centred(
+                    "s-quiet",
+                    plain(13.5),
+                    (h - NEXT_LINE) / 2.0,
+                    text.say(self.survey.lang),
+                );
+                h
             }
             Piece::More(count) => self.centred(
                 "s-quiet",
@@ -276,7 +282,11 @@ impl<'a> Column<'a> {
 
     fn bubble(&mut self, icon: Option<Icon>, text: &Phrase, remark: Option<&Phrase>) -> f64 {
         let (first, text) = (self.pen.shapes.len(), self.said(text));
-        let (font, edge) = if self.w < 170.0 { (bold(14.0), if self.is_brief { 3.0 } else { 6.0 }) } else { (bold(15.0), 8.0) };
+        let (font, edge) = if self.w < 170.0 {
+            (bold(14.0), if self.is_brief { 3.0 } else { 6.0 })
+        } else {
+            (bold(15.0), 8.0)
+        };
         let (middle, wide) = (self.x + self.w / 2.0, font.width(&text));
         let mut h = edge;
         h += match icon {
@@ -294,10 +304,10 @@ impl<'a> Column<'a> {
             _ => self.centred("s-own", font, h, &text),
         };
         match remark.map(|it| self.said(it)) {
-            Some(remark) if self.w < 75.0 || self.is_brief && self.floor - self.y < 50.0 => self.pen.say(&remark),
-            Some(remark) => {
-                h += 2.0 + self.centred("s-own", plain(13.0), h + 2.0, &remark)
+            Some(remark) if self.w < 75.0 || self.is_brief && self.floor - self.y < 50.0 => {
+                self.pen.say(&remark)
             }
+            Some(remark) => h += 2.0 + self.centred("s-own", plain(13.0), h + 2.0, &remark),
             None => {}
         }
         h += edge;

@@ -9,7 +9,7 @@ use faultline_kernel::NodeId;
 use super::brief::LEAST_ZOOM;
 use super::damage::OVERHANG;
 use super::needs::{Cast, WIDTHS};
-use super::pen::Point;
+use super::pen::{NEXT_LINE, Point};
 use super::tiers::Tiers;
 use super::wire::Wire;
 use crate::scene::labels::Rect;
@@ -386,6 +386,14 @@ impl Layout {
     pub(super) fn close_up(cast: &Cast, columns: &[Vec<NodeId>], room: Point) -> Layout {
         const MARGIN: f64 = 7.0;
         const WIRES: f64 = 40.0;
+        let count = columns.len() as f64;
+        let is_narrow =
+            room.0 < LEAST_ZOOM * (count * (WIDTHS[SIDE] + WIRES) - WIRES + 2.0 * MARGIN);
+        // A narrow card's label takes two lines.
+        let (shapes, second_line): (&[_], _) = match is_narrow {
+            true => (&[(NARROW, false)], NEXT_LINE),
+            false => (&[(MEDIUM, false), (SIDE, false), (SIDE, true)], 0.0),
+        };
         let lay_out = |cast: &Cast, (width, is_flat): (usize, bool)| {
             let sized = |node: &NodeId| CardAreas::sized(cast, &[*node], *node, width, is_flat);
             let height = |nodes: &Vec<NodeId>| {
@@ -400,18 +408,13 @@ impl Layout {
                 }
                 x += most(nodes.iter().map(|node| sized(node).card.w)) + WIRES;
             }
-            let size = (x - WIRES + MARGIN, whole);
+            let size = (x - WIRES + MARGIN, whole + second_line);
             let zoom = (room.0 / size.0).min(room.1 / size.1);
             Layout { size, zoom, places, is_brief: true, ..Layout::default() }
         };
         let mut layout = Layout::legible(cast, &|cast| {
-            let shapes = [(MEDIUM, false), (SIDE, false), (SIDE, true), (NARROW, false)];
-            let all = (0..).zip(shapes).map(|(nth, shape)| (nth, lay_out(cast, shape)));
-            // Narrow cards are only for a window in which nothing else can be read.
-            let best = all.min_by_key(|(nth, Layout { zoom, .. })| {
-                (*zoom < LEAST_ZOOM, *zoom >= LEAST_ZOOM && *nth == 3, (-1e4 * zoom.min(1.2)) as i32)
-            });
-            best.map(|(_, layout)| layout).unwrap_or_default()
+            let all = shapes.iter().map(|shape| lay_out(cast, *shape));
+            all.min_by_key(|layout| (-1e4 * layout.zoom.min(1.2)) as i32).unwrap_or_default()
         });
         layout.wires = layout.connect(cast);
         layout

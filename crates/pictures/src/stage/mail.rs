@@ -228,7 +228,10 @@ impl Envelope {
                     (None, _) if envelope.delivery == Delivery::Read => continue,
                     (None, Some(stack)) => {
                         // The stack is placed anew, as its count needs room.
-                        waiting.push(Envelope { count: stack.count + envelope.count, ..stack.clone() });
+                        waiting.push(Envelope {
+                            count: stack.count + envelope.count,
+                            ..stack.clone()
+                        });
                         placed.pop();
                         taken.pop();
                         continue;

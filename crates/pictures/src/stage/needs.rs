@@ -315,7 +315,8 @@ impl StageNeeds {
                 let height =
                     Column::new(&mut Pen::default(), self, node, (0.0, 0.0), width).pieces(pieces);
                 let most = &mut self.cast.needs[node.index()].heights[nth][part];
-                let rim = if is_swapped && height > 0.0 { DISK_PADDING - MEMORY_PADDING } else { 0.0 };
+                let rim =
+                    if is_swapped && height > 0.0 { DISK_PADDING - MEMORY_PADDING } else { 0.0 };
                 *most = most.max(height + rim);
             }
             self.measured[node.index()][part] = pieces.to_vec();

@@ -217,7 +217,8 @@ impl Layout {
                     let block = arranged(cast, shape, width, aspect);
                     let (w, h) = block.size();
                     let zoom = (room.0 / (w + 2.0 * MARGIN.0)).min(room.1 / (h + 2.0 * MARGIN.1));
-                    let merit = merit * zoom.min(AMPLE_ZOOM) + zoom / 100.0 + f64::from(zoom >= LEAST_ZOOM);
+                    let merit =
+                        merit * zoom.min(AMPLE_ZOOM) + zoom / 100.0 + f64::from(zoom >= LEAST_ZOOM);
                     if merit > best.0 {
                         best = (merit, zoom, shape, block);
                     }

@@ -156,7 +156,9 @@ impl Column<'_> {
             self.pen.colour = SHARDS[usize::from(key.node) % SHARDS.len()];
             let w = plain(SMALL).width(&key.name).min(self.w / 2.0 - (x - centre.0).abs() - 5.0);
             let room = around((x + (w / 2.0 + 10.0).copysign(x - centre.0), y), w, 11.0);
-            if self.pen.fits(plain(SMALL), &key.name, w) && names.iter().all(|other| !other.overlaps(&room)) {
+            if self.pen.fits(plain(SMALL), &key.name, w)
+                && names.iter().all(|other| !other.overlaps(&room))
+            {
                 self.pen.text("s-ink", plain(SMALL).centred(), room.centre(), w, &key.name);
                 names.push(room);
             } else {

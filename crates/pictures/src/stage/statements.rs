@@ -83,7 +83,11 @@ impl Column<'_> {
     /// Draws a call's progress, unless a button takes its place.
     #[inline(never)]
     pub(super) fn statement(&mut self, Code { progress, sql }: &Code) -> f64 {
-        let above = if self.survey.shows_sql && sql.contains(' ') && !self.is_brief { self.sql(sql) } else { 0.0 };
+        let above = if self.survey.shows_sql && sql.contains(' ') && !self.is_brief {
+            self.sql(sql)
+        } else {
+            0.0
+        };
         let (area, quiet) = (self.foot(), ("s-quiet", plain(14.0)));
         let (icon, text, (paint, font)) = match progress {
             Progress::Before(next) => (Icon::RESUME, words::NEXT.with([next.into()]), quiet),
@@ -115,9 +119,7 @@ impl Column<'_> {
             for word in part.split_whitespace() {
                 let is_full = lines.len() >= MOST_SQL_LINES;
                 match lines.last_mut().filter(|(known, ..)| *known == paint) {
-                    Some((.., line))
-                        if is_full || font.fits(&format!("{line} {word}"), self.w) =>
-                    {
+                    Some((.., line)) if is_full || font.fits(&format!("{line} {word}"), self.w) => {
                         *line += &format!(" {word}")
                     }
                     _ => lines.push((paint, font, word.into())),
@@ -149,7 +151,8 @@ pub fn turns(
         let column = Column::new(&mut pen, survey, node, (memory.x, memory.y), memory.w);
         let area = Column { floor: memory.y + memory.h - MEMORY_PADDING, ..column }.foot();
         let (long, font) = (phrase(survey.lang, &words::RUN_NEXT.with([next.into()])), bold(15.0));
-        let fitting = [long.as_str(), next].into_iter().find(|text| pen.fits(font, text, area.w - 28.0));
+        let fitting =
+            [long.as_str(), next].into_iter().find(|text| pen.fits(font, text, area.w - 28.0));
         pen.rect("s-own", area, 8.0);
         pen.caption("s-on", font, Icon::RESUME, area, fitting.unwrap_or_default());
         Some((node, pen.shapes))

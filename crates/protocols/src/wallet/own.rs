@@ -97,9 +97,7 @@ fn breach(name: &str) -> Text {
 /// Rewords the breach of the `never` law to name the first query that finds a row.
 fn as_broken(law: Law, world: &World) -> Law {
     match super::found(world).next() {
-        Some(name) if law == Law::NO_NEVER_QUERY_FINDS_A_ROW => {
-            Law { breach: breach(name), ..law }
-        }
+        Some(name) if law == Law::NO_NEVER_QUERY_FINDS_A_ROW => Law { breach: breach(name), ..law },
         _ => law,
     }
 }

@@ -136,7 +136,9 @@ impl State {
             LengthMessage::OfFault { step, length } => {
                 let faults = RunFault::all(&self.run().look());
                 let fault = faults.iter().find(|fault| [fault.step, fault.strikes].contains(&step));
-                self.open_length_slider(fault.and_then(|fault| (0..).find(|entry| fault.has_entry(*entry))));
+                self.open_length_slider(
+                    fault.and_then(|fault| (0..).find(|entry| fault.has_entry(*entry))),
+                );
                 self.set_length(Some(length), false);
             }
         }

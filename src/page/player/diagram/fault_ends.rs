@@ -52,7 +52,9 @@ pub(super) fn FaultEnds(FaultEndsProps { scene, run }: &FaultEndsProps) -> Html 
             x_of(&event, &scene).into_iter().for_each(|x| handle(&mut now, &block, x));
             if now.is_some() {
                 // Capturing fails only if the pointer is no longer active.
-                let _ = event.target_unchecked_into::<Element>().set_pointer_capture(event.pointer_id());
+                let _ = event
+                    .target_unchecked_into::<Element>()
+                    .set_pointer_capture(event.pointer_id());
             }
             dragged.set(now);
         })
@@ -60,7 +62,8 @@ pub(super) fn FaultEnds(FaultEndsProps { scene, run }: &FaultEndsProps) -> Html 
     let change = dragged.as_ref().filter(|(block, x)| (x - end_of(block)).abs() > SLACK);
     let change = change.map(|(block, x)| (block, *x, scene.length_at(&run.look(), block, *x)));
     let onpointerup = {
-        let message = change.map(|(block, _, length)| LengthMessage::OfFault { step: block.steps.0, length });
+        let message =
+            change.map(|(block, _, length)| LengthMessage::OfFault { step: block.steps.0, length });
         let dragged = dragged.setter();
         Callback::from(move |_: PointerEvent| {
             dragged.set(None);
@@ -95,5 +98,6 @@ pub(super) fn FaultEnds(FaultEndsProps { scene, run }: &FaultEndsProps) -> Html 
     let blocks = scene.blocks.iter().filter(|block| {
         block.kind != BlockKind::Repeat && block.area.w > 24.0 && end_of(block) < scene.frame.width
     });
-    html! { <>{ each(blocks, handle) }{ preview }</> }
+    // Without a constant number of nodes, Yew would replace the handle that has captured the pointer.
+    html! { <>{ each(blocks, handle) }{ preview.unwrap_or_default() }</> }
 }

@@ -44,7 +44,9 @@ pub(super) struct FigureProps {
 /// Ignores `lang` and `causes`, because a change of either also creates a new scene.
 impl PartialEq for FigureProps {
     fn eq(&self, other: &FigureProps) -> bool {
-        Rc::ptr_eq(&self.scene, &other.scene) && self.layer == other.layer && self.lapsed == other.lapsed
+        Rc::ptr_eq(&self.scene, &other.scene)
+            && self.layer == other.layer
+            && self.lapsed == other.lapsed
     }
 }
 

@@ -175,7 +175,7 @@ pub(crate) fn TimelineView(props: &TimelineProps) -> Html {
                     <>
                         { playhead::controls(scene, props, gestures.pulled()) }
                         if props.has_fault_ends && !scene.frame.is_strip { <FaultEnds scene={Rc::clone(scene)} run={props.run.clone()} /> }
-                        { gestures.pointed.get().and_then(|number| playhead::pointed_label(scene, number)) }
+                        { gestures.pointed.get().and_then(|number| playhead::pointed_label(scene, number)).unwrap_or_default() }
                     </>
                 }) }
             </div>

@@ -215,6 +215,10 @@ impl HeldFault {
             on_stage: places_on_stage(&run, &baseline, fault).into(),
             ..HeldFault::new(state.run(), state.lang, source, fault, baseline.into())
         };
+        // In a review the lanes take the stage's place.
+        if !held.previews() {
+            held.on_stage = Rc::default();
+        }
         if state.moves_late_faults() {
             let late = |spot: &Spot| EarlierMoment::begin(&held.baseline, fault, *spot);
             held.late = held.on_stage.iter().filter_map(late).collect();

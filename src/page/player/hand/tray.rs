@@ -21,7 +21,8 @@ pub(super) const TRAY: [SpotFault; 6] = [
 ];
 
 /// The faults of Break it, which has a fixed workload.
-const REVIEW_TRAY: [SpotFault; 6] = [TRAY[0], TRAY[1], TRAY[2], TRAY[3], TRAY[4], SpotFault::DuplicatedMessage];
+const REVIEW_TRAY: [SpotFault; 6] =
+    [TRAY[0], TRAY[1], TRAY[2], TRAY[3], TRAY[4], SpotFault::DuplicatedMessage];
 
 fn of_draft(run: &Run) -> Option<&[SpotFault]> {
     run.draft.as_ref().map(|draft| &draft.tray[..]).filter(|tray| !tray.is_empty())

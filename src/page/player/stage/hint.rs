@@ -77,5 +77,7 @@ pub(super) fn at_an_envelope(
             && !taken.iter().any(|area| area.overlaps(room))
     };
     let (x, y) = rooms.find(is_free)?.centre();
-    Some(html! { <text class="s-hint s-halo" x={tenths(x)} y={tenths(y + 4.0)} font-size={tenths(size)}>{ text }</text> })
+    Some(
+        html! { <text class="s-hint s-halo" x={tenths(x)} y={tenths(y + 4.0)} font-size={tenths(size)}>{ text }</text> },
+    )
 }

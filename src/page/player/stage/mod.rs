@@ -52,6 +52,9 @@ pub(crate) struct StageViewProps {
     pub(crate) leg: Option<Leg>,
     #[prop_or_default]
     pub(crate) is_playing: bool,
+    /// Whether the playhead is being dragged, so that each frame has other envelopes.
+    #[prop_or_default]
+    pub(crate) is_scrubbed: bool,
     /// The fraction at which the animation is frozen for a film's frame, regardless of the clock.
     #[prop_or_default]
     pub(crate) held_at: Option<f64>,
@@ -143,7 +146,7 @@ pub(crate) fn StageView(props: &StageViewProps) -> Html {
         Target::Wall(nth).button(String::new(), label, shapes(&wall.shapes()), false)
     });
     let envelopes =
-        frame.envelopes.iter().map(|moving| envelope(props, moving, &touch, &motion, next));
+        (0..).zip(&frame.envelopes).map(|moving| envelope(props, moving, &touch, &motion, next));
     let turns = turns(survey, layout, moment).into_iter().map(|(node, drawn)| {
         let label = fill(words::RUN_NEXT_OF.say(props.lang), &[survey.name(node)]);
         let turn = Target::Turn(node);
@@ -259,7 +262,7 @@ fn thread(MovingEnvelope { envelope, at: (x, y), .. }: &MovingEnvelope) -> Optio
 
 fn envelope(
     props: &StageViewProps,
-    moving: &MovingEnvelope,
+    (nth, moving): (u32, &MovingEnvelope),
     touch: &Touch,
     motion: &Motion,
     next: Option<Target>,
@@ -293,5 +296,7 @@ fn envelope(
             next == Some(target),
         );
     }
-    html! { <g key={*number} class={(!can_be_touched).then_some("s-inert")} {transform}>{ drawn }</g> }
+    // An envelope keeps its element, and so the focus. While scrubbing, it is faster to reuse the elements.
+    let key = if props.is_scrubbed { u32::MAX / 2 + nth } else { *number };
+    html! { <g {key} class={(!can_be_touched).then_some("s-inert")} {transform}>{ drawn }</g> }
 }

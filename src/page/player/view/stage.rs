@@ -32,7 +32,7 @@ pub(crate) fn stage_place(
             if size.0 > 0 && size.1 > 0 {
                 <StageView run={held.map_or(state.run(), HeldFault::staged).clone()} targets={held.map(HeldFault::stage_targets)}
                     lang={state.lang} {size} usual_size={usual_size(state, size)} {motion_ms} act={act.clone()}
-                    leg={if state.still || held.is_some() { None } else { state.leg().cloned() }} is_playing={state.playing} />
+                    leg={if state.still || held.is_some() { None } else { state.leg().cloned() }} is_playing={state.playing} is_scrubbed={state.dragged} />
             }
             { class_orders(state).unwrap_or_default() }
         </div>
@@ -76,8 +76,12 @@ pub fn timeline_place(
 impl State {
     /// Tells whether the timeline stands beside the stage. In a lesson it does only if the user has chosen that.
     fn shows_brief_timeline(&self) -> bool {
-        let is_default = self.view.is_none() && self.run().lesson_state().is_none() && self.run().script().is_none();
-        (is_default || self.view == Some(View::Both)) && self.comparison.is_none() && self.why.is_none()
+        let is_default = self.view.is_none()
+            && self.run().lesson_state().is_none()
+            && self.run().script().is_none();
+        (is_default || self.view == Some(View::Both))
+            && self.comparison.is_none()
+            && self.why.is_none()
     }
 }
 

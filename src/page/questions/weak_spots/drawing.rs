@@ -9,7 +9,7 @@ use faultline_kernel::{NodeId, sorted};
 use faultline_lab::fix::FixStanding;
 use faultline_lab::weak_spots::{FixEffect, FixWindow, SpotMap, SpotMark, SpotWindow, words};
 use faultline_pictures::scene::labels::{Face, Label, Rect, width};
-use faultline_pictures::scene::{Scene, Viewport};
+use faultline_pictures::scene::{Lettering, Scene, Viewport};
 use yew::prelude::*;
 
 use super::geometry::{PIN, SpotGeometry};
@@ -28,7 +28,7 @@ pub(super) const LINE_HEIGHT: f64 = 26.0;
 pub(super) const SWATCH: f64 = 26.0;
 
 pub(super) fn scene(plan: &SpotPlan, viewport: Viewport) -> Rc<Scene> {
-    SpotGeometry::scene(&plan.baseline, plan.fault, plan.steps.clone(), viewport)
+    SpotGeometry::scene(&plan.baseline, plan.fault, plan.steps.clone(), viewport, Lettering::Usual)
 }
 
 fn look(outcome: SpotOutcome) -> &'static str {
@@ -54,7 +54,10 @@ pub(super) fn swatch(outcome: SpotOutcome) -> Html {
 /// Draws the mark of a crash within a step.
 pub(crate) fn pin(outcome: SpotOutcome, (x, y): (f64, f64)) -> Html {
     let sign = match outcome {
-        SpotOutcome::NoHarm => path("spot-bolt", format!("M{} {}l-4.4 5.4h2.8l-1 3.8 4.4-5.4h-2.8z", px(x + 1.3), px(y - 4.6))),
+        SpotOutcome::NoHarm => path(
+            "spot-bolt",
+            format!("M{} {}l-4.4 5.4h2.8l-1 3.8 4.4-5.4h-2.8z", px(x + 1.3), px(y - 4.6)),
+        ),
         _ => stroke(outcome, &way((x - 4.5, y), (x + 4.5, y))),
     };
     html! { <g class="spot-thin">{ rectangle("spot-pin", &Rect::around((x, y), 11.0, 12.0), 2.5) }{ sign }</g> }

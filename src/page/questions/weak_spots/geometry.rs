@@ -6,7 +6,7 @@ use std::rc::Rc;
 use faultline_engine::Timeline;
 use faultline_engine::explain::weak_spots::{Baseline, Spot, SpotFault};
 use faultline_kernel::NodeId;
-use faultline_pictures::scene::{Focus, Frame, Point, Scene, Sight, Viewport, Zoom};
+use faultline_pictures::scene::{Focus, Frame, Lettering, Point, Scene, Sight, Viewport, Zoom};
 
 use crate::page::player::diagram::shapes::px;
 
@@ -29,6 +29,7 @@ impl SpotGeometry<'_> {
         fault: SpotFault,
         steps: RangeInclusive<usize>,
         viewport: Viewport,
+        lettering: Lettering,
     ) -> Rc<Scene> {
         let (run, (first, last)) = (&baseline.run, steps.into_inner());
         let last_drawn = run.len().min(last + 1);
@@ -42,6 +43,7 @@ impl SpotGeometry<'_> {
                     Zoom::Whole
                 },
                 is_bare: true,
+                lettering,
                 has_pins: matches!(fault, SpotFault::Crash(_) | SpotFault::CrashForGood),
                 lanes: baseline.lanes(fault),
                 ..Sight::up_to(last_drawn, viewport)

@@ -170,5 +170,8 @@ fn flags(plan: &Plan<'_>) -> Vec<Flag> {
 /// Lists a label, and then ever fewer of its first words.
 fn shorter(text: &str) -> Vec<&str> {
     let starts = text.rmatch_indices(' ').map(|(at, _)| &text[..at]);
-    [text].into_iter().chain(starts.filter(|start| start.ends_with(char::is_alphanumeric))).collect()
+    [text]
+        .into_iter()
+        .chain(starts.filter(|start| start.ends_with(char::is_alphanumeric)))
+        .collect()
 }

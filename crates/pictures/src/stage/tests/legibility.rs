@@ -42,7 +42,9 @@ fn no_text_on_a_lessons_cards_is_small_cut_or_under_another() {
                         if text.contains('…') {
                             flaws.insert(format!("{at}: {text}"));
                         }
-                        for (other, ..) in texts[..nth].iter().filter(|other| other.2.overlaps(area)) {
+                        for (other, ..) in
+                            texts[..nth].iter().filter(|other| other.2.overlaps(area))
+                        {
                             flaws.insert(format!("{at}: {text} over {other}"));
                         }
                     }

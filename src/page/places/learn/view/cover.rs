@@ -110,7 +110,10 @@ fn CloseUpView(CloseUpProps { close_up }: &CloseUpProps) -> Html {
 
 /// Draws a cover in its usual room, and asserts that its texts are whole.
 #[cfg(test)]
-pub(crate) fn usual_cards(cover: &Cover, step: Option<usize>) -> Vec<faultline_pictures::stage::CardDrawing> {
+pub(crate) fn usual_cards(
+    cover: &Cover,
+    step: Option<usize>,
+) -> Vec<faultline_pictures::stage::CardDrawing> {
     let room = (USUAL_ROOM.0.into(), USUAL_ROOM.1.into());
     let cards = close_up(cover, step, Lang::En).unwrap().drawing(room).cards;
     assert_eq!(cards.len(), cover.machines.concat().len(), "{}", cover.lesson);

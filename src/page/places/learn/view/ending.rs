@@ -54,8 +54,10 @@ pub(crate) fn use_before_and_after(state: &State, is_calm: bool) -> Option<Html>
         let titles = [SIDES[0], after]
             .into_iter()
             .chain(lesson_state.ends_with_own_fix().then_some(ANOTHER_WAY));
-        let heads = Vec::from_iter(titles.map(|title| html! {
-            <><b>{ title.say(lang) }</b>{ close_ups.next().map(drawing) }</>
+        let heads = Vec::from_iter(titles.map(|title| {
+            html! {
+                <><b>{ title.say(lang) }</b>{ close_ups.next().map(drawing) }</>
+            }
         }));
         let arena = lesson_state.timeline().setup().entry.arena;
         Some(comparison(

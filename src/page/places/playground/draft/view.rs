@@ -22,14 +22,14 @@ pub(crate) const FIRST_DRAFT: Text = Text::new("First draft", "初稿");
 const ALL_FIXES: Text = Text::new("With all fixes", "全部修复后");
 const VERSION: Text = Text::new("Version", "版本");
 const HEADINGS: [Text; 3] = [
-    Text::new("We put one mistake into this draft", "我们在这份初稿里埋了一个问题"),
-    Text::new("We put two mistakes into this draft", "我们在这份初稿里埋了两个问题"),
-    Text::new("We put three mistakes into this draft", "我们在这份初稿里埋了三个问题"),
+    Text::new("Our draft has one mistake", "我们在这份初稿里埋了一个问题"),
+    Text::new("Our draft has two mistakes", "我们在这份初稿里埋了两个问题"),
+    Text::new("Our draft has three mistakes", "我们在这份初稿里埋了三个问题"),
 ];
 const ONE_LIMIT: Text = Text::new("This design has a weak point", "这种设计有一处固有弱点");
 const NO_MISTAKE: Text = Text::new("There is no mistake to find here.", "这里没有等你来找的问题。");
 const SIBLING: Text = Text::new("Break its careless sibling: {}", "去弄坏粗心的写法：{}");
-const NOT_FOUND: Text = Text::new("Not found yet", "还没找到");
+const NOT_FOUND: Text = Text::new("Not found", "还没找到");
 const HINT: Text = Text::new("Hint", "提示");
 const SHOW_ME: Text = Text::new("Show me", "演示给我看");
 const FOUND: Text = Text::new("Not fixed yet.", "还没修复。");

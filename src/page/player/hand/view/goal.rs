@@ -91,7 +91,8 @@ fn GoalLanes(GoalLanesProps { run, held, marks, untried }: &GoalLanesProps) -> H
     });
     use_effect_with((), |()| focus::follow());
     // An attempt's run takes the lanes' place, unless a hint has been asked for since.
-    let hinted_after = use_memo(untried.is_some(), |has_hint| has_hint.then_some(marks.tries.len()));
+    let hinted_after =
+        use_memo(untried.is_some(), |has_hint| has_hint.then_some(marks.tries.len()));
     let shows_attempt = marks.attempt.is_some() && *hinted_after != Some(marks.tries.len());
     gestures.shows_attempt.set(shows_attempt);
     let (is_resting, is_next) =

@@ -7,7 +7,7 @@ use faultline_engine::explain::weak_spots::{Spot, SpotOutcome, SpotTarget};
 use faultline_engine::words::Lang;
 use faultline_kernel::NodeId;
 use faultline_pictures::scene::labels::{Face, Rect, width};
-use faultline_pictures::scene::{Frame, Point, Scene, Sight, Viewport, lapsed_messages};
+use faultline_pictures::scene::{Frame, Lettering, Point, Scene, Sight, Viewport, lapsed_messages};
 use yew::prelude::*;
 
 use super::goal::GoalMarks;
@@ -84,7 +84,13 @@ impl GroundLayout {
     pub(super) fn of(held: &HeldFault, (width, height): (i32, i32)) -> GroundLayout {
         let (viewport, factor) = Viewport::enlarged((width.into(), height.into()), held.lang);
         let viewport = Viewport { height: (viewport.height + AXIS).max(Frame::STRIP), ..viewport };
-        let scene = SpotGeometry::scene(&held.baseline, held.fault, held.steps.clone(), viewport);
+        let scene = SpotGeometry::scene(
+            &held.baseline,
+            held.fault,
+            held.steps.clone(),
+            viewport,
+            Lettering::Complete,
+        );
         let places = held.places.iter().map(|spot| DrawnPlace::of(held, &scene, *spot)).collect();
         GroundLayout { scene, factor, places }
     }
@@ -187,7 +193,11 @@ impl GroundLayout {
 /// Draws the run of a goal's attempt up to its current step, in place of the lanes.
 pub(super) fn attempt(run: &Timeline, (width, height): (i32, i32), lang: Lang) -> Html {
     let (viewport, factor) = Viewport::enlarged((width.into(), height.into()), lang);
-    let sight = Sight { horizon: run.len(), is_brief: true, ..Sight::up_to(run.position(), viewport) };
+    let sight = Sight {
+        horizon: run.len(),
+        lettering: Lettering::Brief,
+        ..Sight::up_to(run.position(), viewport)
+    };
     let scene = Rc::new(Scene::in_sight(run, &sight));
     picture(&scene.frame, factor, Html::from_iter(under_and_over(&scene, lang, &[])))
 }

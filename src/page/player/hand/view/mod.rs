@@ -36,7 +36,8 @@ const ONTO_LANE: Text =
     Text::new("{}: choose a point on a lane, or a machine", "{}：选泳道上的一点，或一台机器");
 const ONTO_ARROW: Text =
     Text::new("{}: choose an arrow, or an envelope", "{}：选一个箭头，或一个信封");
-const ATTEMPT: Text = Text::new("Your run. Drag the fault to try again.", "你的这次运行。再拖一次故障，可以重试。");
+const ATTEMPT: Text =
+    Text::new("Your run. Drag the fault to try again.", "你的这次运行。再拖一次故障，可以重试。");
 const LET_GO: Text = Text::new("Let go to remove it", "松手即删除");
 const PENDING: Text = Text::new("Playing it out …", "正在推演……");
 const REFUSED: Text = Text::new("This fault cannot happen here", "这个故障无法在这里发生");
@@ -182,7 +183,9 @@ struct HeldProps {
 }
 
 #[component]
-fn HeldView(HeldProps { held, gestures, goal, is_resting, is_next, shows_attempt }: &HeldProps) -> Html {
+fn HeldView(
+    HeldProps { held, gestures, goal, is_resting, is_next, shows_attempt }: &HeldProps,
+) -> Html {
     let (lang, send) = (held.lang, use_send().reform(Message::Hand));
     let size = use_size(&gestures.room, (0, 0));
     let layout = use_memo((Rc::as_ptr(&held.baseline), lang, held.steps.clone(), size), |_| {
@@ -193,7 +196,8 @@ fn HeldView(HeldProps { held, gestures, goal, is_resting, is_next, shows_attempt
     use_focus(&gestures.room, (!is_resting).then_some(held.source));
     let keys = if *is_resting { TAKE_KEY } else { KEYS }.say(lang);
     let attempt = if *shows_attempt && size.0 > 0 { goal.attempt.as_ref() } else { None };
-    let (caption, spot) = (if *shows_attempt { ATTEMPT.say(lang).into() } else { held.caption() }, held.spot());
+    let (caption, spot) =
+        (if *shows_attempt { ATTEMPT.say(lang).into() } else { held.caption() }, held.spot());
     let lanes = match attempt {
         Some(run) => ground::attempt(&run.look(), size, lang),
         None => layout.as_deref().map(|layout| layout.draw(held, goal)).unwrap_or_default(),

@@ -62,8 +62,12 @@ pub(crate) fn screen(state: &State, level: &'static Level) -> Html {
         on_failure: html! { if has_passed_before { <p class="checks-corrected">{ CORRECTED.say(state.lang) }</p> } },
     };
     let (answer, marks) = (answer(state, frame), line_marks(state, text));
-    let report = state.checked_program().filter(|program| program.text == text).map(|program| &program.report);
-    let error = report.filter(|report| report.run.is_none()).and_then(|report| report.lines.first());
+    let report = state
+        .checked_program()
+        .filter(|program| program.text == text)
+        .map(|program| &program.report);
+    let error =
+        report.filter(|report| report.run.is_none()).and_then(|report| report.lines.first());
     html! { <LevelScreen {level} {work} {marks} error_line={error.map(|mark| mark.line)} head={head(state, level)} {answer} /> }
 }
 
@@ -135,7 +139,9 @@ struct LevelScreenProps {
 }
 
 #[component]
-fn LevelScreen(LevelScreenProps { level, work, marks, error_line, head, answer }: &LevelScreenProps) -> Html {
+fn LevelScreen(
+    LevelScreenProps { level, work, marks, error_line, head, answer }: &LevelScreenProps,
+) -> Html {
     let (lang, send, main_button) = (use_lang(), use_send(), use_shortcut());
     let (area, editor, hints, side) =
         (use_node_ref(), use_node_ref(), use_node_ref(), use_node_ref());
