@@ -110,3 +110,13 @@ test("closing Weak spots returns the focus to its button", async () => {
   await expect(button(page, "Weak spots")).toBeFocused();
   await close();
 });
+
+test("TalkBack's double tap, which has a pointerdown without pressure, takes a fault and aims it", async () => {
+  const prepare = (context) => context.addInitScript(() => Object.defineProperty(navigator, "userAgent", { value: "Android" }));
+  const { page, close } = await open("lock/redis", { ...SCREENS["a phone"], prepare });
+  const [pause, press] = [button(page, "Take “Pause”"), { pointerType: "mouse", isPrimary: true, pressure: 0 }];
+  for (const type of ["pointerdown", "pointerup"]) await pause.dispatchEvent(type, press);
+  await pause.dispatchEvent("click", { detail: 1 });
+  await expect(button(page, "Drop here")).toBeEnabled();
+  await close();
+});

@@ -98,3 +98,15 @@ test("Break it has a tray, and tells the outcome only after the drop", async () 
   await expect(page.locator(".review-task")).toContainText("You broke it.");
   await close();
 });
+
+test("in Break it, the machines stay for someone who has stepped into the run", async () => {
+  const { page, close } = await open("#learn/review-locks/break", { width: 390, height: 664, touch: true });
+  for (let step = 0; step < 4; step++) await page.keyboard.press("ArrowRight");
+  const worker = await middle(page.locator(".s-card", { hasText: /^worker-a/ }));
+  await page.mouse.move(...(await middle(button(page, "Take “Pause”"))));
+  await page.mouse.down();
+  await page.mouse.move(...worker, { steps: 8 });
+  await expect(page.locator(".hand-bar .place")).toContainText("worker-a");
+  await expect(page.locator(".s-aimed")).toContainText("worker-a");
+  await close();
+});

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { begin, catchUp, devices } from "./classroom.mjs";
-import { assertAccessible, expect } from "./harness.mjs";
+import { ACTIVITIES, assertAccessible, expect, ignore } from "./harness.mjs";
 
 const [WON, MISSED, CLOSED] = [204, 200, 409];
 const statusIs = (trainer, text) => expect(trainer.locator(".class-goal")).toContainText(text);
@@ -57,7 +57,9 @@ test("30 phones place a crash, and the clicker shows their first tries, the wind
   assert.deepEqual(answers, steps.map((step) => ([3, 5].includes(step) ? WON : MISSED)));
   await statusIs(trainer, "Tries: 30 · Wins: 12");
   await whileDown(async () => {
+    await student.getByRole("button", { name: "Take “Crash”" }).click();
     await crashAt(0.42);
+    await student.getByRole("button", { name: "Drop here" }).click();
     await student.getByText("Handing in your try").waitFor();
   });
   await student.getByText("Your win counts.").waitFor();
@@ -78,6 +80,7 @@ test("30 phones place a crash, and the clicker shows their first tries, the wind
   await trainer.keyboard.press("PageDown");
   await statusIs(trainer, "A winning run from the class.");
   await expect(trainer.locator(".goal.won")).toBeVisible();
+  await expect(trainer.locator(".hand-ground"), "the timeline shows that run, too").toContainText("crashed");
 
   for (let back = 0; back < 3; back++) await trainer.keyboard.press("ArrowLeft");
   await expect(marks.or(window)).toHaveCount(0);
@@ -127,4 +130,13 @@ test("“Two hours” runs by clicker in a class, and fits its time and the scre
   assert.deepEqual(tooHigh, []);
   assert.equal(goalSlides, 3 * 4);
   assert.match(agenda, /1:(4\d|5[0-5])\s+One task each/, "the last five minutes begin in time");
+});
+
+test("while a goal loads, the phone says so, and offers no way out of it", async (t) => {
+  const { student } = await classAt(t, "in-doubt-for-ever/votes/goal");
+  const address = await student.getByRole("link", { name: "Make your move" }).evaluate((link) => link.href);
+  ignore(student, ...ACTIVITIES);
+  await student.route(/\.wasm$/, () => {});
+  await student.goto(address, { waitUntil: "commit" });
+  await expect(student.locator(".strip[inert]")).toHaveText("Loading the exercise…");
 });

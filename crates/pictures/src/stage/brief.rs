@@ -1,7 +1,7 @@
 //! Shows less when room is short: the cards get lower, and each keeps what matters most at the moment.
 
 use faultline_kernel::sorted;
-use faultline_protocols::card::{Item, Slip, Stamp};
+use faultline_protocols::card::{Item, Stamp};
 
 use super::content::Piece;
 use super::font::{LEAST_PIXELS, SMALL};
@@ -59,7 +59,7 @@ impl Column<'_> {
         let spoken = self.pen.spoken.len();
         self.is_brief = true;
         let mut order: Vec<usize> = (0..pieces.len()).rev().collect();
-        sorted::sort_by_key(&mut order, |nth| self.rank(&pieces[*nth], *nth));
+        sorted::sort_by_key(&mut order, |nth| self.rank(pieces, *nth));
         let mut left = room;
         order.retain(|nth| {
             self.y = top;
@@ -88,21 +88,23 @@ impl Column<'_> {
     }
 
     /// Ranks the `nth` piece, the most important first. Among equals, the latest is kept.
-    fn rank(&self, piece: &Piece, nth: usize) -> u8 {
-        match piece {
+    fn rank(&self, pieces: &[Piece], nth: usize) -> u8 {
+        let is_wrong = |piece: &Piece| matches!(piece, Piece::Item(Item::Slip(slip)) if slip.stamp == Stamp::Wrong);
+        match &pieces[nth] {
             Piece::Item(Item::Code(_)) => 0,
-            Piece::Belief { is_wrong: true, .. } | Piece::Task(_, Some(_)) => 1,
-            Piece::Copy(_, Some(_)) | Piece::Item(Item::Slip(Slip { stamp: Stamp::Wrong, .. })) => {
-                1
-            }
+            Piece::Belief { is_wrong: true, .. }
+            | Piece::Task(_, Some(_))
+            | Piece::Copy(_, Some(_)) => 1,
+            // A second charge is wrong only beside the first.
+            Piece::Item(Item::Slip(_)) if pieces.iter().any(is_wrong) => 1,
             Piece::Item(item) | Piece::Large(item) | Piece::Unsynced(item)
                 if self.guilty.iter().any(|subject| subject.is_item(item)) =>
             {
-                1
+                2
             }
-            Piece::More(_) | Piece::Vacant(_) => 4,
-            Piece::Item(_) | Piece::Large(_) if nth > 0 => 3,
-            _ => 2,
+            Piece::More(_) | Piece::Vacant(_) => 5,
+            Piece::Item(_) | Piece::Large(_) if nth > 0 => 4,
+            _ => 3,
         }
     }
 }

@@ -20,8 +20,8 @@ use crate::page::state::{Dialog, State};
 
 /// The minimum length. Slowing a wire by zero would count as a repair.
 const SHORTEST: Span = Span::ms(1);
-/// The minimum value of a slider's midpoint. It does not apply to a cluster, whose elections take
-/// less than a second.
+/// The minimum value of a slider's midpoint. It is less for a short fault, which the thumb would cover, and does not
+/// apply to a cluster, whose elections take less than a second.
 const LEAST_MIDDLE: Span = Span::s(30);
 /// The maximum length of a run that gets a coloured track, which takes dozens of replays.
 const MOST_STEPS: usize = 5_000;
@@ -89,8 +89,9 @@ impl LengthSlider {
             }
         };
         let middle = length.max(ticks.first().map(|(timer, _)| *timer)).unwrap_or_default();
-        let middle =
-            if super::cluster::has_leaders(run) { middle } else { middle.max(LEAST_MIDDLE) };
+        let least =
+            length.map_or(LEAST_MIDDLE, |length| Span::us(5 * length.as_us()).min(LEAST_MIDDLE));
+        let middle = if super::cluster::has_leaders(run) { middle } else { middle.max(least) };
         let most = Span::s(2 * middle.as_ms().div_ceil(1_000).max(1)).min(Span::LONGEST);
         Some(LengthSlider {
             range: LengthRange { entry, least: SHORTEST.as_us(), most: most.as_us() },

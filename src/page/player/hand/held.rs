@@ -215,8 +215,8 @@ impl HeldFault {
             on_stage: places_on_stage(&run, &baseline, fault).into(),
             ..HeldFault::new(state.run(), state.lang, source, fault, baseline.into())
         };
-        // In a review the lanes take the stage's place.
-        if !held.previews() {
+        // In a review the lanes take the stage's place at once, unless the user has stepped into the run.
+        if !held.previews() && (run.position() <= 1 || !run.is_unsettled()) {
             held.on_stage = Rc::default();
         }
         if state.moves_late_faults() {
@@ -239,7 +239,7 @@ impl HeldFault {
     }
 
     pub(super) fn keeps_lanes_closed(&self) -> bool {
-        !self.has_reached_lanes && !self.on_stage.is_empty() && self.previews()
+        !self.has_reached_lanes && !self.on_stage.is_empty() && !self.is_of_goal()
     }
 
     /// Returns the aim at which a drop changes nothing.

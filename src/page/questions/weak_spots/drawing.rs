@@ -216,6 +216,7 @@ impl LanePainter<'_> {
         let labels = (scene.arrows.iter().map(|arrow| &arrow.label))
             .chain(scene.flights.iter().map(|flight| &flight.label))
             .chain(scene.marks.iter().map(|mark| &mark.label))
+            .chain(scene.blocks.iter().map(|block| &block.label))
             .flatten();
         let covered = |tag: Rect| {
             let rooms =

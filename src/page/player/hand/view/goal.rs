@@ -59,9 +59,10 @@ pub(crate) fn goal_lanes(state: &State) -> Option<Html> {
             .then(|| lesson_state.position()),
         attempt: lesson_state.shows_own_try().then(|| state.run().clone()),
     };
+    let is_class = !record.of_class.is_empty();
     let untried = hint.map(|hint| hint.untried.len());
     Some(
-        html! { <GoalLanes run={state.run().clone()} held={state.hand.clone()} {marks} {untried} /> },
+        html! { <GoalLanes run={state.run().clone()} held={state.hand.clone()} {marks} {untried} {is_class} /> },
     )
 }
 
@@ -72,10 +73,12 @@ struct GoalLanesProps {
     marks: GoalMarks,
     /// The number of places that the hint has yet to try, if the hint is shown.
     untried: Option<usize>,
+    /// Whether the marks are a class's, whose slides show the hint before they play a run.
+    is_class: bool,
 }
 
 #[component]
-fn GoalLanes(GoalLanesProps { run, held, marks, untried }: &GoalLanesProps) -> Html {
+fn GoalLanes(GoalLanesProps { run, held, marks, untried, is_class }: &GoalLanesProps) -> Html {
     let (lang, send) = (use_lang(), use_send().reform(Message::Hand));
     let gestures = use_hand_gestures(&send, held);
     let goal = run
@@ -93,7 +96,8 @@ fn GoalLanes(GoalLanesProps { run, held, marks, untried }: &GoalLanesProps) -> H
     // An attempt's run takes the lanes' place, unless a hint has been asked for since.
     let hinted_after =
         use_memo(untried.is_some(), |has_hint| has_hint.then_some(marks.tries.len()));
-    let shows_attempt = marks.attempt.is_some() && *hinted_after != Some(marks.tries.len());
+    let shows_attempt =
+        marks.attempt.is_some() && (*is_class || *hinted_after != Some(marks.tries.len()));
     gestures.shows_attempt.set(shows_attempt);
     let (is_resting, is_next) =
         (held.is_none(), run.lesson_state().is_some_and(|lesson_state| !lesson_state.has_won()));
