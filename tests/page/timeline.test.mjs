@@ -104,7 +104,7 @@ test("a step restyles only a small part of the page", async () => {
   await close();
 });
 
-// So does a `:has()` of unlimited depth on an ancestor of the stage.
+// So does a `:has()` on an ancestor of the stage, in a rule for its descendants.
 for (const path of ["#playground/lock/redis/draft", "#learn/the-lock-that-expired/damage"]) {
   test(`a new envelope restyles nothing else: ${path}`, async () => {
     const { page, close } = await site.open({ first: true, reducedMotion: "reduce", path });

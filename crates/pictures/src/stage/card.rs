@@ -192,11 +192,14 @@ impl Painter<'_> {
         let [Piece::Item(Item::Tally(tally))] = &self.state.memory[..] else { return };
         if self.state.health != Health::Down {
             let text = format!("{} {}", phrase(self.lang, &tally.label), items::count(tally));
+            self.pen.say(&text);
+            let spoken = self.pen.spoken.len();
             let text = if self.layout.zoom < LEAST_ZOOM { items::count(tally) } else { text };
             let w = self.pen.legible(bold(13.5)).width(&text);
             let centre = (self.place.head.centre().0, self.place.head.y - 2.0);
             self.pen.rect("s-tinted", Rect::around(centre, w + 14.0, 20.0), 10.0);
             self.pen.text("s-own", bold(13.5).centred(), centre, w, &text);
+            self.pen.spoken.truncate(spoken);
         }
     }
 

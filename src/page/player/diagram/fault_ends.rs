@@ -79,7 +79,7 @@ pub(super) fn FaultEnds(FaultEndsProps { scene, run }: &FaultEndsProps) -> Html 
                 onclick={|event: MouseEvent| event.stop_propagation()}>
                 <title>{ labelled(lang, HOW_LONG.say(lang), &block.name) }</title>
                 { rectangle("diagram-hit", &Rect::around(centre, 18.0, block.area.h + 8.0), 0.0) }
-                { rectangle("diagram-grip", &Rect::around(centre, 5.0, block.area.h + 4.0), 2.5) }
+                { rectangle("diagram-end-grip", &Rect::around(centre, 5.0, block.area.h + 4.0), 2.5) }
             </g>
         }
     };

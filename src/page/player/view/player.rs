@@ -38,7 +38,7 @@ use crate::page::questions::lab::lab_sheet;
 use crate::page::questions::row::run_head;
 use crate::page::questions::weak_spots::in_lesson::LessonMaps;
 use crate::page::questions::why;
-use crate::page::state::{Act, DisplayMode, State};
+use crate::page::state::{Act, Dialog, DisplayMode, State};
 use crate::page::widgets::context::use_act;
 use crate::page::widgets::named::point_out;
 
@@ -133,6 +133,7 @@ pub(crate) fn Player(props: &PlayerProps) -> Html {
         state.lab.is_wide().then_some("wide"),
         state.lab.is_open().then_some("asks"),
         state.inspected().is_none().then_some("no-tools"),
+        (state.dialog == Some(Dialog::Settings)).then_some("beside-settings"),
         state.dragged.then_some("dragged"),
         state.is_at_prologue().then_some("prologue"),
         (run.review_task() == Some(ReviewTask::Mark) && state.shows_story()).then_some("marking"),
