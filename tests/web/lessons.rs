@@ -26,17 +26,19 @@ async fn a_goal_is_missed_twice_and_then_won_by_a_drag() {
         page.pick_up(button("Take “Crash”")).await;
         page.slide(lane, place).await;
         page.lacks(verdict("*blocked*"));
+        let marks = part(".goal-try").all().len();
         page.let_go().await;
+        marks
     };
     crash("transfers", "*ACK*").await;
     page.says("Too late.");
     page.lacks(part(".goal-help"));
     crash("bank-north", "*PREPARE*").await;
     page.has(button("Show where it works"));
-    crash("transfers", "*YES*").await;
+    assert_eq!(crash("transfers", "*YES*").await, 2, "each miss has left a mark");
     page.says("You did it.");
     page.has(verdict("*blocked*"));
-    assert_eq!(part(".goal-try").all().len(), 3);
+    page.has(part(".hand-ground .diagram-down"));
     page.press(button("Next")).await;
     page.has(part(".why-words").named("*The coordinator crashes*"));
 }

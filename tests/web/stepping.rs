@@ -10,7 +10,7 @@ async fn the_first_screen_stands_at_the_damage_and_the_start_undoes_it() {
     assert_eq!(page.step(), 27);
     page.keys(&["Home"]).await;
     page.lacks(verdict("*twice"));
-    page.press(button("How could that happen?")).await;
+    page.press(button("Take me through it")).await;
     assert_eq!(page.step(), 0);
 }
 

@@ -161,19 +161,17 @@ fn corrected(lang: Lang, run: usize, in_editor: bool) -> String {
 
 /// Makes the notice about the faults of `old` that a replay has left out, if there are any. It names them if it can.
 pub(crate) fn lapsed(lang: Lang, old: &Timeline, lapses: Vec<Lapse>) -> Option<Notice> {
-    const NOT_SENT: Text = Text::new(
-        "Left out: {}. That message is no longer sent.",
-        "已略去：{}。这条消息不再发出了。",
-    );
-    const NOT_REACHED: Text = Text::new(
-        "Left out: {}. The run no longer gets there.",
-        "已略去：{}。运行不再走到那一步了。",
-    );
+    const LEFT_OUT: Text = Text::new("Left out: {}. {}", "已略去：{}。{}");
+    const NOT_SENT: Text = Text::new("That message is no longer sent.", "这条消息不再发出了。");
     let faults = RunFault::all(old);
     let name = |lapse: &Lapse| {
         let fault = faults.iter().find(|fault| fault.step == lapse.step)?;
-        let text = if fault.message(old).is_some() { NOT_SENT } else { NOT_REACHED };
-        Some(fill(text.say(lang), &[narrate::interference(lang, old, &fault.made)]))
+        let why = match lapse.why {
+            Refusal::NoSuchNode(_) if fault.message(old).is_some() => NOT_SENT.say(lang).into(),
+            Refusal::NoSuchNode(_) => NOT_HERE.say(lang).into(),
+            why => narrate::refusal(lang, &old.world().names(), &why),
+        };
+        Some(fill(LEFT_OUT.say(lang), &[narrate::interference(lang, old, &fault.made), why]))
     };
     match lapses.iter().map(name).collect::<Option<Vec<_>>>() {
         Some(names) if names.is_empty() => None,

@@ -25,8 +25,8 @@ pub(crate) fn how_to_place(fault: SpotFault) -> Text {
         Text::new("Drag it onto an arrow of the timeline.", "把它拖到时间线的某个箭头上。")
     } else if matches!(fault, SpotFault::Crash(_) | SpotFault::CrashForGood) {
         Text::new(
-            "Drag it onto a lane, or onto a bolt to crash it while it sends.",
-            "把它拖到泳道上；拖到闪电上，则在发消息的中途崩溃。",
+            "Drag it onto a lane. On a bolt, it strikes before a message leaves.",
+            "把它拖到泳道上。放在闪电上，表示消息还没发出就崩溃。",
         )
     } else {
         Text::new("Drag it onto a lane of the timeline.", "把它拖到时间线的某条泳道上。")
