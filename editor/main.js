@@ -74,7 +74,8 @@ function enhance(area, root) {
       indentUnit.of("    "),
       keymap.of(keys),
       typeOverSelection,
-      matchMedia("(max-width: 699.9px)").matches ? EditorView.lineWrapping : [],
+      // A wrapped line of Python would seem to have another indentation.
+      language === "sql" && matchMedia("(max-width: 699.9px)").matches ? EditorView.lineWrapping : [],
       theme,
       configured.of(settings(area)),
       EditorView.updateListener.of((update) => update.docChanged && write()),

@@ -124,6 +124,7 @@ const views = {
   "a goal with its hint": async (page) => {
     await page.evaluate(() => (location.hash = "learn/in-doubt-for-ever/votes/goal"));
     for (const y of [10, 100]) await page.locator(".hand-ground").click({ position: { x: 5, y } });
+    await page.locator(".hand-bar .primary").click();
     await page.locator("[name=hint]").click();
     await page.locator(".hand .spot-pattern").first().waitFor({ state: "attached" });
   },

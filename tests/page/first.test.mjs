@@ -118,7 +118,8 @@ for (const { touch, reducedMotion, ...viewport } of visits) {
     release();
     const after = await places();
     assert(before.length > 8, `${before}`);
-    assert.deepEqual(before.map(([text]) => text), after.map(([text]) => text));
+    const texts = (all) => all.map(([text]) => text.replace(BEGIN, "the main button"));
+    assert.deepEqual(texts(before), texts(after));
     for (const [nth, [text, x, y]] of before.entries()) {
       const moved = Math.max(Math.abs(x - after[nth][1]), Math.abs(y - after[nth][2]));
       assert(moved <= 1.5, `${text} moves by ${moved} pixels`);

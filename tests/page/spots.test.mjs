@@ -96,7 +96,7 @@ test("a map takes any length, and says how to write one", async () => {
   await close();
 });
 
-for (const [protocol, harm] of [["lock/python", "charged twice"], ["commit/python", "half done"], ["wallet/sql", "overdraft"]]) {
+for (const [protocol, harm] of [["lock/python", "charged twice"], ["commit/python", "half done"], ["wallet/sql", "overdrawn"]]) {
   test(`the address of ${protocol}'s map waits for its language`, async () => {
     const { page, close } = await open(`#playground/${protocol}/weak-spots`);
     await expect(page.locator(".spots-finding b")).toContainText(harm);

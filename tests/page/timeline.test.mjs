@@ -110,9 +110,16 @@ for (const path of ["#playground/lock/redis/draft", "#learn/the-lock-that-expire
     const { page, close } = await site.open({ first: true, reducedMotion: "reduce", path });
     if (path.endsWith("draft")) for (const name of ["Hint", "Show me"]) await page.getByRole("button", { name, exact: true }).click();
     await site.browser.startTracing(page, { categories: ["devtools.timeline"] });
-    await page.locator(".s-envelope").first().evaluate((envelope) => (envelope.after(envelope.cloneNode(true)), envelope.getBBox()));
-    const restyled = JSON.parse(await site.browser.stopTracing()).traceEvents.map((event) => event.args?.elementCount ?? 0);
-    assert(Math.max(...restyled) > 0 && Math.max(...restyled) < 16, `${Math.max(...restyled)} elements`);
+    await page.locator(".s-envelope").first().evaluate((envelope) => {
+      envelope.getBBox();
+      console.timeStamp("cloning");
+      envelope.after(envelope.cloneNode(true));
+      envelope.getBBox();
+    });
+    const events = JSON.parse(await site.browser.stopTracing()).traceEvents.sort((one, other) => one.ts - other.ts);
+    const { ts } = events.find((event) => event.args?.data?.message === "cloning");
+    const { elementCount } = events.find((event) => event.ts >= ts && event.args?.elementCount).args;
+    assert(elementCount < 16, `${elementCount} elements`);
     await close();
   });
 }

@@ -44,13 +44,14 @@ pub(crate) fn use_next(state: &State) {
         && !state.is_under_way();
     let phase = (has_tried, state.shows_question(), state.is_at_fix(), state.top_screen());
     let screen = (state.screen, part, phase, state.run().look().setup().entry.id);
+    let is_from_map = state.map_behind_undo().is_some();
     let before = use_mut_ref(|| screen);
     use_effect(move || {
         let left @ (_, _, (.., layer), _) = before.replace(screen);
         if left == screen {
             return follow();
         }
-        let has_closed_map = layer == Layer::WeakSpots && phase.3 == Layer::Player;
+        let has_closed_map = layer == Layer::WeakSpots && phase.3 == Layer::Player && !is_from_map;
         if has_closed_map && let Ok(Some(opener)) = document().query_selector("[name=weak-spots]") {
             return drop(focus_without_scrolling(&opener));
         }

@@ -76,6 +76,9 @@ pub(super) fn label(plan: &Plan<'_>, items: &mut Items, badges: &[KeyBadge]) {
             .chain(marks.iter().map(|mark| &mark.label))
             .chain(badges.iter().map(|badge| &badge.label));
         let most = BRIEF_LABELS.saturating_sub(others.flatten().count()).max(BRIEF_ARROWS);
+        if let Some(flight) = flights.iter_mut().find(|flight| flight.is_drawn) {
+            flight.label = space.along(&flight.route, &flight.short, false);
+        }
         label_first_arrows(&mut space, arrows, most);
     } else if arrows.len() <= MOST_LABELLED {
         label_arrows(&mut space, arrows, Rank::Key..=Rank::InFocus);

@@ -19,7 +19,7 @@ pub(super) const DANGER: &str = "s-danger";
 pub(super) const FAULT: &str = "s-fault";
 
 /// The smallest scale to which a text shrinks before it is truncated.
-const LEAST: f64 = 0.7;
+const LEAST: f64 = 0.79;
 /// The width by which a text may reach into its margins before it is truncated.
 const SPILL: f64 = 3.0;
 /// The distance between the lines of a text.

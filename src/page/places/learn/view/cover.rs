@@ -72,7 +72,7 @@ fn close_up(cover: &Cover, step: Option<usize>, lang: Lang) -> Option<CloseUp> {
 }
 
 /// The size in pixels for which a close-up is drawn until its room is measured.
-const USUAL_ROOM: (i32, i32) = (315, 226);
+const USUAL_ROOM: (i32, i32) = (315, 189);
 
 pub(super) fn drawing(close_up: CloseUp) -> Html {
     html! { <CloseUpView close_up={Rc::new(close_up)} /> }
