@@ -125,17 +125,28 @@ impl Painter<'_> {
             x += 2.0 * radius + 9.0;
         }
         let room = head.x + head.w - x - (head.w / 40.0).min(4.0);
-        let (status, is_shown) = self.status(room);
-        self.pen.text(
-            "s-ink s-name",
-            font,
-            (x, if is_shown { y - 7.5 } else { y }),
-            room,
-            self.survey.name(node),
-        );
-        if is_shown {
-            self.pen.text("s-quiet", plain(13.5), (x, y + 9.0), room, &status);
-        } else if !status.is_empty() {
+        let (name, (status, is_shown)) = (self.survey.name(node), self.status(room));
+        let is_long = !self.pen.fits(font, name, room + 2.0);
+        // A name that is too long takes the status's line, too.
+        if is_long && let Some(hyphen) = name.rfind('-') {
+            let spoken = self.pen.spoken.len();
+            self.pen.text("s-ink s-name", font, (x, y - 7.5), room, &name[..hyphen]);
+            self.pen.text("s-ink", font, (x, y + 9.0), room, &name[hyphen..]);
+            self.pen.spoken.truncate(spoken);
+            self.pen.say(name);
+        } else {
+            self.pen.text(
+                "s-ink s-name",
+                font,
+                (x, if is_shown { y - 7.5 } else { y }),
+                room,
+                name,
+            );
+            if is_shown {
+                return self.pen.text("s-quiet", plain(13.5), (x, y + 9.0), room, &status);
+            }
+        }
+        if !status.is_empty() {
             self.pen.say(&status);
         }
     }
