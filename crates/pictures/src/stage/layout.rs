@@ -119,7 +119,7 @@ impl CardAreas {
         } else {
             let (w, h) = (if memory > 0.0 { w } else { 0.0 }, (memory + 13.0).max(HEAD));
             let top = (h - memory) / 2.0 + 1.5;
-            (area(0.0, 0.0, side, h), area(side, top, w, h - top), area(side, h, w, 0.0))
+            (area(0.0, 0.0, side, h.min(80.0)), area(side, top, w, h - top), area(side, h, w, 0.0))
         };
         let card = area(0.0, 0.0, disk.x + disk.w, disk.y + disk.h);
         CardAreas {
