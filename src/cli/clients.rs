@@ -13,9 +13,26 @@ const MOST: usize = 256;
 /// The connected clients by id, which is their order of arrival.
 type Clients = BTreeMap<u64, TcpStream>;
 
+/// Raises the limit of open files as far as allowed, and returns it. The default on macOS is 256.
+pub(super) fn allow_many_files() -> usize {
+    rlimit::increase_nofile_limit(u64::MAX)
+        .map_or(256, |limit| limit.try_into().unwrap_or(usize::MAX))
+}
+
 /// Accepts clients for ever, and calls `converse` for each. Errors of `converse` are ignored, as
 /// they mean a broken connection. A client is dropped if a read or a write blocks for `patience`.
 pub(super) fn serve(
+    listener: &TcpListener,
+    patience: Duration,
+    converse: impl Fn(TcpStream, u64) -> io::Result<()> + Send + Sync + 'static,
+) -> ! {
+    // A client takes two files, and the process needs some for itself.
+    let most = MOST.min(allow_many_files() / 3);
+    serve_at_most(most, listener, patience, converse)
+}
+
+fn serve_at_most(
+    most: usize,
     listener: &TcpListener,
     patience: Duration,
     converse: impl Fn(TcpStream, u64) -> io::Result<()> + Send + Sync + 'static,
@@ -27,7 +44,7 @@ pub(super) fn serve(
             stream.set_nodelay(true)?;
             stream.set_read_timeout(Some(patience))?;
             stream.set_write_timeout(Some(patience))?;
-            admit(&mut lock(&clients), id, stream.try_clone()?);
+            admit(&mut lock(&clients), most, id, stream.try_clone()?);
             let (others, converse) = (Arc::clone(&clients), Arc::clone(&converse));
             thread::Builder::new().spawn(move || {
                 let _ = converse(stream, id);
@@ -43,8 +60,8 @@ pub(super) fn serve(
     unreachable!("nobody has so many clients")
 }
 
-fn admit(clients: &mut Clients, id: u64, client: TcpStream) {
-    if clients.len() >= MOST
+fn admit(clients: &mut Clients, most: usize, id: u64, client: TcpStream) {
+    if clients.len() >= most
         && let Some((_, first)) = clients.pop_first()
     {
         let _ = first.shutdown(Shutdown::Both);
@@ -63,13 +80,15 @@ mod tests {
     use std::io::{Read, Write};
     use std::net::{Ipv4Addr, SocketAddr};
 
+    const SEATS: usize = 4;
+
     fn begin(
         patience: Duration,
         converse: impl Fn(TcpStream, u64) -> io::Result<()> + Send + Sync + 'static,
     ) -> SocketAddr {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
         let address = listener.local_addr().unwrap();
-        thread::spawn(move || -> () { serve(&listener, patience, converse) });
+        thread::spawn(move || -> () { serve_at_most(SEATS, &listener, patience, converse) });
         address
     }
 
@@ -84,14 +103,14 @@ mod tests {
     #[test]
     fn a_silent_crowd_locks_nobody_out() {
         let address = begin(Duration::from_secs(60), echo);
-        let crowd: Vec<_> = (0..MOST + 50).map(|_| TcpStream::connect(address).unwrap()).collect();
+        let crowd: Vec<_> = (0..3 * SEATS).map(|_| TcpStream::connect(address).unwrap()).collect();
         let mut client = TcpStream::connect(address).unwrap();
         client.set_read_timeout(Some(Duration::from_secs(10))).unwrap();
         client.write_all(b"?").unwrap();
         let mut heard = [0];
         client.read_exact(&mut heard).unwrap();
         assert_eq!(&heard, b"?");
-        drop(crowd);
+        assert_eq!((&crowd[0]).read(&mut heard).unwrap(), 0, "the oldest has made room");
     }
 
     #[test]

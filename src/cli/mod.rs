@@ -147,9 +147,9 @@ enum Serve {
         /// Print the address as JSON: `{"address":"127.0.0.1:8080"}`
         #[arg(long)]
         json: bool,
-        /// Let a class vote by phone: listen on every network of this computer, or on this address
-        #[arg(long, value_name = "ADDRESS", num_args = 0..=1, default_missing_value = "0.0.0.0", conflicts_with = "json")]
-        class: Option<Ipv4Addr>,
+        /// Let a class vote by phone: listen on a private address of this computer, or on this one (0.0.0.0 for all)
+        #[arg(long, value_name = "ADDRESS", num_args = 0..=1, conflicts_with = "json")]
+        class: Option<Option<Ipv4Addr>>,
         #[command(flatten)]
         options: page::ClassOptions,
     },

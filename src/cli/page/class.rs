@@ -15,7 +15,6 @@ use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Redirect, Response};
 use axum::routing::{get, post};
 use axum::{Json, Router};
-use if_addrs::IfAddr;
 use serde::Deserialize;
 use tokio::sync::watch;
 
@@ -48,11 +47,11 @@ pub(super) struct ClassServer {
 }
 
 impl ClassServer {
-    /// Creates a class for a server that listens on `at`, with a random secret and id.
-    pub(super) fn new(at: SocketAddr) -> io::Result<ClassServer> {
+    /// Creates a class with a random secret and id. The trainer reaches it at `at`, and the students at `hosts`.
+    pub(super) fn new(at: SocketAddr, hosts: &[Ipv4Addr]) -> io::Result<ClassServer> {
         let random = || getrandom::u64().map(|it| format!("{it:016x}")).map_err(io::Error::other);
         let (secret, id) = (random()?, random()?);
-        let students = students(at).iter().map(|host| format!("{host}:{}", at.port())).collect();
+        let students = hosts.iter().map(|host| format!("{host}:{}", at.port())).collect();
         let (begun, room, news) = (Instant::now(), Mutex::default(), watch::Sender::new(0));
         let (queue, options, store, is_resumed) = Default::default();
         Ok(ClassServer {
@@ -147,32 +146,6 @@ impl ClassServer {
         let said = headers.get(AUTHORIZATION).and_then(|said| said.to_str().ok());
         said.and_then(|said| said.strip_prefix("Bearer ")) == Some(&self.secret)
     }
-}
-
-/// Lists the addresses at which students can reach `at`, with physical networks before virtual networks.
-fn students(at: SocketAddr) -> Vec<Ipv4Addr> {
-    let SocketAddr::V4(at) = at else { return Vec::new() };
-    if !at.ip().is_unspecified() {
-        return vec![*at.ip()];
-    }
-    let is_virtual = |name: &str| {
-        let name = name.to_lowercase();
-        ["docker", "br-", "veth", "virbr", "vmnet", "vbox", "vethernet", "tun", "utun", "wg", "tap"]
-            .iter()
-            .any(|kind| name.starts_with(kind))
-    };
-    let mut found: Vec<(bool, Ipv4Addr)> = if_addrs::get_if_addrs()
-        .unwrap_or_default()
-        .into_iter()
-        .filter_map(|one| match &one.addr {
-            IfAddr::V4(address) if !address.is_loopback() && !address.is_link_local() => {
-                Some((is_virtual(&one.name), address.ip))
-            }
-            _ => None,
-        })
-        .collect();
-    found.sort();
-    found.into_iter().map(|(_, address)| address).collect()
 }
 
 pub(super) fn routes(class: Arc<ClassServer>) -> Router {

@@ -10,37 +10,51 @@ use hyper::server::conn::http1;
 use hyper_util::rt::{TokioIo, TokioTimer};
 use hyper_util::service::TowerToHyperService;
 
+use crate::cli::clients::allow_many_files;
 use crate::cli::complain;
 
 /// Serves `app` for ever. Closes a connection that has sent no request for `most_idle`.
-pub(super) fn serve(listener: TcpListener, app: Router, most_idle: Duration) -> io::Result<()> {
-    // The default limit on macOS is 256 open files. If raising it fails, `accept` reports when it is reached.
-    let _ = rlimit::increase_nofile_limit(u64::MAX);
+pub(super) fn serve(
+    listeners: Vec<TcpListener>,
+    app: Router,
+    most_idle: Duration,
+) -> io::Result<()> {
+    allow_many_files();
     let mut http = http1::Builder::new();
     http.timer(TokioTimer::new()).header_read_timeout(most_idle);
-    listener.set_nonblocking(true)?;
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     runtime.block_on(async {
-        let listener = tokio::net::TcpListener::from_std(listener)?;
-        let mut has_complained = false;
-        loop {
-            match listener.accept().await {
-                Ok((stream, _)) => {
-                    let service = TowerToHyperService::new(app.clone());
-                    tokio::spawn(http.serve_connection(TokioIo::new(stream), service));
+        for listener in listeners {
+            listener.set_nonblocking(true)?;
+            tokio::spawn(accept(
+                tokio::net::TcpListener::from_std(listener)?,
+                http.clone(),
+                app.clone(),
+            ));
+        }
+        std::future::pending().await
+    })
+}
+
+async fn accept(listener: tokio::net::TcpListener, http: http1::Builder, app: Router) {
+    let mut has_complained = false;
+    loop {
+        match listener.accept().await {
+            Ok((stream, _)) => {
+                let service = TowerToHyperService::new(app.clone());
+                tokio::spawn(http.serve_connection(TokioIo::new(stream), service));
+            }
+            Err(why) if why.kind() == io::ErrorKind::ConnectionAborted => {}
+            Err(why) => {
+                if !std::mem::replace(&mut has_complained, true) {
+                    complain(&format!(
+                        "cannot accept a connection: {why}. New visitors wait until others leave; see `ulimit -n`"
+                    ));
                 }
-                Err(why) if why.kind() == io::ErrorKind::ConnectionAborted => {}
-                Err(why) => {
-                    if !std::mem::replace(&mut has_complained, true) {
-                        complain(&format!(
-                            "cannot accept a connection: {why}. New visitors wait until others leave; see `ulimit -n`"
-                        ));
-                    }
-                    tokio::time::sleep(Duration::from_millis(100)).await;
-                }
+                tokio::time::sleep(Duration::from_millis(100)).await;
             }
         }
-    })
+    }
 }
 
 #[cfg(test)]
@@ -65,7 +79,7 @@ mod tests {
             client.write_all(request.as_bytes()).unwrap();
             (client, expected)
         });
-        std::thread::spawn(move || serve(listener, app, MOST_IDLE));
+        std::thread::spawn(move || serve(vec![listener], app, MOST_IDLE));
         for (mut client, expected) in clients {
             client.set_read_timeout(Some(Duration::from_secs(60))).unwrap();
             let mut answer = String::new();

@@ -4,6 +4,7 @@ mod class;
 mod connections;
 mod exercise;
 mod first_start;
+mod networks;
 mod room;
 mod site;
 mod site_url;
@@ -28,6 +29,7 @@ use axum::routing::get;
 
 use crate::page::state::choices::DisplayMode;
 use class::ClassServer;
+use networks::Networks;
 use site::Site;
 
 /// The content codings and extensions of the compressed files that `make dist` writes, best compression first.
@@ -51,25 +53,33 @@ pub(super) struct ClassOptions {
 
 pub(super) fn serve_page(dir: Option<&Path>, port: u16, json: bool) -> io::Result<()> {
     let site = Site::of(dir)?;
-    serve(super::listen(port, json, "serving on http://ADDRESS/")?, site, None)
+    serve(vec![super::listen(port, json, "serving on http://ADDRESS/")?], site, None)
 }
 
-/// Serves the page, and a class's voting, on the address `at`.
+/// Serves the page and a class's voting, on the `given` address or else on a private one.
 pub(super) fn serve_class(
     dir: Option<&Path>,
-    at: Ipv4Addr,
+    given: Option<Ipv4Addr>,
     port: u16,
     options: &ClassOptions,
 ) -> io::Result<()> {
+    let networks = Networks::choose(given, networks::own_addresses())?;
     let site = Site::of(dir)?;
-    let listener = super::bind(at, port)?;
-    let mut class = ClassServer::new(listener.local_addr()?)?.with(options);
+    let mut listeners = vec![super::bind(networks.listening[0], port)?];
+    let at = listeners[0].local_addr()?;
+    for address in &networks.listening[1..] {
+        listeners.push(super::bind(*address, at.port())?);
+    }
+    let mut class = ClassServer::new(at, &networks.students)?.with(options);
     match store::folder() {
         Some(folder) => class = class.kept_in(&folder, port != 0 && !options.new_class),
         None => super::complain("a restart would lose this class: set HOME or XDG_STATE_HOME"),
     }
     print!("{}", class.invitation());
-    serve(listener, site, Some(class))
+    if let Some(choice) = networks.choice() {
+        println!("{choice}");
+    }
+    serve(listeners, site, Some(class))
 }
 
 /// Serves the page and opens it in a browser. This is the default command.
@@ -79,14 +89,14 @@ pub(super) fn open_page() -> io::Result<()> {
     let listener = super::listen(8080, false, says).or_else(|_| super::listen(0, false, says))?;
     // If no browser starts, the user can still type the printed address.
     let _ = open::that_detached(format!("http://{}/", listener.local_addr()?));
-    serve(listener, site, None)
+    serve(vec![listener], site, None)
 }
 
-fn serve(listener: TcpListener, site: Site, class: Option<ClassServer>) -> io::Result<()> {
+fn serve(listeners: Vec<TcpListener>, site: Site, class: Option<ClassServer>) -> io::Result<()> {
     let pages = get(answer).with_state(Arc::new(site));
     let class = class.map_or_else(Router::new, |class| class::routes(Arc::new(class)));
     let app = class.fallback_service(pages).layer(axum::middleware::map_response(secure));
-    connections::serve(listener, app, MOST_IDLE)
+    connections::serve(listeners, app, MOST_IDLE)
 }
 
 /// Adds the security headers that a page cannot set in a meta tag.

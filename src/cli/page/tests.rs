@@ -24,7 +24,7 @@ impl Served {
     pub(super) fn with_a_class() -> (Self, String) {
         let mut invitation = String::new();
         let served = Served::with(|at| {
-            let class = ClassServer::new(at).unwrap();
+            let class = ClassServer::new(at, &[Ipv4Addr::LOCALHOST]).unwrap();
             invitation = class.invitation();
             Some(class)
         });
@@ -51,7 +51,7 @@ impl Served {
         let address = listener.local_addr().unwrap();
         let site = super::Site::of(Some(&dir)).unwrap();
         let class = class(address);
-        std::thread::spawn(move || serve(listener, site, class));
+        std::thread::spawn(move || serve(vec![listener], site, class));
         Served { root, address }
     }
 
@@ -279,7 +279,10 @@ fn two_hundred_phones_wait_and_vote_and_one_of_them_a_thousand_times() {
     let json_of = |answer: &str| serde_json::from_str::<serde_json::Value>(body(answer)).unwrap();
     let first = json_of(&answer(ask(0, "")));
     assert_eq!(first["seen"]["phase"], "reading");
-    let waiting: Vec<_> = (0..PHONES).map(|nth| ask(nth, first["tag"].as_str().unwrap())).collect();
+    // A phone takes two files here, and other tests run meanwhile. Only a low hard limit lets fewer than all wait.
+    let at_once = PHONES.min(crate::cli::clients::allow_many_files() / 10);
+    let waiting: Vec<_> =
+        (0..at_once).map(|nth| ask(nth, first["tag"].as_str().unwrap())).collect();
     assert_eq!(status(&site.tell("PUT /class/now", &secret, &shown("open"))), "204");
     for phone in waiting {
         let seen = json_of(&answer(phone));
@@ -308,7 +311,7 @@ fn the_trainers_link_leads_to_where_the_class_is_served() {
         ("0.0.0.0:80", "http://127.0.0.1:80/?present#"),
         ("10.1.2.3:80", "http://10.1.2.3:80/?present#"),
     ] {
-        let invitation = ClassServer::new(at.parse().unwrap()).unwrap().invitation();
+        let invitation = ClassServer::new(at.parse().unwrap(), &[]).unwrap().invitation();
         assert!(invitation.contains(trainer), "{invitation}");
     }
 }

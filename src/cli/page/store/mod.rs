@@ -27,6 +27,7 @@ pub(super) struct Saved<R = Room> {
 
 pub(super) struct Store {
     file: PathBuf,
+    port: u16,
     /// The [`Room::changes`] that the file has, and when it was written.
     written: Option<(u64, Instant)>,
     is_failing: bool,
@@ -43,17 +44,22 @@ impl Store {
     /// Names the file after the address, which only one server can hold at a time.
     pub(super) fn new(folder: &Path, at: SocketAddr) -> Store {
         let file = folder.join(format!("{}-{}.json", at.ip(), at.port()));
-        Store { file, written: None, is_failing: false }
+        Store { file, port: at.port(), written: None, is_failing: false }
     }
 
-    /// Reads the class that was interrupted, if there is one.
+    /// Reads the last class of this port, if it was interrupted. It may have had another address.
     pub(super) fn interrupted(&self) -> Option<Saved> {
-        let led = fs::metadata(&self.file).ok()?.modified().ok()?;
+        let ending = format!("-{}.json", self.port);
+        let files = fs::read_dir(self.file.parent()?).ok()?.flatten();
+        let of_port = files.filter(|file| file.file_name().to_string_lossy().ends_with(&ending));
+        let dated =
+            of_port.filter_map(|file| Some((file.metadata().ok()?.modified().ok()?, file.path())));
+        let (led, file) = dated.max()?;
         if led.elapsed().is_ok_and(|pause| pause > LONGEST_PAUSE) {
             return None;
         }
-        let read = || -> io::Result<Saved> { Ok(serde_json::from_slice(&fs::read(&self.file)?)?) };
-        let file = self.file.display();
+        let read = || -> io::Result<Saved> { Ok(serde_json::from_slice(&fs::read(&file)?)?) };
+        let file = file.display();
         read()
             .inspect_err(|why| {
                 complain(&format!("cannot read the last class from '{file}': {why}"))

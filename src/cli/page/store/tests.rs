@@ -13,7 +13,11 @@ impl TempFolder {
     }
 
     fn start(&self, may_resume: bool) -> ClassServer {
-        ClassServer::new("127.0.0.1:8080".parse().unwrap()).unwrap().kept_in(&self.0, may_resume)
+        self.start_at("127.0.0.1:8080", may_resume)
+    }
+
+    fn start_at(&self, at: &str, may_resume: bool) -> ClassServer {
+        ClassServer::new(at.parse().unwrap(), &[]).unwrap().kept_in(&self.0, may_resume)
     }
 
     fn resumes(&self) -> bool {
@@ -120,4 +124,14 @@ fn only_its_user_can_read_a_class() {
     folder.start(true);
     let modes = [&folder.0, &folder.file()].map(|path| path.metadata().unwrap().mode() & 0o777);
     assert_eq!(modes, [0o700, 0o600]);
+}
+
+#[test]
+fn a_class_that_listened_on_all_networks_goes_on_at_one_address_of_its_port() {
+    let folder = TempFolder::new("other-address");
+    let before = link(&folder.start_at("0.0.0.0:8080", true));
+    assert!(
+        !folder.start_at("127.0.0.1:18080", true).invitation().contains("goes on, with the same")
+    );
+    assert_eq!(link(&folder.start(true)), before);
 }
