@@ -94,6 +94,8 @@ struct AnswerScope {
     notes: Vec<String>,
     /// The verdict of a search that has no run to explain, as `explore --json` names it.
     unexplained: Option<&'static str>,
+    /// The law that a search has broken. The run may break others by the same race.
+    law: Option<Law>,
     /// A run that breaks no law, but ends as no serial order does.
     anomalous: Option<Timeline>,
 }
@@ -191,7 +193,7 @@ impl WhyArgs {
             (play(&script)?, AnswerScope::default())
         };
         let asked = judge(&timeline).into_iter();
-        let asked = asked.filter(|report| law.is_none_or(|law| report.law == law));
+        let asked = asked.filter(|report| law.or(tried.law).is_none_or(|law| report.law == law));
         let broken = asked.filter(|report| report.verdict == Verdict::Broken);
         let mut accounts: Vec<_> =
             broken.filter_map(|report| why::why(&timeline, report.law)).collect();
@@ -240,7 +242,7 @@ impl WhyArgs {
         let unexplained = Some(transfer_verdict(&answer));
         (
             Timeline::new(script.setup.clone(), Vec::new()),
-            AnswerScope { notes, unexplained, anomalous: None },
+            AnswerScope { notes, unexplained, ..AnswerScope::default() },
         )
     }
 
@@ -249,7 +251,8 @@ impl WhyArgs {
         let cells = cells_until_broken(script.setup.clone(), &names_set(&self.changes.set));
         if let Some(cell) = cells.iter().find(|cell| cell.verdict().is_broken()) {
             let notes = vec![words::grid::run_found(self.lang, cell)];
-            return Ok((cell.worst().run(), AnswerScope { notes, ..AnswerScope::default() }));
+            let law = cell.verdict().broken_law();
+            return Ok((cell.worst().run(), AnswerScope { notes, law, ..AnswerScope::default() }));
         }
         let unexplained = Some(verdict_of(&cells)).filter(|verdict| *verdict != "holds");
         let mut notes =
@@ -257,7 +260,7 @@ impl WhyArgs {
         notes.extend(words::grid::notes(self.lang, &cells).into_iter().map(|note| note.text));
         notes.push(words::grid::scope(self.lang, &cells));
         let anomalous = cells.iter().find_map(|cell| cell.beside()?.anomalous_run());
-        Ok((play(script)?, AnswerScope { notes, unexplained, anomalous }))
+        Ok((play(script)?, AnswerScope { notes, unexplained, law: None, anomalous }))
     }
 }
 

@@ -24,6 +24,7 @@ mod sql_first_answer;
 mod sql_memory;
 mod sql_names;
 mod sql_pasted;
+mod sql_rules;
 mod sql_schemas;
 mod sql_seemingly_safe;
 mod sql_serial;

@@ -97,7 +97,7 @@ fn a_variable_of_mysql_keeps_its_value_without_a_row_and_takes_no_two_rows() {
     assert_eq!(in_mysql("kept.sql", &sql, &[]), "broken");
     assert_eq!(in_mysql("kept.sql", &sql.replace('@', ":"), &[]), "safe");
     let two_rows = with_body("SELECT n INTO @last FROM log;");
-    assert_eq!(warnings("kept.sql", &two_rows, "mysql"), ["error line 5"]);
+    assert_eq!(warnings("kept.sql", &two_rows, "mysql"), ["error line 5", "untested_rule line 10"]);
 }
 
 #[test]

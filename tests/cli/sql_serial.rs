@@ -34,11 +34,16 @@ fn anomalies(name: &str, sql: &str) -> String {
 }
 
 #[test]
-fn what_a_never_query_misses_stands_beside_its_verdict() {
+fn where_the_rules_decide_alone_what_they_miss_stands_beside_the_verdict() {
     for sql in [LOST_UPDATE, NEVER_TYPO] {
         assert_eq!(anomalies("missed", sql), "!.. !!.");
         let explore = |more: &[&str]| {
-            with_file("explore", "serial-missed.sql", sql, &[&MYSQL, more].concat())
+            with_file(
+                "explore",
+                "serial-missed.sql",
+                sql,
+                &[&MYSQL[..], &["--set=serial-check=auto"], more].concat(),
+            )
         };
         let (text, report) = (explore(&[]), json(&explore(&["--json"])));
         assert_eq!(text.status.code(), Some(0));
@@ -146,9 +151,13 @@ fn a_call_that_only_a_race_leaves_half_done_is_found() {
         -- transaction: buy()
         INSERT INTO orders VALUES (DEFAULT);
         UPDATE items SET stock = stock - 1 WHERE id = 1;";
-    assert_eq!(anomalies("half", sql), ".!! ...");
+    // A serialization failure tells the application to try again.
+    assert_eq!(anomalies("half", sql), "... ...");
     // With one item, the second call is left half done in a serial order too.
     assert_eq!(anomalies("half", &sql.replace("(1, 2)", "(1, 1)")), "... ...");
+    let gives_up = "BEGIN; SELECT id INTO :id FROM items FOR UPDATE NOWAIT; UPDATE items SET stock = stock - 1; COMMIT;";
+    let sql = sql.replace("UPDATE items SET stock = stock - 1 WHERE id = 1;", gives_up);
+    assert_eq!(anomalies("half", &sql), "!!! !!!");
 }
 
 #[test]
@@ -198,7 +207,7 @@ fn the_order_of_changes_that_are_not_computed_is_no_verdict() {
         (set("n * 2") + &set("n + 1"), "cannot_tell"),
         (set("n + 1").repeat(2), "safe"),
         (format!("BEGIN; {additions} COMMIT;"), "safe"),
-        (format!("{additions}\n-- never: negative\nSELECT id FROM a WHERE k < 0;"), "safe"),
+        (format!("{additions}\n-- never: negative\nSELECT id FROM a WHERE k < 0;"), "cannot_tell"),
         (format!("{additions} {lost}"), "broken"),
     ] {
         let sql = format!(

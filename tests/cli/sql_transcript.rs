@@ -52,7 +52,7 @@ fn an_undisturbed_write_outside_a_transaction_is_shown_as_written() {
 fn a_lost_update_is_shown_although_the_rule_holds() {
     for command in ["explore", "why"] {
         let output = run(&[command, "tests/data/sql/transcripts/lost-update.sql"]);
-        assert_eq!(output.status.code(), Some(0));
+        assert_eq!(output.status.code(), Some(1));
         assert_in_order(
             &stdout(&output),
             &["100 - 80", "100 - 70", "No serial order gives", "amount 80"],

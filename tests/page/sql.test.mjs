@@ -225,3 +225,14 @@ test("SQL without a rule is compared with its serial orders, and its run says wh
   await page.locator(".sql-actions").getByText(/Only this run leaves stock .*left_over -1/).waitFor();
   await close();
 });
+
+test("a rule does not hide a lost update, unless it is to decide alone", async () => {
+  const { page, close } = await site.open(FIRST);
+  await goTo(page, "code/sql");
+  await editorIn(page).fill(readFileSync(`${root}/tests/data/sql/defaults/lost-update.sql`, "utf8"));
+  await button(page, "Try every order").click();
+  await expect.poll(async () => (await grid(page))[0]).toBe("not serializable");
+  await button(page, "Let my “never” queries decide alone").click();
+  await expect.poll(async () => (await grid(page))[0]).toBe("rule holds, not serializable");
+  await close();
+});

@@ -49,6 +49,8 @@ pub enum Command {
     Par(String),
     /// Try every order of the run's SQL, for each engine and isolation level.
     Grid,
+    /// The same, but the `never` queries decide alone.
+    GridByRules,
     /// A command that this version does not have.
     #[serde(other)]
     Unknown,

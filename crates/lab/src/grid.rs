@@ -1,8 +1,9 @@
 //! The grid of engines and isolation levels as a job. Each cell leads to its shortest run.
 
+use faultline_engine::Script;
+use faultline_engine::catalog::Setup;
 use faultline_engine::own_code::grid::{Cell, Limits, Verdict, cells, why_one_engine};
 use faultline_engine::words::{Lang, Text, grid as say, transcript};
-use faultline_engine::{Script, Timeline};
 use faultline_pictures::explanation::Explanation;
 use faultline_protocols::wallet::{self, ENGINE, ISOLATION};
 
@@ -14,6 +15,7 @@ const GLOSS: Text =
     Text::new("Select a cell to watch its shortest run.", "点开任意一格，可以看到最短的那次运行。");
 const SEARCHING: Text =
     Text::new("Trying every order of the statements …", "正在尝试语句的所有执行顺序……");
+const BY_RULES: Text = Text::new("Let my “never” queries decide alone", "只按我的 never 查询判断");
 const STOP: Text = Text::new("Stop here", "停止搜索");
 
 pub(super) struct Grid {
@@ -27,8 +29,8 @@ pub(super) struct Grid {
 
 impl Grid {
     /// Creates the grid. Returns `None` if the run has no SQL.
-    pub(super) fn of(run: &Timeline, asked: usize) -> Option<Grid> {
-        let cells = cells(run.setup().clone(), &[], Limits::DEFAULT);
+    pub(super) fn of(setup: Setup, asked: usize) -> Option<Grid> {
+        let cells = cells(setup, &[], Limits::DEFAULT);
         (!cells.is_empty()).then_some(Grid { cells, runs: Vec::new(), asked: asked as u32 })
     }
 
@@ -145,6 +147,11 @@ impl Job for Grid {
             sheet = sheet.saying(Tone::Plain, anomaly);
         }
         sheet = sheet.saying(Tone::Quiet, GLOSS.say(lang));
+        if self.cells.iter().any(Cell::fails_only_serial_check) {
+            let (label, command) = (BY_RULES.say(lang).into(), Command::GridByRules);
+            sheet =
+                sheet.with(Block::Buttons(vec![Button { label, command, ..Button::default() }]));
+        }
         if let Some(why) = why_one_engine(&self.cells) {
             sheet = sheet.saying(Tone::Plain, why.say(lang));
         }

@@ -86,7 +86,9 @@ pub use parse::{read, read_setup, read_statement};
 pub use serial::{Anomaly, SerialOrders};
 pub use server::{Abort, Answer, Failure, OtherLock, RowView, Server, Session, TableView};
 #[doc(hidden)]
-pub use server::{Committed, Executed, Race, RaceKind, SqlHistory, Unhashed, UnobservedIds};
+pub use server::{
+    Committed, Executed, Race, RaceKind, RuleInputs, SqlHistory, Unhashed, UnobservedIds,
+};
 pub use tree::{
     Datum, Decimal, Engine, Level, MAX_CALLS, MAX_NESTING, MAX_ROWS, MAX_SQL_BYTES, Never, Recipe,
     Refusal, Sql,

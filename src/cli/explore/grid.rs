@@ -113,6 +113,7 @@ impl WarningReport {
             Warning::UnusedTransaction { line, .. } => ("unused_transaction", Some(line), None),
             Warning::UnusedRead(line) => ("unused_read", Some(line), None),
             Warning::LoggedValue(line) => ("logged_value", Some(line), None),
+            Warning::UntestedRule { line, .. } => ("untested_rule", Some(line), None),
             Warning::FailingCall(call) => ("failing_call", None, Some(call)),
             Warning::IdleCall(call) => ("idle_call", None, Some(call)),
             Warning::IdleWrite { line, call, .. } => ("idle_write", Some(line), call),
@@ -159,10 +160,9 @@ impl ExploreArgs {
                     .into(),
             );
         }
-        if cells.iter().any(|cell| cell.beside().is_some()) {
+        if cells.iter().any(Cell::fails_only_serial_check) {
             notes.push(
-                "To count such a run as broken, and get its script, add --set serial-check=always."
-                    .into(),
+                "To let your “never” queries decide alone, add --set serial-check=auto.".into(),
             );
         }
         notes.extend(cells.iter().find_map(Cell::limit_reached).map(|limit| match limit {
@@ -308,7 +308,7 @@ impl ExploreArgs {
             anomaly: AnomalyReport::of(cell, &script),
             faults,
             reason: match cell.is_untested() {
-                true => Some(say::NOT_TESTED.en.into()),
+                true => Some(say::not_tested(Lang::En, &cell.warnings()).into()),
                 false => say::reason(Lang::En, cell.verdict()),
             },
             exhaustive: cell.is_exhaustive(),
@@ -388,7 +388,8 @@ pub(in crate::cli) fn cells_until_broken(setup: Setup, fixed: &[String]) -> Vec<
     cells.retain(|cell| wallet::refusal(cell.worst().setup.open().world()).is_none());
     let mut line = ProgressLine::new(Instant::now());
     for cell in &mut cells {
-        while !cell.verdict().is_broken() && cell.go_on() {
+        // A run that breaks a rule says more than one that only fails the serial check.
+        while (!cell.verdict().is_broken() || cell.fails_only_serial_check()) && cell.go_on() {
             line.show(|_| counted(cell.states() as u64, "state"));
         }
         if cell.verdict().is_broken() {

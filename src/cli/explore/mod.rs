@@ -18,7 +18,7 @@ use faultline_engine::explore::{
     after_script, at_the_start, tries_any_time, with_second_click,
 };
 use faultline_engine::judge::{Judge, cannot_tell};
-use faultline_engine::own_code::grid::missing_logic;
+use faultline_engine::own_code::grid::untested;
 use faultline_engine::own_code::program::{Failure, fails_undisturbed};
 use faultline_engine::script::{Vocabulary, nearest};
 use faultline_engine::words::Lang;
@@ -172,7 +172,7 @@ impl ExploreArgs {
         if self.chosen().options.deadline(&from, &question.bounds) == Some(Span::ZERO) {
             return Err(NO_TIME.into());
         }
-        let gaps = missing_logic(from.setup());
+        let (setup, gaps) = (from.setup().clone(), untested(from.setup()));
         interrupt::catch();
         let start = Instant::now();
         let report = match self.random {
@@ -185,7 +185,7 @@ impl ExploreArgs {
         };
         // An interrupted search has an answer and an exit code like any other.
         interrupt::forget();
-        let report = report?.unless_untested(&gaps);
+        let report = report?.unless_untested(&gaps).unless_serial(&setup);
         Ok(ExploreReport { seconds: start.elapsed().as_secs_f64(), json: self.json, ..report })
     }
 

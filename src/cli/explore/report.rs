@@ -4,10 +4,12 @@ use std::io::{self, Write};
 
 use faultline_checker::Why;
 use faultline_engine::Timeline;
+use faultline_engine::catalog::Setup;
 use faultline_engine::explore::{
     self, Finding, Found, Happened, OutageHarm, Purpose, Question, Way,
 };
 use faultline_engine::judge::Judge;
+use faultline_engine::own_code::grid::SerialBreach;
 use faultline_engine::words::{Lang, grid, survey as say};
 use faultline_kernel::{NodeId, Span};
 use faultline_protocols::ledger::Law;
@@ -23,7 +25,7 @@ use crate::cli::{Outcome, write_json};
 #[derive(Default, Serialize)]
 pub(in crate::cli) struct ExploreReport {
     /// `broken`, `holds`, `unfinished`, `cannot-tell` if a program meets something that is not simulated, or
-    /// `not_tested` if SQL lacks its application's logic.
+    /// `not_tested` if SQL lacks its application's logic, or never puts a rule to the test.
     pub(super) verdict: &'static str,
     pub(super) law: Option<&'static str>,
     /// The answer in one line.
@@ -255,19 +257,29 @@ impl ExploreReport {
         })
     }
 
-    /// Changes the verdict `holds` to `not_tested` if the SQL has `gaps` where its application's logic should be.
+    /// Changes the verdict `holds` to `not_tested` if the SQL has `gaps`: missing logic, or a rule that nothing tests.
     pub(super) fn unless_untested(self, gaps: &[Warning]) -> ExploreReport {
         if self.verdict != "holds" || gaps.is_empty() {
             return self;
         }
         ExploreReport {
             verdict: NOT_TESTED,
-            summary: grid::NOT_TESTED.en.into(),
+            summary: grid::not_tested(Lang::En, gaps).into(),
             laws: Vec::new(),
             notes: gaps.iter().map(|gap| grid::warning(Lang::En, gap)).collect(),
             blocking: None,
             ..self
         }
+    }
+
+    /// Begins the summary with the order of the calls, if they break a rule of the user's SQL one after another too.
+    pub(super) fn unless_serial(mut self, setup: &Setup) -> ExploreReport {
+        if self.law == Some(Law::NO_NEVER_QUERY_FINDS_A_ROW.name)
+            && let Some(breach) = SerialBreach::find(setup, |_| true)
+        {
+            self.summary = format!("{} {}", grid::no_race(Lang::En, &breach), self.summary);
+        }
+        self
     }
 
     pub(in crate::cli) fn outcome(&self) -> Outcome {

@@ -14,7 +14,7 @@ use faultline_protocols::program::{Language, NOT_PAID, Program};
 use faultline_protocols::settings::Setting;
 use faultline_protocols::wallet::{self, ENGINE};
 
-use super::grid::{all_at_once, is_foreign};
+use super::grid::{all_at_once, is_foreign, with_serial_check};
 use crate::catalog::{self, Setup};
 use crate::run::instruction::{Move, Until};
 use crate::run::timeline::Timeline;
@@ -75,6 +75,7 @@ pub fn with_clock_for(gap: &Raised, setup: &Setup) -> Option<Setup> {
 }
 
 /// Returns the default script for SQL. All calls begin together, on the first engine that the SQL is written for.
+/// The serial check counts, also beside a `never` query.
 #[doc(hidden)]
 pub fn script_of_sql(sql: &str) -> Script {
     let own = catalog::find(wallet::ARENA.id, wallet::OWN).expect("it is in the catalog");
@@ -87,7 +88,7 @@ pub fn script_of_sql(sql: &str) -> Script {
     let setups = ENGINE.values.iter().map(|it| with(it.name));
     let best =
         setups.min_by_key(|it| (is_foreign(it), wallet::refusal(it.open().world()).is_some()));
-    let run = all_at_once(best.expect("there are engines"));
+    let run = all_at_once(with_serial_check(best.expect("there are engines")));
     Script::new(run.setup().clone(), run.rules().to_vec(), vec![Move::Play(Until::Quiet)])
 }
 

@@ -6,19 +6,24 @@ use faultline_protocols::settings::Switch;
 use faultline_protocols::wallet::coverage::Warning;
 use faultline_protocols::wallet::{ENGINE, ISOLATION, Refusal};
 
-use crate::own_code::grid::{Cell, CellSearch, Gap, Limit, Verdict, answered_and_not};
+use crate::own_code::grid::{
+    Cell, CellSearch, Gap, Limit, SerialBreach, Verdict, answered_and_not,
+};
 use crate::words::{Lang, Text};
 
 pub const TITLE: Text = Text::new("Every engine, every level", "每种数据库，每个隔离级别");
-pub const NOT_TESTED: Text = Text::new(
+const LACKS_LOGIC: Text = Text::new(
     "Not tested: the SQL lacks what your application decides or computes, so a race can go unseen.",
     "未测到：SQL 里缺少应用的判断或计算，即使有竞态也可能查不出来。",
 );
-
+const UNTESTED_RULE: Text = Text::new(
+    "Not tested: no call changes what a “never” query reads, so it could not find a row.",
+    "未测到：没有任何调用改动过 never 查询读取的数据，它不可能查到行。",
+);
 const LINE: Text = Text::new("Line {}: {}", "第 {} 行：{}");
 const RETRY: Text = Text::new(
-    "Where a call can fail, it is rolled back, and the application has to run it again or report the error.",
-    "调用失败时会回滚；应用需要重新执行，或者把错误告诉用户。",
+    "Where a call can fail, its open transaction is rolled back, and its earlier commits stay. The application has to run that transaction again, or report the error.",
+    "调用失败时，未提交的事务会回滚，此前已提交的改动仍然保留。应用需要重新执行这个事务，或者把错误告诉用户。",
 );
 const SERIAL: Law = Law::A_SERIAL_ORDER_GIVES_THE_RESULT;
 const SERIAL_ONLY: Text = Text::new(
@@ -34,8 +39,8 @@ const ONE_WAY: Text = Text::new(
     "有个条件判断在每种顺序下都走同一个分支。如果它是用来防止竞态的，请换一组值，让一次调用能改变另一次调用的判断结果。",
 );
 const BESIDE: Text = Text::new(
-    "Some run has a result that no serial order gives. If that is a bug, your “never” queries miss it.",
-    "有一次运行的结果与任何串行顺序都不同。如果这不符合预期，说明 never 查询漏掉了它。",
+    "Some run has a result that no serial order gives. It does not count, because the “never” queries decide alone (serial-check=auto).",
+    "有一次运行的结果与任何串行顺序都不同。当前只按 never 查询判断（serial-check=auto），所以它不算违反。",
 );
 const SAME_COUNTS: Text = Text::new(
     "ROW_COUNT() was tried as changed rows and as matched rows, with the same verdict.",
@@ -141,7 +146,7 @@ pub fn reason(lang: Lang, verdict: &Verdict) -> Option<String> {
 }
 
 fn has_nevers(cells: &[Cell]) -> bool {
-    cells.iter().all(|cell| cell.worst().laws[0] != SERIAL)
+    cells.iter().all(Cell::has_rules)
 }
 
 /// Says what the broken cells break.
@@ -170,6 +175,10 @@ fn all_safe(cells: &[Cell]) -> Text {
         (true, true) => Text::new(
             "No “never” query finds a row, but part of the SQL takes no effect: see below.",
             "never 查询查不到任何行，但有一部分 SQL 没有生效，详见下文。",
+        ),
+        (true, false) if cells.iter().all(|cell| cell.worst().laws.contains(&SERIAL)) => Text::new(
+            "Safe: no “never” query finds a row, and every result is that of a serial order.",
+            "安全：never 查询查不到任何行，每种结果也都与某个串行顺序一致。",
         ),
         (true, false) => {
             Text::new("Safe: no “never” query finds a row.", "安全：never 查询查不到任何行。")
@@ -207,10 +216,48 @@ fn reason_of(lang: Lang, cell: &Cell) -> Option<String> {
     Some(fill(text.say(lang), &[most.to_string()]))
 }
 
+/// Says why a search that has found nothing has proved nothing, given the `warnings` about its SQL.
+pub fn not_tested(lang: Lang, warnings: &[Warning]) -> &'static str {
+    if warnings.iter().any(Warning::is_about_logic) { LACKS_LOGIC } else { UNTESTED_RULE }.say(lang)
+}
+
+/// Says that the calls break a rule without any race, and in which order.
+pub fn no_race(lang: Lang, breach: &SerialBreach) -> String {
+    let text = if breach.order.len() == 1 {
+        Text::new(
+            "No race is needed: {1} breaks “{0}” all by itself.",
+            "不需要竞态：单独执行 {1} 就会违反“{0}”。",
+        )
+    } else {
+        Text::new(
+            "No race is needed: the calls break “{0}” one after another, in the order {1}.",
+            "不需要竞态：按 {1} 的顺序逐个执行，也会违反“{0}”。",
+        )
+    };
+    fill(text.say(lang), &[&breach.rule, &breach.order.join(" → ")])
+}
+
 /// Sums up the verdicts in one line.
 pub fn headline(lang: Lang, cells: &[Cell]) -> String {
-    if cells.iter().any(Cell::is_untested) && !cells.iter().any(|cell| cell.verdict().is_broken()) {
-        return NOT_TESTED.say(lang).to_owned();
+    let serial: Vec<&Cell> =
+        cells.iter().filter(|cell| cell.worst().serial_breach.is_some()).collect();
+    if let Some(breach) = serial.first().and_then(|cell| cell.worst().serial_breach.as_ref()) {
+        let text = Text::new(
+            "{} Check the calls’ logic, and the rule.",
+            "{}请检查调用本身的逻辑，以及这条规则。",
+        );
+        let text = fill(text.say(lang), &[no_race(lang, breach)]);
+        let is_everywhere = serial.len() == cells.len();
+        return if is_everywhere {
+            text
+        } else {
+            format!("{} – {text}", places(lang, &serial, cells))
+        };
+    }
+    if let Some(untested) = cells.iter().find(|cell| cell.is_untested())
+        && !cells.iter().any(|cell| cell.verdict().is_broken())
+    {
+        return not_tested(lang, &untested.warnings()).to_owned();
     }
     if let Some((answered, other)) = answered_and_not(cells) {
         let text = Text::new("{} – {} No verdict for {}.", "{} – {}{} 没有结论。");
@@ -258,6 +305,12 @@ pub fn warning(lang: Lang, warning: &Warning) -> String {
              computed, such as “:balance - 80”. If it is a constant, write the statement as plain SQL.",
             "第 {} 行：每次调用写入的都是日志里的同一个数，这可能掩盖丢失更新。请写出它的算式，例如“:balance - 80”。如果它确实是常量，请把这条语句改写成普通 SQL。",
             &[line],
+        ),
+        Warning::UntestedRule { line, name } => say(
+            "Line {}: no order commits a change to the columns that “{}” reads, so that rule was not tested. Check the \
+             rows of the setup and the arguments, and that the query names the right columns.",
+            "第 {} 行：在所有顺序下，“{}”读取的列都没有被改动过，所以这条规则没有测到。请检查初始数据、调用参数，以及查询里的列是否写对。",
+            &[line, name],
         ),
         Warning::FailingCall(call) => say(
             "Call {} ends with an error in every order.",
@@ -313,7 +366,12 @@ pub fn engine(lang: Lang, cell: &Cell) -> &'static str {
 /// Says which run of a broken cell `why` explains.
 #[cfg(not(target_arch = "wasm32"))]
 pub fn run_found(lang: Lang, cell: &Cell) -> String {
-    let text = if cell.searches.len() > 1 {
+    let text = if cell.worst().serial_breach.is_some() {
+        Text::new(
+            "This run has one call at a time, in {} at {}.",
+            "这次运行在 {}（{}）下逐个执行各调用。",
+        )
+    } else if cell.searches.len() > 1 {
         Text::new(
             "This is the shortest run that the search finds in {} at {}, where ROW_COUNT() counts {}.",
             "这是搜索在 {}（{}）下找到的最短运行，其中 ROW_COUNT() 按{}计数。",
@@ -399,12 +457,14 @@ pub fn notes(lang: Lang, cells: &[Cell]) -> Vec<Note> {
 /// Describes for which cells every order of the statements was tried.
 pub fn scope(lang: Lang, cells: &[Cell]) -> String {
     let done: Vec<&Cell> = cells.iter().filter(|cell| cell.is_exhaustive()).collect();
+    let lacks_logic =
+        |cell: &Cell| cell.is_untested() && cell.warnings().iter().any(Warning::is_about_logic);
     let text = match done.len() {
         0 => Text::new(
             "Not every order of the statements was tried.",
             "没有试完语句的所有执行顺序。",
         ),
-        _ if cells.iter().any(Cell::is_untested) => Text::new(
+        _ if cells.iter().any(lacks_logic) => Text::new(
             "Only the SQL as written was searched, without your application’s logic and without faults.",
             "只搜索了写出来的 SQL，不含应用里的逻辑，也不含故障。",
         ),

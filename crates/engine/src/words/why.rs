@@ -116,8 +116,17 @@ fn connective(lang: Lang, timeline: &Timeline, before: Option<&Link>, link: &Lin
         (false, Some(fault)) if !is_disturbed(timeline, link.step) => {
             say(lang, "Because of step {}", "由于第 {} 步", &[&fault.to_string()])
         }
+        (false, _) if is_later_call(timeline, link.step) => say(lang, "Then", "随后", &[]),
         (false, _) => say(lang, "Meanwhile", "与此同时", &[]),
     }
+}
+
+/// Tells whether `step` begins a call of the user's SQL that did not begin together with the others.
+fn is_later_call(timeline: &Timeline, step: u32) -> bool {
+    timeline
+        .record(step as usize)
+        .is_some_and(|record| faultline_protocols::wallet::begins_call(&record))
+        && !timeline.index().time(step as usize).is_zero()
 }
 
 /// Tells whether `step` is a fault or a repair, loses a message, or is cut short by a crash.

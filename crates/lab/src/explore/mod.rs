@@ -8,7 +8,7 @@ use faultline_engine::explore::{
     after_script, at_the_start, tries_any_time,
 };
 use faultline_engine::judge::Judge;
-use faultline_engine::own_code::grid::missing_logic;
+use faultline_engine::own_code::grid::untested;
 use faultline_engine::words::explore::{progress, round};
 use faultline_engine::words::survey::{self as say, LawRow, Standing};
 use faultline_engine::words::{Lang, Text, grid};
@@ -213,14 +213,17 @@ impl Search {
         }
     }
 
-    /// Returns the sheet “Not tested” if the search found nothing and the SQL lacks its application's logic.
+    /// Returns the sheet “Not tested” if the search found nothing and did not put the SQL to the test.
     fn untested(&self, lang: Lang) -> Option<Sheet> {
-        let gaps = missing_logic(self.judge.survey.from.setup());
-        if gaps.is_empty() || self.judge.survey.breaches().next().is_some() {
+        if self.judge.survey.breaches().next().is_some() {
+            return None;
+        }
+        let gaps = untested(self.judge.survey.from.setup());
+        if gaps.is_empty() {
             return None;
         }
         let sheet = Sheet::new(Text::new("Not tested", "未测到").say(lang))
-            .saying(Tone::Open, grid::NOT_TESTED.say(lang));
+            .saying(Tone::Open, grid::not_tested(lang, &gaps));
         Some(
             gaps.iter()
                 .fold(sheet, |sheet, gap| sheet.saying(Tone::Plain, grid::warning(lang, gap))),

@@ -8,6 +8,7 @@ mod tasks;
 #[cfg(test)]
 mod tests;
 
+use faultline_engine::own_code::grid::with_rules_alone;
 use faultline_engine::script::{Performance, Script};
 use faultline_engine::words::{Lang, Text};
 use faultline_engine::{Timeline, catalog};
@@ -111,7 +112,10 @@ pub(crate) fn job_for(ask: &Ask, filled: &Filled) -> Box<dyn Job> {
         Command::Experiments => Box::new(experiment::Menu),
         Command::Experiment(name) => experiment::begin(name, arena),
         Command::Table => Box::new(Table::of(arena, ask.runs.len()).with_faults_of(run)),
-        Command::Grid => or(Trouble::Unknown, Grid::of(&run, ask.runs.len())),
+        Command::Grid => or(Trouble::Unknown, Grid::of(run.setup().clone(), ask.runs.len())),
+        Command::GridByRules => {
+            or(Trouble::Unknown, Grid::of(with_rules_alone(run.setup().clone()), ask.runs.len()))
+        }
         Command::Form(goal) => Box::new(explore::Form::of(&run, *goal == Goal::Prove)),
         Command::BreakAny => or(Trouble::Unreadable, Search::any(run)),
         Command::Random(seed) => Box::new(explore::Random::of(&run, *seed)),

@@ -52,17 +52,24 @@ impl Explanation {
         if culprits.is_empty() {
             culprits = declared::mistakes(&damage, &mut outline);
         }
+        let no_race = own_sql::no_race(&damage);
         if culprits.is_empty() {
-            let anomaly = own_sql::anomaly(&damage, &mut outline);
+            let anomaly = own_sql::anomaly(&damage, &mut outline, no_race.is_none());
             culprits.extend(anomaly.or_else(|| own_python::worker_line(&damage, &mut outline)));
         }
-        let Some(first) = culprits.first() else { return damage.without_blame() };
+        let Some(first) = culprits.first() else {
+            let bare = damage.without_blame();
+            return Explanation { headline: no_race.unwrap_or(bare.headline), ..bare };
+        };
         damage.tell_faults_and_damage(&mut outline);
         // A declaration tells its own story, unless it has very few clues.
         if first.declared().is_none() || outline.len() < TOO_FEW {
             damage.tell_key_steps(&mut outline);
         }
-        let explanation = outline.finish(&first.sentence, true);
+        let mut explanation = outline.finish(&first.sentence, true);
+        if let Some(no_race) = no_race {
+            explanation.headline = facts.say("{} {}", "{}{}", &[&no_race, &explanation.headline]);
+        }
         Explanation { culprits, ..explanation }
     }
 }

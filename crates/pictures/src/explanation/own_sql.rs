@@ -1,9 +1,11 @@
 //! Explains damage in the user's SQL by its anomaly: what a call has read, and what it wrote once that was out of date.
 
-use faultline_engine::fix::one_by_one;
-use faultline_engine::words::{Text, narrate, transcript};
+use faultline_engine::own_code::grid::SerialBreach;
+use faultline_engine::words::{Text, grid, narrate, transcript};
 use faultline_kernel::NodeId;
 use faultline_kernel::text::{Short, fill};
+use faultline_protocols::ledger::Law;
+use faultline_protocols::wallet::found;
 use faultline_protocols::wallet::transcript::{Committed, Executed, Race, RaceKind};
 
 use super::culprit::{Culprit, CulpritSource};
@@ -58,8 +60,23 @@ const EARLY_UNLOCK: (Text, Text) = (
     ),
 );
 
+/// Says that the calls break the same rule one after another too, if they do.
+pub(super) fn no_race(damage: &Damage<'_>) -> Option<String> {
+    if damage.account.law != Law::NO_NEVER_QUERY_FINDS_A_ROW {
+        return None;
+    }
+    let RunFacts { run, lang, .. } = *damage.facts;
+    let broken = run.branch().world(damage.step);
+    let is_broken = |rule: &String| found(broken.world()).any(|name| name == rule);
+    Some(grid::no_race(lang, &SerialBreach::find(run.setup(), is_broken)?))
+}
+
 /// Names the race that did the damage, and tells the read, the rival's commit and the write.
-pub(super) fn anomaly(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Option<Culprit> {
+pub(super) fn anomaly(
+    damage: &Damage<'_>,
+    outline: &mut Outline<'_>,
+    needs_race: bool,
+) -> Option<Culprit> {
     let facts = damage.facts;
     if damage.account.law.is_of_the_end || facts.run.setup().settings.program().is_none() {
         return None;
@@ -67,7 +84,7 @@ pub(super) fn anomaly(damage: &Damage<'_>, outline: &mut Outline<'_>) -> Option<
     let transcript = transcript::up_to(facts.run, damage.step)?;
     let race = transcript.race()?;
     // If the calls break the law one after another too, a stale read is not the cause.
-    if race.kind != RaceKind::UncheckedRowCount && damage.is_in(&one_by_one(facts.run.setup())) {
+    if race.kind != RaceKind::UncheckedRowCount && !needs_race {
         return None;
     }
     tell_race(facts, outline, &race);

@@ -80,6 +80,8 @@ pub struct Score {
     /// The cache nodes on which application servers look for the balance.
     pub looked_at: Vec<NodeId>,
     pub reads: Vec<Read>,
+    /// The calls of SQL that the database has aborted after an earlier commit, each with the first step that is undone.
+    pub aborted: Vec<(usize, usize)>,
     /// Whether a message is in flight, which may carry data that no node has. In Checkout, a message that a node has
     /// yet to send also counts.
     pub under_way: bool,

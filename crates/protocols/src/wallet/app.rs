@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use faultline_kernel::services::redis::{self, Script};
 use faultline_kernel::text::Text;
-use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule};
+use faultline_kernel::{Dated, NodeId, Rare, Rule, Span, phrase, rule};
 use faultline_sql::{Answer, Call, Ending, Level, Next, Recipe, Refusal, Sql};
 
 use super::laws::not_simulated;
@@ -31,6 +31,8 @@ pub(super) struct App {
     pub(super) retries: bool,
     pub(super) reply_timeout: Span,
     pub(super) lease: Span,
+    /// Whether the result is compared with the serial orders.
+    pub(super) is_checked: bool,
 }
 
 /// The customer's request. It is kept on disk to model a customer who asks again after a crash.
@@ -41,6 +43,8 @@ pub(super) struct Request {
     /// The code of the SQL error that ended the call.
     pub(super) error: Option<&'static str>,
     pub(super) refusal: Option<Refusal>,
+    /// [`Call::aborted_at`], for the serial check.
+    aborted_at: Rare<Option<usize>>,
 }
 
 impl Dated for Request {}
@@ -206,6 +210,7 @@ impl Actor for App {
         payment.settlement = node.disk.settlement;
         let failed = Booking { at: node.id, amount: Cents(0), state: Booked::Refused };
         payment.bookings.extend(node.disk.error.map(|_| failed));
+        score.aborted.extend(node.disk.aborted_at.0.map(|step| (node.id.index(), step)));
         score.claims.extend(node.disk.refusal.as_ref().map(|_| not_simulated(node.id)));
     }
 }
@@ -279,8 +284,9 @@ impl App {
                 );
             }
         };
+        let aborted_at = Rare(if self.is_checked { call.aborted_at() } else { None });
         *running = None;
-        cx.save(Request { settlement, error, ..request });
+        cx.save(Request { settlement, error, aborted_at, ..request });
         cx.happens(verb.of([payment_of(cx.me()).into()]));
     }
 

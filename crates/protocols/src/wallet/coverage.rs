@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use faultline_kernel::NodeId;
 use faultline_kernel::services::redis;
-use faultline_sql::{Answer, Call, Check, Recipe, spelling};
+use faultline_sql::{Answer, Call, Check, Never, Recipe, RuleInputs, spelling};
 
 use super::app::{Request, Running};
 use super::database::{Memory, Stored, app_of};
@@ -24,6 +24,8 @@ pub enum Warning {
     UnusedRead(u32),
     /// This line of a log stores a number that the application may have computed.
     LoggedValue(u32),
+    /// No order commits a change to what the `never` query in this line reads.
+    UntestedRule { line: u32, name: String },
     /// The call ends with an error in every order.
     FailingCall(usize),
     /// The call commits no change in any order.
@@ -35,6 +37,16 @@ pub enum Warning {
 }
 
 impl Warning {
+    /// Tells whether the SQL lacks decisions or computations of its application.
+    pub fn is_about_logic(&self) -> bool {
+        matches!(self, Warning::UnusedRead(_) | Warning::LoggedValue(_))
+    }
+
+    /// Tells whether a search that finds nothing has to answer “not tested”.
+    pub fn voids_the_test(&self) -> bool {
+        self.is_about_logic() || matches!(self, Warning::UntestedRule { .. })
+    }
+
     /// Tells whether part of the SQL may be untested. An error that only a race causes is often intended.
     pub fn casts_doubt(&self) -> bool {
         !matches!(self, Warning::Error { alone: false, .. })
@@ -52,6 +64,8 @@ pub struct Coverage {
     sent: Vec<Statement>,
     committed: Vec<Statement>,
     writers: Vec<NodeId>,
+    /// The `never` queries that no commit has put to the test yet.
+    untested: Vec<(Never, RuleInputs)>,
     /// The calls that ended without an error.
     passed: Vec<NodeId>,
     /// The errors, each with its line, its message, and whether its call ran alone.
@@ -87,7 +101,13 @@ pub fn uncommitted(world: &World) -> impl Iterator<Item = Statement> {
 
 impl Coverage {
     pub fn new(recipe: Option<Arc<Recipe>>) -> Coverage {
-        Coverage { recipe, ..Coverage::default() }
+        let rules = recipe.iter().flat_map(|recipe| recipe.rules_to_test());
+        let untested = rules.map(|(never, inputs)| (never.clone(), inputs)).collect();
+        Coverage { recipe, untested, ..Coverage::default() }
+    }
+
+    pub fn has_untested_rule(&self) -> bool {
+        !self.untested.is_empty()
     }
 
     pub fn clear(&mut self) {
@@ -112,6 +132,9 @@ impl Coverage {
         match flight.message.get() {
             Some(Reply::Answer(_, Answer::Done("COMMIT", _))) => {
                 add_new(&mut self.committed, uncommitted(before).filter(|(app, _)| *app == at.to));
+                for (old, new) in disks::<Stored>(before).zip(disks::<Stored>(world)) {
+                    self.untested.retain(|(_, inputs)| !inputs.differ(&old.server, &new.server));
+                }
             }
             Some(Reply::Answer(_, Answer::Failed(why)))
                 if !why.is_deadlock() && !why.is_serialization() =>
@@ -177,6 +200,9 @@ impl Coverage {
             );
         }
         if is_exhaustive {
+            for (Never { line, name, .. }, _) in &self.untested {
+                warnings.push(Warning::UntestedRule { line: *line, name: name.clone() });
+            }
             for app in (0..recipe.calls() as u8).map(NodeId) {
                 add_new(&mut warnings, self.idle_call(app));
                 add_new(&mut warnings, self.idle_writes(recipe, app));

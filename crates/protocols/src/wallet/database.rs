@@ -192,7 +192,7 @@ impl Actor for Database {
         // The application servers report first, so `score` already shows which calls are still open.
         if node.disk.anomaly(score).is_some() {
             score.claims.push(laws::not_serializable(node.id));
-        } else if node.disk.serial_doubt(&|| !super::serial::has_open_call(score)).is_some() {
+        } else if node.disk.serial_doubt(score).is_some() {
             score.claims.push(laws::not_simulated(node.id));
         }
     }

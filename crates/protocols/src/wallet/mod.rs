@@ -63,7 +63,7 @@ use database::Database;
 
 pub use laws::LAWS;
 #[doc(hidden)]
-pub use own::begins_call;
+pub use own::{begins_call, call_names};
 #[doc(hidden)]
 pub use recipes::{OWN, text_of};
 #[doc(hidden)]
@@ -172,7 +172,7 @@ fn open(settings: &Settings, text: &str, laws: &'static [Law], books: Books) -> 
     let recipe = read.iter().flatten().next().map(Arc::as_ref);
     let laws = serial::laws_with_check(settings, recipe).unwrap_or(laws);
     let (laws, calls) = match recipe {
-        Some(recipe) if books.accounts.is_empty() => (own::laws(laws, recipe), own::calls(recipe)),
+        Some(recipe) if books.accounts.is_empty() => (own::laws(laws, recipe), call_names(recipe)),
         _ => (laws, Vec::new()),
     };
     let labelled = read.iter().flatten().next().cloned();
@@ -199,6 +199,7 @@ fn members(
 ) -> Result<Vec<Member>, Refusal> {
     let cast = Cast { calls: recipe.calls() as u8 };
     let lease = settings.time_of(&words::LEASE);
+    let is_checked = laws.contains(&Law::A_SERIAL_ORDER_GIVES_THE_RESULT);
     let app = |nth| {
         let app = App {
             recipe: Arc::clone(recipe),
@@ -208,10 +209,10 @@ fn members(
             retries: settings.is_at(&words::NO_REPLY, "call-again"),
             reply_timeout: settings.time_of(&words::REPLY_TIMEOUT),
             lease,
+            is_checked,
         };
         Member::new(app_name(NodeId(nth)), Role::Worker, app)
     };
-    let is_checked = laws.contains(&Law::A_SERIAL_ORDER_GIVES_THE_RESULT);
     let start = recipe
         .server(level(settings))?
         .counting_matched(settings.is_at(&ROW_COUNT, "matched"))

@@ -54,7 +54,7 @@ pub fn begins_call(record: &StepRecord) -> bool {
 }
 
 /// Names the calls: `redeem(7)`. Calls with the same name also get their numbers: `buy() #2`.
-pub(super) fn calls(recipe: &Recipe) -> Vec<String> {
+pub fn call_names(recipe: &Recipe) -> Vec<String> {
     let title = |call| Short(recipe.title(call)).to_string();
     let mut names = Vec::new();
     for call in 0..recipe.calls() {

@@ -2,14 +2,15 @@
 //! user's own SQL. This file decides when it applies, and evaluates it on a world.
 
 use faultline_kernel::text::Text;
-use faultline_sql::{Anomaly, Recipe, Refusal};
+use faultline_sql::{Anomaly, Recipe, Refusal, SerialOrders};
 
 use super::database::Stored;
 use super::{disks, laws};
 use crate::actor::{World, score};
-use crate::ledger::{Law, Score, Settlement};
+use crate::ledger::{Law, Payment, Score, Settlement};
 use crate::settings::{Settings, Switch, choice};
 
+/// The first value is the default in scripts. SQL that comes without a script gets `always`.
 pub const SERIAL_CHECK: Switch = Switch {
     name: "serial-check",
     title: Text::new("Serial check", "串行检查"),
@@ -20,8 +21,11 @@ pub const SERIAL_CHECK: Switch = Switch {
     values: &[
         choice(
             "auto",
-            Text::new("automatic", "自动"),
-            Text::new("Only without a “never” query.", "只在没有 never 查询时算。"),
+            Text::new("only without rules", "仅在没有规则时"),
+            Text::new(
+                "“Never” queries decide alone, if there are any.",
+                "有 never 查询时，只按它们判断。",
+            ),
         ),
         choice(
             "always",
@@ -52,30 +56,31 @@ pub(super) fn laws_with_check(
 }
 
 impl Stored {
-    /// Compares the committed rows with the serial orders, if no call is under way in `score`.
-    pub(super) fn anomaly(&self, score: &Score) -> Option<Anomaly> {
-        let orders = self.serial_orders.0.as_ref()?;
-        if has_open_call(score) || laws::has_refusal(score) {
+    /// Returns the serial orders, if the check is on and no call is under way in `score`.
+    fn orders_at_the_end(&self, score: &Score) -> Option<&SerialOrders> {
+        let is_open = |call: &Payment| call.settlement == Settlement::Open;
+        if score.books.payments.iter().any(is_open) {
             None
         } else {
-            orders.anomaly(&self.server)
+            self.serial_orders.0.as_deref()
         }
     }
 
-    /// Returns the reason why the serial check is inconclusive. It applies only once `has_ended` returns true.
-    pub(super) fn serial_doubt(&self, has_ended: &dyn Fn() -> bool) -> Option<&Refusal> {
-        self.serial_orders.0.as_ref()?.doubt(&self.server, has_ended)
+    /// Compares the committed rows with the serial orders.
+    pub(super) fn anomaly(&self, score: &Score) -> Option<Anomaly> {
+        let orders = self.orders_at_the_end(score)?;
+        if laws::has_refusal(score) { None } else { orders.anomaly(&self.server, &score.aborted) }
+    }
+
+    /// Returns the reason why the serial check is inconclusive.
+    pub(super) fn serial_doubt(&self, score: &Score) -> Option<&Refusal> {
+        self.orders_at_the_end(score)?.doubt(&self.server, &score.aborted)
     }
 }
 
-pub(super) fn has_open_call(score: &Score) -> bool {
-    score.books.payments.iter().any(|call| call.settlement == Settlement::Open)
-}
-
 /// Returns the reason why the serial check is inconclusive for a world.
-#[doc(hidden)]
 pub fn serial_doubt(world: &World) -> Option<&Refusal> {
-    disks::<Stored>(world).next()?.serial_doubt(&|| !has_open_call(&score(world)))
+    disks::<Stored>(world).find(|disk| disk.serial_orders.0.is_some())?.serial_doubt(&score(world))
 }
 
 /// Finds how a world's result differs from those of the serial orders, if it fails the serial check.

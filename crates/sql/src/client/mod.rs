@@ -12,7 +12,7 @@ pub use checks::Check;
 use snapshot::Snapshots;
 pub use trail::{Lookup, Trail};
 
-use super::server::{Answer, Failure, Fault};
+use super::server::{Answer, Failure, Fault, Unhashed};
 use super::tree::{Action, Datum, Engine, Expr, Program, ROW_COUNT, Recipe, Refusal, Sql, Step};
 
 /// The step that a call takes next.
@@ -62,6 +62,8 @@ pub struct Call {
     is_open: bool,
     autocommits: bool,
     has_committed: bool,
+    /// The step with which the last transaction began, or 0 if nothing was committed before it.
+    begun_at: Unhashed<usize>,
     redis_locks: Vec<String>,
     snapshots: Snapshots,
 }
@@ -91,6 +93,7 @@ impl Call {
             is_open: false,
             autocommits: true,
             has_committed: false,
+            begun_at: Unhashed(0),
             redis_locks: Vec::new(),
             snapshots: Snapshots::default(),
         }
@@ -171,6 +174,9 @@ impl Call {
         let commits_next = self.autocommits && self.implies_begin(sql);
         let ends = matches!(sql.command.action, Action::Commit | Action::Rollback);
         let was_open = self.is_open || batch.iter().any(|sql| sql.keyword() == "BEGIN");
+        if self.has_committed && !self.is_open {
+            self.begun_at.0 = self.at;
+        }
         self.is_open = was_open && !ends;
         self.has_committed |= was_open && *answer == Answer::Done("COMMIT", None);
         self.deferred.clear();
@@ -218,6 +224,14 @@ impl Call {
         }
         self.at += usize::from(self.phase == Phase::Running);
         self.advance(recipe);
+    }
+
+    /// Returns the first step of the transaction in which a serialization failure or a deadlock has ended the call, if
+    /// an earlier transaction had committed.
+    pub fn aborted_at(&self) -> Option<usize> {
+        let Phase::Ended(Ending::Failed(why)) = &self.phase else { return None };
+        let Unhashed(step) = self.begun_at;
+        (step > 0 && (why.is_serialization() || why.is_deadlock())).then_some(step)
     }
 
     /// Lists the variables that `INTO` and `SET` have set so far.
@@ -300,7 +314,8 @@ impl Call {
             Phase::Closing(None) => Ending::RolledBack,
             _ => return,
         };
-        *self = Call::new(self.program, Vec::new(), Phase::Ended(ending));
+        let ended = Call::new(self.program, Vec::new(), Phase::Ended(ending));
+        *self = Call { begun_at: self.begun_at.clone(), ..ended };
     }
 
     /// Takes the next step if it needs no server. Returns whether it did.

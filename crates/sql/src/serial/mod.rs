@@ -2,6 +2,7 @@
 //!
 //! A result is the committed rows, and the set of calls that committed a write. An order may leave out calls, because a
 //! call that loses a race and writes nothing does no harm. Each call counts whole, however many transactions it has.
+//! The exception is a call that the server has aborted: it counts as far as it has committed.
 //!
 //! `replay` runs the orders. `pattern` and `pairing` compare rows up to their generated ids. `renumber` and `influence`
 //! compare the values that are computed from these ids. The server's `writers` and `skips` note what a run did.
@@ -22,6 +23,9 @@ use replay::SerialResult;
 /// A row, after the number of its table.
 type Row = (usize, Vec<Datum>);
 
+/// A call that the server has aborted, and the [step](crate::Call::aborted_at) before which its commits end.
+type Aborted = (usize, usize);
+
 /// The results of all serial orders of a recipe's calls. They are computed when first needed.
 #[derive(Debug)]
 pub struct SerialOrders {
@@ -34,6 +38,8 @@ pub struct SerialOrders {
     doubts: OnceLock<Vec<(Agreement, Refusal)>>,
     /// The last comparison, since each end of a run is asked about several times.
     latest: Mutex<Option<(Server, Agreement)>>,
+    /// The orders in which aborted calls end early, for each set of such calls that has been met.
+    shortened: Mutex<Vec<(Vec<Aborted>, Arc<SerialOrders>)>>,
 }
 
 /// The result of comparing a run with a serial order, from the worst to the best.
@@ -70,14 +76,19 @@ impl SerialOrders {
             results: OnceLock::new(),
             doubts: OnceLock::new(),
             latest: Mutex::default(),
+            shortened: Mutex::default(),
         }
     }
 
     /// Describes a server on which no call is under way, if it is known to differ from every serial order.
-    pub fn anomaly(&self, end: &Server) -> Option<Anomaly> {
-        if self.agreement(end)? != Agreement::Different {
+    pub fn anomaly(&self, end: &Server, aborted: &[Aborted]) -> Option<Anomaly> {
+        if self.best_agreement(end, aborted)? != Agreement::Different {
             return None;
         }
+        self.shortened(aborted).as_deref().unwrap_or(self).differences(end)
+    }
+
+    fn differences(&self, end: &Server) -> Option<Anomaly> {
         let is_of_writers = |serial: &&SerialResult| {
             serial.order.iter().fold(0, |calls, call| calls | 1 << call) == end.writers()
         };
@@ -88,13 +99,9 @@ impl SerialOrders {
         })
     }
 
-    /// Says why the comparison cannot be decided, and names the column. `has_ended` tells whether no call is under way.
-    #[doc(hidden)]
-    pub fn doubt(&self, end: &Server, has_ended: &dyn Fn() -> bool) -> Option<&Refusal> {
-        if end.writers() == 0 || !has_ended() {
-            return None;
-        }
-        let agreement = self.agreement(end)?;
+    /// Says why the comparison cannot be decided for a server on which no call is under way, and names the column.
+    pub fn doubt(&self, end: &Server, aborted: &[Aborted]) -> Option<&Refusal> {
+        let agreement = self.best_agreement(end, aborted)?;
         if matches!(agreement, Agreement::Same | Agreement::Different) {
             return None;
         }
@@ -106,13 +113,13 @@ impl SerialOrders {
     fn doubts_of(&self, place: Place) -> [(Agreement, Refusal); 2] {
         let column = self.recipe.schema.name_of(place);
         let unknown = Refusal::new(
-            "A race can change what `{}` is made from. The model does not compute that value, so it cannot tell whether a serial order gives the same. Store the inputs in columns of an exact type, such as DECIMAL(12, 2) or TEXT. Or add a “never” query about other columns.",
-            "竞态会改变 `{}` 的计算输入。模型不计算这个值，无法判断它是否与某个串行顺序的结果一致。请把这些输入存进 DECIMAL(12, 2)、TEXT 等精确类型的列；也可以针对其他列加一条 never 查询。",
+            "A race can change what `{}` is made from. The model does not compute that value, so it cannot tell whether a serial order gives the same. Store the inputs in columns of an exact type, such as DECIMAL(12, 2) or TEXT. Or add a “never” query about other columns, and let it decide alone (serial-check=auto).",
+            "竞态会改变 `{}` 的计算输入。模型不计算这个值，无法判断它是否与某个串行顺序的结果一致。请把这些输入存进 DECIMAL(12, 2)、TEXT 等精确类型的列；也可以针对其他列加一条 never 查询，只按它判断（serial-check=auto）。",
             &[&column],
         );
         let too_many = Refusal::new(
-            "Too many rows differ only in generated ids, such as `{}`, so the model cannot tell whether a serial order gives them. Give the calls different values, use fewer calls, or add a “never” query.",
-            "只有自动生成的 ID（如 `{}`）不同的行太多，模型无法判断结果是否与某个串行顺序一致。请给各调用传入不同的值、减少调用次数，或者加一条 never 查询。",
+            "Too many rows differ only in generated ids, such as `{}`, so the model cannot tell whether a serial order gives them. Give the calls different values, or use fewer calls. Or add a “never” query, and let it decide alone (serial-check=auto).",
+            "只有自动生成的 ID（如 `{}`）不同的行太多，模型无法判断结果是否与某个串行顺序一致。请给各调用传入不同的值，或减少调用次数；也可以加一条 never 查询，只按它判断（serial-check=auto）。",
             &[&column],
         );
         [(Agreement::Unknown(place), unknown), (Agreement::TooManyIds(place), too_many)]
@@ -124,6 +131,29 @@ impl SerialOrders {
 
     fn comparer(&self) -> Comparer<'_> {
         Comparer { schema: &self.recipe.schema, formulas: &self.formulas }
+    }
+
+    /// Returns the orders in which each aborted call ends after its last commit. `None` if no call was aborted.
+    fn shortened(&self, aborted: &[Aborted]) -> Option<Arc<SerialOrders>> {
+        if aborted.is_empty() {
+            return None;
+        }
+        let mut known = self.shortened.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some((_, orders)) = known.iter().find(|(calls, _)| calls == aborted) {
+            return Some(Arc::clone(orders));
+        }
+        let mut recipe = Recipe::clone(&self.recipe);
+        for &(call, step) in aborted {
+            recipe.programs[call].steps.truncate(step);
+        }
+        let orders = Arc::new(SerialOrders::new(Arc::new(recipe), self.start.clone()));
+        known.push((aborted.to_vec(), Arc::clone(&orders)));
+        Some(orders)
+    }
+
+    /// Compares a run with the whole calls too: an attempt before the aborted one may have committed everything.
+    fn best_agreement(&self, end: &Server, aborted: &[Aborted]) -> Option<Agreement> {
+        self.agreement(end).max(self.shortened(aborted).and_then(|orders| orders.agreement(end)))
     }
 
     /// Compares a run with every order. `None` if nobody wrote, or if an order meets a refusal, as a search then does too.

@@ -15,6 +15,7 @@ mod plan;
 mod postgres;
 mod race;
 mod rows;
+mod rules;
 mod run;
 mod select;
 mod skips;
@@ -32,13 +33,12 @@ pub use ids::UnobservedIds;
 use litemap::LiteMap;
 pub use race::{Committed, Executed, Race, RaceKind, SqlHistory};
 use rows::{Rows, add};
+pub use rules::RuleInputs;
 use run::{Run, Wait};
 use transaction::{Connection, Running, Transaction};
 pub use view::{OtherLock, RowView, TableView};
 
-use super::tree::{
-    Action, Datum, Engine, Expr, Level, Never, Recipe, Refusal, Schema, Shared, Sql,
-};
+use super::tree::{Datum, Engine, Level, Never, Recipe, Refusal, Schema, Shared, Sql};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Session(pub u32);
@@ -129,25 +129,6 @@ impl Recipe {
             }
         }
         Ok(server)
-    }
-
-    /// Tells whether a statement inserts a row that a `never` query finds by itself. Then it is meant not to run.
-    #[doc(hidden)]
-    pub fn forbids(&self, sql: &Sql) -> bool {
-        let Action::Insert(insert) = &sql.command.action else { return false };
-        let mut row = vec![Datum::Null; self.schema.tables[insert.table].columns.len()];
-        for stored in sql.command.action.expressions() {
-            if let (Expr::Value(value), Some((_, column))) = stored {
-                row[column] = value.clone();
-            }
-        }
-        self.nevers.iter().any(|never| {
-            let Action::Select(query) = &never.query.action else { return false };
-            let holds = |test: &Expr| self.schema.holds(test, &row).unwrap_or(false);
-            query.tables().eq([insert.table])
-                && query.group.is_none()
-                && [&query.filter, &query.late_filter].into_iter().all(holds)
-        })
     }
 }
 

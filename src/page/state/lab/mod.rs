@@ -379,8 +379,10 @@ impl State {
             }
         }
         self.lab.sheet = Some(Rc::new(sheet));
-        let searches =
-            matches!(self.lab.command, Command::Grid | Command::BreakAny | Command::Search(_));
+        let searches = matches!(
+            self.lab.command,
+            Command::Grid | Command::GridByRules | Command::BreakAny | Command::Search(_)
+        );
         self.lab.verdict_in = (searches && answer.is_done).then_some(self.lang);
         if let Some(place) = answer.visit
             && !self.lab.visited

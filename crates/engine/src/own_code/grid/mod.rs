@@ -2,6 +2,7 @@
 
 mod frontier;
 mod limits;
+mod no_race;
 mod refusals;
 mod search;
 
@@ -16,6 +17,7 @@ use crate::run::instruction::{Instruction, Rule, Trigger, Until};
 use crate::run::timeline::Timeline;
 
 pub use limits::{Limit, Limits};
+pub use no_race::SerialBreach;
 pub use refusals::{is_foreign, refusals};
 pub use search::CellSearch;
 
@@ -126,11 +128,18 @@ pub fn missing_logic(setup: &Setup) -> Vec<Warning> {
         return Vec::new();
     }
     let coverage = Coverage::new(wallet::recipe_of(wallet::OWN, &setup.settings));
-    coverage.warnings(false).into_iter().filter(is_about_logic).collect()
+    coverage.warnings(false).into_iter().filter(Warning::is_about_logic).collect()
 }
 
-fn is_about_logic(warning: &Warning) -> bool {
-    matches!(warning, Warning::UnusedRead(_) | Warning::LoggedValue(_))
+/// Lists the reasons why a search of the user's SQL that finds nothing proves nothing. Tries orders only until each
+/// rule has been put to the test.
+pub fn untested(setup: &Setup) -> Vec<Warning> {
+    if setup.entry.id != wallet::OWN {
+        return Vec::new();
+    }
+    let mut cell = Cell::new(setup.clone(), &[ROW_COUNT.name.into()], Limits::DEFAULT);
+    while cell.coverage.has_untested_rule() && cell.go_on() {}
+    cell.warnings().into_iter().filter(Warning::voids_the_test).collect()
 }
 
 /// Returns one copy of `setup` for each value of `switch`, or just `setup` if the switch is in `fixed`.
@@ -145,8 +154,15 @@ fn varied(setup: Setup, switch: &Switch, fixed: &[String]) -> Vec<Setup> {
     switch.values.iter().filter_map(|value| with(value.name)).collect()
 }
 
+/// Lets the `never` queries of the user's SQL decide alone.
+pub fn with_rules_alone(mut setup: Setup) -> Setup {
+    // A built-in recipe has no such setting.
+    let _ = setup.settings.set(wallet::SERIAL_CHECK.name, "auto");
+    setup
+}
+
 /// Adds the serial check to the laws of the user's SQL, unless it is already among them.
-fn with_serial_check(mut setup: Setup) -> Setup {
+pub(super) fn with_serial_check(mut setup: Setup) -> Setup {
     if !setup.open().laws().contains(&Law::A_SERIAL_ORDER_GIVES_THE_RESULT) {
         // A built-in recipe has no such setting.
         let _ = setup.settings.set(wallet::SERIAL_CHECK.name, "always");
@@ -216,6 +232,15 @@ impl Cell {
         &self.worst().verdict
     }
 
+    /// Tells whether the `never` queries are checked, and only the serial check breaks the cell or leaves it open.
+    pub fn fails_only_serial_check(&self) -> bool {
+        self.has_rules() && self.worst().fails_only_serial_check()
+    }
+
+    pub fn has_rules(&self) -> bool {
+        self.worst().laws[0] != Law::A_SERIAL_ORDER_GIVES_THE_RESULT
+    }
+
     /// Returns the search that found a non-serializable result, unless the cell's verdict is already “broken”.
     pub fn beside(&self) -> Option<&CellSearch> {
         let found = self.searches.iter().find(|search| search.has_anomaly());
@@ -260,9 +285,10 @@ impl Cell {
         self.warnings().iter().any(Warning::casts_doubt)
     }
 
-    /// Tells whether nothing broke, but the SQL lacks the [logic](missing_logic) in which the race would be.
+    /// Tells whether nothing broke, but a rule was never put to the test, or the SQL lacks the [logic](missing_logic)
+    /// in which the race would be.
     pub fn is_untested(&self) -> bool {
-        self.verdict().is_safe() && self.warnings().iter().any(is_about_logic)
+        self.verdict().is_safe() && self.warnings().iter().any(Warning::voids_the_test)
     }
 
     /// Expands one state. Returns `false` if no state was left.

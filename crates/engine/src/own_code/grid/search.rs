@@ -15,7 +15,7 @@ use faultline_protocols::wallet::{self, event};
 use faultline_protocols::wording::{Timed, is_choice};
 
 use super::frontier::{Frontier, RunId, TimerMove};
-use super::{Gap, Limit, Limits, Verdict, all_at_once, with_serial_check};
+use super::{Gap, Limit, Limits, SerialBreach, Verdict, all_at_once, with_serial_check};
 use crate::catalog::Setup;
 use crate::run::timeline::Timeline;
 use crate::run::turns::choose;
@@ -32,6 +32,10 @@ pub struct CellSearch {
     pub(crate) laws: &'static [Law],
     /// The first run with a result that no serial order gives.
     anomaly: Option<RunId>,
+    /// Whether the serial check could not decide about some run.
+    has_serial_doubt: bool,
+    /// The calls that break a rule without any race. It is looked for when the search has found a breach and stops.
+    pub serial_breach: Option<SerialBreach>,
     calls: u8,
     frontier: Frontier,
     seen: HashSet<Fingerprint>,
@@ -64,6 +68,8 @@ impl CellSearch {
         CellSearch {
             laws: setup.open().laws(),
             anomaly: None,
+            has_serial_doubt: false,
+            serial_breach: None,
             setup,
             verdict: Verdict::Safe,
             frontier: Frontier::new(start, MOST_KEPT_BYTES.min(limits.bytes / 4)),
@@ -122,6 +128,11 @@ impl CellSearch {
             self.note(Verdict::Unfinished, None);
             self.is_cut_short = true;
         }
+        let breaks_rule = self.verdict.broken_law() == Some(Law::NO_NEVER_QUERY_FINDS_A_ROW);
+        let is_first_stop = !self.seen.is_empty();
+        if breaks_rule && is_first_stop {
+            self.serial_breach = SerialBreach::find(&self.setup, |_| true);
+        }
         self.seen = HashSet::new();
         self.frontier.keep_only(self.anomaly.iter_mut().chain([&mut self.shown]));
     }
@@ -162,7 +173,7 @@ impl CellSearch {
         if self.anomaly.is_some() {
             return;
         }
-        // With a `never` query, the serial check does not affect the verdict, even if the check is inconclusive.
+        // Where the rules decide alone, the serial check does not affect the verdict, even if it is inconclusive.
         let decides = self.laws.contains(&Law::A_SERIAL_ORDER_GIVES_THE_RESULT);
         if wallet::anomaly(end).is_some() {
             self.anomaly = Some(last);
@@ -171,7 +182,14 @@ impl CellSearch {
             }
         } else if decides && let Some(doubt) = wallet::serial_doubt(end) {
             self.note(Verdict::CannotTell(Gap::Refused(doubt.clone())), last);
-            self.is_cut_short = true;
+            (self.has_serial_doubt, self.is_cut_short) = (true, true);
+        }
+    }
+
+    pub(super) fn fails_only_serial_check(&self) -> bool {
+        match &self.verdict {
+            Verdict::Broken(rules) => rules.is_empty(),
+            _ => self.has_serial_doubt,
         }
     }
 
@@ -206,8 +224,12 @@ impl CellSearch {
     }
 
     /// Plays the shortest run that shows the verdict. If the cell is safe without any error, that is a whole run.
+    /// If no race is needed, the run has none.
     pub fn run(&self) -> Timeline {
-        self.play(self.setup.clone(), self.shown)
+        match &self.serial_breach {
+            Some(breach) => breach.run.clone(),
+            None => self.play(self.setup.clone(), self.shown),
+        }
     }
 
     fn play(&self, setup: Setup, last: RunId) -> Timeline {
